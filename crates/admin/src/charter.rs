@@ -61,25 +61,11 @@ pub fn sign(
     sheets: &[RecoverySheet],
     mut prompt: impl FnMut(usize) -> Result<RecoveryKey, Failure>,
 ) -> Result<(), Failure> {
-    let owns = |identity: &Identity, sheet: &RecoverySheet| {
-        identity
-            .root_keys()
-            .contains(&sheet.key.root_key().public())
-    };
-
-    let mut trustees: Vec<Arc<Identity>> = Vec::new();
+    let mut trustees = Vec::new();
     for sheet in sheets {
-        let approvals = chain.approvals();
-        let trustee = approvals
-            .iter()
-            .flat_map(|approval| &approval.predecessor.trustees)
-            .find(|trustee| owns(&trustee.identity, sheet))
-            .ok_or_else(|| {
-                let failure = Failure::new(ErrorCode::SignatureInvalid);
-                failure.detail("charter_sheet").hint("charter_sheet")
-            })?;
-        if !trustees.contains(&trustee.identity) {
-            trustees.push(Arc::clone(&trustee.identity));
+        let trustee = trustee_of(chain, sheet)?;
+        if !trustees.contains(&trustee) {
+            trustees.push(trustee);
         }
     }
 
@@ -90,4 +76,24 @@ pub fn sign(
         chain.sign(&keys).map_err(Failure::internal)?;
     }
     Ok(())
+}
+
+/// Returns the trustee of a preceding version who owns `sheet`.
+fn trustee_of(chain: &Chain, sheet: &RecoverySheet) -> Result<Arc<Identity>, Failure> {
+    let approvals = chain.approvals();
+    let trustee = approvals
+        .iter()
+        .flat_map(|approval| &approval.predecessor.trustees)
+        .find(|trustee| owns(&trustee.identity, sheet));
+    match trustee {
+        Some(trustee) => Ok(Arc::clone(&trustee.identity)),
+        None => Err(Failure::new(ErrorCode::SignatureInvalid)
+            .detail("charter_sheet")
+            .hint("charter_sheet")),
+    }
+}
+
+fn owns(identity: &Identity, sheet: &RecoverySheet) -> bool {
+    let root = sheet.key.root_key().public();
+    identity.root_keys().contains(&root)
 }

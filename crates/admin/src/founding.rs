@@ -32,31 +32,30 @@ pub struct Founder {
 impl Founder {
     /// Resolves `hosts` to the addresses of the founding node.
     pub fn new(hosts: &[String], config: &Config) -> Result<Self, Failure> {
-        let ports: Vec<u16> = sockets(&config.network.listen)
+        let listening: Vec<u16> = sockets(&config.network.listen)
             .map(|socket| socket.port())
             .collect();
-        let port = ports.iter().copied().find(|port| *port != 0);
+        let fixed_port = listening.iter().copied().find(|port| *port != 0);
+        let default_port = fixed_port.unwrap_or(DEFAULT_PORT);
 
         let mut founder = Self::default();
-        let mut wanted = BTreeSet::new();
+        let mut to_bind = BTreeSet::new();
         for host in hosts {
-            let (addresses, sockets) = lookup(host, port.unwrap_or(DEFAULT_PORT))?;
-            let external = addresses.iter().filter(|address| !is_own(address));
-            founder.external.extend(external.cloned());
-            founder.addresses.extend(addresses);
-
-            let resolved: Vec<_> = sockets.iter().copied().map(multiaddress).collect();
-            founder.private_ips.extend(private_ips(&resolved));
-
+            let found = lookup(host, default_port)?;
+            founder.add_host(&found);
             // The node cannot bind 443, so a firewall forwards that port.
-            let bindable = sockets
+            let bindable = found
+                .sockets
                 .into_iter()
                 .filter(|socket| socket.port() != HTTPS_PORT);
-            wanted.extend(bindable.map(listen_socket));
+            to_bind.extend(bindable.map(listen_socket));
         }
 
-        if wanted.iter().any(|socket| !ports.contains(&socket.port())) {
-            founder.listen = wanted.into_iter().map(multiaddress).collect();
+        let needs_new_port = to_bind
+            .iter()
+            .any(|socket| !listening.contains(&socket.port()));
+        if needs_new_port {
+            founder.listen = to_bind.into_iter().map(multiaddress).collect();
         }
         let is_web = founder
             .addresses
@@ -66,6 +65,16 @@ impl Founder {
             founder.https_listen = Some(HTTPS_LISTEN);
         }
         Ok(founder)
+    }
+
+    /// Records the addresses and the private IPs of `host`.
+    fn add_host(&mut self, host: &Host) {
+        let external = host.addresses.iter().filter(|address| !is_own(address));
+        self.external.extend(external.cloned());
+        self.addresses.extend_from_slice(&host.addresses);
+
+        let resolved: Vec<_> = host.sockets.iter().copied().map(multiaddress).collect();
+        self.private_ips.extend(private_ips(&resolved));
     }
 
     /// Returns the first charter of a network whose only trustee is the founder.
@@ -102,61 +111,28 @@ impl Founder {
 ///
 /// `usage` if the address is unusable, `not_found` if the name does not resolve.
 pub fn resolve(host: &str, default_port: u16) -> Result<Vec<String>, Failure> {
-    let (addresses, _) = lookup(host, default_port)?;
-    Ok(addresses)
+    Ok(lookup(host, default_port)?.addresses)
 }
 
-/// Like [`resolve`], and also returns the sockets at which a direct connection arrives today.
-fn lookup(host: &str, default_port: u16) -> Result<(Vec<String>, Vec<SocketAddr>), Failure> {
-    let failure = |code, detail| {
-        let failure = Failure::new(code).with("value", host);
-        failure.detail(detail).hint(detail)
-    };
+/// The ways to reach a host.
+struct Host {
+    addresses: Vec<String>,
+    /// The sockets at which a direct connection arrives today.
+    sockets: Vec<SocketAddr>,
+}
 
-    let (addresses, sockets) = if let Some(url) = host.strip_prefix("https://") {
-        let (authority, path) = url.split_once('/').unwrap_or((url, ""));
-        if !matches!(path.trim_end_matches('/'), "" | "kreisnetz" | "kreisnetz/1") {
-            return Err(failure(ErrorCode::Usage, "host"));
+/// Like [`resolve`], and also returns the sockets.
+fn lookup(host: &str, default_port: u16) -> Result<Host, Failure> {
+    let found = if let Some(url) = host.strip_prefix("https://") {
+        let address = https_address(url).ok_or_else(|| unusable(host))?;
+        Host {
+            addresses: vec![address],
+            sockets: Vec::new(),
         }
-
-        let (name, port) = authority.split_once(':').unwrap_or((authority, "443"));
-        let address = format!("/dns/{}/tcp/{port}/https", name.to_lowercase());
-        if address.parse().is_ok_and(|parsed| is_local(&parsed)) {
-            return Err(failure(ErrorCode::Usage, "host"));
-        }
-        (vec![address], Vec::new())
     } else if host.contains('/') {
-        return Err(failure(ErrorCode::Usage, "host"));
+        return Err(unusable(host));
     } else {
-        let bare = host.trim_matches(['[', ']']);
-        let found = if bare.parse::<IpAddr>().is_ok() || !host.contains(':') {
-            (bare, default_port).to_socket_addrs()
-        } else {
-            host.to_socket_addrs()
-        };
-        let found =
-            found.map_err(|error| failure(ErrorCode::NotFound, "unresolved").with("why", error))?;
-
-        // One address of each family.
-        let found: BTreeMap<_, _> = found.map(|socket| (socket.is_ipv6(), socket)).collect();
-        let is_usable = |socket: &SocketAddr| {
-            let is_port_allowed = socket.port() == HTTPS_PORT || socket.port() >= PORT_MIN;
-            is_port_allowed && !socket.ip().is_unspecified()
-        };
-        if !found.values().all(is_usable) {
-            return Err(failure(ErrorCode::Usage, "host"));
-        }
-
-        let sockets: Vec<_> = found.into_values().collect();
-        let name = host.split(':').next().unwrap_or(host).to_lowercase();
-        let named = sockets
-            .first()
-            .and_then(|socket| named_address(&name, socket.port()));
-        let addresses = match named {
-            Some(address) => vec![address],
-            None => sockets.iter().copied().map(multiaddress).collect(),
-        };
-        (addresses, sockets)
+        lookup_direct(host, default_port)?
     };
 
     let rules = DialRules::new(&[], &[]);
@@ -165,10 +141,73 @@ fn lookup(host: &str, default_port: u16) -> Result<(Vec<String>, Vec<SocketAddr>
             matches!(rules.check(&address), Ok(()) | Err(Refusal::NotPublic(_)))
         })
     };
-    if addresses.is_empty() || !addresses.iter().all(is_valid) {
-        return Err(failure(ErrorCode::Usage, "host"));
+    if found.addresses.is_empty() || !found.addresses.iter().all(is_valid) {
+        return Err(unusable(host));
     }
-    Ok((addresses, sockets))
+    Ok(found)
+}
+
+/// Converts a URL without its scheme to a multiaddress. `None` for a foreign path or a local name.
+fn https_address(url: &str) -> Option<String> {
+    let (authority, path) = url.split_once('/').unwrap_or((url, ""));
+    if !matches!(path.trim_end_matches('/'), "" | "kreisnetz" | "kreisnetz/1") {
+        return None;
+    }
+
+    let (name, port) = authority.split_once(':').unwrap_or((authority, "443"));
+    let address = format!("/dns/{}/tcp/{port}/https", name.to_lowercase());
+    if address.parse().is_ok_and(|parsed| is_local(&parsed)) {
+        return None;
+    }
+    Some(address)
+}
+
+/// Looks up `HOST` or `HOST:PORT`.
+fn lookup_direct(host: &str, default_port: u16) -> Result<Host, Failure> {
+    let sockets = socket_per_family(host, default_port).map_err(|error| {
+        Failure::new(ErrorCode::NotFound)
+            .detail("unresolved")
+            .hint("unresolved")
+            .with("value", host)
+            .with("why", error)
+    })?;
+    let is_usable = |socket: &SocketAddr| {
+        let is_port_allowed = socket.port() == HTTPS_PORT || socket.port() >= PORT_MIN;
+        is_port_allowed && !socket.ip().is_unspecified()
+    };
+    if !sockets.iter().all(is_usable) {
+        return Err(unusable(host));
+    }
+
+    let name = host.split(':').next().unwrap_or(host).to_lowercase();
+    let named = sockets
+        .first()
+        .and_then(|socket| named_address(&name, socket.port()));
+    let addresses = match named {
+        Some(address) => vec![address],
+        None => sockets.iter().copied().map(multiaddress).collect(),
+    };
+    Ok(Host { addresses, sockets })
+}
+
+/// Resolves `host` to at most one IPv4 and one IPv6 socket, in that order.
+fn socket_per_family(host: &str, default_port: u16) -> std::io::Result<Vec<SocketAddr>> {
+    let bare = host.trim_matches(['[', ']']);
+    let lacks_port = bare.parse::<IpAddr>().is_ok() || !host.contains(':');
+    let found = if lacks_port {
+        (bare, default_port).to_socket_addrs()?
+    } else {
+        host.to_socket_addrs()?
+    };
+    let by_family: BTreeMap<_, _> = found.map(|socket| (socket.is_ipv6(), socket)).collect();
+    Ok(by_family.into_values().collect())
+}
+
+fn unusable(host: &str) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail("host")
+        .hint("host")
+        .with("value", host)
 }
 
 /// Returns the multiaddress of `name`, if that is a public host name.

@@ -151,27 +151,11 @@ fn create(
     let _lock = HomeLock::acquire(home)?;
     let files = files(plan, home);
     let sheet_files = sheet_files(request);
-    let mut new_paths: Vec<_> = files.iter().map(|(path, _)| path.clone()).collect();
-    new_paths.extend_from_slice(&sheet_files);
-    if !home.is_reader() {
-        new_paths.push(home.store());
-    }
-    Journal::begin(home, &new_paths)?;
+    Journal::begin(home, &new_paths(home, &files, &sheet_files))?;
 
-    let write = || {
-        for (index, sheet) in sheets.enumerate() {
-            match sheet_files.get(index) {
-                Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
-                None => presenter.show(&sheet)?,
-            }
-        }
-        write_plain_files(plan, home, identity)?;
-        write_key(&home.transport_key(), KeyRole::Transport, &transport)?;
-        home.write_signer(&signer)?;
-        settings::write(home, &settings::render(plan, home, request)?)?;
-        store_identity(home, identity)
-    };
-    if let Err(failure) = write() {
+    let written = hand_out_sheets(sheets, &sheet_files, presenter)
+        .and_then(|()| write_home(plan, home, request, &signer, &transport));
+    if let Err(failure) = written {
         // If this fails too, the journal stays for the next run.
         let _ = Journal::roll_back(home);
         return Err(failure);
@@ -188,6 +172,46 @@ fn create(
         sheets: display_paths(&sheet_files),
         ..init_data(plan, home, &identity.publisher(), peer)
     })
+}
+
+/// Returns the paths that must be removed if `init` is interrupted.
+fn new_paths(home: &Home, files: &[(PathBuf, &str)], sheet_files: &[PathBuf]) -> Vec<PathBuf> {
+    let mut paths: Vec<_> = files.iter().map(|(path, _)| path.clone()).collect();
+    paths.extend_from_slice(sheet_files);
+    if !home.is_reader() {
+        paths.push(home.store());
+    }
+    paths
+}
+
+/// Writes each sheet to its file, or shows it if there is none.
+fn hand_out_sheets<'a>(
+    sheets: impl Iterator<Item = NewSheet<'a>>,
+    paths: &[PathBuf],
+    presenter: &mut dyn SheetPresenter,
+) -> Result<(), Failure> {
+    for (index, sheet) in sheets.enumerate() {
+        match paths.get(index) {
+            Some(path) => write_new(path, SECRET_MODE, sheet.for_file(path).as_bytes())?,
+            None => presenter.show(&sheet)?,
+        }
+    }
+    Ok(())
+}
+
+/// Writes the identity, its keys, the settings and the store.
+fn write_home(
+    plan: &Plan,
+    home: &Home,
+    request: &InitRequest,
+    signer: &Signer,
+    transport: &SecretKey,
+) -> Result<(), Failure> {
+    write_plain_files(plan, home, signer.identity())?;
+    write_key(&home.transport_key(), KeyRole::Transport, transport)?;
+    home.write_signer(signer)?;
+    settings::write(home, &settings::render(plan, home, request)?)?;
+    store_identity(home, signer.identity())
 }
 
 /// Saves `identity` as the node's own identity, creating the store if necessary.
@@ -317,14 +341,9 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     if settings::read_contact(home)?.is_some_and(|contact| contact != request.contact) {
         return Err(differs("contact"));
     }
-
-    let trustee = plan.charter.trustee(&identity.publisher());
-    let mut addresses = request.found.iter().flat_map(|founder| &founder.addresses);
-    let is_in_charter = |address: &String| {
-        let mut known = trustee.iter().flat_map(|trustee| &trustee.addresses);
-        known.any(|known| known.starts_with(&format!("{address}/")))
-    };
-    if !addresses.all(is_in_charter) {
+    if let Some(founder) = &request.found
+        && !lists_addresses(plan, &identity.publisher(), &founder.addresses)
+    {
         return Err(differs("address").hint("address"));
     }
 
@@ -332,6 +351,17 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     Ok(InitOutcome {
         data: init_data(plan, home, &identity.publisher(), peer_id(&transport)),
         unchanged: true,
+    })
+}
+
+/// Whether the charter lists all of `addresses` for the trustee `publisher`.
+fn lists_addresses(plan: &Plan, publisher: &PublisherId, addresses: &[String]) -> bool {
+    let trustee = plan.charter.trustee(publisher);
+    addresses.iter().all(|address| {
+        // The charter's addresses end in the peer id.
+        let prefix = format!("{address}/");
+        let mut listed = trustee.iter().flat_map(|trustee| &trustee.addresses);
+        listed.any(|known| known.starts_with(&prefix))
     })
 }
 

@@ -17,9 +17,10 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AnswerSource, ApiResponse, CatalogSource, RecoverData};
+use kreisnetz_api::{AnswerSource, ApiResponse, CatalogSource, RecoverData, Warning};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
 use kreisnetz_entries::naming::Claim;
@@ -127,67 +128,34 @@ pub fn run(
     } else {
         None
     };
-    let local_state = LocalState::read(&home, loaded)?;
-    let file = request.from.as_deref().map(SourceFile::open).transpose()?;
-    if request.sheets.is_empty() {
-        // A manually entered key comes without a charter, so check for one before prompting.
-        local::charter(loaded, &request, file.as_ref(), None)?;
-        request.sheets.push(operator.prompt_key(1)?.into());
-    }
-
-    let known = known_identity(&home, &request.sheets, &local_state, file.as_ref())?;
-    let charter = local::charter(loaded, &request, file.as_ref(), known.as_ref())?;
-    let peers = Peers::new(
-        loaded,
-        &charter,
-        known.as_ref(),
-        &local_state.contacts,
-        request.offline,
-    )?;
-    let identity = match known {
-        Some(identity) => identity,
-        None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
-    };
-    charter_file::require_network(&charter, identity.network())?;
+    let inputs = Inputs::read(&home, loaded, &mut request, operator)?;
+    let Inputs {
+        identity, charter, ..
+    } = &inputs;
     if request.leave && charter.trustee(&identity.publisher()).is_some() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("leave_trustee")
             .hint("leave_trustee"));
     }
-    let roots = root_keys(&identity, &request.sheets, |number| {
+    let roots = root_keys(identity, &request.sheets, |number| {
         operator.prompt_key(number)
     })?;
 
-    let from_file = file
-        .as_ref()
-        .map(|file| file.catalog(&identity))
-        .transpose()?;
-    let fetched = peers.fetch(&identity);
-    let ours = from_file.as_ref().or(local_state.catalog.as_ref());
-    let is_behind = ours
-        .zip(fetched.catalog.as_ref())
-        .is_some_and(|(ours, theirs)| theirs.head.rank() > ours.head.rank());
-    let is_suspicious = is_behind || local_state.trusted.is_some();
-    let is_stolen = request.stolen || (is_suspicious && operator.was_key_stolen()?);
+    let catalogs = Catalogs::fetch(&inputs)?;
+    let is_stolen = request.stolen || (catalogs.is_suspicious() && operator.was_key_stolen()?);
     let (source, base) = choose_base(
-        &local_state,
-        from_file.as_ref(),
-        &fetched,
+        &inputs.local_state,
+        catalogs.from_file.as_ref(),
+        &catalogs.fetched,
         request.offline,
         is_stolen,
     )?;
 
-    let catalogs = [
-        local_state.catalog.as_ref(),
-        from_file.as_ref(),
-        fetched.catalog.as_ref(),
-    ];
-    let catalogs: Vec<&Catalog> = catalogs.into_iter().flatten().collect();
     let is_blocked = |slug: &_| charter.blocks_entry(&identity.publisher(), slug);
     let limits = CatalogLimits::of(identity.class());
     let mut selection = Selection::new(
         base,
-        &catalogs,
+        &catalogs.all(),
         &request.drop,
         &request.keep,
         is_blocked,
@@ -201,71 +169,27 @@ pub fn run(
         None
     };
     let left = request.leave.then(|| clock.today());
-    let mut added = Vec::new();
-    added.extend(selection.profile(left));
-    if kept_transport.is_some() {
-        added.extend(selection.node_entry());
-    }
     let recalls = if is_stolen {
-        selection.recalls(&identity, clock.today(), limits)
+        selection.recalls(identity, clock.today(), limits)
     } else {
         Vec::new()
     };
     let has_recalls = !recalls.is_empty();
-    added.extend(recalls);
-    let added: Vec<_> = added.into_iter().filter_map(selection::with_leaf).collect();
+    let added = added_entries(&selection, left, kept_transport.is_some(), recalls);
     selection.add(&added, limits)?;
 
-    let epochs = catalogs.iter().map(|catalog| catalog.head.epoch);
-    let missed_epoch = fetched.missed.map(|rank| rank.epoch);
-    let last_epoch = epochs.chain(missed_epoch).chain(local_state.epoch).max();
-    let epoch = next_epoch(clock.now(), last_epoch);
-
-    let own = identity.publisher();
-    let derived = local_state.derived.as_ref();
-    let (ended_vouches, lapsing) = vouches::ended(&selection, own, &charter, derived);
-    let source_issued = match base {
-        Some(base) if source != CatalogSource::Trusted => Some(moment_of(base.head.issued)),
-        _ => None,
-    };
-    let data = RecoverData {
-        dry_run: request.dry_run,
-        leave: request.leave,
-        publisher: identity.publisher().to_string(),
-        name: Claim::from_identity(&identity).full_name().into(),
-        check_digits: identity.publisher().check_digits().to_string(),
-        network_check_digits: charter.check_digits().to_string(),
-        epoch,
+    let epoch = next_epoch(clock.now(), catalogs.last_epoch());
+    let recovery = Recovery {
+        home: &home,
+        inputs: &inputs,
+        catalogs: &catalogs,
         source,
-        source_issued,
-        peers_asked: fetched.queried as u64,
-        peers_answered: fetched.responded as u64,
-        entries: selection.entries(request.language),
-        dropped: selection.dropped(),
-        ended_vouches,
-        lapsing,
-        ignored: selection.ignored(),
-        peer_id: None,
-        next: Vec::new(),
+        base,
+        selection: &selection,
+        has_recalls,
+        epoch,
     };
-
-    let mut response = ApiResponse::new(data, moment_of(clock.now()), AnswerSource::Files);
-    if has_recalls {
-        response = response.warn("recover_recalls", None);
-    }
-    if fetched.responded == 0 {
-        response = response.warn("recover_offline", None);
-    }
-    if fetched.has_missed_newer(&catalogs) {
-        response = response.warn("recover_missed_newer", None);
-    }
-    if matches!(file, Some(SourceFile::Backup(_))) && !home.store().exists() {
-        response = response.warn("recover_catalog_only", None);
-    }
-    if !charter_file::is_founded(&charter) {
-        response = response.warn("recover_no_charter", None);
-    }
-
+    let mut response = recovery.preview(&request, clock);
     if request.dry_run {
         return Ok(response);
     }
@@ -275,25 +199,239 @@ pub fn run(
         Some(lock) => lock,
         None => HomeLock::acquire(&home)?,
     };
-    let mut entropy = Entropy::system()?;
-    let roots: Vec<&SecretKey> = roots.values().collect();
-    let signer = Signer::delegate(Arc::new(identity), &roots, entropy.secret_key(), epoch)
-        .map_err(Failure::internal)?;
-    let transport = kept_transport.unwrap_or_else(|| entropy.secret_key());
-
-    let installation = Installation {
-        loaded,
-        charter: &charter,
-        is_store_damaged: local_state.is_damaged,
-        selection: &selection,
-        signer: &signer,
-        transport: &transport,
-        backup: file.as_ref().and_then(SourceFile::backup),
-    };
-    response.warnings.extend(installation.write(clock.now())?);
-    response.data.peer_id = Some(peer_id(&transport));
+    let installed = recovery.install(loaded, &roots, kept_transport, clock)?;
+    response.warnings.extend(installed.warnings);
+    response.data.peer_id = Some(installed.peer_id);
     response.data.next = vec![home.start_command().to_owned()];
     Ok(response)
+}
+
+/// Whose catalog is recovered, in which network, and where to look for it.
+struct Inputs {
+    identity: Identity,
+    charter: Chain,
+    local_state: LocalState,
+    file: Option<SourceFile>,
+    peers: Peers,
+}
+
+impl Inputs {
+    /// Determines the identity and the charter. Prompts for a key if `request` has no sheet.
+    fn read(
+        home: &Home,
+        loaded: &LoadedConfig,
+        request: &mut RecoverRequest,
+        operator: &mut dyn Operator,
+    ) -> Result<Self, Failure> {
+        let local_state = LocalState::read(home, loaded)?;
+        let file = request.from.as_deref().map(SourceFile::open).transpose()?;
+        if request.sheets.is_empty() {
+            // A manually entered key comes without a charter, so check for one before prompting.
+            local::charter(loaded, request, file.as_ref(), None)?;
+            request.sheets.push(operator.prompt_key(1)?.into());
+        }
+
+        let known = known_identity(home, &request.sheets, &local_state, file.as_ref())?;
+        let charter = local::charter(loaded, request, file.as_ref(), known.as_ref())?;
+        let peers = Peers::new(
+            loaded,
+            &charter,
+            known.as_ref(),
+            &local_state.contacts,
+            request.offline,
+        )?;
+        let identity = match known {
+            Some(identity) => identity,
+            None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
+        };
+        charter_file::require_network(&charter, identity.network())?;
+        Ok(Self {
+            identity,
+            charter,
+            local_state,
+            file,
+            peers,
+        })
+    }
+}
+
+/// The versions of the county's catalog in the home, in the `--from` file and at the peers.
+struct Catalogs<'a> {
+    local_state: &'a LocalState,
+    from_file: Option<Catalog>,
+    fetched: Fetched,
+}
+
+impl<'a> Catalogs<'a> {
+    fn fetch(inputs: &'a Inputs) -> Result<Self, Failure> {
+        let from_file = match &inputs.file {
+            Some(file) => Some(file.catalog(&inputs.identity)?),
+            None => None,
+        };
+        let fetched = inputs.peers.fetch(&inputs.identity);
+        Ok(Self {
+            local_state: &inputs.local_state,
+            from_file,
+            fetched,
+        })
+    }
+
+    fn all(&self) -> Vec<&Catalog> {
+        let catalogs = [
+            self.local_state.catalog.as_ref(),
+            self.from_file.as_ref(),
+            self.fetched.catalog.as_ref(),
+        ];
+        catalogs.into_iter().flatten().collect()
+    }
+
+    /// Whether another machine may have signed with the county's key.
+    fn is_suspicious(&self) -> bool {
+        let ours = self
+            .from_file
+            .as_ref()
+            .or(self.local_state.catalog.as_ref());
+        let is_behind = ours
+            .zip(self.fetched.catalog.as_ref())
+            .is_some_and(|(ours, theirs)| theirs.head.rank() > ours.head.rank());
+        is_behind || self.local_state.trusted.is_some()
+    }
+
+    /// Returns the highest epoch of any known head or signing key.
+    fn last_epoch(&self) -> Option<u64> {
+        let epochs = self.all().into_iter().map(|catalog| catalog.head.epoch);
+        let missed_epoch = self.fetched.missed.map(|rank| rank.epoch);
+        epochs
+            .chain(missed_epoch)
+            .chain(self.local_state.epoch)
+            .max()
+    }
+}
+
+/// Returns the entries that the recovery writes itself. `left` is the day on which the county leaves.
+fn added_entries(
+    selection: &Selection<'_>,
+    left: Option<Date>,
+    keeps_node: bool,
+    recalls: Vec<Vec<u8>>,
+) -> Vec<(Leaf, Vec<u8>)> {
+    let mut added = Vec::new();
+    added.extend(selection.profile(left));
+    if keeps_node {
+        added.extend(selection.node_entry());
+    }
+    added.extend(recalls);
+    added.into_iter().filter_map(selection::with_leaf).collect()
+}
+
+/// A recovery that is fully decided but not yet written.
+struct Recovery<'a> {
+    home: &'a Home,
+    inputs: &'a Inputs,
+    catalogs: &'a Catalogs<'a>,
+    source: CatalogSource,
+    base: Option<&'a Catalog>,
+    selection: &'a Selection<'a>,
+    has_recalls: bool,
+    epoch: u64,
+}
+
+/// What is only known once a recovery is written.
+struct Installed {
+    peer_id: String,
+    warnings: Vec<Warning>,
+}
+
+impl Recovery<'_> {
+    /// Describes what will be published.
+    fn preview(&self, request: &RecoverRequest, clock: Clock) -> ApiResponse<RecoverData> {
+        let Inputs {
+            identity, charter, ..
+        } = self.inputs;
+        let own = identity.publisher();
+        let derived = self.inputs.local_state.derived.as_ref();
+        let (ended_vouches, lapsing) = vouches::ended(self.selection, own, charter, derived);
+        let source_issued = match self.base {
+            Some(base) if self.source != CatalogSource::Trusted => {
+                Some(moment_of(base.head.issued))
+            }
+            _ => None,
+        };
+
+        let data = RecoverData {
+            dry_run: request.dry_run,
+            leave: request.leave,
+            publisher: own.to_string(),
+            name: Claim::from_identity(identity).full_name().into(),
+            check_digits: own.check_digits().to_string(),
+            network_check_digits: charter.check_digits().to_string(),
+            epoch: self.epoch,
+            source: self.source,
+            source_issued,
+            peers_asked: self.catalogs.fetched.queried as u64,
+            peers_answered: self.catalogs.fetched.responded as u64,
+            entries: self.selection.entries(request.language),
+            dropped: self.selection.dropped(),
+            ended_vouches,
+            lapsing,
+            ignored: self.selection.ignored(),
+            peer_id: None,
+            next: Vec::new(),
+        };
+        let response = ApiResponse::new(data, moment_of(clock.now()), AnswerSource::Files);
+        self.with_warnings(response)
+    }
+
+    fn with_warnings(&self, mut response: ApiResponse<RecoverData>) -> ApiResponse<RecoverData> {
+        let fetched = &self.catalogs.fetched;
+        if self.has_recalls {
+            response = response.warn("recover_recalls", None);
+        }
+        if fetched.responded == 0 {
+            response = response.warn("recover_offline", None);
+        }
+        if fetched.has_missed_newer(&self.catalogs.all()) {
+            response = response.warn("recover_missed_newer", None);
+        }
+        if matches!(self.inputs.file, Some(SourceFile::Backup(_))) && !self.home.store().exists() {
+            response = response.warn("recover_catalog_only", None);
+        }
+        if !charter_file::is_founded(&self.inputs.charter) {
+            response = response.warn("recover_no_charter", None);
+        }
+        response
+    }
+
+    /// Creates the new keys and writes the recovery. The caller must hold the home lock.
+    fn install(
+        &self,
+        loaded: &LoadedConfig,
+        roots: &BTreeMap<PublicKey, SecretKey>,
+        kept_transport: Option<SecretKey>,
+        clock: Clock,
+    ) -> Result<Installed, Failure> {
+        let mut entropy = Entropy::system()?;
+        let identity = Arc::new(self.inputs.identity.clone());
+        let roots: Vec<&SecretKey> = roots.values().collect();
+        let signer = Signer::delegate(identity, &roots, entropy.secret_key(), self.epoch)
+            .map_err(Failure::internal)?;
+        let transport = kept_transport.unwrap_or_else(|| entropy.secret_key());
+
+        let installation = Installation {
+            loaded,
+            charter: &self.inputs.charter,
+            is_store_damaged: self.inputs.local_state.is_damaged,
+            selection: self.selection,
+            signer: &signer,
+            transport: &transport,
+            backup: self.inputs.file.as_ref().and_then(SourceFile::backup),
+        };
+        let warnings = installation.write(clock.now())?;
+        Ok(Installed {
+            peer_id: peer_id(&transport),
+            warnings,
+        })
+    }
 }
 
 /// Returns the identity from the sheets, the home or the backup, in that order.
@@ -395,20 +533,17 @@ fn choose_base<'a>(
         return Ok((CatalogSource::File, from_file));
     }
 
-    let newer = fetched.catalog.as_ref().filter(|theirs| {
-        local_state
-            .catalog
-            .as_ref()
-            .is_none_or(|ours| theirs.head.rank() > ours.head.rank())
-    });
+    let ours = local_state.catalog.as_ref();
+    let is_newer =
+        |theirs: &&Catalog| ours.is_none_or(|ours| theirs.head.rank() > ours.head.rank());
+    let newer = fetched.catalog.as_ref().filter(is_newer);
     // Only the root keys can start an epoch, so a higher epoch cannot come from a stolen signing
     // key.
-    let has_new_epoch = newer.is_some_and(|newer| {
-        local_state
-            .catalog
-            .as_ref()
-            .is_none_or(|ours| newer.head.epoch > ours.head.epoch)
-    });
+    let has_new_epoch = match (ours, newer) {
+        (Some(ours), Some(newer)) => newer.head.epoch > ours.head.epoch,
+        (None, Some(_)) => true,
+        (_, None) => false,
+    };
 
     if local_state.trusted.is_some() && !has_new_epoch {
         return Ok((CatalogSource::Trusted, local_state.trusted.as_ref()));
@@ -417,15 +552,15 @@ fn choose_base<'a>(
         return Err(remote::unreachable(
             fetched.queried,
             fetched.private_address,
-            local_state.catalog.is_some(),
+            ours.is_some(),
         ));
     }
 
-    match (&local_state.catalog, newer) {
-        // The newer head comes from another machine or from a thief. Distrust it, as during an alarm.
-        (Some(ours), Some(_)) if (local_state.has_key || is_stolen) && !has_new_epoch => {
-            Ok((CatalogSource::Home, Some(ours)))
-        }
+    // A newer head in the same epoch comes from another machine or from a thief. Distrust it, as
+    // during an alarm.
+    let distrusts_newer = (local_state.has_key || is_stolen) && !has_new_epoch;
+    match (ours, newer) {
+        (Some(ours), Some(_)) if distrusts_newer => Ok((CatalogSource::Home, Some(ours))),
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
         (Some(ours), None) => Ok((CatalogSource::Home, Some(ours))),
         (None, None) if offline => Ok((CatalogSource::None, None)),

@@ -166,13 +166,8 @@ impl RecoverySheet {
             .filter(|line| !line.is_empty())
             .collect();
 
-        let is_numbers = |line: &&str| line.split_whitespace().eq(GROUP_NUMBERS.split_whitespace());
-        let key = match lines.as_slice() {
-            [only] => Some(only),
-            lines => lines.iter().skip_while(|line| !is_numbers(line)).nth(1),
-        };
-        let key = key.ok_or_else(|| invalid("no_sheet"))?;
-        let key = key
+        let key_text = key_line(&lines).ok_or_else(|| invalid("no_sheet"))?;
+        let key = key_text
             .parse()
             .map_err(|error| key_failure(error).with("file", file))?;
 
@@ -192,6 +187,17 @@ impl RecoverySheet {
             charter: charter.transpose()?,
         })
     }
+}
+
+/// Returns the only line of a bare key, or the line below the group numbers of a sheet.
+fn key_line<'a>(lines: &[&'a str]) -> Option<&'a str> {
+    if lines.len() == 1 {
+        return lines.first().copied();
+    }
+    let numbers = lines
+        .iter()
+        .position(|line| line.split_whitespace().eq(GROUP_NUMBERS.split_whitespace()))?;
+    lines.get(numbers + 1).copied()
 }
 
 /// Converts a recovery key parse error into an API error.

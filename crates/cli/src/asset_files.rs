@@ -3,7 +3,7 @@
 //! The CLI downloads the files from the node, verifies their SHA-256 and writes them itself, so the
 //! node needs no access to the folder.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -15,6 +15,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_home::Home;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
@@ -91,35 +92,15 @@ pub(crate) async fn export(
 
     let total = manifest.bytes();
     let written = Arc::new(AtomicU64::new(0));
-    let counter = Arc::clone(&written);
-    let folder = to.to_owned();
-    let runtime = Handle::current();
-    let client = client.clone();
-    let fetched = fetched.clone();
-    let home = kreisnetz_home::Home::new(session.home());
-    let mut write_task = tokio::task::spawn_blocking(move || {
-        let export = home
-            .as_user(&folder, || Export::open(&folder, &manifest))
-            .map_err(|error| export_failure(&folder, error))?;
-        let missing = home
-            .as_user(&folder, || export.missing())
-            .map_err(|error| export_failure(&folder, error))?;
-        let missing_bytes: u64 = missing.iter().map(|file| file.size()).sum();
-        counter.store(total - missing_bytes, Ordering::Relaxed);
-
-        for file in missing {
-            let source = runtime.block_on(client.file(&FileRequest {
-                reference: fetched.reference.clone(),
-                entry: fetched.entry.clone(),
-                path: file.path().as_str().to_owned(),
-            }))?;
-            home.as_user(&folder, || export.write(file, source))
-                .map_err(|error| export_failure(&folder, error))?;
-            counter.fetch_add(file.size(), Ordering::Relaxed);
-        }
-        home.as_user(&folder, || export.finish())
-            .map_err(|error| export_failure(&folder, error))
-    });
+    let writer = FolderWriter {
+        client: client.clone(),
+        runtime: Handle::current(),
+        fetched: fetched.clone(),
+        home: Home::new(session.home()),
+        folder: to.to_owned(),
+        written: Arc::clone(&written),
+    };
+    let mut write_task = tokio::task::spawn_blocking(move || writer.write(&manifest));
 
     let mut progress = Progress::start("write", Unit::Bytes, Some(total));
     let result = loop {
@@ -131,6 +112,47 @@ pub(crate) async fn export(
     let result = result.map_err(Failure::internal).flatten();
     progress.finish(&mut session.output, result.is_ok());
     result
+}
+
+/// The blocking part of an export.
+struct FolderWriter {
+    client: Client,
+    runtime: Handle,
+    fetched: FetchData,
+    home: Home,
+    folder: PathBuf,
+    /// Total size of the files that are complete in the folder.
+    written: Arc<AtomicU64>,
+}
+
+impl FolderWriter {
+    /// Downloads the files that the folder lacks, then writes the checksum list.
+    fn write(&self, manifest: &Manifest) -> Result<(), Failure> {
+        let export = self.as_user(|| Export::open(&self.folder, manifest))?;
+        let missing = self.as_user(|| export.missing())?;
+        let missing_bytes: u64 = missing.iter().map(|file| file.size()).sum();
+        let present_bytes = manifest.bytes() - missing_bytes;
+        self.written.store(present_bytes, Ordering::Relaxed);
+
+        for file in missing {
+            let request = FileRequest {
+                reference: self.fetched.reference.clone(),
+                entry: self.fetched.entry.clone(),
+                path: file.path().as_str().to_owned(),
+            };
+            let source = self.runtime.block_on(self.client.file(&request))?;
+            self.as_user(|| export.write(file, source))?;
+            self.written.fetch_add(file.size(), Ordering::Relaxed);
+        }
+        self.as_user(|| export.finish())
+    }
+
+    /// Runs `work` on the folder with the user's rights.
+    fn as_user<T>(&self, work: impl FnOnce() -> Result<T, ExportError>) -> Result<T, Failure> {
+        self.home
+            .as_user(&self.folder, work)
+            .map_err(|error| export_failure(&self.folder, error))
+    }
 }
 
 fn export_failure(folder: &Path, error: ExportError) -> Failure {

@@ -103,24 +103,40 @@ pub(super) async fn node_or_embedded(session: &Session<'_>) -> Result<Node, Fail
 
     let start = Instant::now();
     loop {
-        let attempt = match HomeLock::try_acquire_for_command(&home)? {
-            Some(_) if client.is_running().await => return Ok(Node::running(client)),
-            // Without this check, a service that is starting would delay the attempt.
-            Some(lock) => HomeLock::require_no_writer(&home)
-                .and_then(|()| Ok((Guard::start(session.loaded, Vec::new())?, Some(lock)))),
-            None => Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display())),
-        };
+        let lock = HomeLock::try_acquire_for_command(&home)?;
+        if lock.is_some() && client.is_running().await {
+            return Ok(Node::running(client));
+        }
 
+        let attempt = try_start(session.loaded, &home, lock);
         let has_time = client.timeout().is_none_or(|limit| start.elapsed() < limit);
         match attempt {
-            Err(failure) if failure.code() == ErrorCode::HomeInUse && has_time => {}
-            attempt => {
-                let embedded = Some(attempt?);
-                return Ok(Node { client, embedded });
+            Ok(started) => {
+                return Ok(Node {
+                    client,
+                    embedded: Some(started),
+                });
             }
+            Err(failure) if failure.code() == ErrorCode::HomeInUse && has_time => {
+                sleep(POLL_INTERVAL).await;
+            }
+            Err(failure) => return Err(failure),
         }
-        tokio::time::sleep(POLL_INTERVAL).await;
     }
+}
+
+/// Starts an in-process node. Fails with `home_in_use` if another command has the `lock`.
+fn try_start(
+    loaded: &LoadedConfig,
+    home: &Home,
+    lock: Option<HomeLock>,
+) -> Result<(Guard, Option<HomeLock>), Failure> {
+    if lock.is_none() {
+        return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));
+    }
+    // Without this check, a service that is starting would delay the attempt.
+    HomeLock::require_no_writer(home)?;
+    Ok((Guard::start(loaded, Vec::new())?, lock))
 }
 
 /// Starts an in-process node with the given settings, and makes it dial `contacts`. `timeout` is

@@ -13,31 +13,50 @@ pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Fai
     let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {
         return failure;
     };
-
-    // The output adds `--home` to every suggested command.
-    let is_home = |index: usize| {
-        words[index] == "--home"
-            || words[index].starts_with("--home=")
-            || (index > 0 && words[index - 1] == "--home")
-    };
-    let kept = || (0..words.len()).filter(|index| !is_home(*index));
-    // A word after a flag may be that flag's value, so it is the last choice.
-    let matches = kept().filter(|index| *index > 0 && words[*index] == *typed);
-    let Some(at) = matches.min_by_key(|index| words[index - 1].starts_with('-')) else {
+    let Some(position) = position_of(typed, words) else {
         return failure;
     };
 
-    let line = |publisher: &str| {
-        let word = |index: usize| match &words[index] {
-            word if index == at => shell_quote(&format!("{publisher}/{word}")),
-            word if word.chars().all(char::is_alphabetic) && !word.is_empty() => word.clone(),
-            word => shell_quote(word),
-        };
-        let words: Vec<_> = kept().map(word).collect();
-        translate(language, &format!("kreisnetz {}", words.join(" ")))
-    };
-    let lines: Vec<_> = publishers.split(", ").map(line).collect();
+    let lines: Vec<_> = publishers
+        .split(", ")
+        .map(|publisher| translate(language, &corrected_line(words, position, publisher)))
+        .collect();
     failure.with_commands(lines.into_iter())
+}
+
+/// Returns the index of the argument `typed` in `words`.
+fn position_of(typed: &str, words: &[String]) -> Option<usize> {
+    // A word after a flag may be that flag's value, so it is the last choice.
+    let follows_flag = |index: &usize| words[index - 1].starts_with('-');
+    (1..words.len())
+        .filter(|&index| words[index] == typed && !belongs_to_home_flag(words, index))
+        .min_by_key(follows_flag)
+}
+
+/// Returns the command line with `publisher` in front of the word at `position`.
+fn corrected_line(words: &[String], position: usize, publisher: &str) -> String {
+    let mut line = Vec::new();
+    for (index, word) in words.iter().enumerate() {
+        // The output adds `--home` to every suggested command.
+        if belongs_to_home_flag(words, index) {
+            continue;
+        }
+        if index == position {
+            line.push(shell_quote(&format!("{publisher}/{word}")));
+        } else if !word.is_empty() && word.chars().all(char::is_alphabetic) {
+            line.push(word.clone());
+        } else {
+            line.push(shell_quote(word));
+        }
+    }
+    format!("kreisnetz {}", line.join(" "))
+}
+
+/// Whether the word at `index` is `--home` or its value.
+fn belongs_to_home_flag(words: &[String], index: usize) -> bool {
+    words[index] == "--home"
+        || words[index].starts_with("--home=")
+        || (index > 0 && words[index - 1] == "--home")
 }
 
 #[cfg(test)]

@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    ApiResponse, Document, HandoverAsset, HandoverData, HandoverRequest, PublishData, Publisher,
-    Warning, terminal,
+    ApiResponse, ApiResult, Document, HandoverData, HandoverRequest, PublishData, Publisher,
+    SyncData, Warning, terminal,
 };
 use kreisnetz_home::{EmbeddedMark, Home, reader};
 use serde::Serialize;
@@ -58,22 +58,8 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
 /// Syncs with a peer. A failure only prints a note.
 pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     let language = session.output.language;
-    let has_peer = AtomicBool::new(false);
     let has_timeout = session.global.timeout.is_some();
-    let give_up = async {
-        tokio::time::sleep(OFFLINE_AFTER).await;
-        if has_timeout || has_peer.load(Ordering::Relaxed) {
-            std::future::pending::<()>().await;
-        }
-        Failure::new(ErrorCode::Timeout).detail("sync")
-    };
-    let mut syncing = std::pin::pin!(async {
-        tokio::select! {
-            result = node.sync(|data| has_peer.store(data.peers > 0, Ordering::Relaxed)) => result,
-            failure = give_up => Err(failure),
-        }
-    });
-
+    let mut syncing = std::pin::pin!(sync_unless_offline(node, has_timeout));
     let result = match tokio::time::timeout(NOTE_DELAY, &mut syncing).await {
         Ok(result) => result,
         Err(_) => {
@@ -89,16 +75,38 @@ pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
     if let Err(failure) = result
         && failure.code() != ErrorCode::NodeStarting
     {
-        let why = args!["why" => failure.message(language)];
-        session
-            .output
-            .note(&language.text("note-not-compared", &why));
-        // Skip the default hints, since working offline is not an error.
-        if failure.context().contains_key("hint") {
-            for hint in failure.hints(language) {
-                let text = args!["text" => hint];
-                session.output.note(&language.text("failure-hint", &text));
-            }
+        note_not_compared(session, &failure);
+    }
+}
+
+/// Syncs, but gives up if no peer is connected after [`OFFLINE_AFTER`], unless `--timeout` is given.
+async fn sync_unless_offline(node: &Node, has_timeout: bool) -> ApiResult<SyncData> {
+    let has_peer = AtomicBool::new(false);
+    let give_up = async {
+        tokio::time::sleep(OFFLINE_AFTER).await;
+        if has_timeout || has_peer.load(Ordering::Relaxed) {
+            std::future::pending::<()>().await;
+        }
+    };
+    tokio::select! {
+        result = node.sync(|data| has_peer.store(data.peers > 0, Ordering::Relaxed)) => result,
+        () = give_up => Err(Failure::new(ErrorCode::Timeout).detail("sync")),
+    }
+}
+
+/// Tells the user why the command continues without a sync.
+fn note_not_compared(session: &mut Session<'_>, failure: &Failure) {
+    let language = session.output.language;
+    let why = args!["why" => failure.message(language)];
+    session
+        .output
+        .note(&language.text("note-not-compared", &why));
+
+    // Skip the default hints, since working offline is not an error.
+    if failure.context().contains_key("hint") {
+        for hint in failure.hints(language) {
+            let text = args!["text" => hint];
+            session.output.note(&language.text("failure-hint", &text));
         }
     }
 }
@@ -129,6 +137,24 @@ pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handov
     (data.seq > 0 || failure.is_some()).then_some(Handover { data, failure })
 }
 
+/// How far copying has got. A greater value means progress.
+#[derive(Clone, Copy, Default, PartialEq, PartialOrd)]
+struct Copied {
+    sent_bytes: u64,
+    /// Number of complete copies that peers hold, of the catalog and of each asset.
+    copies: usize,
+}
+
+impl Copied {
+    fn of(data: &HandoverData) -> Self {
+        let asset_copies: usize = data.assets.iter().map(|asset| asset.held_by.len()).sum();
+        Self {
+            sent_bytes: data.assets.iter().map(|asset| asset.sent_bytes).sum(),
+            copies: asset_copies + data.held_by.len(),
+        }
+    }
+}
+
 /// Waits until peers have copied everything, or until progress stalls.
 async fn wait(
     session: &mut Session<'_>,
@@ -143,8 +169,8 @@ async fn wait(
 
     let started = Instant::now();
     let mut pause = PAUSE_MIN;
-    let mut best = (0, 0);
-    let mut advanced = started;
+    let mut best = Copied::default();
+    let mut advanced_at = started;
     let mut bar: Option<Progress> = None;
     let result = loop {
         *data = match node.call(&HandoverRequest {}).await {
@@ -152,22 +178,20 @@ async fn wait(
             Err(failure) => break Err(failure),
         };
 
-        let sum = |field: fn(&HandoverAsset) -> u64| data.assets.iter().map(field).sum::<u64>();
-        let sent = sum(|asset| asset.sent_bytes);
-        let copies = sum(|asset| asset.held_by.len() as u64) + data.held_by.len() as u64;
-        if (sent, copies) > best {
-            best = (sent, copies);
-            advanced = Instant::now();
+        let copied = Copied::of(data);
+        if copied > best {
+            best = copied;
+            advanced_at = Instant::now();
         }
-        if advanced.elapsed() >= patience(data, stall_timeout) || started.elapsed() >= DURATION_MAX
-        {
+        let is_idle = advanced_at.elapsed() >= patience(data, stall_timeout);
+        if is_idle || started.elapsed() >= DURATION_MAX {
             break Ok(());
         }
 
-        let total = Some(sum(|asset| asset.total_bytes)).filter(|total| *total > 0);
+        let total = total_bytes(data);
         if total.is_some() || started.elapsed() >= NOTE_DELAY {
             bar.get_or_insert_with(|| Progress::start("handover", Unit::Bytes, total))
-                .update(&mut session.output, sent);
+                .update(&mut session.output, copied.sent_bytes);
         }
         tokio::time::sleep(pause).await;
         pause = PAUSE_MAX.min(2 * pause);
@@ -177,6 +201,12 @@ async fn wait(
         bar.finish(&mut session.output, is_complete(data));
     }
     result
+}
+
+/// Returns the size of the files to copy, or `None` if there are none.
+fn total_bytes(data: &HandoverData) -> Option<u64> {
+    let total: u64 = data.assets.iter().map(|asset| asset.total_bytes).sum();
+    (total > 0).then_some(total)
 }
 
 /// Returns how long to wait for further progress.

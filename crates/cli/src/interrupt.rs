@@ -51,43 +51,57 @@ pub(crate) fn install_handler(
             .find(|_| !LEFT_TO_CHILD.load(Ordering::SeqCst));
         IS_INTERRUPTED.store(true, Ordering::SeqCst);
 
-        let die = || drop(low_level::emulate_default_handler(SIGINT));
-        // A second thread ends the process if the cleanup hangs.
-        let (stopping, stopped) = std::sync::mpsc::channel::<()>();
-        let _ = std::thread::Builder::new().spawn(move || {
-            let _ = stopped.recv_timeout(STOP_TIMEOUT);
-            std::thread::sleep(CLEANUP_TIMEOUT);
-            die();
-        });
-        crate::embedded::stop_all();
-        drop(stopping);
-
-        // A background job would be stopped if it accessed the terminal.
-        if let Some(mut file) = terminal
-            && SECRET_VISIBLE.load(Ordering::SeqCst)
-            && tcgetpgrp(&file) == Ok(rustix::process::getpgrp())
-        {
-            let _ = file.write_all(b"\x1b[2J\x1b[?1049l");
+        stop_nodes_with_watchdog();
+        if let Some(terminal) = terminal {
+            erase_secret(terminal);
         }
         Scratch::remove_all();
-
-        let mut failure = Failure::new(ErrorCode::Interrupted);
-        if IS_HOME_NEW.load(Ordering::SeqCst) {
-            failure = failure.detail("connect");
-        }
-        let message = failure.message(language);
-        let document = if json {
-            serde_json::to_string(&failure).ok()
-        } else {
-            None
-        };
-        let _ = match document {
-            Some(document) => writeln!(io::stdout(), "{document}"),
-            None => writeln!(io::stderr(), "\n{message}"),
-        };
+        report_interruption(json, language);
         die();
     })?;
     Ok(())
+}
+
+/// Stops the in-process nodes, and starts a thread that ends the process if that or the cleanup
+/// after it hangs.
+fn stop_nodes_with_watchdog() {
+    let (stopping, stopped) = std::sync::mpsc::channel::<()>();
+    let _ = std::thread::Builder::new().spawn(move || {
+        let _ = stopped.recv_timeout(STOP_TIMEOUT);
+        std::thread::sleep(CLEANUP_TIMEOUT);
+        die();
+    });
+    crate::embedded::stop_all();
+    drop(stopping);
+}
+
+/// Clears and leaves the alternate screen, if it shows a secret.
+fn erase_secret(mut terminal: File) {
+    // A background job would be stopped if it accessed the terminal.
+    if SECRET_VISIBLE.load(Ordering::SeqCst)
+        && tcgetpgrp(&terminal) == Ok(rustix::process::getpgrp())
+    {
+        let _ = terminal.write_all(b"\x1b[2J\x1b[?1049l");
+    }
+}
+
+fn report_interruption(json: bool, language: Language) {
+    let mut failure = Failure::new(ErrorCode::Interrupted);
+    if IS_HOME_NEW.load(Ordering::SeqCst) {
+        failure = failure.detail("connect");
+    }
+
+    let message = failure.message(language);
+    if json && let Ok(document) = serde_json::to_string(&failure) {
+        let _ = writeln!(io::stdout(), "{document}");
+    } else {
+        let _ = writeln!(io::stderr(), "\n{message}");
+    }
+}
+
+/// Ends the process as an unhandled SIGINT would.
+fn die() {
+    let _ = low_level::emulate_default_handler(SIGINT);
 }
 
 /// If Ctrl-C was pressed, blocks until the process exits. This keeps the command from reporting

@@ -100,17 +100,15 @@ pub fn run_process(process: &mut Process<'_>) -> u8 {
 }
 
 fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
-    if process
-        .args
-        .first()
-        .is_some_and(|word| word == commands::completions::REQUEST)
-    {
+    let first_word = process.args.first();
+    if first_word.is_some_and(|word| word == commands::completions::REQUEST) {
         return commands::completions::complete(process);
     }
 
     let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
     // `config edit` fails with a hint, but `config edit --help` shows the help of `config`.
-    if !wants_help || commands::find_command(&process.args).is_none() {
+    let wants_command_help = wants_help && commands::find_command(&process.args).is_some();
+    if !wants_command_help {
         process.args = commands::synonyms::resolve(&process.args)
             .inspect_err(|_| invocation::try_drop_root(process))?;
     }
@@ -121,18 +119,19 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
             commands::help::print(process, command)
         });
     }
-    let error = match commands::parse(&process.args) {
-        Ok(matches) => {
-            return pager::run(process, command, |process| {
-                commands::dispatch(process, &matches)
-            });
-        }
-        Err(error) => error,
-    };
+    match commands::parse(&process.args) {
+        Ok(matches) => pager::run(process, command, |process| {
+            commands::dispatch(process, &matches)
+        }),
+        Err(error) => greet_or_fail(process, &error),
+    }
+}
 
+/// Greets a user who gave no command. Any other parse error is a failure.
+fn greet_or_fail(process: &mut Process<'_>, error: &clap::Error) -> Result<u8, Failure> {
     invocation::try_drop_root(process);
-    if !parse_errors::lacks_command(&error, &process.args) || process.has_arg(&["--json"]) {
-        return Err(parse_errors::failure(&error, &process.args));
+    if !parse_errors::lacks_command(error, &process.args) || process.has_arg(&["--json"]) {
+        return Err(parse_errors::failure(error, &process.args));
     }
     let mut output = Output::fallback(process, &GRAMMAR);
     output

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::i18n::{Language, args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, DerivedData, Warning};
 use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
 use kreisnetz_present::sheet::{self, Sheet};
@@ -44,13 +44,8 @@ pub(crate) fn write(
     let size_bytes = bytes.len() as u64;
     let content = match &file {
         None => Some(String::from_utf8(bytes).map_err(Failure::internal)?),
-        Some(_) if dry_run => None,
         Some(path) => {
-            if session.global.yes {
-                session.as_user(path, || replace(path, PLAIN_MODE, &bytes))?;
-            } else {
-                session.as_user(path, || write_new(path, PLAIN_MODE, &bytes))?;
-            }
+            save(session, path, &bytes)?;
             None
         }
     };
@@ -72,27 +67,39 @@ pub(crate) fn write(
     let language = session.output.language;
     if let (OutputFormat::Text, Some(content)) = (session.output.format, &response.data.content) {
         session.output.content(&response, content)?;
-        return Ok(0);
+    } else {
+        session
+            .output
+            .write_response(&response, || confirmation(&response.data, language))?;
+    }
+    Ok(0)
+}
+
+/// Writes the file, except in a dry run. Only `--yes` replaces an existing one.
+fn save(session: &Session<'_>, path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    if session.global.dry_run {
+        Ok(())
+    } else if session.global.yes {
+        session.as_user(path, || replace(path, PLAIN_MODE, bytes))
+    } else {
+        session.as_user(path, || write_new(path, PLAIN_MODE, bytes))
+    }
+}
+
+/// Returns the message that the file was written, or would be.
+fn confirmation(data: &DerivedData, language: Language) -> String {
+    let file = data.file.as_deref().unwrap_or_default();
+    let args = args!["file" => file, "size" => size(language, data.bytes)];
+    if data.dry_run {
+        return language.text("derived-would", &args);
     }
 
-    session.output.write_response(&response, || {
-        let key = if dry_run {
-            "derived-would"
-        } else {
-            "derived-done"
-        };
-        let file = response.data.file.as_deref().unwrap_or_default();
-        let message = language.text(
-            key,
-            &args!["file" => file, "size" => size(language, size_bytes)],
-        );
-        if format == "docx" && !dry_run {
-            format!("{message}\n{}", language.say("paper-written"))
-        } else {
-            message
-        }
-    })?;
-    Ok(0)
+    let message = language.text("derived-done", &args);
+    if data.format == "docx" {
+        format!("{message}\n{}", language.say("paper-written"))
+    } else {
+        message
+    }
 }
 
 #[cfg(test)]

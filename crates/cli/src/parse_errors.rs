@@ -14,25 +14,10 @@ use crate::shell::shell_quote;
 pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     let command = find_command(words);
     let failure = match error.kind() {
-        ErrorKind::InvalidSubcommand => {
-            let first = positionals(words).first().map(|index| &words[*index]);
-            if let Some(reference) = first.filter(|word| command.is_none() && word.contains('/')) {
-                return Failure::new(ErrorCode::UnknownCommand)
-                    .with("command", reference)
-                    .hint("use")
-                    .with("instead", format!("show {}", shell_quote(reference)));
-            }
-            return unknown_command(&invalid_command(error, words), command);
-        }
+        ErrorKind::InvalidSubcommand => invalid_subcommand(error, command, words),
         ErrorKind::UnknownArgument => {
             let argument = context_text(error, ContextKind::InvalidArg);
-            return match command.and_then(|command| without_flag(&argument, command, words)) {
-                Some(line) => usage("unknown_flag")
-                    .with("flag", argument)
-                    .hint("nearest")
-                    .with("nearest", format!("kreisnetz {line}")),
-                None => unknown_argument(&argument, command),
-            };
+            unknown_argument(&argument, command, words)
         }
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             missing("COMMAND")
@@ -72,6 +57,21 @@ fn missing(what: &str) -> Failure {
     usage("missing").with("missing", what.trim_matches(['<', '>', '[', ']', '.', ',']))
 }
 
+/// Returns the error for a word that is no command. Suggests `show` if it is an entry reference.
+fn invalid_subcommand(error: &clap::Error, command: Option<&str>, words: &[String]) -> Failure {
+    let first = positionals(words).first().map(|index| &words[*index]);
+    if command.is_none()
+        && let Some(reference) = first
+        && reference.contains('/')
+    {
+        return Failure::new(ErrorCode::UnknownCommand)
+            .with("command", reference)
+            .hint("use")
+            .with("instead", format!("show {}", shell_quote(reference)));
+    }
+    unknown_command(&invalid_command(error, words), command)
+}
+
 fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     let action = command.map(|command| format!("{command} {name}"));
     let candidates: Vec<String> = match command {
@@ -106,52 +106,67 @@ fn without_flag(flag: &str, command: &str, words: &[String]) -> Option<String> {
     }
 }
 
-fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
-    let name = argument.split('=').next().unwrap_or(argument);
-    if !argument.starts_with('-') {
-        return match command {
-            // If the command has subcommands, treat the extra word as an unknown subcommand.
-            Some(command) if !actions(command).is_empty() => {
-                unknown_command(argument, Some(command))
-            }
-            _ => extra_argument(argument, command),
-        };
+fn unknown_argument(argument: &str, command: Option<&str>, words: &[String]) -> Failure {
+    if let Some(line) = command.and_then(|command| without_flag(argument, command, words)) {
+        return usage("unknown_flag")
+            .with("flag", argument)
+            .hint("nearest")
+            .with("nearest", format!("kreisnetz {line}"));
     }
+    if argument.starts_with('-') {
+        return unknown_flag(argument, command);
+    }
+    match command {
+        // If the command has subcommands, treat the extra word as an unknown subcommand.
+        Some(command) if !actions(command).is_empty() => unknown_command(argument, Some(command)),
+        _ => extra_argument(argument, command),
+    }
+}
 
+fn unknown_flag(argument: &str, command: Option<&str>) -> Failure {
+    let name = argument.split('=').next().unwrap_or(argument);
     let failure = usage("unknown_flag").with("flag", name);
+    match suggestion_for_flag(name, command) {
+        Some(suggestion) => failure.hint("nearest").with("nearest", suggestion),
+        None => failure,
+    }
+}
+
+/// Returns the flag or command line that the user may have meant by the unknown flag `name`.
+fn suggestion_for_flag(name: &str, command: Option<&str>) -> Option<String> {
     let word = name.trim_start_matches('-');
     let is_list = View::by_name(word).is_some() || ["installed", "upgradable"].contains(&word);
     if is_list && matches!(command, Some("list" | "search" | "show")) {
-        return failure
-            .hint("nearest")
-            .with("nearest", format!("kreisnetz list {word}"));
+        return Some(format!("kreisnetz list {word}"));
     }
+    if word == "output" && command.is_some_and(has_output_flag) {
+        return Some("-o".to_owned());
+    }
+    if let Some(flag) = similar_flag(name, command) {
+        return Some(flag);
+    }
+    // Properties such as open source are searchable as words.
+    if word.len() > 2 && matches!(command, Some("search" | "list")) {
+        return Some(format!("kreisnetz search WORDS {}", shell_quote(word)));
+    }
+    None
+}
 
-    let has_output = |command: &clap::Command| {
-        command
-            .get_arguments()
-            .any(|flag| flag.get_short() == Some('o'))
+fn has_output_flag(command: &str) -> bool {
+    let Some(command) = GRAMMAR.find_subcommand(command) else {
+        return false;
     };
-    if word == "output"
-        && command
-            .and_then(|name| GRAMMAR.find_subcommand(name))
-            .is_some_and(has_output)
-    {
-        return failure.hint("nearest").with("nearest", "-o");
-    }
+    command
+        .get_arguments()
+        .any(|flag| flag.get_short() == Some('o'))
+}
 
+/// Returns the flag of `command` that `name` is a synonym or a typo of.
+fn similar_flag(name: &str, command: Option<&str>) -> Option<String> {
     let flags = flags(command);
     let synonym =
         synonyms::flag(name).and_then(|own| flags.iter().find(|flag| *flag == own).cloned());
-    match synonym.or_else(|| nearest(name, flags.into_iter())) {
-        Some(nearest) => failure.hint("nearest").with("nearest", nearest),
-        // Properties such as open source are searchable as words.
-        None if word.len() > 2 && matches!(command, Some("search" | "list")) => {
-            let line = format!("kreisnetz search WORDS {}", shell_quote(word));
-            failure.hint("nearest").with("nearest", line)
-        }
-        None => with_command(failure, command),
-    }
+    synonym.or_else(|| nearest(name, flags.into_iter()))
 }
 
 fn extra_argument(argument: &str, command: Option<&str>) -> Failure {
@@ -162,18 +177,11 @@ fn extra_argument(argument: &str, command: Option<&str>) -> Failure {
         Some("init") => format!("init --county {word}"),
         Some("status") => format!("show {word}"),
         Some("invite") => "invite".to_owned(),
-        _ => return with_command(failure, command),
+        _ => return failure,
     };
     failure
         .hint("nearest")
         .with("nearest", format!("kreisnetz {meant}"))
-}
-
-fn with_command(failure: Failure, command: Option<&str>) -> Failure {
-    match command {
-        Some(command) => failure.hint("command").with("command", command),
-        None => failure,
-    }
 }
 
 fn invalid_value(error: &clap::Error) -> Failure {

@@ -76,12 +76,7 @@ pub(super) fn resolve(
     is_terminal: bool,
     text: &str,
 ) -> Result<Resolved, Failure> {
-    // `03360` and `3360` are county keys (AGS), not row numbers.
-    let row = text
-        .parse::<usize>()
-        .ok()
-        .filter(|row| !text.starts_with('0') && *row <= ROWS_MAX);
-    let Some(row) = row else {
+    let Some(row) = parse_row_number(text) else {
         return Ok(Resolved {
             reference: text.to_owned(),
             list: None,
@@ -94,22 +89,36 @@ pub(super) fn resolve(
             .hint("row"));
     }
 
-    let rows = read_text(&path(home), BYTES_MAX)
-        .ok()
-        .and_then(|text| serde_json::from_str::<Rows>(&text).ok());
-    let fresh = rows.filter(|rows| (0..=TTL_SECS).contains(&(now.unix() - rows.at.unix())));
-    let resolved = fresh.and_then(|rows| {
-        let reference = rows.refs.into_iter().nth(row.checked_sub(1)?)?;
-        Some(Resolved {
-            reference,
-            list: Some(rows.list),
-        })
-    });
-    resolved.ok_or_else(|| {
+    look_up(home, now, row).ok_or_else(|| {
         Failure::new(ErrorCode::Usage)
             .detail("row")
             .with("row", row)
             .hint("row")
+    })
+}
+
+fn parse_row_number(text: &str) -> Option<usize> {
+    let number: usize = text.parse().ok()?;
+    // `03360` and `3360` are county keys (AGS), not row numbers.
+    if text.starts_with('0') || number > ROWS_MAX {
+        return None;
+    }
+    Some(number)
+}
+
+/// Returns the 1-based `row` of the last list, unless that list has expired.
+fn look_up(home: &Path, now: Moment, row: usize) -> Option<Resolved> {
+    let text = read_text(&path(home), BYTES_MAX).ok()?;
+    let rows: Rows = serde_json::from_str(&text).ok()?;
+    let age = now.unix() - rows.at.unix();
+    if !(0..=TTL_SECS).contains(&age) {
+        return None;
+    }
+
+    let reference = rows.refs.into_iter().nth(row.checked_sub(1)?)?;
+    Some(Resolved {
+        reference,
+        list: Some(rows.list),
     })
 }
 

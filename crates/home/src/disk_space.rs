@@ -104,11 +104,13 @@ impl DiskSpace {
         }
 
         let missing = bytes - reserved;
-        if missing == 0
-            || self
-                .disk()
-                .is_none_or(|disk| disk.free < disk.others_min() + missing)
-        {
+        if missing == 0 {
+            return Ok(());
+        }
+        let has_room = self
+            .disk()
+            .is_some_and(|disk| disk.free >= disk.others_min() + missing);
+        if !has_room {
             return Ok(());
         }
 
@@ -118,14 +120,7 @@ impl DiskSpace {
             .mode(SECRET_MODE)
             .open(&self.reserve)?;
         match preallocate(file, reserved, bytes) {
-            Err(error)
-                if matches!(
-                    error.kind(),
-                    ErrorKind::StorageFull | ErrorKind::QuotaExceeded
-                ) =>
-            {
-                self.shrink(reserved)
-            }
+            Err(error) if is_out_of_space(&error) => self.shrink(reserved),
             filled => filled,
         }
     }
@@ -147,6 +142,13 @@ impl DiskSpace {
     fn disk(&self) -> Option<Disk> {
         Disk::containing(self.reserve.parent()?)
     }
+}
+
+fn is_out_of_space(error: &io::Error) -> bool {
+    matches!(
+        error.kind(),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded
+    )
 }
 
 /// Whether the disk that contains `folder` is too full to start a write.

@@ -46,29 +46,10 @@ impl Failpoint {
             std::thread::sleep(Duration::MAX);
         }
 
-        let Some(delay) = self
-            .action()
-            .and_then(|micros| micros.parse().ok())
-            .map(Duration::from_micros)
-        else {
-            return write();
-        };
-
-        let is_writing = Arc::new(Mutex::new(true));
-        let seen = Arc::clone(&is_writing);
-        std::thread::spawn(move || {
-            std::thread::sleep(delay);
-            // The writer takes this lock when it is done, so the kill cannot happen after the write
-            // returns.
-            let is_writing = seen.lock().unwrap_or_else(PoisonError::into_inner);
-            if *is_writing && kill_process(getpid(), Signal::KILL).is_ok() {
-                std::thread::sleep(Duration::MAX);
-            }
-        });
-
-        let written = write();
-        *is_writing.lock().unwrap_or_else(PoisonError::into_inner) = false;
-        written
+        match self.action().and_then(|action| action.parse().ok()) {
+            Some(micros) => kill_during(write, Duration::from_micros(micros)),
+            None => write(),
+        }
     }
 
     /// Whether a test has asked writes to wait at this failpoint.
@@ -90,4 +71,23 @@ impl Failpoint {
             Self::IndexCommit => "index-commit",
         }
     }
+}
+
+/// Runs `write`, and kills the process if it is still running after `delay`.
+fn kill_during<T>(write: impl FnOnce() -> T, delay: Duration) -> T {
+    let is_writing = Arc::new(Mutex::new(true));
+    let seen = Arc::clone(&is_writing);
+    std::thread::spawn(move || {
+        std::thread::sleep(delay);
+        // The writer takes this lock when it is done, so the kill cannot happen after the write
+        // returns.
+        let is_writing = seen.lock().unwrap_or_else(PoisonError::into_inner);
+        if *is_writing && kill_process(getpid(), Signal::KILL).is_ok() {
+            std::thread::sleep(Duration::MAX);
+        }
+    });
+
+    let written = write();
+    *is_writing.lock().unwrap_or_else(PoisonError::into_inner) = false;
+    written
 }

@@ -246,15 +246,16 @@ impl Home {
         let gid = Gid::from_raw(owner.unprivileged_group());
 
         // These calls affect only this thread, but `exec` ends all others.
-        let error = set_thread_groups(&groups)
+        let switched = set_thread_groups(&groups)
             .and_then(|()| set_thread_res_gid(Gid::from_raw(user.primary_group_id()), gid, gid))
-            .and_then(|()| set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid))
-            .map_or_else(Into::into, |()| {
-                Command::new(SELF_EXE)
-                    .args(std::env::args_os().skip(1))
-                    .arg0("kreisnetz")
-                    .exec()
-            });
+            .and_then(|()| set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid));
+        let error = match switched {
+            Ok(()) => Command::new(SELF_EXE)
+                .args(std::env::args_os().skip(1))
+                .arg0("kreisnetz")
+                .exec(),
+            Err(errno) => errno.into(),
+        };
         Err(owner.exec_failure(&error))
     }
 

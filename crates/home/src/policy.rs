@@ -187,19 +187,29 @@ fn apply_decision(
         Decision::Forget => (None, &["allow", "block", "ignored"]),
     };
 
-    for list in remove_from.iter().copied().chain(add_to) {
-        let item = document
-            .entry(list)
-            .or_insert_with(|| toml_edit::value(Array::new()));
-        let ids = item
-            .as_array_mut()
-            .ok_or_else(|| format!("{list} must be an array"))?;
-        ids.retain(|existing| existing.as_str() != Some(&id));
-        if add_to == Some(list) {
-            ids.push(id.as_str());
-        }
+    for list in remove_from {
+        remove_from_list(&mut document, list, &id)?;
+    }
+    if let Some(list) = add_to {
+        remove_from_list(&mut document, list, &id)?.push(id.as_str());
     }
     Ok(document.to_string())
+}
+
+/// Removes `id` from `list` and returns that list. A missing list is created.
+fn remove_from_list<'a>(
+    document: &'a mut DocumentMut,
+    list: &str,
+    id: &str,
+) -> Result<&'a mut Array, String> {
+    let item = document
+        .entry(list)
+        .or_insert_with(|| toml_edit::value(Array::new()));
+    let ids = item
+        .as_array_mut()
+        .ok_or_else(|| format!("{list} must be an array"))?;
+    ids.retain(|existing| existing.as_str() != Some(id));
+    Ok(ids)
 }
 
 fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {

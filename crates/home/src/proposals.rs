@@ -81,62 +81,69 @@ pub struct Listing {
     pub damaged: Vec<PathBuf>,
 }
 
-/// Reads all proposals.
-pub fn list(home: &Path) -> Listing {
-    #[derive(Deserialize)]
-    struct Stored {
-        summary: Summary,
-        #[serde(rename = "values")]
-        _values: BTreeMap<String, String>,
+/// The part of a proposal's file that a listing needs.
+#[derive(Deserialize)]
+struct Stored {
+    summary: Summary,
+    #[serde(rename = "values")]
+    _values: BTreeMap<String, String>,
+}
+
+#[derive(Deserialize)]
+struct Summary {
+    kind: String,
+    title: String,
+    editors: Vec<String>,
+    state: String,
+    changed: Moment,
+}
+
+impl Summary {
+    /// Identifies the last change of the proposal `id`.
+    fn event(&self, id: &str) -> String {
+        format!("{id} {}", self.changed)
     }
 
-    #[derive(Deserialize)]
-    struct Summary {
-        kind: String,
-        title: String,
-        editors: Vec<String>,
-        state: String,
-        changed: Moment,
-    }
-
-    let event = |summary: &Summary, id: &str| format!("{id} {}", summary.changed);
-
-    let mut submitted = Vec::new();
-    let mut returned = BTreeSet::new();
-    let mut damaged = Vec::new();
-    let ids = ids(home).inspect_err(|_| damaged.push(home.join(FOLDER)));
-    for id in ids.unwrap_or_default() {
-        let Ok(stored) = read::<Stored>(home, &id) else {
-            damaged.extend(path(home, &id));
-            continue;
-        };
-        let Some(Stored { summary, .. }) = stored else {
-            continue;
-        };
-        if summary.state == "returned" {
-            returned.insert(event(&summary, &id));
-        } else if summary.state == "submitted" {
-            submitted.push((summary, id));
+    fn into_item(self, id: String) -> ProposalItem {
+        let kind = (!self.kind.is_empty()).then_some(self.kind);
+        let title = (!self.title.is_empty()).then(|| self.title.as_str().into());
+        let author = self.editors.first().map_or("", String::as_str);
+        ProposalItem {
+            id,
+            kind,
+            title,
+            author: author.into(),
+            proposed: self.changed.day(),
         }
     }
+}
 
-    damaged.sort();
-    submitted.sort_by_key(|(summary, id)| (summary.changed, id.clone()));
-    let events = submitted
-        .iter()
-        .map(|(summary, id)| event(summary, id))
-        .collect();
-    let items = submitted.into_iter().map(|(summary, id)| ProposalItem {
-        id,
-        kind: Some(summary.kind).filter(|kind| !kind.is_empty()),
-        title: (!summary.title.is_empty()).then(|| summary.title.as_str().into()),
-        author: summary.editors.first().map_or("", String::as_str).into(),
-        proposed: summary.changed.day(),
-    });
-    Listing {
-        waiting: items.collect(),
-        submitted: events,
-        returned,
-        damaged,
+/// Reads all proposals.
+pub fn list(home: &Path) -> Listing {
+    let mut listing = Listing::default();
+    let Ok(ids) = ids(home) else {
+        listing.damaged.push(home.join(FOLDER));
+        return listing;
+    };
+
+    let mut summaries = Vec::new();
+    for id in ids {
+        match read::<Stored>(home, &id) {
+            Ok(Some(stored)) => summaries.push((stored.summary, id)),
+            Ok(None) => {}
+            Err(_) => listing.damaged.extend(path(home, &id)),
+        }
     }
+    listing.damaged.sort();
+    summaries.sort_by_key(|(summary, id)| (summary.changed, id.clone()));
+
+    for (summary, id) in summaries {
+        if summary.state == "returned" {
+            listing.returned.insert(summary.event(&id));
+        } else if summary.state == "submitted" {
+            listing.submitted.insert(summary.event(&id));
+            listing.waiting.push(summary.into_item(id));
+        }
+    }
+    listing
 }

@@ -128,25 +128,27 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
         None => {}
     }
 
-    let code = match error.kind() {
-        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => ErrorCode::PermissionDenied,
-        ErrorKind::AlreadyExists => ErrorCode::Exists,
-        ErrorKind::NotFound => ErrorCode::NotFound,
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => ErrorCode::DiskFull,
-        _ => ErrorCode::Internal,
-    };
-    match code {
-        ErrorCode::NotFound => {
-            let failure = Failure::new(code).hint("file").with("file", path.display());
-            match path
-                .parent()
-                .filter(|folder| *folder != Path::new("") && !folder.exists())
-            {
-                Some(folder) => failure.detail("no_folder").with("parent", folder.display()),
-                None => failure,
-            }
+    let at_path = |code: ErrorCode| Failure::new(code).with("path", path.display());
+    match error.kind() {
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
+            at_path(ErrorCode::PermissionDenied)
         }
-        ErrorCode::Internal => Failure::internal(format!("{}: {error}", path.display())),
-        code => Failure::new(code).with("path", path.display()),
+        ErrorKind::AlreadyExists => at_path(ErrorCode::Exists),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => at_path(ErrorCode::DiskFull),
+        ErrorKind::NotFound => not_found(path),
+        _ => Failure::internal(format!("{}: {error}", path.display())),
+    }
+}
+
+/// Returns the error for a missing file. It names the folder if that is missing too.
+fn not_found(path: &Path) -> Failure {
+    let failure = Failure::new(ErrorCode::NotFound)
+        .hint("file")
+        .with("file", path.display());
+    match path.parent() {
+        Some(folder) if folder != Path::new("") && !folder.exists() => {
+            failure.detail("no_folder").with("parent", folder.display())
+        }
+        _ => failure,
     }
 }

@@ -107,17 +107,16 @@ pub(super) fn walk<E: From<ArchiveError>>(
     mut visit: impl FnMut(&str, u64, &mut dyn Read) -> Result<(), E>,
 ) -> Result<String, E> {
     let mut tar = tar::Archive::new(io::BufReader::new(file));
-    let mut found = BTreeMap::new();
+    let mut found = FoundMembers::default();
     let mut sums = None;
     let mut long_name = None;
-    let mut listed = 0;
 
     // Use raw mode, because `tar` otherwise reads extension headers into memory. A file that
     // occupies 4 KB on disk can contain 2 GB of such headers.
     for member in tar.entries().map_err(classify_error)?.raw(true) {
         // If the file ends inside a header other than the first, the backup is truncated.
         let mut member = member.map_err(|error| {
-            if found.is_empty() || is_block_aligned(file) {
+            if found.sums.is_empty() || is_block_aligned(file) {
                 classify_error(error)
             } else {
                 ArchiveError::Truncated
@@ -139,34 +138,55 @@ pub(super) fn walk<E: From<ArchiveError>>(
             continue;
         }
 
-        let mut source = HashingReader {
-            source: &mut member,
-            hasher: Sha256::new(),
-            bytes: 0,
-        };
-        visit(&name, bytes, &mut source)?;
-        // Hash any bytes that `take` left unread.
-        io::copy(&mut source, &mut io::sink()).map_err(classify_error)?;
-        if source.bytes != bytes {
-            return Err(ArchiveError::Truncated.into());
-        }
-
-        let sum = hex::encode(source.hasher.finalize());
-        listed += (sum.len() + name.len()) as u64;
-        if found.insert(name.clone(), sum).is_some()
-            || found.len() > MEMBERS_MAX
-            || listed > SUMS_BYTES_MAX
-        {
-            return Err(ArchiveError::Malformed(format!(
-                "duplicate member {name}, or too many members"
-            ))
-            .into());
-        }
+        let sum = checksum_after(&mut member, bytes, |source| visit(&name, bytes, source))?;
+        found.add(&name, sum)?;
     }
 
     let sums = sums.ok_or(ArchiveError::Truncated)?;
-    verify_checksums(&found, &sums)?;
+    verify_checksums(&found.sums, &sums)?;
     Ok(sums)
+}
+
+/// The members that have been read from an archive.
+#[derive(Default)]
+struct FoundMembers {
+    /// The actual checksum of each member, by name.
+    sums: BTreeMap<String, String>,
+    /// Total length of the names and checksums.
+    bytes: u64,
+}
+
+impl FoundMembers {
+    /// Records a member. Fails if it is a duplicate or exceeds the limits.
+    fn add(&mut self, name: &str, sum: String) -> Result<(), ArchiveError> {
+        self.bytes += (sum.len() + name.len()) as u64;
+        let is_duplicate = self.sums.insert(name.to_owned(), sum).is_some();
+        if is_duplicate || self.sums.len() > MEMBERS_MAX || self.bytes > SUMS_BYTES_MAX {
+            let why = format!("duplicate member {name}, or too many members");
+            return Err(ArchiveError::Malformed(why));
+        }
+        Ok(())
+    }
+}
+
+/// Lets `visit` read a member of `bytes` bytes, then returns the checksum of the whole member.
+fn checksum_after<E: From<ArchiveError>>(
+    member: impl Read,
+    bytes: u64,
+    visit: impl FnOnce(&mut dyn Read) -> Result<(), E>,
+) -> Result<String, E> {
+    let mut source = HashingReader {
+        source: member,
+        hasher: Sha256::new(),
+        bytes: 0,
+    };
+    visit(&mut source)?;
+    // Hash any bytes that `visit` left unread.
+    io::copy(&mut source, &mut io::sink()).map_err(classify_error)?;
+    if source.bytes != bytes {
+        return Err(ArchiveError::Truncated.into());
+    }
+    Ok(hex::encode(source.hasher.finalize()))
 }
 
 /// Whether the file size is a multiple of the tar block size.

@@ -3,16 +3,18 @@
 use std::fs::File;
 use std::io::BufReader;
 use std::io::{BufWriter, Seek, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
 use kreisnetz_home::Home;
 use kreisnetz_home::identity_file;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::files::AssetFiles;
 
 use super::archive::Writer;
 use super::files;
-use super::members::list_members;
+use super::members::{Member, list_members};
 use super::{CATALOG, METADATA, Metadata, SCHEMA};
 use crate::backup::verify::VerifiedBackup;
 use kreisnetz_home::config::LoadedConfig;
@@ -30,7 +32,6 @@ pub fn create(
     target: &Path,
     now: Moment,
 ) -> Result<BackupData, Failure> {
-    let failed = |error: std::io::Error| io_failure(target, &error);
     let metadata = Metadata {
         schema: SCHEMA.to_owned(),
         slug: slug.to_owned(),
@@ -42,49 +43,23 @@ pub fn create(
 
     let home = Home::new(loaded.home());
     let own = identity_file::read(&home.identity())?.publisher();
-    catalog.rewind().map_err(failed)?;
-    let bundle = kreisnetz_bundle::Reader::open(BufReader::new(&catalog));
-    let found = bundle
-        .map_err(Failure::internal)?
-        .find(&own)
-        .map_err(Failure::internal)?;
-    let entries = found
-        .iter()
-        .flat_map(|(_, update)| update.entries().values());
-    let assets = files::assets(own, entries);
+    catalog
+        .rewind()
+        .map_err(|error| io_failure(target, &error))?;
+    let assets = declared_assets(&catalog, own)?;
+    let contents = Contents {
+        metadata,
+        catalog,
+        members: members.files,
+        blobs: home.blobs(),
+        assets,
+    };
 
     let mut output = AtomicFile::create(target, SECRET_MODE)?;
-    let lacking_files = {
-        let Some(file) = output.file() else {
-            return Err(Failure::internal("temporary file is not open"));
-        };
-        let mut writer = Writer::new(
-            BufWriter::new(file),
-            u64::try_from(now.unix()).unwrap_or_default(),
-        );
-
-        writer
-            .append_member(METADATA, metadata.len() as u64, &metadata[..])
-            .map_err(failed)?;
-        catalog.rewind().map_err(failed)?;
-        let bytes = catalog.metadata().map_err(failed)?.len();
-        writer
-            .append_member(CATALOG, bytes, &mut catalog)
-            .map_err(failed)?;
-
-        for member in &members.files {
-            let member_failed = |error: std::io::Error| io_failure(&member.path, &error);
-            let source = open_file(&member.path).map_err(member_failed)?;
-            let bytes = source.metadata().map_err(member_failed)?.len();
-            writer
-                .append_member(&member.name, bytes, source)
-                .map_err(member_failed)?;
-        }
-
-        let lacking = files::append(&mut writer, &home.blobs(), &assets, target)?;
-        writer.finish().map_err(failed)?.flush().map_err(failed)?;
-        lacking
+    let Some(file) = output.file() else {
+        return Err(Failure::internal("temporary file is not open"));
     };
+    let lacking_files = contents.write(file, target, now)?;
 
     // Read the file back to detect corruption now, rather than during a restore.
     let verified = VerifiedBackup::open(output.path())?.data;
@@ -95,4 +70,62 @@ pub fn create(
         lacking_files,
         ..verified
     })
+}
+
+/// Returns the files that the entries of `own` in the bundle `catalog` declare.
+fn declared_assets(catalog: &File, own: PublisherId) -> Result<Vec<AssetFiles>, Failure> {
+    let mut bundle =
+        kreisnetz_bundle::Reader::open(BufReader::new(catalog)).map_err(Failure::internal)?;
+    let found = bundle.find(&own).map_err(Failure::internal)?;
+    let entries = found
+        .iter()
+        .flat_map(|(_, update)| update.entries().values());
+    Ok(files::assets(own, entries))
+}
+
+/// Everything that goes into a backup.
+struct Contents {
+    metadata: Vec<u8>,
+    catalog: File,
+    members: Vec<Member>,
+    /// The folder of the blob store, which has the files of `assets`.
+    blobs: PathBuf,
+    assets: Vec<AssetFiles>,
+}
+
+impl Contents {
+    /// Writes the archive to `file`, which will become `target`. Returns the slugs of the assets
+    /// that lack files.
+    fn write(
+        mut self,
+        file: &mut File,
+        target: &Path,
+        now: Moment,
+    ) -> Result<Vec<String>, Failure> {
+        let failed = |error: std::io::Error| io_failure(target, &error);
+        let mtime = u64::try_from(now.unix()).unwrap_or_default();
+        let mut writer = Writer::new(BufWriter::new(file), mtime);
+
+        writer
+            .append_member(METADATA, self.metadata.len() as u64, &self.metadata[..])
+            .map_err(failed)?;
+        self.catalog.rewind().map_err(failed)?;
+        let bytes = self.catalog.metadata().map_err(failed)?.len();
+        writer
+            .append_member(CATALOG, bytes, &mut self.catalog)
+            .map_err(failed)?;
+        for member in &self.members {
+            append_file(&mut writer, member).map_err(|error| io_failure(&member.path, &error))?;
+        }
+        let lacking = files::append(&mut writer, &self.blobs, &self.assets, target)?;
+
+        writer.finish().map_err(failed)?.flush().map_err(failed)?;
+        Ok(lacking)
+    }
+}
+
+fn append_file(writer: &mut Writer<impl Write>, member: &Member) -> std::io::Result<()> {
+    let source = open_file(&member.path)?;
+    let bytes = source.metadata()?.len();
+    writer.append_member(&member.name, bytes, source)
 }

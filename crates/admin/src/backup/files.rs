@@ -4,7 +4,7 @@
 //! member has the same content.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use kreisnetz_blobs::{Blob, BlobStore, read_manifest, stored_path};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_home::{io_failure, open_file};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::files::{AssetFiles, OwnFiles, write_failure};
 
 use super::FILES_PREFIX;
@@ -63,23 +63,37 @@ pub(super) fn append(
                 .map_err(failed)?;
         }
 
-        for file in manifest.files() {
-            let sum = hex::encode(file.sha256());
-            if present.contains(&sum) {
-                continue;
-            }
-            let Ok(source) = open_file(&stored_path(blobs, file)) else {
-                lacking.insert(slug.clone());
-                continue;
-            };
-            writer
-                .append_member(&format!("{FILES_PREFIX}{sum}"), file.size(), source)
-                .map_err(failed)?;
-            present.insert(sum);
+        let is_complete = append_blobs(writer, blobs, &manifest, &mut present).map_err(failed)?;
+        if !is_complete {
+            lacking.insert(slug);
         }
     }
 
     Ok(lacking.into_iter().collect())
+}
+
+/// Appends the files of `manifest` whose checksums are not yet `present`. Returns `false` if the
+/// blob store lacks one.
+fn append_blobs(
+    writer: &mut Writer<impl Write>,
+    blobs: &Path,
+    manifest: &Manifest,
+    present: &mut BTreeSet<String>,
+) -> io::Result<bool> {
+    let mut is_complete = true;
+    for file in manifest.files() {
+        let sum = hex::encode(file.sha256());
+        if present.contains(&sum) {
+            continue;
+        }
+        let Ok(source) = open_file(&stored_path(blobs, file)) else {
+            is_complete = false;
+            continue;
+        };
+        writer.append_member(&format!("{FILES_PREFIX}{sum}"), file.size(), source)?;
+        present.insert(sum);
+    }
+    Ok(is_complete)
 }
 
 impl VerifiedBackup {
@@ -89,6 +103,29 @@ impl VerifiedBackup {
         store: &Arc<BlobStore>,
         assets: &[AssetFiles],
     ) -> Result<(), Failure> {
+        let manifests = self.read_manifests(assets)?;
+        self.import_blobs(store, &manifests)?;
+
+        for asset in assets {
+            let Some(manifest) = manifests.get(&asset.summary.digest) else {
+                continue;
+            };
+            let is_complete = manifest
+                .files()
+                .iter()
+                .all(|file| store.is_complete(&file.into()));
+            if is_complete {
+                let (own, slug) = &asset.subject;
+                OwnFiles::new(Arc::clone(store)).import_with(*own, slug, manifest, |file| {
+                    store.read(file).map_err(Failure::internal)
+                })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Reads those manifests of `assets` that the backup has.
+    fn read_manifests(&self, assets: &[AssetFiles]) -> Result<BTreeMap<Digest, Manifest>, Failure> {
         let wanted: BTreeSet<_> = assets.iter().map(manifest_name).collect();
         let mut manifests = BTreeMap::new();
         self.walk(|name, size, member| {
@@ -100,7 +137,15 @@ impl VerifiedBackup {
             }
             Ok(())
         })?;
+        Ok(manifests)
+    }
 
+    /// Copies the members whose content one of the `manifests` lists into `store`.
+    fn import_blobs(
+        &self,
+        store: &Arc<BlobStore>,
+        manifests: &BTreeMap<Digest, Manifest>,
+    ) -> Result<(), Failure> {
         let files = manifests.values().flat_map(Manifest::files);
         let mut blobs: BTreeMap<_, _> = files
             .map(|file| (hex::encode(file.sha256()), Blob::from(file)))
@@ -120,20 +165,6 @@ impl VerifiedBackup {
         store
             .finish(&imported)
             .map_err(|error| write_failure(&error))?;
-
-        for asset in assets {
-            if let Some(manifest) = manifests.get(&asset.summary.digest)
-                && manifest
-                    .files()
-                    .iter()
-                    .all(|file| store.is_complete(&file.into()))
-            {
-                let (own, slug) = &asset.subject;
-                OwnFiles::new(Arc::clone(store)).import_with(*own, slug, manifest, |file| {
-                    store.read(file).map_err(Failure::internal)
-                })?;
-            }
-        }
         Ok(())
     }
 }

@@ -71,26 +71,7 @@ impl VerifiedBackup {
             .map_err(|error| io_failure(path, &error))?
             .len();
 
-        let mut metadata = None;
-        let mut report = None;
-        let mut members = 0;
-        let result = walk(&file, |name, bytes, source| {
-            members += 1;
-            match name {
-                METADATA => {
-                    let text = read_string(source, bytes, IN_MEMORY_BYTES_MAX)?;
-                    metadata = Some(parse_metadata(&text)?);
-                }
-                CATALOG => report = Some(verify_catalog(source)?),
-                name if is_restorable(name) || name.starts_with(FILES_PREFIX) => {}
-                name => {
-                    let why = format!("{name:?} is not allowed in a backup");
-                    return Err(ArchiveError::Malformed(why).into());
-                }
-            }
-            Ok::<_, WalkError>(())
-        });
-        let sums = result.map_err(|broken| broken.into_failure(path))?;
+        let contents = scan(&file).map_err(|broken| broken.into_failure(path))?;
 
         let incomplete = || {
             Failure::new(ErrorCode::ImportInvalid)
@@ -98,7 +79,8 @@ impl VerifiedBackup {
                 .with("file", path.display())
                 .with("why", "required members are missing")
         };
-        let (metadata, report) = metadata.zip(report).ok_or_else(incomplete)?;
+        let metadata = contents.metadata.ok_or_else(incomplete)?;
+        let report = contents.report.ok_or_else(incomplete)?;
         let own = match report.catalogs.as_slice() {
             [own] if report.is_valid() => own,
             _ => return Err(invalid_catalog(path.display())),
@@ -114,14 +96,14 @@ impl VerifiedBackup {
             epoch: own.head.epoch,
             seq: own.head.seq,
             entries: own.entries,
-            members,
+            members: contents.members,
             ..BackupData::default()
         };
         Ok(Self {
             data,
             identity: own.identity.clone(),
             file,
-            sums,
+            sums: contents.sums,
         })
     }
 
@@ -215,6 +197,43 @@ pub fn verify(path: &Path) -> Result<BackupData, Failure> {
     let backup = VerifiedBackup::open(path)?;
     backup.read_complete()?;
     Ok(backup.data)
+}
+
+/// What the first pass over an archive finds.
+struct Contents {
+    metadata: Option<Metadata>,
+    report: Option<BundleReport>,
+    members: u64,
+    sums: String,
+}
+
+/// Verifies the checksums and the catalog, and rejects members that do not belong in a backup.
+fn scan(file: &File) -> Result<Contents, WalkError> {
+    let mut metadata = None;
+    let mut report = None;
+    let mut members = 0;
+    let sums = walk(file, |name, bytes, source| {
+        members += 1;
+        match name {
+            METADATA => {
+                let text = read_string(source, bytes, IN_MEMORY_BYTES_MAX)?;
+                metadata = Some(parse_metadata(&text)?);
+            }
+            CATALOG => report = Some(verify_catalog(source)?),
+            name if is_restorable(name) || name.starts_with(FILES_PREFIX) => {}
+            name => {
+                let why = format!("{name:?} is not allowed in a backup");
+                return Err(ArchiveError::Malformed(why).into());
+            }
+        }
+        Ok::<_, WalkError>(())
+    })?;
+    Ok(Contents {
+        metadata,
+        report,
+        members,
+        sums,
+    })
 }
 
 fn invalid_catalog(file: impl std::fmt::Display) -> Failure {

@@ -4,6 +4,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::confusable;
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_entries::text::{self, TextFormat};
+use kreisnetz_identity::Ags;
 
 use crate::init::InitRequest;
 
@@ -37,23 +38,7 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
     if let Some(ags) = county::parse_ags(&request.county)
         && ags.is_municipality()
     {
-        let Some(county) = county::by_ags(ags) else {
-            return Err(Failure::new(ErrorCode::NotFound).with("county", ags));
-        };
-        let name = request.name.as_deref().ok_or_else(|| {
-            Failure::new(ErrorCode::MissingInput)
-                .with("flag", "--name")
-                .hint("flag")
-        })?;
-        let name = validate_name(name, "--name")?;
-
-        // A town may have the same name as its own county, but not the name of another county.
-        if let Some(other) =
-            confusable::confusable_county(&name).filter(|alike| alike.name() != county.name())
-        {
-            return Err(name_alike(&name, other));
-        }
-        return Ok(IdentityOwner::Municipality { ags, name });
+        return municipality(ags, request.name.as_deref());
     }
 
     if let Some(name) = &request.name {
@@ -62,6 +47,27 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
             .with("value", name));
     }
     find_county(&request.county).map(IdentityOwner::County)
+}
+
+/// Returns the municipality with the official code `ags`, which must have a valid `name`.
+fn municipality(ags: Ags, name: Option<&str>) -> Result<IdentityOwner, Failure> {
+    let Some(county) = county::by_ags(ags) else {
+        return Err(Failure::new(ErrorCode::NotFound).with("county", ags));
+    };
+    let Some(name) = name else {
+        return Err(Failure::new(ErrorCode::MissingInput)
+            .with("flag", "--name")
+            .hint("flag"));
+    };
+    let name = validate_name(name, "--name")?;
+
+    // A town may have the same name as its own county, but not the name of another county.
+    if let Some(alike) = confusable::confusable_county(&name)
+        && alike.name() != county.name()
+    {
+        return Err(name_alike(&name, alike));
+    }
+    Ok(IdentityOwner::Municipality { ags, name })
 }
 
 /// Returns the error for a name that could be mistaken for that of `county`.

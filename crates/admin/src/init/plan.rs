@@ -50,16 +50,11 @@ impl Plan {
         }
 
         let has_charter = existing.is_some();
-        let charter = match (existing.as_deref().cloned().or(given), &request.found) {
-            (Some(charter), Some(_)) if home.is_reader() || !home.is_initialised() => {
-                return Err(Failure::new(ErrorCode::Usage)
-                    .detail("found_connected")
-                    .hint("found_connected")
-                    .with("name", &charter.name));
-            }
-            (Some(charter), _) => charter,
-            (None, Some(_)) => Chain::unfounded(NetworkId::production(), NETWORK_NAME),
-            (None, None) => return Err(no_network()),
+        let known = existing.as_deref().cloned().or(given);
+        let charter = if request.found.is_some() {
+            charter_for_founder(&home, known)?
+        } else {
+            known.ok_or_else(no_network)?
         };
 
         Ok(Self {
@@ -69,6 +64,20 @@ impl Plan {
             is_file_unused,
         })
     }
+}
+
+/// Returns the charter that a founder starts from. Only a repeated `init` may already know one.
+fn charter_for_founder(home: &Home, known: Option<Chain>) -> Result<Chain, Failure> {
+    let Some(charter) = known else {
+        return Ok(Chain::unfounded(NetworkId::production(), NETWORK_NAME));
+    };
+    if home.is_reader() || !home.is_initialised() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("found_connected")
+            .hint("found_connected")
+            .with("name", &charter.name));
+    }
+    Ok(charter)
 }
 
 /// Returns the error that asks the user to choose a network.

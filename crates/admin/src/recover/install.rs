@@ -49,12 +49,7 @@ impl Installation<'_> {
         Journal::commit(&home)?;
         self.write_settings(&home)?;
         if self.is_store_damaged {
-            let aside = home.resolve(format!("store.damaged-{}.redb", self.signer.epoch()));
-            fs::rename(home.store(), &aside).map_err(|error| io_failure(&aside, &error))?;
-            warnings.push(Warning::new(
-                "recover_store",
-                Some(aside.display().to_string()),
-            ));
+            warnings.push(self.move_store_aside(&home)?);
         }
 
         let mut store = self.open_store(&home)?;
@@ -63,15 +58,34 @@ impl Installation<'_> {
         home.write_signer(self.signer)?;
         reader::promote(&home)?;
 
-        if let Some(backup) = self.backup {
-            let assets = backup::files::assets(self.signer.publisher(), self.selection.bytes());
-            let imported = open_store(&home, &self.loaded.config.assets)
-                .and_then(|files| backup.import_files(&files, &assets));
-            if let Err(failure) = imported {
-                warnings.push(Warning::new("recover_files", Some(failure.to_string())));
-            }
+        if let Err(failure) = self.import_files(&home) {
+            warnings.push(Warning::new("recover_files", Some(failure.to_string())));
         }
+        warnings.extend(self.new_key_warnings(&home));
+        Ok(warnings)
+    }
 
+    /// Renames the damaged store, and returns a warning that says where it is.
+    fn move_store_aside(&self, home: &Home) -> Result<Warning, Failure> {
+        let aside = home.resolve(format!("store.damaged-{}.redb", self.signer.epoch()));
+        fs::rename(home.store(), &aside).map_err(|error| io_failure(&aside, &error))?;
+        let place = aside.display().to_string();
+        Ok(Warning::new("recover_store", Some(place)))
+    }
+
+    /// Copies the files of the selected assets from the backup, if there is one.
+    fn import_files(&self, home: &Home) -> Result<(), Failure> {
+        let Some(backup) = self.backup else {
+            return Ok(());
+        };
+        let assets = backup::files::assets(self.signer.publisher(), self.selection.bytes());
+        let files = open_store(home, &self.loaded.config.assets)?;
+        backup.import_files(&files, &assets)
+    }
+
+    /// Returns warnings about the places that still refer to the old keys.
+    fn new_key_warnings(&self, home: &Home) -> Vec<Warning> {
+        let mut warnings = Vec::new();
         if home.uses_credential() {
             let key = home.signing_key().display().to_string();
             warnings.push(Warning::new("renew_credential", Some(key)));
@@ -83,7 +97,7 @@ impl Installation<'_> {
                 Some(peer_id(self.transport)),
             ));
         }
-        Ok(warnings)
+        warnings
     }
 
     /// Writes the identity, the charter and the `node.county` setting.

@@ -7,8 +7,9 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::Bundle;
 use kreisnetz_catalog::{Chain, Head, Leaf};
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_identity::{Identity, PublicKey, Verified};
+use kreisnetz_identity::{Identity, PublicKey, PublisherId, Verified};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_store::{OpenError, StoreReader};
@@ -47,34 +48,32 @@ impl LocalState {
         let mut state = Self::default();
         if home.store().exists() {
             match query_store(home, || state.read_store(home)) {
-                Err(failure)
-                    if matches!(
-                        failure.code(),
-                        ErrorCode::StoreDamaged | ErrorCode::NotInitialised
-                    ) =>
-                {
-                    state.is_damaged = true;
-                }
-                read => read?,
+                Ok(()) => {}
+                Err(failure) if is_store_unusable(&failure) => state.is_damaged = true,
+                Err(failure) => return Err(failure),
             }
         }
+        if state.identity.is_none() {
+            state.identity = identity_file::read(&home.identity()).ok();
+        }
+        state.inspect_signing_key(&home.clone().with_credential(loaded.variables()));
+        Ok(state)
+    }
 
-        state.identity = state
-            .identity
-            .or_else(|| identity_file::read(&home.identity()).ok());
-
-        let home = home.clone().with_credential(loaded.variables());
-        let identity = state.identity.clone().map(Arc::new);
-        let signer = identity.and_then(|identity| home.read_signer(identity).ok());
-        state.epoch = signer.as_ref().map(|signer| signer.epoch());
-        state.has_key = match (&state.catalog, signer) {
-            (Some(catalog), Some(signer)) => catalog.head.has_delegation(signer.delegation()),
+    /// Fills in `epoch` and `has_key`, once the identity and the catalog have been read.
+    fn inspect_signing_key(&mut self, home: &Home) {
+        let identity = self.identity.clone().map(Arc::new);
+        let Some(signer) = identity.and_then(|identity| home.read_signer(identity).ok()) else {
             // Only the service can read a credential, and a key file is refused if other users can
             // read it. Assume that either contains the key.
-            (_, None) => home.uses_credential() || home.signing_key().exists(),
-            (None, Some(_)) => false,
+            self.has_key = home.uses_credential() || home.signing_key().exists();
+            return;
         };
-        Ok(state)
+        self.epoch = Some(signer.epoch());
+        self.has_key = self
+            .catalog
+            .as_ref()
+            .is_some_and(|catalog| catalog.head.has_delegation(signer.delegation()));
     }
 
     /// Fills in the fields from the store. An error leaves them partly filled.
@@ -103,6 +102,13 @@ impl LocalState {
         }
         Ok(())
     }
+}
+
+fn is_store_unusable(failure: &Failure) -> bool {
+    matches!(
+        failure.code(),
+        ErrorCode::StoreDamaged | ErrorCode::NotInitialised
+    )
 }
 
 fn load_catalog(
@@ -136,22 +142,30 @@ fn load_contacts(reader: &StoreReader) -> Result<Vec<Contact>, Failure> {
     let slug = NODE_SLUG.parse().map_err(Failure::internal)?;
     let publishers = reader.publishers().map_err(read_failure)?;
     let own = reader.own_publisher().map_err(read_failure)?;
-    for publisher in publishers
-        .iter()
-        .filter(|publisher| Some(**publisher) != own)
-    {
-        let leaf = reader.leaf(publisher, &slug).map_err(read_failure)?;
-        let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {
-            continue;
-        };
-        let bytes = reader.entry(&digest).map_err(read_failure)?;
-        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
-        let node = entry
-            .as_ref()
-            .and_then(|entry| entry.node()?.nodes().next());
-        contacts.extend(node.and_then(|node| Contact::of(node.peer_id()?, node.addresses()).ok()));
+    for publisher in &publishers {
+        if Some(*publisher) != own {
+            contacts.extend(published_contact(reader, publisher, &slug)?);
+        }
     }
     Ok(contacts)
+}
+
+/// Returns the first node in the entry `slug` of `publisher`, if there is a valid one.
+fn published_contact(
+    reader: &StoreReader,
+    publisher: &PublisherId,
+    slug: &Slug,
+) -> Result<Option<Contact>, Failure> {
+    let leaf = reader.leaf(publisher, slug).map_err(read_failure)?;
+    let Some((digest, _)) = leaf.as_ref().and_then(Leaf::entry) else {
+        return Ok(None);
+    };
+    let bytes = reader.entry(&digest).map_err(read_failure)?;
+    let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+    let node = entry
+        .as_ref()
+        .and_then(|entry| entry.node()?.nodes().next());
+    Ok(node.and_then(|node| Contact::of(node.peer_id()?, node.addresses()).ok()))
 }
 
 /// The file passed to `--from`.
@@ -176,6 +190,20 @@ impl SourceFile {
         match self {
             Self::Backup(backup) => Some(backup),
             Self::Bundle(_) => None,
+        }
+    }
+
+    /// Returns the charter in the file, if it has one.
+    fn charter(&self) -> Result<Option<Chain>, Failure> {
+        match self {
+            Self::Backup(backup) => {
+                let (_, charter) = backup.read()?;
+                Ok(charter)
+            }
+            Self::Bundle(path) => {
+                let reader = kreisnetz_bundle::Reader::open(open_buffered(path)?);
+                Ok(reader.ok().and_then(|reader| reader.charter()))
+            }
         }
     }
 
@@ -243,39 +271,34 @@ pub(super) fn charter(
 ) -> Result<Chain, Failure> {
     let given = request.network.as_deref().map(charter_file::read);
     let from_file = match file {
-        Some(SourceFile::Backup(backup)) => {
-            let (_, charter) = backup.read()?;
-            charter
-        }
-        Some(SourceFile::Bundle(path)) => {
-            let reader = kreisnetz_bundle::Reader::open(open_buffered(path)?);
-            reader.ok().and_then(|reader| reader.charter())
-        }
+        Some(file) => file.charter()?,
         None => None,
     };
+    let mut known = known_charters(loaded, request);
+    if let Some(identity) = identity {
+        known.retain(|chain| chain.network() == identity.network());
+    }
 
+    let founded = known.iter().find(|chain| charter_file::is_founded(chain));
+    let fallback = founded.or(known.first());
+    let Some(mut chain) = given.transpose()?.or_else(|| fallback.cloned()) else {
+        return Err(Failure::new(ErrorCode::MissingInput)
+            .with("flag", "--network")
+            .hint("charter"));
+    };
+
+    let others = known.iter().chain(&from_file);
+    chain.extend(others.flat_map(|other| other.versions().cloned()));
+    Ok(chain)
+}
+
+/// Returns the charters of the home, the system-wide settings and the sheets, in that order.
+fn known_charters(loaded: &LoadedConfig, request: &RecoverRequest) -> Vec<Chain> {
     let read_charter = |path: PathBuf| charter_file::read(&path).ok();
     let local = [
         read_charter(Home::new(loaded.home()).charter()),
         loaded.system_charter_file().and_then(read_charter),
     ];
     let from_sheets = request.sheets.iter().map(|sheet| sheet.charter.clone());
-    let mut known: Vec<Chain> = local.into_iter().chain(from_sheets).flatten().collect();
-    known.retain(|chain| identity.is_none_or(|identity| identity.network() == chain.network()));
-
-    let first = known
-        .iter()
-        .min_by_key(|chain| !charter_file::is_founded(chain));
-    let mut chain = given
-        .transpose()?
-        .or_else(|| first.cloned())
-        .ok_or_else(|| {
-            Failure::new(ErrorCode::MissingInput)
-                .with("flag", "--network")
-                .hint("charter")
-        })?;
-
-    let others = known.iter().chain(&from_file);
-    chain.extend(others.flat_map(|other| other.versions().cloned()));
-    Ok(chain)
+    local.into_iter().chain(from_sheets).flatten().collect()
 }

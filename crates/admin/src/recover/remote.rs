@@ -12,7 +12,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{
     Chain, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
 };
-use kreisnetz_identity::{Identity, NetworkId, PublicKey, Verified};
+use kreisnetz_identity::{Identity, NetworkId, PublicKey, PublisherId, Verified};
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::{DialRules, Refusal};
 use kreisnetz_net::peer_address::Contact;
@@ -92,24 +92,10 @@ impl Peers {
         offline: bool,
     ) -> Result<Self, Failure> {
         let settings = &loaded.config.network;
-        let own = own.map(Identity::publisher);
-        let trustees = charter.trustees.iter();
-        let trustees = trustees.filter(|trustee| Some(trustee.publisher()) != own);
-        let trustees = trustees.flat_map(|trustee| &trustee.addresses);
-        let configured = settings.bootstrap.iter().chain(trustees);
-        let configured =
-            Contact::merged(configured.filter_map(|address| Contact::parse(address).ok()));
-
-        let mut seen = BTreeSet::new();
         let contacts = if offline {
             Vec::new()
         } else {
-            configured
-                .into_iter()
-                .chain(stored.iter().cloned())
-                .filter(|contact| !contact.addresses().is_empty() && seen.insert(contact.peer()))
-                .take(PEERS_MAX)
-                .collect()
+            choose_contacts(&settings.bootstrap, charter, own, stored)
         };
 
         let ranges = settings.private_ranges.iter();
@@ -231,38 +217,77 @@ impl Peers {
         network: NetworkId,
     ) -> std::io::Result<Option<Identity>> {
         let mut client = Client::connect(&self.rules, contact.addresses()).await?;
-        let (mut frame, mut stream) = client.ask(&Request::Frontier.encode()).await?;
-        let mut publishers = Vec::new();
-        while let Response::Frontier(items) = frame
-            && publishers.len() < PUBLISHERS_MAX
-        {
-            publishers.extend(items.iter().map(|item| item.publisher));
-            frame = client.next_frame(&mut stream).await?;
-        }
-        drop(stream);
-
-        for publisher in publishers {
-            let (response, _) = client
-                .ask(&Request::Identity { publisher }.encode())
-                .await?;
+        for publisher in list_publishers(&mut client).await? {
+            let request = Request::Identity { publisher }.encode();
+            let (response, _) = client.ask(&request).await?;
             if let Response::Inception(bytes) = response
                 && let Ok(identity) = Identity::verify(&bytes, network)
                 && identity.root_keys().contains(root)
+                && has_valid_head(&mut client, publisher, &identity).await?
             {
-                // Anyone can append a signature to an inception, producing a different ID with the
-                // same root keys. Only a valid head proves that the root keys signed a delegation
-                // for this ID.
-                let since = None;
-                let request = Request::Delta { publisher, since }.encode();
-                if let (Response::Head { head, .. }, _) = client.ask(&request).await?
-                    && parse_head(&head).is_ok_and(|head| verify_head(head, &identity).is_ok())
-                {
-                    return Ok(Some(identity));
-                }
+                return Ok(Some(identity));
             }
         }
         Ok(None)
     }
+}
+
+/// Returns up to [`PEERS_MAX`] distinct peers that have an address, the configured ones first.
+fn choose_contacts(
+    bootstrap: &[String],
+    charter: &Chain,
+    own: Option<&Identity>,
+    stored: &[Contact],
+) -> Vec<Contact> {
+    let own = own.map(Identity::publisher);
+    let trustee_addresses = charter
+        .trustees
+        .iter()
+        .filter(|trustee| Some(trustee.publisher()) != own)
+        .flat_map(|trustee| &trustee.addresses);
+    let addresses = bootstrap.iter().chain(trustee_addresses);
+    let mut contacts =
+        Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()));
+    contacts.extend_from_slice(stored);
+
+    contacts.retain(|contact| !contact.addresses().is_empty());
+    let mut seen = BTreeSet::new();
+    contacts.retain(|contact| seen.insert(contact.peer()));
+    contacts.truncate(PEERS_MAX);
+    contacts
+}
+
+/// Asks a peer whose catalogs it has.
+async fn list_publishers(client: &mut Client) -> std::io::Result<Vec<PublisherId>> {
+    let (mut frame, mut stream) = client.ask(&Request::Frontier.encode()).await?;
+    let mut publishers = Vec::new();
+    while let Response::Frontier(items) = frame
+        && publishers.len() < PUBLISHERS_MAX
+    {
+        publishers.extend(items.iter().map(|item| item.publisher));
+        frame = client.next_frame(&mut stream).await?;
+    }
+    Ok(publishers)
+}
+
+/// Whether the peer has a head for `publisher` that `identity` signed.
+///
+/// Anyone can append a signature to an inception, producing a different ID with the same root keys.
+/// Only a valid head proves that the root keys signed a delegation for this ID.
+async fn has_valid_head(
+    client: &mut Client,
+    publisher: PublisherId,
+    identity: &Identity,
+) -> std::io::Result<bool> {
+    let request = Request::Delta {
+        publisher,
+        since: None,
+    };
+    let (response, _) = client.ask(&request.encode()).await?;
+    let Response::Head { head, .. } = response else {
+        return Ok(false);
+    };
+    Ok(parse_head(&head).is_ok_and(|head| verify_head(head, identity).is_ok()))
 }
 
 async fn receive(

@@ -26,6 +26,12 @@ const REPORTED_SLUGS_MAX: usize = 20;
 
 type Leaves<'a> = BTreeMap<&'a Slug, &'a Leaf>;
 
+/// What a pattern does to the entries that it matches.
+enum Action {
+    Keep,
+    Drop,
+}
+
 /// The catalog entries that a recovery will publish. Dropped entries need no tombstone, because
 /// peers fetch the whole catalog again after a recovery.
 #[derive(Debug)]
@@ -67,38 +73,54 @@ impl<'a> Selection<'a> {
             added: &[],
         };
 
-        let keeps = keep.iter().map(|pattern| (pattern, false));
-        let mut rules: Vec<_> = keeps
-            .chain(drop.iter().map(|pattern| (pattern, true)))
-            .collect();
-        rules.sort_by_key(|(pattern, _)| (!pattern.ends_with('*'), pattern.len()));
-        for (pattern, drops) in rules {
-            for slug in selection.matching(pattern)? {
-                match selection.newest.get(slug) {
-                    Some(leaf) if !drops => selection.chosen.insert(slug, leaf),
-                    _ => selection.chosen.remove(slug),
-                };
-            }
-        }
-
+        selection.apply_patterns(keep, drop)?;
         selection
             .chosen
             .retain(|slug, leaf| leaf.entry().is_none() || !is_blocked(slug));
         selection.require_bytes()?;
+        selection.limit_tombstones(limits);
+        Ok(selection)
+    }
 
-        let chosen = &mut selection.chosen;
-        // A thief may have filled the catalog with tombstones.
+    /// Applies the patterns from the least to the most specific, so that the latter wins.
+    fn apply_patterns(&mut self, keep: &[String], drop: &[String]) -> Result<(), Failure> {
+        let keeps = keep.iter().map(|pattern| (pattern, Action::Keep));
+        let drops = drop.iter().map(|pattern| (pattern, Action::Drop));
+        let mut rules: Vec<_> = keeps.chain(drops).collect();
+        rules.sort_by_key(|(pattern, _)| {
+            let is_exact = !pattern.ends_with('*');
+            (is_exact, pattern.len())
+        });
+
+        for (pattern, action) in rules {
+            for slug in self.matching(pattern)? {
+                let kept = match action {
+                    Action::Keep => self.newest.get(slug).copied(),
+                    Action::Drop => None,
+                };
+                if let Some(leaf) = kept {
+                    self.chosen.insert(slug, leaf);
+                } else {
+                    self.chosen.remove(slug);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes tombstones if a thief may have filled the catalog with them. Permanent ones go last.
+    fn limit_tombstones(&mut self, limits: CatalogLimits) {
         let is_flooded = |chosen: &Leaves<'_>| {
             let tombstones = chosen.values().filter(|leaf| leaf.entry().is_none());
             tombstones.count() > limits.entries / 2
         };
-        if is_flooded(chosen) {
-            chosen.retain(|_, leaf| leaf.entry().is_some() || leaf.is_permanent());
+        if is_flooded(&self.chosen) {
+            self.chosen
+                .retain(|_, leaf| leaf.entry().is_some() || leaf.is_permanent());
         }
-        if is_flooded(chosen) {
-            chosen.retain(|_, leaf| leaf.entry().is_some());
+        if is_flooded(&self.chosen) {
+            self.chosen.retain(|_, leaf| leaf.entry().is_some());
         }
-        Ok(selection)
     }
 
     /// Adds entries, and checks that the catalog is within `limits`.
@@ -163,34 +185,43 @@ impl<'a> Selection<'a> {
         today: Date,
         limits: CatalogLimits,
     ) -> Vec<Vec<u8>> {
-        let recall = |(slug, leaf): (&&Slug, &&Leaf)| {
-            let theirs = self.entry_of(leaf);
-            let ours = self.chosen.get(slug);
-            let files = theirs.as_ref().and_then(Entry::manifest);
-            let is_forged = match ours {
-                Some(ours) => {
-                    files.is_some()
-                        && files != self.entry_of(ours).and_then(|entry| entry.manifest())
-                }
-                None => files.is_some() || (theirs.is_none() && leaf.kind() == Kind::Asset.name()),
-            };
-            if !is_forged {
-                return None;
-            }
+        let forged = self
+            .newest
+            .values()
+            .copied()
+            .filter(|leaf| self.is_forged(leaf));
+        let (replaced, added): (Vec<&Leaf>, Vec<&Leaf>) =
+            forged.partition(|leaf| self.chosen.contains_key(leaf.slug()));
 
-            let version = ours.and(theirs.as_ref()).and_then(Entry::content_version);
-            let about = EntryRef::any_version(own.publisher(), (*slug).clone()).with_ags(own.ags());
-            Some((ours.is_none(), theft_recall(&about, version, today)))
+        let recall = |leaf: &Leaf, version: Option<&str>| {
+            let about = EntryRef::any_version(own.publisher(), leaf.slug().clone());
+            theft_recall(&about.with_ags(own.ags()), version, today)
         };
+        let mut recalls = Vec::new();
+        for leaf in replaced {
+            let theirs = self.entry_of(leaf);
+            let version = theirs.as_ref().and_then(Entry::content_version);
+            recalls.push(recall(leaf, version));
+        }
+        for leaf in added {
+            recalls.push(recall(leaf, None));
+        }
 
-        let mut recalls: Vec<_> = self.newest.iter().filter_map(recall).collect();
-        recalls.sort_by_key(|(is_added, _)| *is_added);
         let room = limits.entries - limits.ordinary().entries;
+        recalls.truncate(room / 2);
         recalls
-            .into_iter()
-            .take(room / 2)
-            .map(|(_, recall)| recall)
-            .collect()
+    }
+
+    /// Whether `leaf` of the newest catalog has, or may have had, files that are not ours.
+    fn is_forged(&self, leaf: &Leaf) -> bool {
+        let theirs = self.entry_of(leaf);
+        let their_files = theirs.as_ref().and_then(Entry::manifest);
+        let Some(ours) = self.chosen.get(leaf.slug()) else {
+            let was_asset = theirs.is_none() && leaf.kind() == Kind::Asset.name();
+            return their_files.is_some() || was_asset;
+        };
+        let our_files = self.entry_of(ours).and_then(|entry| entry.manifest());
+        their_files.is_some() && their_files != our_files
     }
 
     fn entry_of(&self, leaf: &Leaf) -> Option<Entry> {

@@ -69,7 +69,56 @@ pub(super) struct AdoptArgs {
     despite_recall: bool,
 }
 
-pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
+/// The files of the entry to adopt.
+struct Fetched {
+    /// Digest of the planned adoption for which the files were fetched.
+    shown: String,
+    files: FetchData,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Result<u8, Failure> {
+    let to = args.to.take();
+    let mut request = build_request(session, args)?;
+
+    let client = handover::connect(session).await?;
+    if session.needs_confirmation() {
+        request.shown = Some(confirm(session, &client, &request).await?);
+    }
+
+    // Listing the files may need the network, which a dry run without a server does not wait for.
+    let fetched = if request.dry_run && client.is_embedded() {
+        None
+    } else {
+        fetch_files(session, &client, &request, to.as_deref()).await?
+    };
+
+    if let Some(fetched) = &fetched
+        && request.shown.is_none()
+    {
+        request.shown = Some(fetched.shown.clone());
+    }
+    let mut response = client.call(&request).await?;
+    if let Some(Fetched { files, .. }) = fetched {
+        response.data.to = match to {
+            Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
+            _ => None,
+        };
+        response.data.merge_fetch(files);
+    }
+
+    let is_temporary = handover::is_temporary(session, &client);
+    let has_values = !session.needs_confirmation();
+    let render_result = |response: &ApiResponse<AdoptData>, screen: &Screen| {
+        render(&response.data, has_values, is_temporary, screen)
+    };
+    if is_temporary {
+        return handover::print(session, client, response, render_result).await;
+    }
+    session.print(&response, render_result)?;
+    Ok(0)
+}
+
+fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequest, Failure> {
     let reference = match args.reference.as_deref() {
         None => String::new(),
         Some(text) => match page_url::outside(text) {
@@ -77,7 +126,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
             None => session.reference(text)?,
         },
     };
-    let mut request = AdoptRequest {
+
+    Ok(AdoptRequest {
         reference,
         title: args.title,
         vendor: args.vendor,
@@ -101,45 +151,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8
         shown: None,
         lang: session.lang(),
         dry_run: session.global.dry_run,
-    };
-
-    let client = handover::connect(session).await?;
-    if session.needs_confirmation() {
-        request.shown = Some(confirm(session, &client, &request).await?);
-    }
-
-    // Listing the files may need the network, which a dry run without a server does not wait for.
-    let fetched = if request.dry_run && client.is_embedded() {
-        None
-    } else {
-        fetch_files(session, &client, &request, args.to.as_deref()).await?
-    };
-
-    let digest = fetched.as_ref().map(|(digest, _)| digest.clone());
-    let mut response = client
-        .call(&AdoptRequest {
-            shown: request.shown.clone().or(digest),
-            ..request
-        })
-        .await?;
-    if let Some((_, fetched)) = fetched {
-        response.data.to = match args.to {
-            Some(to) if fetched.manifest.is_some() => Some(to.display().to_string()),
-            _ => None,
-        };
-        response.data.merge_fetch(fetched);
-    }
-
-    let is_temporary = handover::is_temporary(session, &client);
-    let has_values = !session.needs_confirmation();
-    let render_result = |response: &ApiResponse<AdoptData>, screen: &Screen| {
-        render(&response.data, has_values, is_temporary, screen)
-    };
-    if is_temporary {
-        return handover::print(session, client, response, render_result).await;
-    }
-    session.print(&response, render_result)?;
-    Ok(0)
+    })
 }
 
 fn parse_bool(text: &str) -> Result<bool, &'static str> {
@@ -173,42 +185,22 @@ async fn confirm(
 
 /// Fetches the files of the entry to adopt. If `to` is given, also writes them there.
 ///
-/// Returns the digest of the planned adoption and the fetch result, or `None` if no files are
-/// needed.
+/// Returns `None` if no files are needed.
 async fn fetch_files(
     session: &mut Session<'_>,
     client: &Client,
     adoption: &AdoptRequest,
     to: Option<&Path>,
-) -> Result<Option<(String, FetchData)>, Failure> {
+) -> Result<Option<Fetched>, Failure> {
     let preview = AdoptRequest {
         dry_run: true,
         ..adoption.clone()
     };
     let plan = client.call(&preview).await?.data;
 
-    if plan.product.is_some() && to.is_some() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("product_version")
-            .with("flag", "--to"));
+    if let Some(to) = to {
+        require_exportable(client, &plan, to).await?;
     }
-    if let (Some(offered), Some(to)) = (&plan.offered, to) {
-        let version = plan.version.as_ref().map(|version| version.as_untrusted());
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("offered")
-            .with("offered", offered.as_untrusted())
-            .with("path", to.display())
-            .with("version", version.unwrap_or_default()));
-    }
-    if to.is_some() && plan.total_bytes == 0 {
-        reject_withdrawn(client, &plan.reference).await?;
-        if plan.digest.is_empty() {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("unknown_version")
-                .with("ref", &plan.reference));
-        }
-    }
-
     if adoption.no_files || plan.total_bytes == 0 {
         return Ok(None);
     }
@@ -226,7 +218,36 @@ async fn fetch_files(
     {
         export(session, client, &fetched, to).await?;
     }
-    Ok(Some((plan.publication.shown, fetched)))
+    Ok(Some(Fetched {
+        shown: plan.publication.shown,
+        files: fetched,
+    }))
+}
+
+/// Fails if the files of the planned version cannot be written to `to`.
+async fn require_exportable(client: &Client, plan: &AdoptData, to: &Path) -> Result<(), Failure> {
+    if plan.product.is_some() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("product_version")
+            .with("flag", "--to"));
+    }
+    if let Some(offered) = &plan.offered {
+        let version = plan.version.as_ref().map(|version| version.as_untrusted());
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("offered")
+            .with("offered", offered.as_untrusted())
+            .with("path", to.display())
+            .with("version", version.unwrap_or_default()));
+    }
+    if plan.total_bytes == 0 {
+        reject_withdrawn(client, &plan.reference).await?;
+        if plan.digest.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("unknown_version")
+                .with("ref", &plan.reference));
+        }
+    }
+    Ok(())
 }
 
 /// Fails if the entry `reference` was withdrawn.

@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, args, day};
-use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day, terminal};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day};
 use kreisnetz_entries::vocabulary::STAGE;
 use kreisnetz_present::sheet;
-use kreisnetz_present::wording::text::join_nonempty;
+use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{labels, notices};
 
 use crate::args::Choice;
@@ -92,39 +92,6 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
 }
 
 fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
-    let version = item
-        .version
-        .as_ref()
-        .map(|version| terminal::line(version.as_untrusted()))
-        .unwrap_or_default();
-    let latest = match &item.latest_version {
-        Some(latest) if item.newer => Some(terminal::line(latest.as_untrusted())),
-        _ => None,
-    };
-
-    let language = screen.language;
-    let revised = (latest.as_ref() == Some(&version)).then(|| language.say("inbox-what-revised"));
-    let state = notices::provider_state(language, item).or(revised);
-    let marks = join_nonempty([state, notices::silence_badge(language, item)], ", ");
-    let mark = |text: &str| match marks.as_str() {
-        "" => text.to_owned(),
-        marks => format!("{text} ({marks})").trim_start().to_owned(),
-    };
-    let change = |before: &str, after: String| {
-        language.text(
-            "version-change",
-            &args!["before" => before, "after" => after],
-        )
-    };
-
-    // A recall concerns the version in use; the other marks concern the offer.
-    let is_recalled = item.provider_state.as_deref() == Some("recalled");
-    let version_text = match latest.filter(|latest| *latest != version) {
-        Some(latest) if is_recalled => change(&mark(&version), latest),
-        Some(latest) => mark(&change(&version, latest)),
-        None => mark(&version),
-    };
-
     vec![
         Cell::literal(number.to_string()),
         Cell::literal(&item.reference),
@@ -133,10 +100,52 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
             item.stage.value(),
         ),
         date(screen.language, item.since),
-        Cell::new(version_text, version),
+        version_cell(item, screen.language),
         date(screen.language, item.confirm_by),
         Cell::literal(item.provider_state.as_deref().unwrap_or_default()),
     ]
+}
+
+/// Shows the version in use, the newer one on offer, and what is special about either.
+fn version_cell(item: &AdoptionItem, language: Language) -> Cell {
+    let version = item.version.as_ref().map(line).unwrap_or_default();
+    let latest = match &item.latest_version {
+        Some(latest) if item.newer => Some(line(latest)),
+        _ => None,
+    };
+    let is_revised = latest.as_ref() == Some(&version);
+    let marks = version_marks(item, is_revised, language);
+
+    let Some(latest) = latest.filter(|latest| *latest != version) else {
+        return Cell::new(with_marks(&version, &marks), &version);
+    };
+    let change = |before: &str| {
+        let versions = args!["before" => before, "after" => &latest];
+        language.text("version-change", &versions)
+    };
+
+    // A recall concerns the version in use; the other marks concern the offer.
+    let is_recalled = item.provider_state.as_deref() == Some("recalled");
+    let text = if is_recalled {
+        change(&with_marks(&version, &marks))
+    } else {
+        with_marks(&change(&version), &marks)
+    };
+    Cell::new(text, &version)
+}
+
+/// Describes the state of the adopted entry. One that `is_revised` has changed but kept its version.
+fn version_marks(item: &AdoptionItem, is_revised: bool, language: Language) -> String {
+    let revised = is_revised.then(|| language.say("inbox-what-revised"));
+    let state = notices::provider_state(language, item).or(revised);
+    join_nonempty([state, notices::silence_badge(language, item)], ", ")
+}
+
+fn with_marks(text: &str, marks: &str) -> String {
+    if marks.is_empty() {
+        return text.to_owned();
+    }
+    format!("{text} ({marks})").trim_start().to_owned()
 }
 
 fn date(language: Language, date: Option<Day>) -> Cell {

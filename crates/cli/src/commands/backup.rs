@@ -15,7 +15,7 @@ use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
-use crate::connect::open;
+use crate::connect::{Backend, open};
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -120,33 +120,14 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         return print(session, data, render_created);
     }
 
-    let export: Export = backend
-        .export(&ExportRequest {
-            publisher: vec![own.id.clone()],
-            for_backup: true,
-        })
-        .await
-        .map_err(|failure| match failure.code() {
-            ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
-            _ => failure,
-        })?;
+    let export = export_catalog(&backend, &own.id).await?;
 
     // Only create folders inside the home. Elsewhere, a missing folder may be an unmounted disk.
     if is_configured && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
     }
     let mut spool = AtomicFile::create(&target.with_extension("catalog"), SECRET_MODE)?;
-    let catalog = spool
-        .file()
-        .map(|file| file.try_clone())
-        .transpose()
-        .map_err(Failure::internal)?;
-    let catalog = catalog.ok_or_else(|| Failure::internal("spool file is not open"))?;
-    let reader = ChunkReader::new(export.chunks);
-    let copy = catalog.try_clone().map_err(Failure::internal)?;
-    tokio::task::spawn_blocking(move || copy_to_file(reader, copy))
-        .await
-        .map_err(Failure::internal)??;
+    let catalog = fill_spool(&mut spool, ChunkReader::new(export.chunks)).await?;
 
     let slug = own.stable_slug();
     let now = session.output.now;
@@ -163,6 +144,31 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
 
     data.removed = prune(session, &folder, &data)?;
     print(session, data, render_created)
+}
+
+async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Failure> {
+    let request = ExportRequest {
+        publisher: vec![publisher.to_owned()],
+        for_backup: true,
+    };
+    let export = backend.export(&request).await;
+    export.map_err(|failure| match failure.code() {
+        ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
+        _ => failure,
+    })
+}
+
+/// Copies everything from `reader` into `spool`. Returns another handle to the spool's file.
+async fn fill_spool(spool: &mut AtomicFile, reader: ChunkReader) -> Result<File, Failure> {
+    let Some(file) = spool.file() else {
+        return Err(Failure::internal("spool file is not open"));
+    };
+    let handle = file.try_clone().map_err(Failure::internal)?;
+    let writer = file.try_clone().map_err(Failure::internal)?;
+    tokio::task::spawn_blocking(move || copy_to_file(reader, writer))
+        .await
+        .map_err(Failure::internal)??;
+    Ok(handle)
 }
 
 fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> {

@@ -6,7 +6,7 @@ use kreisnetz_admin::{charter, founding};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData,
+    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
     CharterOperation, CharterParty, CharterPredecessor, CharterProposal, CharterRelation,
     CharterRequest, terminal,
 };
@@ -303,25 +303,37 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
         return message_line(screen, "charter-held", &args);
     }
 
-    let out = render_details(data, screen);
-    let done = match action {
-        Action::Show if data.file.is_none() => return out,
-        _ if data.dry_run => return out + &message_line(screen, "nothing-written", &args),
+    let mut out = render_details(data, screen);
+    if action == Action::Show && data.file.is_none() {
+        return out;
+    }
+    if data.dry_run {
+        return out + &message_line(screen, "nothing-written", &args);
+    }
+
+    let done_key = match action {
         Action::Show | Action::Propose => "charter-written",
         Action::Sign => "charter-signed",
         Action::Take => "charter-taken",
     };
-    let done_text = out + &marked_line(screen, Mark::Success, done, &args);
+    out += &marked_line(screen, Mark::Success, done_key, &args);
+    if matches!(action, Action::Propose | Action::Sign) {
+        out += &command(screen, next_step_key(data), &args);
+    }
+    out
+}
 
+/// Returns the key of the command that follows proposing or signing a version.
+fn next_step_key(data: &CharterData) -> &'static str {
     let is_approved =
         |predecessor: &CharterPredecessor| predecessor.signed.len() as u64 >= predecessor.needed;
-    let next = match action {
-        Action::Show | Action::Take => return done_text,
-        _ if data.predecessors.is_empty() => "charter-next-found",
-        _ if data.predecessors.iter().all(is_approved) => "charter-next-take",
-        _ => "charter-next-sign",
-    };
-    done_text + &command(screen, next, &args)
+    if data.predecessors.is_empty() {
+        "charter-next-found"
+    } else if data.predecessors.iter().all(is_approved) {
+        "charter-next-take"
+    } else {
+        "charter-next-sign"
+    }
 }
 
 /// Renders the details of a charter version for the user to review.
@@ -357,22 +369,27 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
     }
 
     if let Some(effect) = &data.effect {
-        let changes = effect
-            .changes
-            .iter()
-            .map(|change| change_text(change, screen));
-        text += &render_list(
-            screen,
-            &screen.language.say("charter-changes-held"),
-            changes,
-        );
-        text += &lapsing(&effect.lapsing, screen);
-        if effect.other_identity {
-            text += &warn("charter-other-identity", &Args::default());
-        }
-        if effect.relation == CharterRelation::Fork {
-            text += &warn("charter-fork", &Args::default());
-        }
+        text += &render_effect(effect, screen);
+    }
+    text
+}
+
+/// Renders what taking a version would change for this node.
+fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
+    let heading = screen.language.say("charter-changes-held");
+    let changes = effect
+        .changes
+        .iter()
+        .map(|change| change_text(change, screen));
+    let mut text = render_list(screen, &heading, changes);
+    text += &lapsing(&effect.lapsing, screen);
+
+    let warn = |key: &str| marked_line(screen, Mark::Warning, key, &Args::default());
+    if effect.other_identity {
+        text += &warn("charter-other-identity");
+    }
+    if effect.relation == CharterRelation::Fork {
+        text += &warn("charter-fork");
     }
     text
 }

@@ -65,38 +65,29 @@ pub(super) struct CompareArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<u8, Failure> {
-    let references = session.references(&args.references)?;
+    let mut references = session.references(&args.references)?;
     let are_counties = references
         .iter()
         .all(|name| !name.contains('/') && county::find(name).is_ok());
-    let entry = |name: String| {
-        if are_counties {
-            format!("{name}/{}", Kind::County.name())
-        } else {
-            name
+    if are_counties {
+        for name in &mut references {
+            *name = format!("{name}/{}", Kind::County.name());
         }
-    };
-    let references = references.into_iter().map(entry).collect();
+    }
 
     let request = CompareRequest {
         references,
         only_diff: args.only_diff,
         lang: session.lang(),
     };
-    let response = open(session)
-        .await?
-        .call(&request)
-        .await
-        .map_err(|failure| {
-            if are_counties && failure.code() == ErrorCode::NotFound {
-                // The profiles of other counties are no substitute.
-                failure
-                    .with_suggestions(Vec::new())
-                    .hint("compare_counties")
-            } else {
-                failure
-            }
-        })?;
+    let result = open(session).await?.call(&request).await;
+    let response = result.map_err(|failure| match failure.code() {
+        // The profiles of other counties are no substitute.
+        ErrorCode::NotFound if are_counties => failure
+            .with_suggestions(Vec::new())
+            .hint("compare_counties"),
+        _ => failure,
+    })?;
 
     if let Some(file) = args.file {
         let table = sheet::comparison::sheet(&response.data, session.output.language);
@@ -161,15 +152,28 @@ fn render_page(
     is_truncated: bool,
     screen: &Screen,
 ) -> String {
-    let language = screen.language;
     let mut table = empty_table(data, screen);
     for row in rows.iter().filter(|row| row.common.is_none()) {
         let texts = once(&row.label).chain(&row.texts);
         table.row(texts.map(Cell::literal).collect());
     }
     let mut text = table.render_wrapped();
+    text += &render_notes(data, rows, screen);
+    if is_truncated {
+        text.push_str(&message_line(
+            screen,
+            "compared-shortened",
+            &Args::default(),
+        ));
+    }
 
-    for note in age_notes(language, &data.items) {
+    text + &paper_hint(data, screen)
+}
+
+/// Renders what the table leaves out, and how to read its figures.
+fn render_notes(data: &CompareData, rows: &[Row<'_>], screen: &Screen) -> String {
+    let mut text = String::new();
+    for note in age_notes(screen.language, &data.items) {
         text.push_str(&hanging(screen, "", 0, &note, None));
     }
 
@@ -206,25 +210,15 @@ fn render_page(
     if has_counties {
         text.push_str(&sources(screen));
     }
-    if is_truncated {
-        text.push_str(&message_line(
-            screen,
-            "compared-shortened",
-            &Args::default(),
-        ));
-    }
-
-    if data.items.iter().all(Entry::is_adoptable) {
-        let references = data
-            .items
-            .iter()
-            .take(PAPER_ENTRIES_MAX)
-            .map(|item| item.reference.clone());
-        text.push_str(&next_hints(
-            screen,
-            &["next-paper"],
-            &args!["ref" => join_nonempty(references, " ")],
-        ));
-    }
     text
+}
+
+/// Suggests a briefing paper, provided that all entries can be adopted.
+fn paper_hint(data: &CompareData, screen: &Screen) -> String {
+    if !data.items.iter().all(Entry::is_adoptable) {
+        return String::new();
+    }
+    let items = data.items.iter().take(PAPER_ENTRIES_MAX);
+    let references = join_nonempty(items.map(|item| item.reference.clone()), " ");
+    next_hints(screen, &["next-paper"], &args!["ref" => references])
 }

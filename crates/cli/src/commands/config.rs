@@ -75,13 +75,8 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         }
         Some(ConfigAction::Set { key, value, system }) => {
             let changed = set(session, &key, &value, system)?;
-            if !session.global.dry_run
-                && !is_root
-                && let Err(failure) = check_settings(&changed)
-            {
-                let language = session.output.language;
-                let why = args!["why" => failure.message(language)];
-                session.output.note(&language.text("config-set-but", &why));
+            if !session.global.dry_run && !is_root {
+                warn_if_invalid(session, &changed);
             }
         }
         Some(ConfigAction::Check) => {
@@ -123,6 +118,15 @@ fn set(
     };
     print_data(session, changed.describe(Some(key)), text)?;
     Ok(changed)
+}
+
+/// Tells the user if the node would refuse to start with the `changed` settings.
+fn warn_if_invalid(session: &mut Session<'_>, changed: &LoadedConfig) {
+    if let Err(failure) = check_settings(changed) {
+        let language = session.output.language;
+        let why = args!["why" => failure.message(language)];
+        session.output.note(&language.text("config-set-but", &why));
+    }
 }
 
 /// Validates the settings and the files they refer to, as the node does at startup.

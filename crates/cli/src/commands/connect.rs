@@ -12,7 +12,7 @@ use kreisnetz_api::{
 use kreisnetz_api::{ApplyCharter, CharterOperation};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
-use kreisnetz_home::config::load;
+use kreisnetz_home::config::{LoadedConfig, load};
 
 use super::charter;
 use super::{import, sync};
@@ -56,6 +56,13 @@ impl<'a> Input<'a> {
     }
 }
 
+/// The result of filling a home with catalogs.
+struct Filled {
+    totals: ApiResponse<SyncData>,
+    /// The report of the import, if the catalogs came from a bundle.
+    imported: Option<ApiResponse<ImportData>>,
+}
+
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Result<u8, Failure> {
     invocation.drop_root()?;
     let loaded = invocation.load_with(|mut sources| {
@@ -77,27 +84,14 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         loaded.set("network.site", url, false, true)?;
     }
 
-    let mut site: Option<Download> = None;
-    let network = match input {
-        Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
-        Input::Page(url) => match Network::from_page(loaded, url).await {
-            Ok(network) => network,
-            Err(failure) => {
-                let download = site.insert(sync::site_instead(loaded, url, failure).await?);
-                Network::from_bundle(download.path())?
-            }
-        },
-        Input::Bundle(path) => Network::from_bundle(path)?,
-    };
-
+    let (network, site) = find_network(loaded, input).await?;
     let is_new = !home.is_initialised();
-    if !is_new
-        && let Some(own) = network.other_charter(&home, matches!(input, Input::Invitation(_)))?
-    {
+    let is_invited = matches!(input, Input::Invitation(_));
+    if !is_new && let Some(own) = network.other_charter(&home, is_invited)? {
         replace_charter(session, &own, &network.charter).await?;
     }
 
-    let mut data = ConnectData {
+    let data = ConnectData {
         dry_run: session.global.dry_run,
         network: network.charter.name.clone(),
         check_digits: network.charter.check_digits().to_string(),
@@ -105,52 +99,86 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         entries: 0,
         private_ranges: network.private_ranges.clone(),
     };
-    let mut imported = None;
-    let mut warnings = Vec::new();
-    if !data.dry_run {
-        let new_home = if is_new {
-            Some(uninterrupted(|| NewHome::create(&home, &network.charter))?)
-        } else {
-            None
-        };
-        let source = match &site {
-            Some(download) => Input::Bundle(download.path()),
-            None => input,
-        };
-        let (totals, report) = fill(session, &network, source).await?;
-        data.catalogs = totals.data.catalogs;
-        data.entries = totals.data.entries;
-        imported = report;
-        warnings = totals.warnings;
-
-        uninterrupted(|| {
-            network.save(loaded)?;
-            if let Input::Page(url) = input {
-                loaded.set("network.site", url, false, false)?;
-            }
-            if let Some(new_home) = new_home {
-                new_home.keep();
-            }
-            interrupt::set_home_new(false);
-            Ok::<_, Failure>(())
-        })?;
-    }
-
-    let has_digest = !is_new || matches!(input, Input::Invitation(_));
-    let flawed = imported.filter(|report| {
-        !report.data.refused.is_empty() || report.data.end != BundleIntegrity::Whole
-    });
     let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-    response.warnings = warnings;
+    let mut flawed = None;
+    if !session.global.dry_run {
+        let filled = set_up_home(session, &network, input, site.as_ref(), is_new).await?;
+        response.data.catalogs = filled.totals.data.catalogs;
+        response.data.entries = filled.totals.data.entries;
+        response.warnings = filled.totals.warnings;
+        flawed = filled.imported.filter(|report| is_flawed(&report.data));
+    }
     if let (Some(_), Input::Page(url)) = (site, input) {
         response = response.warn("from_site", Some(url.to_owned()));
     }
 
+    let has_digest = !is_new || is_invited;
     session.print(&response, |response, screen| {
         let flaws = flawed.as_ref().map(|report| import::render(report, screen));
         flaws.unwrap_or_default() + &render(&response.data, has_digest, screen)
     })?;
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
+}
+
+/// Finds the network that `input` names. If a page's network cannot be reached, uses the bundle
+/// that the page offers, and returns that too.
+async fn find_network(
+    loaded: &LoadedConfig,
+    input: Input<'_>,
+) -> Result<(Network, Option<Download>), Failure> {
+    let network = match input {
+        Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
+        Input::Bundle(path) => Network::from_bundle(path)?,
+        Input::Page(url) => match Network::from_page(loaded, url).await {
+            Ok(network) => network,
+            Err(failure) => {
+                let site = sync::site_instead(loaded, url, failure).await?;
+                let network = Network::from_bundle(site.path())?;
+                return Ok((network, Some(site)));
+            }
+        },
+    };
+    Ok((network, None))
+}
+
+/// Fills the home and saves the network's settings. A home that `is_new` is created first, and is
+/// removed again on failure.
+async fn set_up_home(
+    session: &mut Session<'_>,
+    network: &Network,
+    input: Input<'_>,
+    site: Option<&Download>,
+    is_new: bool,
+) -> Result<Filled, Failure> {
+    let loaded = session.loaded;
+    let home = Home::new(loaded.home());
+    let new_home = if is_new {
+        Some(uninterrupted(|| NewHome::create(&home, &network.charter))?)
+    } else {
+        None
+    };
+
+    let source = match site {
+        Some(download) => Input::Bundle(download.path()),
+        None => input,
+    };
+    let filled = fill(session, network, source).await?;
+
+    uninterrupted(|| {
+        network.save(loaded)?;
+        if let Input::Page(url) = input {
+            loaded.set("network.site", url, false, false)?;
+        }
+        if let Some(new_home) = new_home {
+            new_home.keep();
+        }
+        interrupt::set_home_new(false);
+        Ok(filled)
+    })
+}
+
+fn is_flawed(import: &ImportData) -> bool {
+    !import.refused.is_empty() || import.end != BundleIntegrity::Whole
 }
 
 /// Replaces the home's charter after confirmation. Its identity and entries stay.
@@ -191,7 +219,7 @@ async fn fill(
     session: &mut Session<'_>,
     network: &Network,
     input: Input<'_>,
-) -> Result<(ApiResponse<SyncData>, Option<ApiResponse<ImportData>>), Failure> {
+) -> Result<Filled, Failure> {
     let node = start(session, network).await?;
     let filled = if let Input::Bundle(path) = input {
         let imported = import::send(session, &node, path).await?;
@@ -200,9 +228,15 @@ async fn fill(
             let failure = Failure::new(ErrorCode::HashMismatch).detail("connect_bundle");
             return Err(failure.with("file", path.display()));
         }
-        (node.call(&SyncProgressRequest {}).await?, Some(imported))
+        Filled {
+            totals: node.call(&SyncProgressRequest {}).await?,
+            imported: Some(imported),
+        }
     } else {
-        (sync::with_progress(session, &node).await?, None)
+        Filled {
+            totals: sync::with_progress(session, &node).await?,
+            imported: None,
+        }
     };
     node.stop()?;
     Ok(filled)

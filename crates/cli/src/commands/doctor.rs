@@ -43,37 +43,67 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
         require_absent(path)?;
     }
 
-    let mut targets = Vec::new();
-    for text in &args.targets {
-        targets.extend(Target::from_argument(text)?);
+    let checks = run_checks(session, &args).await?;
+    let data = DoctorData {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        checks,
+    };
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+    if let Some(path) = &args.report {
+        let text = report(session.loaded, &response.data, session.output.language);
+        write_new(path, SECRET_MODE, text.as_bytes())?;
     }
-    if args.targets.is_empty() {
-        targets = Target::configured(session.loaded)?;
-    }
+    session.print(&response, |_, screen| {
+        render(&response, args.report.as_deref(), screen)
+    })?;
+    Ok(exit_code(&response.data.checks))
+}
 
-    let mut node = None;
-    let mut failed_checks = Vec::new();
-    if !args.pre {
+/// What the home's own node contributes to the diagnosis.
+#[derive(Default)]
+struct OwnNode {
+    /// `None` unless the node is running.
+    client: Option<Client>,
+    /// The `status` checks that fail.
+    failing: Vec<Check>,
+}
+
+impl OwnNode {
+    async fn inspect(session: &Session<'_>) -> Result<Self, Failure> {
         let backend = try_open(&session.client(), session.loaded).await?;
-        failed_checks = failing_checks(&backend, session.lang()).await?;
-        if let Backend::Node(client, _) = backend {
-            if args.targets.is_empty() {
-                // Put the peers' addresses first, because only a few targets are tried and the
-                // addresses in the charter may be outdated.
-                targets.splice(..0, peer_addresses(&client).await?);
-            }
-            node = Some(client);
-        }
+        let failing = failing_checks(&backend, session.lang()).await?;
+        let client = match backend {
+            Backend::Node(client, _) => Some(client),
+            Backend::Store(_) => None,
+        };
+        Ok(Self { client, failing })
+    }
+}
+
+/// Tests connections and mail. Returns the results, followed by the failing `status` checks.
+async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<Check>, Failure> {
+    let mut targets = given_or_configured(session, &args.targets)?;
+    let node = if args.pre {
+        OwnNode::default()
+    } else {
+        OwnNode::inspect(session).await?
+    };
+    if let Some(client) = &node.client
+        && args.targets.is_empty()
+    {
+        // Put the peers' addresses first, because only a few targets are tried and the addresses in
+        // the charter may be outdated.
+        targets.splice(..0, peer_addresses(client).await?);
     }
 
     let language = session.output.language;
     session.output.note(&language.say("doctor-begins"));
-    let now = session.loaded.clock()?.now();
     let loaded = session.loaded;
+    let now = loaded.clock()?.now();
     let sends_mail = !args.pre && args.targets.is_empty() && !session.global.dry_run;
     let (checks, reach, mail) = tokio::join!(
         diagnose(&targets, loaded, now, language),
-        async { Some(node.as_ref()?.call(&ReachRequest {}).await) },
+        async { Some(node.client.as_ref()?.call(&ReachRequest {}).await) },
         async {
             if sends_mail {
                 send_test(loaded, now, language).await
@@ -85,30 +115,31 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
 
     let mut checks = checks?;
     if let Some(reach) = reach.transpose()? {
-        checks.push(reachability_check(&reach.data, session.loaded, language));
+        checks.push(reachability_check(&reach.data, loaded, language));
     }
-    // The test and the running node may report the same failure.
-    let is_repeated = |check: &Check| {
-        mail.as_ref()
-            .is_some_and(|test| test.id == check.id && test.hint == check.hint)
-    };
-    failed_checks.retain(|check| !is_repeated(check));
-    checks.extend(mail);
-    checks.extend(failed_checks);
+    let mut failing = node.failing;
+    if let Some(test) = mail {
+        // The test and the running node may report the same failure.
+        failing.retain(|check| check.id != test.id || check.hint != test.hint);
+        checks.push(test);
+    }
+    checks.extend(failing);
+    Ok(checks)
+}
 
-    let data = DoctorData {
-        version: env!("CARGO_PKG_VERSION").to_owned(),
-        checks,
-    };
-    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-    if let Some(path) = &args.report {
-        let text = report(session.loaded, &response.data, language);
-        write_new(path, SECRET_MODE, text.as_bytes())?;
+/// Returns the targets that `arguments` name. Without arguments, returns the configured ones.
+fn given_or_configured(
+    session: &Session<'_>,
+    arguments: &[String],
+) -> Result<Vec<Target>, Failure> {
+    if arguments.is_empty() {
+        return Target::configured(session.loaded);
     }
-    session.print(&response, |_, screen| {
-        render(&response, args.report.as_deref(), screen)
-    })?;
-    Ok(exit_code(&response.data.checks))
+    let mut targets = Vec::new();
+    for text in arguments {
+        targets.extend(Target::from_argument(text)?);
+    }
+    Ok(targets)
 }
 
 /// Returns the exit code for the most severe result in `checks`.

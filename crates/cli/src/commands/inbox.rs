@@ -165,7 +165,9 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
 
 fn detail(item: &InboxItem, screen: &Screen) -> String {
     let language = screen.language;
-    if item.what == InboxKind::VouchRequest || notices::text(language, item).is_some() {
+    let has_notice =
+        item.what == InboxKind::VouchRequest || notices::text(language, item).is_some();
+    if has_notice {
         return String::new();
     }
     if let (InboxKind::Answer | InboxKind::Request, Some(own)) = (item.what, &item.about) {
@@ -178,7 +180,11 @@ fn detail(item: &InboxItem, screen: &Screen) -> String {
             problem.text(language)
         );
     }
+    change_detail(item, language)
+}
 
+/// Describes the new version, or else what has become of the old one.
+fn change_detail(item: &InboxItem, language: Language) -> String {
     let line = |text: &Option<UntrustedText>| {
         text.as_ref()
             .map(|text| terminal::line(text.as_untrusted()))

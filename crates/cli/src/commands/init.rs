@@ -8,13 +8,13 @@ use kreisnetz_admin::init::{self, InitRequest, RootKeys};
 use kreisnetz_api::Admission;
 use kreisnetz_api::PublisherRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Sources, load};
 use kreisnetz_present::wording::labels;
-use kreisnetz_system::clock::moment_of;
+use kreisnetz_system::clock::{Clock, moment_of};
 use kreisnetz_system::entropy::Entropy;
 
 use crate::connect::open_store;
@@ -53,6 +53,12 @@ pub(super) struct InitArgs {
     new_identity: bool,
 }
 
+impl InitArgs {
+    const fn lacks_county(&self) -> bool {
+        self.county.is_none() && self.partner.is_none()
+    }
+}
+
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
     let home = invocation.home();
     home.chown_to_service_user()?;
@@ -69,19 +75,23 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
 
 /// Runs the steps of `init` that may need root. Returns the user's answers as command-line flags.
 fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
-    let (request, host) = request(session, args)?;
+    let (request, host) = build_request(session, args)?;
 
     let home = Home::new(session.home());
-    let folder = args.sheet.as_deref().and_then(Path::parent);
-    if let Some(folder) = folder.filter(|folder| !folder.as_os_str().is_empty())
+    let sheet_folder = args.sheet.as_deref().and_then(Path::parent);
+    if let Some(folder) = sheet_folder.filter(|folder| !folder.as_os_str().is_empty())
         && !session.global.dry_run
         && (home.is_reader() || !home.is_initialised())
     {
         home.create_for_owner(folder)?;
     }
+    Ok(answer_flags(args, &request, host))
+}
 
+/// Returns a flag for each value that `args` lacks, so that the user is not asked twice.
+fn answer_flags(args: &InitArgs, request: &InitRequest, host: Option<String>) -> Vec<String> {
     let mut flags = Vec::new();
-    if args.county.is_none() && args.partner.is_none() {
+    if args.lacks_county() {
         flags.push(format!("--county={}", request.county));
     }
     if args.name.is_none()
@@ -100,11 +110,11 @@ fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<Str
     if args.proxy.is_none() {
         flags.push(format!("--proxy={}", request.proxy));
     }
-    Ok(flags)
+    flags
 }
 
 fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u8, Failure> {
-    let (mut request, host) = request(session, args)?;
+    let (mut request, host) = build_request(session, args)?;
     if args.found {
         let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
         request.found = Some(Founder::new(&hosts, session.config())?);
@@ -126,17 +136,8 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
             response = response.warn("founder_private", Some(ip.to_string()));
         }
     } else if !request.dry_run && response.data.network.trustees > 0 {
-        // The identity exists now, so its check digits are printed whatever fails here.
-        let prepared = load(sources)
-            .and_then(|loaded| application::prepare(&loaded, &response.data, clock.now()));
-        match prepared {
-            Ok(application) => response.data.application = application,
-            Err(failure) if result.unchanged && failure.code() == ErrorCode::HomeInUse => {}
-            Err(failure) => {
-                let why = failure.message(session.screen.language);
-                response = response.warn("application", Some(why));
-            }
-        }
+        let language = session.screen.language;
+        response = with_application(response, sources, clock, result.unchanged, language);
     }
 
     session.print(&response, render)?;
@@ -146,6 +147,27 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         session.print_for_others(&format!("\n{}", application.mail))?;
     }
     Ok(0)
+}
+
+/// Adds the application for membership. The identity exists by now and its check digits must be
+/// printed, so a failure only becomes a warning.
+fn with_application(
+    mut response: ApiResponse<InitData>,
+    sources: Sources,
+    clock: Clock,
+    is_unchanged: bool,
+    language: Language,
+) -> ApiResponse<InitData> {
+    let prepared =
+        load(sources).and_then(|loaded| application::prepare(&loaded, &response.data, clock.now()));
+    match prepared {
+        Ok(application) => {
+            response.data.application = application;
+            response
+        }
+        Err(failure) if is_unchanged && failure.code() == ErrorCode::HomeInUse => response,
+        Err(failure) => response.warn("application", Some(failure.message(language))),
+    }
 }
 
 /// Returns the path of the charter file to use: `--network`, or else the system-wide one. The
@@ -162,7 +184,7 @@ fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
 
 /// Builds the `init` request, prompting for missing values. When founding a network, also returns
 /// the host name that the user entered.
-fn request(
+fn build_request(
     session: &mut Session<'_>,
     args: &InitArgs,
 ) -> Result<(InitRequest, Option<String>), Failure> {
@@ -173,8 +195,7 @@ fn request(
         return Err(init::no_network());
     }
 
-    let lacks_county = args.county.is_none() && args.partner.is_none();
-    let is_prompting = session.is_interactive() && (lacks_county || args.contact.is_none());
+    let is_prompting = session.is_interactive() && (args.lacks_county() || args.contact.is_none());
     if is_prompting {
         session.explain("init-begin", &Args::default());
         if args.sheet.is_none() {
@@ -182,74 +203,25 @@ fn request(
         }
     }
 
-    let start = if args.found { "init --found" } else { "init" };
-    let with_example = |failure: Failure| match failure.code() {
-        ErrorCode::MissingInput => failure.hint("init").with("start", start),
-        _ => failure,
-    };
-    let is_municipality = |code: &str| parse_ags(code).is_some_and(|ags| ags.is_municipality());
-    let check_county = |answer: &str| {
-        if is_municipality(answer) {
-            Ok(())
-        } else {
-            init::find_county(answer).map(drop)
-        }
-    };
-    let county = match &args.partner {
-        Some(_) => String::new(),
-        None => session
-            .flag_or_prompt(args.county.clone(), "--county", "init-county", check_county)
-            .map_err(with_example)?,
-    };
+    let county = ask_county(session, args)?;
     if home.is_reader() && !args.new_identity {
         require_no_member(session, &county)?;
     }
-
-    let name = if is_municipality(&county) {
-        let check_name = |answer: &str| init::validate_name(answer, "--name").map(drop);
-        Some(session.flag_or_prompt(args.name.clone(), "--name", "init-name", check_name)?)
-    } else {
-        args.name.clone()
-    };
-    let contact = session
-        .flag_or_prompt(
-            args.contact.clone(),
-            "--contact",
-            "init-contact",
-            |answer| init::check_contact(&answer.to_lowercase()),
-        )
-        .map_err(with_example)?;
-
+    let name = ask_name(session, args, &county)?;
+    let contact = ask_contact(session, args)?;
     let host = if is_prompting && args.found && args.address.is_empty() {
-        let loaded = session.loaded;
-        let check = |host: &str| match host {
-            "" => Ok(()),
-            _ => Founder::new(&[host.to_owned()], &loaded.config).map(drop),
-        };
-        Some(session.prompt_checked("found-address", check)?).filter(|host| !host.is_empty())
+        ask_host(session)?
     } else {
         None
     };
-
     // The proxy has a default, so only prompt for it along with other values. A reader's works.
     let proxy = match &args.proxy {
-        None if is_prompting && !home.is_reader() => {
-            Some(session.prompt_checked("init-proxy", init::check_proxy)?)
-                .filter(|url| !url.is_empty())
-        }
+        None if is_prompting && !home.is_reader() => ask_proxy(session)?,
         proxy => proxy.clone(),
     };
 
     if is_prompting && session.needs_confirmation() {
-        if let Ok(county) = find_strict(&county) {
-            let summary = args![
-                "name" => county.full_name(),
-                "land" => county.land(),
-                "ags" => county.ags().to_string(),
-            ];
-            session.explain("init-for", &summary);
-        }
-        session.confirm_default_yes("init-plan")?;
+        confirm(session, &county)?;
     }
 
     let request = InitRequest {
@@ -258,8 +230,7 @@ fn request(
         name,
         partner: args.partner.clone(),
         root_keys: args.root_keys.unwrap_or_default(),
-        // Mailboxes are stored in lowercase.
-        contact: contact.trim().to_lowercase(),
+        contact,
         sheet: args.sheet.clone(),
         language: session.screen.language,
         network,
@@ -268,6 +239,90 @@ fn request(
         dry_run: session.global.dry_run,
     };
     Ok((request, host))
+}
+
+/// Returns the county from its flag or a prompt. Empty for a partner.
+fn ask_county(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Failure> {
+    if args.partner.is_some() {
+        return Ok(String::new());
+    }
+    let check = |answer: &str| {
+        if is_municipality(answer) {
+            Ok(())
+        } else {
+            init::find_county(answer).map(drop)
+        }
+    };
+    session
+        .flag_or_prompt(args.county.clone(), "--county", "init-county", check)
+        .map_err(|failure| with_example(failure, args))
+}
+
+/// Returns the name from its flag. Only a municipality needs one, and is prompted for it.
+fn ask_name(
+    session: &mut Session<'_>,
+    args: &InitArgs,
+    county: &str,
+) -> Result<Option<String>, Failure> {
+    if !is_municipality(county) {
+        return Ok(args.name.clone());
+    }
+    let check = |answer: &str| init::validate_name(answer, "--name").map(drop);
+    session
+        .flag_or_prompt(args.name.clone(), "--name", "init-name", check)
+        .map(Some)
+}
+
+/// Returns the mailbox from its flag or a prompt.
+fn ask_contact(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Failure> {
+    let check = |answer: &str| init::check_contact(&answer.to_lowercase());
+    let contact = session
+        .flag_or_prompt(args.contact.clone(), "--contact", "init-contact", check)
+        .map_err(|failure| with_example(failure, args))?;
+    // Mailboxes are stored in lowercase.
+    Ok(contact.trim().to_lowercase())
+}
+
+/// Prompts for the founder's host name, which is optional.
+fn ask_host(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
+    let loaded = session.loaded;
+    let check = |host: &str| match host {
+        "" => Ok(()),
+        _ => Founder::new(&[host.to_owned()], &loaded.config).map(drop),
+    };
+    let host = session.prompt_checked("found-address", check)?;
+    Ok((!host.is_empty()).then_some(host))
+}
+
+fn ask_proxy(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
+    let url = session.prompt_checked("init-proxy", init::check_proxy)?;
+    Ok((!url.is_empty()).then_some(url))
+}
+
+/// Shows which county was understood, and asks whether to go on.
+fn confirm(session: &mut Session<'_>, county: &str) -> Result<(), Failure> {
+    if let Ok(county) = find_strict(county) {
+        let summary = args![
+            "name" => county.full_name(),
+            "land" => county.land(),
+            "ags" => county.ags().to_string(),
+        ];
+        session.explain("init-for", &summary);
+    }
+    session.confirm_default_yes("init-plan")
+}
+
+/// Adds a complete command line as a hint if `failure` is about a missing flag.
+fn with_example(failure: Failure, args: &InitArgs) -> Failure {
+    let start = if args.found { "init --found" } else { "init" };
+    match failure.code() {
+        ErrorCode::MissingInput => failure.hint("init").with("start", start),
+        _ => failure,
+    }
+}
+
+fn is_municipality(code: &str) -> bool {
+    parse_ags(code).is_some_and(|ags| ags.is_municipality())
 }
 
 /// Fails if a reader's catalogs show `county` as a member. Its IT then probably wants `recover`.

@@ -8,7 +8,9 @@ pub(super) mod tasks;
 use kreisnetz_api::facets::{Facet, PRODUCTS, names_products};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, Language, ago, args, integer};
-use kreisnetz_api::{ApiResponse, Document, FacetValue, SearchData, SearchHit, SearchRequest};
+use kreisnetz_api::{
+    ApiResponse, Document, FacetValue, PublisherData, SearchData, SearchHit, SearchRequest,
+};
 use kreisnetz_entries::lenient;
 use kreisnetz_entries::schema::{self, Listing, Schema};
 use kreisnetz_entries::task;
@@ -108,34 +110,23 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
     let words = std::mem::take(&mut query.words);
     let name = words.join(" ");
     let has_flags = query != Query::default();
+    if words.is_empty() && !has_flags {
+        return overview(session).await;
+    }
 
     // Further words begin with a county after `neighbours` or `others`, and otherwise a topic or a kind.
-    let (view, rest) = match words.split_first() {
-        None if !has_flags => return overview(session).await,
-        None => (View::All, String::new()),
-        Some((first, rest)) => match (View::by_name(&name), View::by_name(first)) {
-            (Some(view), _) => (view, String::new()),
-            (None, Some(view)) => (view, rest.join(" ")),
-            (None, None) => (View::All, name.clone()),
-        },
-    };
-
-    let names_county = matches!(view, View::Neighbours | View::Others);
-    if !names_county && !rest.is_empty() && !add_filter(&mut query, &rest) {
-        let backend = open(session).await?;
-        let publisher = county::find(&backend, &rest).await.map_err(|failure| {
-            if county::is_official(&rest) || failure.code() != ErrorCode::NotFound {
-                return failure;
+    let (view, rest) = split_view(&words);
+    let has_filter = !rest.is_empty() && !matches!(view, View::Neighbours | View::Others);
+    if has_filter {
+        let is_added = add_filter(&mut query, &rest);
+        if !is_added {
+            let backend = open(session).await?;
+            let publisher = find_publisher(&backend, &rest, &name).await?;
+            if rest == name && !has_flags {
+                return county::print(session, &backend, publisher, false).await;
             }
-            Failure::new(ErrorCode::Usage)
-                .detail("list")
-                .with("value", &name)
-                .with("words", search::shell_safe(&rest))
-        })?;
-        if rest == name && !has_flags {
-            return county::print(session, &backend, publisher, false).await;
+            query.publisher.push(publisher.publisher.slug);
         }
-        query.publisher.push(publisher.publisher.slug);
     }
 
     match view {
@@ -154,6 +145,38 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
             query.publisher.push("self".to_owned());
             entries(session, &name, query, Sort::Fresh).await
         }
+    }
+}
+
+/// Splits `words` into the view that they begin with and the rest. The default view is `all`.
+fn split_view(words: &[String]) -> (View, String) {
+    let Some((first, rest)) = words.split_first() else {
+        return (View::All, String::new());
+    };
+    let whole = words.join(" ");
+    if let Some(view) = View::by_name(&whole) {
+        (view, String::new())
+    } else if let Some(view) = View::by_name(first) {
+        (view, rest.join(" "))
+    } else {
+        (View::All, whole)
+    }
+}
+
+/// Finds the publisher `name`. If it is not even a county, the `typed` words are a usage error.
+async fn find_publisher(
+    backend: &Backend,
+    name: &str,
+    typed: &str,
+) -> Result<PublisherData, Failure> {
+    match county::find(backend, name).await {
+        Err(failure) if failure.code() == ErrorCode::NotFound && !county::is_official(name) => {
+            Err(Failure::new(ErrorCode::Usage)
+                .detail("list")
+                .with("value", typed)
+                .with("words", search::shell_safe(name)))
+        }
+        result => result,
     }
 }
 
@@ -263,17 +286,7 @@ fn render_overview(data: &Overview, screen: &Screen) -> String {
     let counts = args!["entries" => data.entries, "catalogs" => data.catalogs];
     let mut text = message_line(screen, "list-summary", &counts);
     if !data.topics.is_empty() {
-        let mut topics = Vec::new();
-        for topic in data.topics.iter().take(OVERVIEW_TOPICS) {
-            let label = labels::term(&TOPIC, language, &topic.value);
-            topics.push(format!("{label} ({})", integer(language, topic.count)));
-        }
-        if data.topics.len() > OVERVIEW_TOPICS {
-            topics.push("…".to_owned());
-        }
-        let topics = join_nonempty(topics, " · ");
-        let heading = language.say("list-topics");
-        text += &hanging(screen, "", 2, &format!("{heading}: {topics}"), None);
+        text += &render_main_topics(&data.topics, screen);
     }
 
     let mut first_row = 1;
@@ -292,6 +305,23 @@ fn render_overview(data: &Overview, screen: &Screen) -> String {
     } else {
         text + "\n" + &next
     }
+}
+
+/// Renders the first topics with their numbers of entries, as one paragraph.
+fn render_main_topics(topics: &[FacetValue], screen: &Screen) -> String {
+    let language = screen.language;
+    let mut parts = Vec::new();
+    for topic in topics.iter().take(OVERVIEW_TOPICS) {
+        let label = labels::term(&TOPIC, language, &topic.value);
+        parts.push(format!("{label} ({})", integer(language, topic.count)));
+    }
+    if topics.len() > OVERVIEW_TOPICS {
+        parts.push("…".to_owned());
+    }
+
+    let heading = language.say("list-topics");
+    let text = format!("{heading}: {}", join_nonempty(parts, " · "));
+    hanging(screen, "", 2, &text, None)
 }
 
 async fn entries(

@@ -53,19 +53,11 @@ fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
 }
 
 fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
-    let (state, state_value) = state(item.state);
     let reason = item
         .unreached
         .as_ref()
         .map(|unreached| unreached.reason.as_str())
         .unwrap_or_default();
-    let reason_text = screen
-        .language
-        .try_text(&format!("unreached-{reason}"), &Args::default());
-    let state_text = match reason_text {
-        Some(reason_text) => format!("{}: {reason_text}", screen.language.say(state)),
-        None => screen.language.say(state),
-    };
 
     let (path, path_value) = path_labels(item.path, item.transport);
     let path_text =
@@ -79,7 +71,7 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
     let at = item.reconciled_at;
     vec![
         Cell::new(name, slug),
-        Cell::new(state_text, state_value),
+        state_cell(item, reason, screen),
         Cell::new(path_text, path_value),
         Cell::new(
             item.rtt_ms.map(|ms| format!("{ms} ms")).unwrap_or_default(),
@@ -95,6 +87,17 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
         Cell::literal(reason),
         Cell::literal(item.version.as_deref().unwrap_or_default()),
     ]
+}
+
+/// Shows the connection state, with the `reason` for a failure if there is a message for it.
+fn state_cell(item: &PeerItem, reason: &str, screen: &Screen) -> Cell {
+    let language = screen.language;
+    let (key, value) = state(item.state);
+    let label = language.say(key);
+    match language.try_text(&format!("unreached-{reason}"), &Args::default()) {
+        Some(explanation) => Cell::new(format!("{label}: {explanation}"), value),
+        None => Cell::new(label, value),
+    }
 }
 
 fn short_id(peer_id: &str) -> String {

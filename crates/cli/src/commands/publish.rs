@@ -8,6 +8,7 @@ use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
+use kreisnetz_authoring::document::Document;
 
 use self::document::Answers;
 use self::input::Input;
@@ -48,22 +49,7 @@ pub(super) struct PublishArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
     let node = handover::connect(session).await?;
     let mut input = Input::new(session)?;
-    let mut documents = Vec::new();
-    match (&args.from, &args.source) {
-        (Some(_), _) => {
-            input.request.slugs = args
-                .paths
-                .iter()
-                .map(|path| path.display().to_string())
-                .collect()
-        }
-        (None, Some(source)) => input.add_mirror(session, &args.paths, source)?,
-        (None, None) => {
-            for path in &args.paths {
-                documents.extend(input.add(session, path)?);
-            }
-        }
-    }
+    let documents = add_paths(session, &mut input, &args)?;
 
     args.answers.check_count(documents.len())?;
     for document in &documents {
@@ -74,7 +60,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     for choice in &args.map {
         input.choose(choice)?;
     }
-    input.request.from = args.from;
+    input.request.from.clone_from(&args.from);
     input.request.confirm = args.confirm;
     input.request.starter = args.starter;
 
@@ -88,13 +74,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         .table
         .as_ref()
         .is_some_and(|table| table.rows.iter().all(|row| row.slug.is_none()));
-    let note = if args.confirm {
-        message_line(session.screen, "publish-confirms", &Args::default())
-    } else if args.paths.is_empty() && !args.starter && response.data.changes.is_empty() {
-        message_line(session.screen, "publish-what", &Args::default())
-    } else {
-        String::new()
-    };
+    let note = closing_note(&args, &response.data, session.screen);
     let handover = finish(session, node, response, &note).await?;
 
     // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
@@ -106,6 +86,39 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         Ok(ErrorCode::Partial.exit())
     } else {
         Ok(0)
+    }
+}
+
+/// Adds the paths on the command line to `input`. Returns the documents among them, which the user
+/// has to describe first.
+fn add_paths(
+    session: &mut Session<'_>,
+    input: &mut Input,
+    args: &PublishArgs,
+) -> Result<Vec<Document>, Failure> {
+    let mut documents = Vec::new();
+    if args.from.is_some() {
+        // With `--from`, the arguments are slugs.
+        let slugs = args.paths.iter().map(|path| path.display().to_string());
+        input.request.slugs = slugs.collect();
+    } else if let Some(source) = &args.source {
+        input.add_mirror(session, &args.paths, source)?;
+    } else {
+        for path in &args.paths {
+            documents.extend(input.add(session, path)?);
+        }
+    }
+    Ok(documents)
+}
+
+/// Renders the note below the result. Empty if there is nothing to explain.
+fn closing_note(args: &PublishArgs, data: &PublishData, screen: &Screen) -> String {
+    if args.confirm {
+        message_line(screen, "publish-confirms", &Args::default())
+    } else if args.paths.is_empty() && !args.starter && data.changes.is_empty() {
+        message_line(screen, "publish-what", &Args::default())
+    } else {
+        String::new()
     }
 }
 
@@ -130,13 +143,7 @@ pub(super) async fn sign(
         None
     };
     let request = PublishRequest {
-        // Without `--wait`, send 0, which makes the node wait briefly for the first replica.
-        wait: match wait {
-            None if handover::is_temporary(session, node) => None,
-            None => Some(0),
-            Some(0) => None,
-            wait => wait,
-        },
+        wait: replicas_to_await(session, node, wait),
         shown,
         dry_run: session.global.dry_run,
         ..input.request.clone()
@@ -154,20 +161,24 @@ pub(super) async fn sign(
     result
 }
 
+/// Converts `--wait` to its value in a request, where `None` means not to wait at all.
+fn replicas_to_await(session: &Session<'_>, node: &Node, flag: Option<u64>) -> Option<u64> {
+    match flag {
+        None if handover::is_temporary(session, node) => None,
+        // Zero makes the node wait briefly for the first replica.
+        None => Some(0),
+        Some(0) => None,
+        Some(count) => Some(count),
+    }
+}
+
 /// Asks for confirmation. The user may instead change how a table is read. Returns the plan's digest.
 async fn review(
     session: &mut Session<'_>,
     client: &Client,
     input: &mut Input,
 ) -> Result<String, Failure> {
-    let plan = async |input: &Input| {
-        let request = PublishRequest {
-            dry_run: true,
-            ..input.request.clone()
-        };
-        input.call(client, &request).await
-    };
-    let mut planned = plan(input).await?;
+    let mut planned = plan(client, input).await?;
     if input.request.table.is_none() || !session.is_interactive() {
         return confirm(session, planned, "publish-go-on");
     }
@@ -183,22 +194,40 @@ async fn review(
             };
         }
 
-        let before = input.request.clone();
-        let replanned = match input.choose(&answer) {
-            Ok(()) => plan(input).await,
-            Err(failure) => Err(failure),
-        };
-        match replanned {
+        match replan(client, input, &answer).await {
             Ok(changed) => {
                 planned = changed;
                 session.show(&preview::with_warnings(&planned, session.screen));
             }
-            Err(failure) => {
-                input.request = before;
-                session.output.failure(&failure);
-            }
+            Err(failure) => session.output.failure(&failure),
         }
     }
+}
+
+/// Asks the node what `input` would change.
+async fn plan(client: &Client, input: &Input) -> Result<ApiResponse<PublishData>, Failure> {
+    let request = PublishRequest {
+        dry_run: true,
+        ..input.request.clone()
+    };
+    input.call(client, &request).await
+}
+
+/// Applies a `choice` on the table and plans again. On failure, `input` is left as it was.
+async fn replan(
+    client: &Client,
+    input: &mut Input,
+    choice: &str,
+) -> Result<ApiResponse<PublishData>, Failure> {
+    let before = input.request.clone();
+    let result = match input.choose(choice) {
+        Ok(()) => plan(client, input).await,
+        Err(failure) => Err(failure),
+    };
+    if result.is_err() {
+        input.request = before;
+    }
+    result
 }
 
 /// Shows a plan that changes something, and asks for confirmation. Returns the plan's digest.
@@ -286,6 +315,13 @@ pub(super) fn render(
             + &next_hint(screen, "publish-next-alone", &Args::default());
     }
 
+    out += &render_replicas(data, screen);
+    out + &undo(screen, data.undo.as_deref())
+}
+
+/// Renders which peers hold the new head, and how many hold the files of each change.
+fn render_replicas(data: &PublishData, screen: &Screen) -> String {
+    let mut out = String::new();
     if data.held_by.is_empty() {
         out.push_str(&marked_line(
             screen,
@@ -315,5 +351,5 @@ pub(super) fn render(
             out.push_str(&hanging(screen, "", 0, &held, Some(&more)));
         }
     }
-    out + &undo(screen, data.undo.as_deref())
+    out
 }

@@ -70,26 +70,37 @@ pub(super) fn drop_root_with_sheets(
     let mut copies = Vec::new();
     let mut words: Vec<OsString> = std::env::args_os().skip(1).collect();
     for path in sheets.iter().filter(|path| *path != Path::new(DASH)) {
-        let bytes =
-            read_prefix(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
-        let (text, _) = parse_sheet(path, &Zeroizing::new(bytes))?;
-        let copy = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
-        let mut copy = File::from(copy);
-        copy.write_all(text.as_bytes()).map_err(Failure::internal)?;
-
+        let copy = copy_sheet(path)?;
         let inherited = format!("/proc/self/fd/{}", copy.as_raw_fd());
-        let mut joined = OsString::from("--sheet=");
-        joined.push(path);
-        for index in 0..words.len() {
-            if words[index] == joined {
-                words[index] = format!("--sheet={inherited}").into();
-            } else if index > 0 && words[index - 1] == "--sheet" && words[index] == *path {
-                words[index] = inherited.as_str().into();
-            }
-        }
+        replace_sheet_path(&mut words, path, &inherited);
+        // The descriptor must stay open until the program is re-executed.
         copies.push(copy);
     }
     home.become_owner_with(words)
+}
+
+/// Validates the sheet at `path`, and copies it to a memfd that survives `exec`.
+fn copy_sheet(path: &Path) -> Result<File, Failure> {
+    let bytes = read_prefix(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
+    let (text, _) = parse_sheet(path, &Zeroizing::new(bytes))?;
+    let memfd = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
+    let mut copy = File::from(memfd);
+    copy.write_all(text.as_bytes()).map_err(Failure::internal)?;
+    Ok(copy)
+}
+
+/// Replaces `path` in both `--sheet=PATH` and `--sheet PATH`.
+fn replace_sheet_path(words: &mut [OsString], path: &Path, replacement: &str) {
+    let mut joined = OsString::from("--sheet=");
+    joined.push(path);
+    for index in 0..words.len() {
+        let follows_flag = index > 0 && words[index - 1] == "--sheet";
+        if words[index] == joined {
+            words[index] = format!("--sheet={replacement}").into();
+        } else if follows_flag && words[index] == *path {
+            words[index] = replacement.into();
+        }
+    }
 }
 
 pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<RecoverySheet, Failure> {

@@ -9,8 +9,8 @@ use kreisnetz_api::TaskData;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::{
-    ApiResponse, Freshness, SearchData, SearchHit, SearchRequest, UntrustedText, quoted_words,
-    terminal,
+    ApiResponse, Entry, Freshness, SearchData, SearchHit, SearchRequest, UntrustedText,
+    quoted_words, terminal,
 };
 use kreisnetz_present::wording::costs;
 use kreisnetz_present::wording::task;
@@ -155,39 +155,41 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
 /// Renders the task, the hits that fit on the terminal, related entries, a summary and the next steps.
 pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
-    let all = data.items.len();
-    let task = render_task(data, screen);
-    let related = render_related(data, screen);
-
     match screen.layout() {
         Layout::Pipe => table(&data.items, screen),
-        _ if all == 0 => task + &render_empty(data, screen),
+        _ if data.items.is_empty() => render_task(data, screen) + &render_empty(data, screen),
         Layout::Accessible => {
-            task + &table(&data.items, screen) + &related + "\n" + &footer(data, all, screen)
+            render_task(data, screen)
+                + &table(&data.items, screen)
+                + &render_related(data, screen)
+                + "\n"
+                + &footer(data, data.items.len(), screen)
         }
-        Layout::Terminal => {
-            let blocks: Vec<_> = (1..)
-                .zip(&data.items)
-                .map(|(number, hit)| render_hit(number, hit, screen))
-                .collect();
-            let page = |shown: usize| {
-                let related = if shown == all { &related } else { "" };
-                [
-                    &task,
-                    &blocks[..shown].concat(),
-                    related,
-                    "\n",
-                    &footer(data, shown, screen),
-                ]
-                .concat()
-            };
-            (HITS_MIN..=all)
-                .rev()
-                .map(page)
-                .find(|page| screen.fits(page))
-                .unwrap_or_else(|| page(all.min(HITS_MIN)))
-        }
+        Layout::Terminal => render_fitting(data, screen),
     }
+}
+
+/// Renders as many hits as fit on the terminal. Related entries only follow if all hits are shown.
+fn render_fitting(data: &SearchData, screen: &Screen) -> String {
+    let task = render_task(data, screen);
+    let related = render_related(data, screen);
+    let hits: Vec<String> = (1..)
+        .zip(&data.items)
+        .map(|(number, hit)| render_hit(number, hit, screen))
+        .collect();
+    let page = |shown: usize| {
+        let mut text = task.clone() + &hits[..shown].concat();
+        if shown == hits.len() {
+            text += &related;
+        }
+        text + "\n" + &footer(data, shown, screen)
+    };
+
+    (HITS_MIN..=hits.len())
+        .rev()
+        .map(page)
+        .find(|text| screen.fits(text))
+        .unwrap_or_else(|| page(hits.len().min(HITS_MIN)))
 }
 
 fn render_task(data: &SearchData, screen: &Screen) -> String {
@@ -361,25 +363,6 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let entry = &hit.entry;
     let language = screen.language;
     let in_use = entry.adopters.confirmed;
-    let standing = match entry.freshness {
-        _ if entry.publisher.disputed && !entry.recalled => language.say("admission-disputed"),
-        Freshness::Current if !entry.recalled => {
-            labels::admission(language, entry.publisher.admission)
-        }
-        _ => labels::freshness(language, entry),
-    };
-    let standing_value = match entry.freshness {
-        _ if entry.recalled => "recalled",
-        Freshness::Withdrawn => "recalled",
-        _ if entry.publisher.disputed => "disputed",
-        Freshness::Expired => "expired",
-        Freshness::Silent => "silent",
-        // A mirrored entry is not its publisher's work, so the publisher's membership status is not
-        // shown.
-        _ if entry.mirror.is_some() => "mirrored",
-        _ => labels::admission_json_name(entry.publisher.admission),
-    };
-
     vec![
         Cell::literal(&entry.reference),
         Cell::new(labels::kind(language, &entry.kind), &entry.kind),
@@ -391,11 +374,38 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
             ago(language, entry.updated, screen.now),
             entry.updated.to_string(),
         ),
-        Cell::new(standing, standing_value),
+        standing_cell(entry, screen),
         Cell::literal(entry.title.as_untrusted()),
         Cell::literal(costs::brief(language, hit)),
         Cell::literal(labels::mirror(language, entry)),
     ]
+}
+
+/// Shows what speaks against an entry, or else its publisher's membership status.
+fn standing_cell(entry: &Entry, screen: &Screen) -> Cell {
+    let language = screen.language;
+    let text = if entry.recalled {
+        labels::freshness(language, entry)
+    } else if entry.publisher.disputed {
+        language.say("admission-disputed")
+    } else if entry.freshness == Freshness::Current {
+        labels::admission(language, entry.publisher.admission)
+    } else {
+        labels::freshness(language, entry)
+    };
+
+    let value = match entry.freshness {
+        _ if entry.recalled => "recalled",
+        Freshness::Withdrawn => "recalled",
+        _ if entry.publisher.disputed => "disputed",
+        Freshness::Expired => "expired",
+        Freshness::Silent => "silent",
+        // A mirrored entry is not its publisher's work, so the publisher's membership status is not
+        // shown.
+        _ if entry.mirror.is_some() => "mirrored",
+        _ => labels::admission_json_name(entry.publisher.admission),
+    };
+    Cell::new(text, value)
 }
 
 fn summary(data: &SearchData, screen: &Screen) -> String {

@@ -32,6 +32,9 @@ use crate::shell::shell_quote;
 /// Minimum terminal height that the overview assumes, in rows.
 const ROWS_MIN: usize = 24;
 
+/// Rows that the shell prompt takes below the overview.
+const PROMPT_ROWS: usize = 1;
+
 /// Maximum number of lines that the overview reserves for warnings.
 const NOTE_LINES_MAX: usize = 4;
 
@@ -44,6 +47,9 @@ const ITEMS_MAX: usize = 6;
 /// Bounds on the length, in characters, to which values are truncated. The overview uses the
 /// largest length that fits the screen.
 const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
+
+/// Difference between the lengths that are tried, in characters.
+const FACT_CHARS_STEP: usize = 10;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "show", aliases = ["zeige", "zeigen", "anzeigen"])]
@@ -64,23 +70,23 @@ pub(super) struct ShowArgs {
     output: Option<PathBuf>,
 }
 
+impl ShowArgs {
+    /// Whether a flag is set that only applies to an entry.
+    const fn wants_entry(&self) -> bool {
+        self.files || self.diff
+    }
+}
+
 pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8, Failure> {
     if let Some(path) = args.file.clone() {
         return file::run(session, &args, &path).await;
     }
     if let Some(path) = args.output.clone() {
-        if output_file::require_xlsx(&path).is_ok() {
-            let reference = session.reference(&args.reference)?;
-            let backend = open(session).await?;
-            return users::write_workbook(session, &backend, &reference, path).await;
-        }
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("show_output")
-            .with("ref", shell_quote(&args.reference)));
+        return write_users(session, &args.reference, path).await;
     }
-
-    let wants_entry = args.files || args.diff;
-    if !wants_entry && let Some(name) = explicit_county(&args.reference) {
+    if !args.wants_entry()
+        && let Some(name) = explicit_county(&args.reference)
+    {
         let backend = open(session).await?;
         return show_county(session, &backend, name, &args).await;
     }
@@ -92,26 +98,18 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     };
     let backend = open(session).await?;
     let name = &request.reference;
-    let is_bare = !name.contains(['/', '@', '#']) && !wants_entry;
+    let is_bare = !name.contains(['/', '@', '#']) && !args.wants_entry();
 
     // An own entry wins, so that no publisher can take over a name by joining.
-    let mut response = match backend.call(&request).await {
+    let response = match backend.call(&request).await {
         Err(failure) if args.all && failure.code() == ErrorCode::Withdrawn => {
             return users::print_withdrawn(session, &backend, name, failure).await;
         }
         Err(failure) if is_bare => {
             return show_other(session, backend, name, &args, failure).await;
         }
-        // Anybody can name a product after a county or a task.
-        Ok(found)
-            if is_bare
-                && found.data.entry.is_product()
-                && (county::is_official(name) || task::by_label(name).is_some()) =>
-        {
-            let note = args!["name" => name, "ref" => shell_quote(&found.data.entry.reference)];
-            session
-                .output
-                .note(&session.screen.language.text("show-also-entry", &note));
+        Ok(found) if is_bare && is_namesake(&found.data, name) => {
+            note_also_entry(session, name, &shell_quote(&found.data.entry.reference));
             return show_other(session, backend, name, &args, ErrorCode::NotFound.into()).await;
         }
         result => result?,
@@ -123,7 +121,40 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             .output
             .note(&session.screen.language.text("show-also-county", &note));
     }
+    show_entry(session, backend, response, &args).await
+}
 
+/// Writes the users of the entry `typed` to a workbook.
+async fn write_users(session: &mut Session<'_>, typed: &str, path: PathBuf) -> Result<u8, Failure> {
+    if output_file::require_xlsx(&path).is_err() {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("show_output")
+            .with("ref", shell_quote(typed)));
+    }
+    let reference = session.reference(typed)?;
+    let backend = open(session).await?;
+    users::write_workbook(session, &backend, &reference, path).await
+}
+
+/// Returns whether `found` is a product that is named after a county or a task, as anybody can do.
+fn is_namesake(found: &ShowData, name: &str) -> bool {
+    found.entry.is_product() && (county::is_official(name) || task::by_label(name).is_some())
+}
+
+/// Tells the user that `name` could also mean the entry `reference`.
+fn note_also_entry(session: &mut Session<'_>, name: &str, reference: &str) {
+    let values = args!["name" => name, "ref" => reference];
+    let note = session.screen.language.text("show-also-entry", &values);
+    session.output.note(&note);
+}
+
+/// Fetches what the flags ask for in addition to the entry in `response`, and prints it all.
+async fn show_entry(
+    session: &mut Session<'_>,
+    backend: Backend,
+    mut response: ApiResponse<ShowData>,
+    args: &ShowArgs,
+) -> Result<u8, Failure> {
     let ours = if args.versions {
         own_adoption(&backend, &response.data.entry.reference).await?
     } else {
@@ -132,12 +163,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     drop(backend);
 
     let mut exit = 0;
-    let has_files = response
-        .data
-        .entry
-        .files
-        .is_some_and(|files| files.count > 0);
-    if args.files && has_files && response.data.files.is_empty() {
+    if args.files && has_files(&response.data) && response.data.files.is_empty() {
         match fetch_file_list(session, &response.data.entry.reference).await {
             Ok(files) => response.data.files = files,
             Err(failure) => {
@@ -149,26 +175,40 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     }
 
     session.print(&response, |_, screen| {
-        let mut text = if args.diff {
-            render_changes(&response, screen)
-        } else if args.all {
-            render_full(&response, screen)
-        } else if args.files {
-            render_files(&response.data, screen)
-        } else if args.versions {
-            heading(&response.data, screen)
-        } else {
-            render(&response, screen)
-        };
-        if args.files {
-            text += &file_lines(&response.data, screen);
-        }
-        if args.versions {
-            text += &versions(&response.data, ours.as_ref(), screen);
-        }
-        text
+        render_selected(&response, args, ours.as_ref(), screen)
     })?;
     Ok(exit)
+}
+
+fn has_files(data: &ShowData) -> bool {
+    data.entry.files.is_some_and(|files| files.count > 0)
+}
+
+/// Renders the parts of an entry that the flags select. `ours` is our adoption of it.
+fn render_selected(
+    response: &ApiResponse<ShowData>,
+    args: &ShowArgs,
+    ours: Option<&AdoptionItem>,
+    screen: &Screen,
+) -> String {
+    let mut text = if args.diff {
+        render_changes(response, screen)
+    } else if args.all {
+        render_full(response, screen)
+    } else if args.files {
+        render_files(&response.data, screen)
+    } else if args.versions {
+        heading(&response.data, screen)
+    } else {
+        render(response, screen)
+    };
+    if args.files {
+        text += &file_lines(&response.data, screen);
+    }
+    if args.versions {
+        text += &versions(&response.data, ours, screen);
+    }
+    text
 }
 
 /// Extracts the publisher name from `NAME/`, `self` or the URL of a publisher's page.
@@ -216,28 +256,25 @@ async fn show_other(
         .suggestions()
         .iter()
         .find(|reference| reference.ends_with(&end));
+    let is_county = county::is_official(name);
     let is_task = task::by_label(name).is_some();
+    let is_view = failure.code() == ErrorCode::NotFound && View::by_name(name).is_some();
 
     match county::find(&backend, name).await {
-        // Anybody can choose a partner's name, and a prefix is only a guess.
-        Ok(found)
-            if entry.is_none() || county::is_official(name) || found.publisher.slug == name =>
-        {
+        Ok(found) => {
             if let Some(entry) = entry {
-                let note = args!["name" => name, "ref" => entry];
-                session
-                    .output
-                    .note(&session.screen.language.text("show-also-entry", &note));
+                // Anybody can choose a partner's name, and a prefix is only a guess.
+                let is_certain = is_county || found.publisher.slug == name;
+                if !is_certain {
+                    return Err(failure);
+                }
+                note_also_entry(session, name, entry);
             }
             show_county(session, &backend, name, args).await
         }
-        Err(unknown) if entry.is_none() && county::is_official(name) => Err(unknown),
+        Err(unknown) if is_county && entry.is_none() => Err(unknown),
         Err(_) if is_task => list::tasks::show(session, &backend, name).await,
-        Err(_)
-            if entry.is_none()
-                && failure.code() == ErrorCode::NotFound
-                && View::by_name(name).is_some() =>
-        {
+        Err(_) if is_view && entry.is_none() => {
             drop(backend);
             let query = Query {
                 words: vec![name.to_owned()],
@@ -245,7 +282,7 @@ async fn show_other(
             };
             list::browse(session, query).await
         }
-        _ => Err(failure),
+        Err(_) => Err(failure),
     }
 }
 
@@ -266,17 +303,7 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut fixed: Vec<_> = entry::files(screen.language, data).into_iter().collect();
     fixed.extend(entry::contacts(screen.language, data));
-
-    // One or two figures are already named in the overview.
-    let has_median = [&data.costs.year, &data.costs.once]
-        .into_iter()
-        .flatten()
-        .any(|figures| figures.median().is_some());
-    let figures = if has_median {
-        users::cost_table(data, screen, ITEMS_MAX)
-    } else {
-        String::new()
-    };
+    let figures = overview_costs(data, screen);
 
     let page = |overview: &[wording::Fact], screen: &Screen| {
         [
@@ -295,21 +322,48 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
         color: false,
         ..*screen
     };
-    let rows = |line: &str| line.width().div_ceil(measured.width).max(1);
-    // Warnings go to stderr, but take up space on the same screen.
-    let notes = response.warnings.iter().map(|warning| {
-        let text = args!["text" => warning.text(screen.language)];
-        rows(&screen.language.text("note-line", &text))
-    });
-    let available_rows = screen.height.unwrap_or_default().max(ROWS_MIN)
-        - 1
-        - notes.sum::<usize>().min(NOTE_LINES_MAX);
-
+    let available = available_rows(response, &measured);
     let fits = |overview: &[wording::Fact]| {
         screen.layout() != Layout::Terminal
-            || page(overview, &measured).lines().map(rows).sum::<usize>() <= available_rows
+            || text_rows(&page(overview, &measured), &measured) <= available
     };
     page(&fit_overview(data, screen, fits), screen)
+}
+
+/// Renders the cost table, provided that there are enough figures for a median.
+fn overview_costs(data: &ShowData, screen: &Screen) -> String {
+    // One or two figures are already named in the overview.
+    let has_median = [&data.costs.year, &data.costs.once]
+        .into_iter()
+        .flatten()
+        .any(|figures| figures.median().is_some());
+    if has_median {
+        users::cost_table(data, screen, ITEMS_MAX)
+    } else {
+        String::new()
+    }
+}
+
+/// Returns the number of rows that remain for the overview beside the warnings and the prompt.
+fn available_rows(response: &ApiResponse<ShowData>, screen: &Screen) -> usize {
+    // Warnings go to stderr, but take up space on the same screen.
+    let mut note_rows: usize = 0;
+    for warning in &response.warnings {
+        let text = args!["text" => warning.text(screen.language)];
+        note_rows += line_rows(&screen.language.text("note-line", &text), screen);
+    }
+
+    let height = screen.height.unwrap_or_default().max(ROWS_MIN);
+    height - PROMPT_ROWS - note_rows.min(NOTE_LINES_MAX)
+}
+
+fn text_rows(text: &str, screen: &Screen) -> usize {
+    text.lines().map(|line| line_rows(line, screen)).sum()
+}
+
+/// Returns the number of rows that the terminal needs for `line`.
+fn line_rows(line: &str, screen: &Screen) -> usize {
+    line.width().div_ceil(screen.width).max(1)
 }
 
 /// Returns an entry's overview, shortened until the `fits` predicate holds.
@@ -328,22 +382,27 @@ fn fit_overview(
     }
 
     let mut facts = overview(1);
-    let complete = ["heading-use", "heading-costs"].map(|key| screen.language.say(key));
-    for limit in FACT_CHARS.rev().step_by(10) {
-        // Truncating a solution's use or costs could cut off former users or the source of an amount.
-        for fact in facts
-            .iter_mut()
-            .filter(|fact| !data.entry.is_adoptable() || !complete.contains(&fact.name))
-        {
-            fact.text = truncate_words(&fact.text, limit);
+    let is_solution = data.entry.is_adoptable();
+    // Truncating a solution's use or costs could cut off former users or the source of an amount.
+    let protected = ["heading-use", "heading-costs"].map(|key| screen.language.say(key));
+    for limit in FACT_CHARS.rev().step_by(FACT_CHARS_STEP) {
+        for fact in &mut facts {
+            let is_protected = is_solution && protected.contains(&fact.name);
+            if !is_protected {
+                fact.text = truncate_words(&fact.text, limit);
+            }
         }
         if fits(&facts) {
-            break;
+            return facts;
         }
     }
 
     // For solutions, prefer scrolling to dropping facts.
-    while !data.entry.is_adoptable() && !fits(&facts) && facts.pop().is_some() {}
+    if !is_solution {
+        while !facts.is_empty() && !fits(&facts) {
+            facts.pop();
+        }
+    }
     facts
 }
 
@@ -479,23 +538,13 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
         .adopters_list
         .iter()
         .find(|adopter| adopter.publisher.admission == Admission::Own);
-
-    // The costs and files of a service or report are found in the entry that it refers to.
-    let subject = ["successor", "uses", "about"].iter().find_map(|field| {
-        let value = data.body.get(*field)?;
-        value.get(0).unwrap_or(value).get("ref")?.as_str()
-    });
-    let mut rivals = data.tasks_list.iter().flat_map(|task| &task.solutions);
-    let rival = if entry.is_adoptable() {
-        rivals.next().map(|solution| solution.reference.as_str())
-    } else {
-        None
-    };
+    let subject = subject_of(data);
+    let rival = rival_of(data);
 
     let mut keys = Vec::new();
     if is_overview {
         keys.push("next-all");
-    } else if entry.files.is_some_and(|files| files.count > 0) {
+    } else if has_files(data) {
         keys.push("next-files");
     }
     if subject.is_some() {
@@ -516,6 +565,23 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
     let other = subject.or(rival).unwrap_or_default();
     let args = args!["ref" => shell_quote(&entry.reference), "other" => shell_quote(other)];
     next_hints(screen, &keys, &args)
+}
+
+/// Returns the entry that a service or report refers to. The costs and files are found there.
+fn subject_of(data: &ShowData) -> Option<&str> {
+    ["successor", "uses", "about"].iter().find_map(|field| {
+        let value = data.body.get(*field)?;
+        value.get(0).unwrap_or(value).get("ref")?.as_str()
+    })
+}
+
+/// Returns another solution for the tasks of a solution.
+fn rival_of(data: &ShowData) -> Option<&str> {
+    if !data.entry.is_adoptable() {
+        return None;
+    }
+    let mut rivals = data.tasks_list.iter().flat_map(|task| &task.solutions);
+    rivals.next().map(|solution| solution.reference.as_str())
 }
 
 fn file_lines(data: &ShowData, screen: &Screen) -> String {
@@ -559,42 +625,43 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         Column::text(screen, "column-state"),
     ];
 
-    let state = |is_current: bool, is_ours: bool, is_recalled: bool| {
-        let marks = [
-            (is_current, "show-version-current", "current"),
-            (is_ours, "show-version-ours", "in_use"),
-            (is_recalled, "freshness-recalled", "recalled"),
-        ];
-        let texts = marks.map(|(is_set, key, _)| is_set.then(|| language.say(key)));
-        let codes = marks.map(|(is_set, _, code)| is_set.then(|| code.to_owned()));
-        Cell::new(join_nonempty(texts, ", "), join_nonempty(codes, ","))
-    };
-
     let in_use = ours.and_then(|item| item.version.as_ref());
     let mut table = Table::new(screen, columns);
     for version in &data.versions {
         let name = version.version.as_ref();
         let day = version.at.map(|at| utc_day(language, at));
         let moment = version.at.map(|at| at.to_string());
+        let state = VersionState {
+            is_current: true,
+            is_ours: name.is_some() && name == in_use,
+            is_recalled: data.entry.recalled,
+        };
         table.row(vec![
             Cell::literal(name.map(line).unwrap_or_default()),
             Cell::literal(version.seq.to_string()),
             Cell::new(day.unwrap_or_default(), moment.unwrap_or_default()),
-            state(true, name.is_some() && name == in_use, data.entry.recalled),
+            state.cell(screen),
         ]);
     }
-    if let Some((item, name)) = ours.zip(in_use)
-        && !data
-            .versions
-            .iter()
-            .any(|listed| listed.version.as_ref() == in_use)
+
+    let is_listed = data
+        .versions
+        .iter()
+        .any(|listed| listed.version.as_ref() == in_use);
+    if let Some(item) = ours
+        && let Some(name) = in_use
+        && !is_listed
     {
-        let is_recalled = item.provider_state.as_deref() == Some("recalled");
+        let state = VersionState {
+            is_current: false,
+            is_ours: true,
+            is_recalled: item.provider_state.as_deref() == Some("recalled"),
+        };
         table.row(vec![
             Cell::literal(line(name)),
             Cell::literal(""),
             Cell::literal(""),
-            state(false, true, is_recalled),
+            state.cell(screen),
         ]);
     }
 
@@ -602,6 +669,26 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         return table.render();
     }
     table.render() + &message_line(screen, "show-versions-note", &Args::default())
+}
+
+/// The marks of a row in the table of versions.
+struct VersionState {
+    is_current: bool,
+    is_ours: bool,
+    is_recalled: bool,
+}
+
+impl VersionState {
+    fn cell(&self, screen: &Screen) -> Cell {
+        let marks = [
+            (self.is_current, "show-version-current", "current"),
+            (self.is_ours, "show-version-ours", "in_use"),
+            (self.is_recalled, "freshness-recalled", "recalled"),
+        ];
+        let texts = marks.map(|(is_set, key, _)| is_set.then(|| screen.language.say(key)));
+        let codes = marks.map(|(is_set, _, code)| is_set.then(|| code.to_owned()));
+        Cell::new(join_nonempty(texts, ", "), join_nonempty(codes, ","))
+    }
 }
 
 fn detail_line(screen: &Screen, cells: &[&str]) -> String {

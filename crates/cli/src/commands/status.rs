@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{ago, args, utc_day};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, Check, ForeignHeads, Level, NodeState, StatusData, StatusRequest,
-    terminal,
+    AnswerSource, ApiResponse, CharterStatus, Check, ForeignHeads, Level, NodeState, StatusData,
+    StatusRequest, terminal,
 };
 use kreisnetz_home::Instance;
 use kreisnetz_home::config::{LoadedConfig, Sources, load, load_without_files};
@@ -101,27 +101,13 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     let request = StatusRequest {
         lang: session.lang(),
     };
-    let result = async {
-        if args.wait {
-            wait_until_ready(session, request).await
-        } else {
-            try_open(&session.client(), session.loaded)
-                .await?
-                .call(&request)
-                .await
-        }
+    let result = if args.wait {
+        wait_until_ready(session, request).await
+    } else {
+        query_once(session, request).await
     };
-    let mut result = result.await;
-
     if let Some(monitor) = args.monitor() {
-        if let Ok(response) = &mut result {
-            monitoring::require_node(&mut response.data, session.output.language);
-        }
-        let status = result.as_ref().map(|response| &response.data);
-        let service = service_name(Instance::of_home(session.loaded.home()).as_ref());
-        let (line, exit) = monitoring::line(monitor, &service, status, session.output.language);
-        session.output.text(&line)?;
-        return Ok(exit);
+        return print_for_monitor(session, monitor, result);
     }
 
     let response = result?;
@@ -132,6 +118,32 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     };
     session.print(&response, render)?;
     Ok(exit_code(&response))
+}
+
+async fn query_once(
+    session: &Session<'_>,
+    request: StatusRequest,
+) -> Result<ApiResponse<StatusData>, Failure> {
+    let backend = try_open(&session.client(), session.loaded).await?;
+    backend.call(&request).await
+}
+
+/// Prints the status, or the failure to get it, as the line that `monitor` expects.
+fn print_for_monitor(
+    session: &mut Session<'_>,
+    monitor: Monitor,
+    mut result: Result<ApiResponse<StatusData>, Failure>,
+) -> Result<u8, Failure> {
+    let language = session.output.language;
+    if let Ok(response) = &mut result {
+        monitoring::require_node(&mut response.data, language);
+    }
+
+    let status = result.as_ref().map(|response| &response.data);
+    let service = service_name(Instance::of_home(session.loaded.home()).as_ref());
+    let (line, exit) = monitoring::line(monitor, &service, status, language);
+    session.output.text(&line)?;
+    Ok(exit)
 }
 
 /// Polls until the node is ready. On timeout, returns the last status if there is one.
@@ -149,14 +161,7 @@ async fn wait_until_ready(
             Ok(response) if response.data.state == NodeState::Ready || timed_out => {
                 return Ok(response);
             }
-            Err(failure)
-                if !matches!(
-                    failure.code(),
-                    ErrorCode::NodeNotRunning | ErrorCode::NodeStarting | ErrorCode::NodeBusy
-                ) =>
-            {
-                return Err(failure);
-            }
+            Err(failure) if !is_transient(&failure) => return Err(failure),
             Err(_) if timed_out => {
                 return Err(Failure::new(ErrorCode::Timeout)
                     .with("seconds", client.timeout().unwrap_or_default().as_secs()));
@@ -164,6 +169,14 @@ async fn wait_until_ready(
             _ => tokio::time::sleep(POLL_INTERVAL).await,
         }
     }
+}
+
+/// Returns whether waiting may make `failure` go away.
+fn is_transient(failure: &Failure) -> bool {
+    matches!(
+        failure.code(),
+        ErrorCode::NodeNotRunning | ErrorCode::NodeStarting | ErrorCode::NodeBusy
+    )
 }
 
 /// Renders the node's state, key facts and failing checks.
@@ -305,6 +318,18 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
         ));
     }
 
+    facts.extend(replica_facts(response, screen));
+    facts.push(members(data, screen));
+    facts.extend(membership(&data.members, screen));
+    facts.extend(charter_facts(&data.network.charter, screen));
+    facts.extend(waiting_facts(data, screen));
+    facts
+}
+
+/// Returns the status lines about the stored catalogs and their last sync.
+fn replica_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
+    let data = &response.data;
+    let language = screen.language;
     let is_stopped = response.source == AnswerSource::Store;
     let key = match data.replica.reconciled_at {
         // Only commands record their syncs, so a missing time does not mean that there was none.
@@ -312,53 +337,56 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
         Some(_) => "status-replica-reconciled",
         None => "status-replica-never",
     };
-    let replica = replica(data, screen, key);
-    facts.push(Fact::new(screen, "status-replica", replica));
+    let contents = replica(data, screen, key);
+
+    let mut facts = vec![Fact::new(screen, "status-replica", contents)];
     if is_stopped && let Some(at) = data.replica.reconciled_at {
         let when = args!["ago" => ago(language, at, screen.now)];
         let synced = language.text("status-synced-command", &when);
         facts.push(Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"));
     }
+    facts
+}
 
-    facts.push(members(data, screen));
-    facts.extend(membership(&data.members, screen));
-
-    let charter = &data.network.charter;
-    if charter.trustees > 0 {
-        let args = args!["version" => charter.version, "trustees" => charter.trustees];
-        let mut line = language.text("status-charter-version", &args);
-        if let Some(count) = charter.trustees_advised {
-            line = language.text(
-                "status-charter-advice",
-                &args!["charter" => line, "count" => count],
-            );
-        }
-        facts.push(Fact::new(screen, "status-charter", line));
-        if let Some(trustee) = &charter.sole_trustee {
-            let alone = language.text(
-                "status-sole-trustee-decides",
-                &args!["name" => labels::publisher(trustee)],
-            );
-            facts.push(Fact::new(screen, "status-sole-trustee", alone));
-        }
+/// Returns the status lines about the charter. There are none until it has trustees.
+fn charter_facts(charter: &CharterStatus, screen: &Screen) -> Vec<Fact> {
+    if charter.trustees == 0 {
+        return Vec::new();
     }
 
+    let language = screen.language;
+    let args = args!["version" => charter.version, "trustees" => charter.trustees];
+    let mut line = language.text("status-charter-version", &args);
+    if let Some(count) = charter.trustees_advised {
+        let advice = args!["charter" => line, "count" => count];
+        line = language.text("status-charter-advice", &advice);
+    }
+
+    let mut facts = vec![Fact::new(screen, "status-charter", line)];
+    if let Some(trustee) = &charter.sole_trustee {
+        let name = args!["name" => labels::publisher(trustee)];
+        let alone = language.text("status-sole-trustee-decides", &name);
+        facts.push(Fact::new(screen, "status-sole-trustee", alone));
+    }
+    facts
+}
+
+/// Returns the status lines about proposals and messages that wait for the user.
+fn waiting_facts(data: &StatusData, screen: &Screen) -> Vec<Fact> {
+    let language = screen.language;
+    let mut facts = Vec::new();
     if let Some(count @ 1..) = data.proposals {
-        let waiting = language.text("status-proposals-waiting", &args!["count" => count]);
-        facts
-            .push(Fact::new(screen, "status-proposals", waiting).with_hint("kreisnetz web --edit"));
+        let text = language.text("status-proposals-waiting", &args!["count" => count]);
+        let fact = Fact::new(screen, "status-proposals", text);
+        facts.push(fact.with_hint("kreisnetz web --edit"));
     }
     if let Some(unread) = data.inbox.unread {
-        let fact = Fact::new(
-            screen,
-            "status-inbox",
-            language.text("status-unread", &args!["count" => unread]),
-        );
-        facts.push(if unread > 0 {
-            fact.with_hint("kreisnetz inbox")
-        } else {
-            fact
-        });
+        let text = language.text("status-unread", &args!["count" => unread]);
+        let mut fact = Fact::new(screen, "status-inbox", text);
+        if unread > 0 {
+            fact = fact.with_hint("kreisnetz inbox");
+        }
+        facts.push(fact);
     }
     facts
 }

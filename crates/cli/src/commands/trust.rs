@@ -78,11 +78,6 @@ impl TrustArgs {
 /// Renders a publisher's check digits and the local policy for it.
 pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> String {
     let data = &response.data;
-    let local = match data.local {
-        LocalRule::None => "trust-local-none",
-        LocalRule::Allowed => "trust-local-allowed",
-        LocalRule::Blocked => "trust-local-blocked",
-    };
     let name = labels::publisher(&data.publisher);
     let mut out = match screen.layout() {
         Layout::Accessible => format!("{name}\n"),
@@ -97,28 +92,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
         return out + &facts(screen, &rows);
     }
 
-    let mut rows = vec![
-        Fact::new(screen, "vouch-theirs", &data.check_digits),
-        Fact::new(screen, "publisher-id", &data.publisher.id),
-        Fact::new(
-            screen,
-            "trust-regard",
-            labels::admission(screen.language, data.publisher.admission),
-        ),
-        Fact::new(screen, "trust-local", screen.language.say(local)),
-    ];
-    // A reader has no check digits.
-    if !data.own_check_digits.is_empty() {
-        rows.insert(1, Fact::new(screen, "vouch-ours", &data.own_check_digits));
-    }
-    if data.ignored {
-        rows.push(Fact::new(
-            screen,
-            "trust-request",
-            screen.language.say("trust-ignored"),
-        ));
-    }
-    out.push_str(&facts(screen, &rows));
+    out.push_str(&facts(screen, &policy_facts(data, screen)));
 
     if data.decided.is_none() {
         return out + &message_line(screen, "trust-how", &Args::default());
@@ -131,4 +105,29 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
     };
     out.push_str(&message_line(screen, key, &args!["file" => &data.file]));
     out + &undo(screen, data.undo.as_deref())
+}
+
+/// Returns the check digits to compare with another publisher, and how this node treats it.
+fn policy_facts(data: &TrustData, screen: &Screen) -> Vec<Fact> {
+    let language = screen.language;
+    let admission = labels::admission(language, data.publisher.admission);
+    let local = match data.local {
+        LocalRule::None => "trust-local-none",
+        LocalRule::Allowed => "trust-local-allowed",
+        LocalRule::Blocked => "trust-local-blocked",
+    };
+
+    let mut rows = vec![Fact::new(screen, "vouch-theirs", &data.check_digits)];
+    // A reader has no check digits.
+    if !data.own_check_digits.is_empty() {
+        rows.push(Fact::new(screen, "vouch-ours", &data.own_check_digits));
+    }
+    rows.push(Fact::new(screen, "publisher-id", &data.publisher.id));
+    rows.push(Fact::new(screen, "trust-regard", admission));
+    rows.push(Fact::new(screen, "trust-local", language.say(local)));
+    if data.ignored {
+        let ignored = language.say("trust-ignored");
+        rows.push(Fact::new(screen, "trust-request", ignored));
+    }
+    rows
 }

@@ -15,7 +15,7 @@ use kreisnetz_node::http::portal::Hosts;
 use tokio::net::TcpStream;
 
 use crate::client::Client;
-use crate::connect::{node_or_embedded, require_node};
+use crate::connect::{Node, node_or_embedded, require_node};
 use crate::embedded::Guard;
 use crate::handover;
 use crate::session::Session;
@@ -42,13 +42,27 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
     if args.edit {
         return edit(session, &args).await;
     }
-    match require_node(session).await {
-        Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => {
-            return serve(session, &args).await;
-        }
-        connected => drop(connected?),
+    if running_node(session).await?.is_none() {
+        return serve(session, &args).await;
     }
 
+    let data = listening_addresses(session).await?;
+    print(session, &args, data)?;
+    Ok(0)
+}
+
+/// Connects to the node. Returns `None` if it is not running and this user may start one.
+async fn running_node(session: &Session<'_>) -> Result<Option<Client>, Failure> {
+    let home = Home::new(session.home());
+    match require_node(session).await {
+        Ok(client) => Ok(Some(client)),
+        Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => Ok(None),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Returns the configured addresses of the pages. Fails unless the running node listens on them.
+async fn listening_addresses(session: &Session<'_>) -> Result<WebData, Failure> {
     let web = &session.loaded.config.web;
     let socket = session.loaded.web_socket();
     if !web.enabled && socket.is_none() {
@@ -71,12 +85,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, 
         return Err(needs_restart().with("address", path.display()));
     }
 
-    let data = WebData {
+    Ok(WebData {
         url: web.enabled.then(|| url(web)),
         socket: socket.map(|path| path.display().to_string()),
-    };
-    print(session, &args, data)?;
-    Ok(0)
+    })
 }
 
 /// Serves the pages on loopback until the process is interrupted.
@@ -108,13 +120,11 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
 /// Prints a one-time link to the editing pages. Also serves the pages if no node is running.
 async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> {
     session.global.reject_dry_run("web")?;
-    let home = Home::new(session.home());
-    match require_node(session).await {
-        Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => {}
-        client => return print_link(session, args, &client?).await.map(|()| 0),
+    if let Some(client) = running_node(session).await? {
+        return print_link(session, args, &client).await.map(|()| 0);
     }
 
-    home.require_publisher()?;
+    Home::new(session.home()).require_publisher()?;
     let guard = Guard::start(session.loaded, Vec::new())?;
     let node = handover::connect(session).await?;
     print_link(session, args, &node).await?;
@@ -122,28 +132,50 @@ async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> 
     session.output.note(&note);
 
     // The first handover completes one that an earlier run may have left unfinished.
-    let mut handed_over = None;
-    let mut retry_at = None;
+    let mut progress = HandoverProgress::default();
     while node.is_running().await {
-        let status = node.call(&StatusRequest::default()).await;
-        let seq = status.ok().map(|status| status.data.catalog.seq);
-        let is_new = seq.is_some() && seq != handed_over;
-        if is_new || retry_at.is_some_and(|at| Instant::now() >= at) {
-            handed_over = seq;
-            retry_at = None;
-            if let Some(handover) = handover::run(session, &node).await {
-                // The handover may itself have signed a head.
-                handed_over = seq.max(Some(handover.seq()));
-                retry_at = (!handover.is_complete()).then(|| Instant::now() + RETRY_INTERVAL);
-                if is_new || handover.is_complete() {
-                    let report = handover.render(session.screen);
-                    session.output.note(report.trim_end());
-                }
-            }
-        }
+        progress.hand_over_if_due(session, &node).await;
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     guard.stop().map(|()| 0)
+}
+
+/// How far a foreground node has got in copying its changes to peers.
+#[derive(Default)]
+struct HandoverProgress {
+    /// Sequence number of the head that was last offered to peers.
+    offered_seq: Option<u64>,
+    /// When to repeat a handover that was incomplete.
+    retry_at: Option<Instant>,
+}
+
+impl HandoverProgress {
+    /// Runs a handover if there is a new head, or if it is time to repeat the last one.
+    async fn hand_over_if_due(&mut self, session: &mut Session<'_>, node: &Node) {
+        let status = node.call(&StatusRequest::default()).await;
+        let seq = status.ok().map(|status| status.data.catalog.seq);
+        let is_new = seq.is_some() && seq != self.offered_seq;
+        let is_retry_due = self.retry_at.is_some_and(|at| Instant::now() >= at);
+        if !is_new && !is_retry_due {
+            return;
+        }
+
+        self.offered_seq = seq;
+        self.retry_at = None;
+        let Some(handover) = handover::run(session, node).await else {
+            return;
+        };
+
+        // The handover may itself have signed a head.
+        self.offered_seq = seq.max(Some(handover.seq()));
+        if !handover.is_complete() {
+            self.retry_at = Some(Instant::now() + RETRY_INTERVAL);
+        }
+        if is_new || handover.is_complete() {
+            let report = handover.render(session.screen);
+            session.output.note(report.trim_end());
+        }
+    }
 }
 
 async fn print_link(

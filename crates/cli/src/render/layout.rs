@@ -104,25 +104,28 @@ pub(crate) fn hanging(
     let available = screen.columns().saturating_sub(indent);
     let mut lines = wrapped(text, available);
 
-    if let (Layout::Accessible, Some(hint)) = (screen.layout(), &hint) {
-        lines.push(
-            screen
-                .language
-                .text("layout-see", &args!["command" => hint]),
-        );
-    } else if let Some(hint) = hint {
-        let hint = format!("→ {hint}");
-        match lines.last_mut() {
-            Some(last) if last.width() + 1 + hint.width() <= available => {
-                last.push(' ');
-                last.push_str(&hint);
-            }
-            _ => lines.push(hint),
+    match hint {
+        Some(hint) if screen.layout() == Layout::Accessible => {
+            let args = args!["command" => &hint];
+            lines.push(screen.language.text("layout-see", &args));
         }
+        Some(hint) => append_fitting(&mut lines, format!("→ {hint}"), available),
+        None => {}
     }
 
     let line_break = format!("\n{}", " ".repeat(indent));
     format!("{prefix}{}\n", lines.join(&line_break))
+}
+
+/// Appends `text` to the last line if that stays within `width` columns, else as a new line.
+fn append_fitting(lines: &mut Vec<String>, text: String, width: usize) {
+    match lines.last_mut() {
+        Some(last) if last.width() + 1 + text.width() <= width => {
+            last.push(' ');
+            last.push_str(&text);
+        }
+        _ => lines.push(text),
+    }
 }
 
 /// Wraps `text` to `width` columns. Long words are not split.

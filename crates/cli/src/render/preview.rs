@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    ApiResponse, Change, Operation, Problem, PublishData, TableData, TableRow, terminal,
+    ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, TableData, TableRow,
+    terminal,
 };
 use kreisnetz_present::wording::{self, difference, labels, solution};
 use unicode_width::UnicodeWidthStr;
@@ -44,19 +45,7 @@ pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen
 
 /// Renders the changes, and their values unless the user has already seen them.
 pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> String {
-    let heading = args![
-        "name" => &data.publisher.name,
-        "before" => data.seq_before.to_string(),
-        "after" => data.seq_after.to_string(),
-    ];
-    let mut text = match (data.changes.is_empty(), data.dry_run, data.seq_before) {
-        (true, _, 0) => message_line(screen, "publish-nothing-ever", &heading),
-        (true, ..) => message_line(screen, "publish-nothing", &heading),
-        (_, true, 0) => message_line(screen, "publish-would-first", &heading),
-        (_, true, _) => message_line(screen, "publish-would", &heading),
-        (_, false, 0) => marked_line(screen, Mark::Success, "publish-done-first", &heading),
-        (_, false, _) => marked_line(screen, Mark::Success, "publish-done", &heading),
-    };
+    let mut text = render_heading(data, screen);
 
     let mut changes: BTreeMap<_, _> = data
         .changes
@@ -74,7 +63,57 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
             text += &render_rows(&rows, screen);
         }
     }
+    text += &render_changes(changes, has_values, screen);
 
+    if has_values {
+        if let Some(contact) = &data.profile_contact {
+            let args = args!["contact" => labels::format_contact(contact)];
+            text += &message_line(screen, "publish-profile-contact", &args);
+        }
+        text += &problems(&data.problems, screen);
+    }
+    if let Some(table) = &data.table {
+        text += &render_table(table, data, has_values, screen);
+    }
+    text + &lapsing(&data.lapsing, screen)
+}
+
+/// Renders the line that says whether there are changes, and whether they are planned or signed.
+fn render_heading(data: &PublishData, screen: &Screen) -> String {
+    let args = args![
+        "name" => &data.publisher.name,
+        "before" => data.seq_before.to_string(),
+        "after" => data.seq_after.to_string(),
+    ];
+    let plain = |key: &str| message_line(screen, key, &args);
+    let success = |key: &str| marked_line(screen, Mark::Success, key, &args);
+
+    let is_first = data.seq_before == 0;
+    if data.changes.is_empty() {
+        if is_first {
+            plain("publish-nothing-ever")
+        } else {
+            plain("publish-nothing")
+        }
+    } else if data.dry_run {
+        if is_first {
+            plain("publish-would-first")
+        } else {
+            plain("publish-would")
+        }
+    } else if is_first {
+        success("publish-done-first")
+    } else {
+        success("publish-done")
+    }
+}
+
+/// Renders a headline for each change, and with `has_values` its values and files below it.
+fn render_changes(
+    mut changes: BTreeMap<&str, &Change>,
+    has_values: bool,
+    screen: &Screen,
+) -> String {
     // The texts of new mirrors are public already, and would bury the county's own.
     let mirrors = changes
         .values()
@@ -92,6 +131,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
             labels::kind(screen.language, &change.kind),
         ]
     });
+    let mut text = String::new();
     for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
         text += &headline;
         if has_values && !is_new_mirror(change) {
@@ -103,18 +143,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
         let summary = screen.language.text("publish-mirrors", &count);
         text += &hanging(screen, "  +  ", 5, &summary, None);
     }
-
-    if has_values {
-        if let Some(contact) = &data.profile_contact {
-            let args = args!["contact" => labels::format_contact(contact)];
-            text += &message_line(screen, "publish-profile-contact", &args);
-        }
-        text += &problems(&data.problems, screen);
-    }
-    if let Some(table) = &data.table {
-        text += &render_table(table, data, has_values, screen);
-    }
-    text + &lapsing(&data.lapsing, screen)
+    text
 }
 
 fn is_new_mirror(change: &Change) -> bool {
@@ -197,28 +226,33 @@ fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String
     let mut text = lines.next().unwrap_or_default();
     for ((row, change), line) in rows.into_iter().zip(lines) {
         text += &line;
-        if let Some(change) = change {
-            let shown: &[&str] = if change.op == Operation::Add {
-                &COLUMNS
-            } else {
-                &[]
-            };
-            text += &values(change, shown, screen);
-        }
-        text += &problems(&row.problems, screen);
-        for known in &row.known {
-            let key = if known.is_product() {
-                "table-same"
-            } else {
-                "table-listed"
-            };
-            let args = args![
-                "known" => solution::known(language, known),
-                "row" => row.number.to_string(),
-                "ref" => shell_quote(&known.reference),
-            ];
-            text += &hanging(screen, "      ", 8, &language.text(key, &args), None);
-        }
+        text += &row_details(row, change, screen);
+    }
+    text
+}
+
+/// Renders what stands below a row: its other values, its problems and similar known solutions.
+fn row_details(row: &TableRow, change: Option<&Change>, screen: &Screen) -> String {
+    let mut text = match change {
+        Some(change) if change.op == Operation::Add => values(change, &COLUMNS, screen),
+        Some(change) => values(change, &[], screen),
+        None => String::new(),
+    };
+    text += &problems(&row.problems, screen);
+
+    let language = screen.language;
+    for known in &row.known {
+        let key = if known.is_product() {
+            "table-same"
+        } else {
+            "table-listed"
+        };
+        let args = args![
+            "known" => solution::known(language, known),
+            "row" => row.number.to_string(),
+            "ref" => shell_quote(&known.reference),
+        ];
+        text += &hanging(screen, "      ", 8, &language.text(key, &args), None);
     }
     text
 }
@@ -261,7 +295,11 @@ fn render_table(
         text += &problems(questions.chain(&table.problems), screen);
         text += &message_line(screen, "table-how", &Args::default());
     }
+    text + &render_totals(table, data, screen)
+}
 
+/// Renders how many rows are new, changed, unchanged and left out, and how many have warnings.
+fn render_totals(table: &TableData, data: &PublishData, screen: &Screen) -> String {
     let count = |op| {
         data.changes
             .iter()
@@ -283,7 +321,7 @@ fn render_table(
         "left" => table.rows.len() - read,
         "warned" => warned,
     ];
-    text + &message_line(screen, "table-totals", &totals)
+    message_line(screen, "table-totals", &totals)
 }
 
 /// Renders each column of the table with the field that it is read as.
@@ -344,16 +382,22 @@ fn render_files(change: &Change, screen: &Screen) -> String {
             &args!["count" => more.len(), "slug" => slug]
         )
     ));
+    text + &render_folders(more, screen)
+}
 
-    // Summarise by folder, so that thousands of generated files cannot hide the others.
+/// Summarises `files` by folder, so that thousands of generated files cannot hide the others.
+fn render_folders(files: &[PlannedFile], screen: &Screen) -> String {
     let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
-    for file in more {
+    for file in files {
         let parts: Vec<&str> = file.path.split('/').collect();
-        let folder = parts[..parts.len().saturating_sub(1).min(FOLDER_DEPTH)].join("/");
+        let depth = parts.len().saturating_sub(1);
+        let folder = parts[..depth.min(FOLDER_DEPTH)].join("/");
         let (count, bytes) = folders.entry(format!("{folder}/")).or_default();
         *count += 1;
         *bytes += file.size_bytes;
     }
+
+    let mut text = String::new();
     for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
         let msg_args = args![
             "folder" => terminal::line(folder),

@@ -213,51 +213,65 @@ impl<'a> Table<'a> {
                 .collect();
             text.push_str(&join_cells(&visible, &cells, &widths));
             text.push('\n');
+            text.push_str(&self.render_below(number, indent));
+        }
+        text
+    }
 
-            let available = self.screen.width.saturating_sub(indent);
-            let Some((title, details)) = self.below.get(number) else {
-                continue;
-            };
-            let lines = std::iter::once(truncate(title, available))
-                .chain(details.iter().flat_map(|text| wrapped(text, available)));
-            for line in lines.filter(|line| !line.is_empty()) {
-                text.push_str(&format!("{}{line}\n", " ".repeat(indent)));
-            }
+    /// Renders the title and the details of the row `number`, if it has any.
+    fn render_below(&self, number: usize, indent: usize) -> String {
+        let Some((title, details)) = self.below.get(number) else {
+            return String::new();
+        };
+        let available = self.screen.width.saturating_sub(indent);
+        let mut lines = vec![truncate(title, available)];
+        lines.extend(details.iter().flat_map(|text| wrapped(text, available)));
+
+        let mut text = String::new();
+        for line in lines.iter().filter(|line| !line.is_empty()) {
+            text.push_str(&format!("{}{line}\n", " ".repeat(indent)));
         }
         text
     }
 
     /// Renders each row as a separate block, for terminals too narrow for the columns.
     fn render_stacked(&self) -> String {
-        let mut text = String::new();
-        let indented = |line: &str| hanging(self.screen, &" ".repeat(GAP), GAP, line, None);
-        for (number, row) in self.rows.iter().enumerate() {
-            let cells: Vec<_> = self
-                .visible_cells(row)
-                .filter(|(_, cell)| !cell.text.is_empty())
-                .collect();
+        let rows = self.rows.iter().enumerate();
+        rows.map(|(number, row)| self.render_stacked_row(number, row))
+            .collect()
+    }
 
-            let is_numbered = cells
-                .first()
-                .is_some_and(|(column, _)| column.heading == "#");
-            let name_cells = if is_numbered { 2 } else { 1 };
-            let (name, others) = cells.split_at(cells.len().min(name_cells));
-            let name: Vec<&str> = name.iter().map(|(_, cell)| cell.text.as_str()).collect();
-            text += &(self.screen.bold(&name.join(" ")) + "\n");
+    /// Renders the row's name in bold, and below it its title, its details and its other cells.
+    fn render_stacked_row(&self, number: usize, row: &[Cell]) -> String {
+        let cells: Vec<_> = self
+            .visible_cells(row)
+            .filter(|(_, cell)| !cell.text.is_empty())
+            .collect();
+        let is_numbered = cells
+            .first()
+            .is_some_and(|(column, _)| column.heading == "#");
+        let name_length = if is_numbered { 2 } else { 1 };
+        let (name_cells, other_cells) = cells.split_at(cells.len().min(name_length));
 
-            let others: Vec<String> = others
-                .iter()
-                .map(|(column, cell)| format!("{}: {}", column.heading, cell.text))
-                .collect();
-            let others = others.join(", ");
-            let below = self
-                .below
-                .get(number)
-                .into_iter()
-                .flat_map(|(title, details)| std::iter::once(title).chain(details));
-            for line in below.chain([&others]).filter(|line| !line.is_empty()) {
-                text += &indented(line);
-            }
+        let mut lines: Vec<&String> = Vec::new();
+        if let Some((title, details)) = self.below.get(number) {
+            lines.push(title);
+            lines.extend(details);
+        }
+        let labelled: Vec<String> = other_cells
+            .iter()
+            .map(|(column, cell)| format!("{}: {}", column.heading, cell.text))
+            .collect();
+        let last_line = labelled.join(", ");
+        lines.push(&last_line);
+
+        let name: Vec<&str> = name_cells
+            .iter()
+            .map(|(_, cell)| cell.text.as_str())
+            .collect();
+        let mut text = self.screen.bold(&name.join(" ")) + "\n";
+        for line in lines.into_iter().filter(|line| !line.is_empty()) {
+            text += &hanging(self.screen, &" ".repeat(GAP), GAP, line, None);
         }
         text
     }

@@ -45,20 +45,11 @@ impl LoadedConfig {
             return Ok(self.clone());
         }
 
-        // The system-wide settings belong to root; the node's user cannot write them.
-        if system && let Some(folder) = path.parent().filter(|folder| !folder.exists()) {
-            create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
-            set_mode(folder, SYSTEM_FOLDER_MODE)?;
+        if system {
+            write_system_wide(&path, &after)?;
+        } else {
+            write(&path, &after, SECRET_MODE)?;
         }
-
-        let add_hint = |failure: Failure| {
-            if system && failure.code() == ErrorCode::PermissionDenied {
-                failure.hint("system")
-            } else {
-                failure
-            }
-        };
-        write(&path, &after, if system { PLAIN_MODE } else { SECRET_MODE }).map_err(add_hint)?;
         load(self.sources.clone())
     }
 
@@ -122,6 +113,21 @@ fn read(path: &Path) -> Result<String, Failure> {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
         Err(error) => Err(io_failure(path, &error)),
     }
+}
+
+/// Writes the system-wide config file, creating its folder if necessary.
+fn write_system_wide(path: &Path, text: &str) -> Result<(), Failure> {
+    // The system-wide settings belong to root; the node's user cannot write them.
+    if let Some(folder) = path.parent()
+        && !folder.exists()
+    {
+        create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
+        set_mode(folder, SYSTEM_FOLDER_MODE)?;
+    }
+    write(path, text, PLAIN_MODE).map_err(|failure| match failure.code() {
+        ErrorCode::PermissionDenied => failure.hint("system"),
+        _ => failure,
+    })
 }
 
 /// Atomically replaces the file at `path`. `mode` applies only to a new file.

@@ -8,7 +8,7 @@ use std::path::Path;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ConfigOrigin, Problem};
 use toml::Value;
-use toml_edit::{Document, TableLike};
+use toml_edit::{Document, Item, TableLike};
 
 use super::CONFIG_BYTES_MAX;
 use super::key::Key;
@@ -106,16 +106,6 @@ impl Layers {
         let line_in = |table: &dyn TableLike, name: &str| {
             line_of(text, table.key(name).and_then(toml_edit::Key::span))
         };
-        let unknown_key = |name: &str, line| {
-            let known = keys().map(|key| {
-                if name.contains('.') {
-                    return key.name.to_owned();
-                }
-                let (section, _) = key.parts();
-                section.to_owned()
-            });
-            unknown_name(file, "config_unknown_key", name, known).at(line, None)
-        };
 
         for (section, item) in document.iter() {
             let is_known = SECTIONS.iter().any(|known| known.name == section);
@@ -123,20 +113,16 @@ impl Layers {
             let table = item.as_table_like();
             let Some(table) = table.filter(|table| is_known || table.is_empty()) else {
                 let line = line_in(document.as_table(), section);
-                self.problems.push(unknown_key(section, line));
+                self.problems.push(unknown_key(file, section, line));
                 continue;
             };
 
             for (name, item) in table.iter() {
                 let line = line_in(table, name);
                 let name = format!("{section}.{name}");
-                let value = item
-                    .as_value()
-                    .and_then(|value| value.to_string().trim().parse().ok())
-                    .unwrap_or_else(|| Value::Table(toml::Table::new()));
                 match keys().find(|key| key.name == name) {
-                    Some(key) => self.set(key, value, origin(layer, Some(file), line)),
-                    None => self.problems.push(unknown_key(&name, line)),
+                    Some(key) => self.set(key, value_of(item), origin(layer, Some(file), line)),
+                    None => self.problems.push(unknown_key(file, &name, line)),
                 }
             }
         }
@@ -178,6 +164,13 @@ impl Layers {
     }
 }
 
+/// Returns the value of a setting. Anything but a plain value becomes an empty table.
+fn value_of(item: &Item) -> Value {
+    item.as_value()
+        .and_then(|value| value.to_string().trim().parse().ok())
+        .unwrap_or_else(|| Value::Table(toml::Table::new()))
+}
+
 fn origin(layer: &str, file: Option<&str>, line: Option<u32>) -> ConfigOrigin {
     ConfigOrigin {
         layer: layer.to_owned(),
@@ -200,6 +193,20 @@ pub fn nearest(input: &str, names: impl Iterator<Item = String>) -> Option<Strin
         .map(|name| (strsim::osa_distance(input, &name), name))
         .min()?;
     (distance <= 1 + input.chars().count() / 4).then_some(name)
+}
+
+/// Returns the problem for an unknown `section` or `section.key`.
+fn unknown_key(file: &str, name: &str, line: Option<u32>) -> Problem {
+    let is_section = !name.contains('.');
+    let known = keys().map(|key| {
+        if is_section {
+            let (section, _) = key.parts();
+            section.to_owned()
+        } else {
+            key.name.to_owned()
+        }
+    });
+    unknown_name(file, "config_unknown_key", name, known).at(line, None)
 }
 
 fn unknown_name(

@@ -33,6 +33,50 @@ enum Stored {
     Own,
 }
 
+/// The place in the grammar that a partial command line has reached.
+struct Position<'a> {
+    /// The innermost subcommand.
+    command: &'a Command,
+    /// Name of the top-level command. Empty if there is none yet.
+    name: &'a str,
+    /// The flag that still needs its value.
+    open_flag: Option<&'a Arg>,
+    /// Number of positional arguments so far.
+    arguments: usize,
+}
+
+impl<'a> Position<'a> {
+    fn after(grammar: &'a Command, words: &[String]) -> Self {
+        let mut position = Self {
+            command: grammar,
+            name: "",
+            open_flag: None,
+            arguments: 0,
+        };
+        for word in words {
+            position.advance(word);
+        }
+        position
+    }
+
+    fn advance(&mut self, word: &str) {
+        let command = self.command;
+        if self.open_flag.is_some() {
+            // This word is the flag's value.
+            self.open_flag = None;
+        } else if word.starts_with('-') {
+            self.open_flag = flag_with_value(command, word);
+        } else if let Some(subcommand) = command.find_subcommand(slugify(word)) {
+            self.command = subcommand;
+            if self.name.is_empty() {
+                self.name = subcommand.get_name();
+            }
+        } else {
+            self.arguments += 1;
+        }
+    }
+}
+
 /// Returns the sorted shell completions for the last command-line argument.
 pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
     // bash passes `--flag=value` as three words.
@@ -48,17 +92,16 @@ pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
         words.pop();
     }
 
-    let mut start = 0;
-    if current.starts_with("--")
-        && let Some((flag, _)) = current.split_once('=')
+    // Only the part after `--flag=` or after the last comma is completed.
+    let mut after_flag = 0;
+    if let Some((flag, _)) = current.split_once('=')
+        && flag.starts_with("--")
     {
         words.push(flag.to_owned());
-        start = flag.len() + 1;
+        after_flag = flag.len() + 1;
     }
-    let start = current
-        .rfind(',')
-        .map_or(start, |comma| start.max(comma + 1));
-    let (kept, typed) = current.split_at(start);
+    let after_comma = current.rfind(',').map_or(0, |comma| comma + 1);
+    let (kept, typed) = current.split_at(after_flag.max(after_comma));
 
     let mut found = candidates(process, &words, typed);
     found.retain(|word| word.starts_with(typed));
@@ -70,28 +113,14 @@ pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
 fn candidates(process: &mut Process<'_>, words: &[String], typed: &str) -> Vec<String> {
     let mut grammar = GRAMMAR.clone();
     grammar.build();
+    let Position {
+        command,
+        name,
+        open_flag,
+        arguments,
+    } = Position::after(&grammar, words);
 
-    let mut command = &grammar;
-    let mut name = "";
-    let mut flag = None;
-    let mut arguments = 0;
-    for word in words {
-        if flag.take().is_some() {
-            continue;
-        }
-        if word.starts_with('-') {
-            flag = flag_with_value(command, word);
-        } else if let Some(next) = command.find_subcommand(slugify(word)) {
-            command = next;
-            if name.is_empty() {
-                name = next.get_name();
-            }
-        } else {
-            arguments += 1;
-        }
-    }
-
-    if let Some(flag) = flag {
+    if let Some(flag) = open_flag {
         return values(process, name, flag, typed);
     }
     if typed.starts_with('-') {
@@ -133,13 +162,6 @@ fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String
 }
 
 fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> Vec<String> {
-    let owned = |words: Vec<&str>| words.into_iter().map(str::to_owned).collect::<Vec<_>>();
-    let topics = || {
-        Facet::by_name("topic")
-            .map(Facet::values)
-            .unwrap_or_default()
-    };
-    let kinds = || schema::names(|schema| schema.listing != Listing::Hidden);
     let placeholder = arg
         .get_value_names()
         .and_then(<[_]>::first)
@@ -147,19 +169,10 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
 
     match (command, arg.get_id().as_str(), placeholder) {
         ("help", "topic", _) => owned([command_names(), help::TOPICS.to_vec()].concat()),
-        ("list", "words", _) => {
-            let is_german = style::fallback_language(process) == Language::German;
-            let column = if is_german { 1 } else { 0 };
-            let mut found: Vec<&str> = VIEWS.iter().map(|(_, names)| names[column]).collect();
-            if typed.is_empty() {
-                return owned(found);
-            }
-            found.extend(topics().into_iter().chain(kinds()));
-            [owned(found), stored(process, Stored::Members, typed)].concat()
-        }
+        ("list", "words", _) => list_words(process, typed),
         ("init", "county", _) => owned(county::all().iter().map(county::County::slug).collect()),
-        (_, "topic", _) => owned(topics()),
-        (_, "kind", _) => owned(kinds()),
+        (_, "topic", _) => topics(),
+        (_, "kind", _) => kinds(),
         (_, _, "REF") => stored(process, Stored::References, typed),
         (_, "publisher" | "adopted_by", _) | (_, _, "COUNTY") => {
             stored(process, Stored::Members, typed)
@@ -173,17 +186,35 @@ fn values(process: &mut Process<'_>, command: &str, arg: &Arg, typed: &str) -> V
     }
 }
 
+/// Returns the views of `list`. Once something is typed, also returns its filters.
+fn list_words(process: &mut Process<'_>, typed: &str) -> Vec<String> {
+    let is_german = style::fallback_language(process) == Language::German;
+    let column = if is_german { 1 } else { 0 };
+    let mut found = owned(VIEWS.iter().map(|(_, names)| names[column]).collect());
+    if !typed.is_empty() {
+        found.extend(topics());
+        found.extend(kinds());
+        found.extend(stored(process, Stored::Members, typed));
+    }
+    found
+}
+
+fn topics() -> Vec<String> {
+    let names = Facet::by_name("topic").map(Facet::values);
+    owned(names.unwrap_or_default())
+}
+
+fn kinds() -> Vec<String> {
+    owned(schema::names(|schema| schema.listing != Listing::Hidden))
+}
+
+fn owned(words: Vec<&str>) -> Vec<String> {
+    words.into_iter().map(str::to_owned).collect()
+}
+
 /// Reads completion candidates from the node's data. Returns an empty list on error.
 fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
-    let mut flags = vec!["version".to_owned(), format!("--timeout={TIMEOUT}")];
-    // The shell does not expand words for completion.
-    if let Some(home) = style::flag_value("--home", process) {
-        flags.push(match home.strip_prefix("~/").zip(process.env_var("HOME")) {
-            Some((rest, user)) => format!("--home={user}/{rest}"),
-            None => format!("--home={home}"),
-        });
-    }
-    let Ok(global) = parse(&flags).and_then(|matches| Global::from_arg_matches(&matches)) else {
+    let Some(global) = query_flags(process) else {
         return Vec::new();
     };
 
@@ -203,6 +234,21 @@ fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
         });
     }
     found
+}
+
+/// Returns the global flags for querying the node that the partial command line names.
+fn query_flags(process: &Process<'_>) -> Option<Global> {
+    // The grammar requires some command.
+    let mut flags = vec!["version".to_owned(), format!("--timeout={TIMEOUT}")];
+    // The shell does not expand words for completion.
+    if let Some(home) = style::flag_value("--home", process) {
+        flags.push(match home.strip_prefix("~/").zip(process.env_var("HOME")) {
+            Some((rest, user)) => format!("--home={user}/{rest}"),
+            None => format!("--home={home}"),
+        });
+    }
+    let matches = parse(&flags).ok()?;
+    Global::from_arg_matches(&matches).ok()
 }
 
 async fn read(session: &Session<'_>, what: Stored, typed: &str) -> Result<Vec<String>, Failure> {

@@ -12,7 +12,7 @@ use kreisnetz_home::{AtomicFile, PLAIN_MODE};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 
-use crate::bundle_file;
+use crate::bundle_file::{self, VerifiedBundle};
 use crate::connect::open;
 use crate::progress::{Progress, Unit};
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
@@ -37,31 +37,13 @@ pub(super) async fn run(
     let source = export.source;
     let as_of = export.as_of;
 
-    let counter = Arc::new(AtomicU64::new(0));
     let target = if dry_run {
         None
     } else {
         Some(session.as_user(&file, || AtomicFile::create(&file, PLAIN_MODE))?)
     };
-    let writing = {
-        let counter = Arc::clone(&counter);
-        let reader = ChunkReader::new(export.chunks);
-        tokio::task::spawn_blocking(move || {
-            bundle_file::receive(reader, target, |catalogs| {
-                counter.store(catalogs, Ordering::Relaxed)
-            })
-        })
-    };
-    let writing = async { writing.await.map_err(Failure::internal)? };
-
-    let progress = Progress::start(
-        "export",
-        Unit::Publishers,
-        Some(plan.catalogs).filter(|count| *count > 0),
-    );
-    let received = progress
-        .track(writing, &counter, &mut session.output)
-        .await?;
+    let reader = ChunkReader::new(export.chunks);
+    let received = receive(session, reader, target, plan.catalogs).await?;
 
     let data = ExportData {
         dry_run,
@@ -78,6 +60,26 @@ pub(super) async fn run(
     let response = ApiResponse::new(data, as_of, source);
     session.print(&response, render)?;
     Ok(0)
+}
+
+/// Verifies a bundle of `total` catalogs while copying it to `target`, and shows the progress.
+async fn receive(
+    session: &mut Session<'_>,
+    reader: ChunkReader,
+    target: Option<AtomicFile>,
+    total: u64,
+) -> Result<VerifiedBundle, Failure> {
+    let counter = Arc::new(AtomicU64::new(0));
+    let on_progress = {
+        let counter = Arc::clone(&counter);
+        move |catalogs: u64| counter.store(catalogs, Ordering::Relaxed)
+    };
+    let task =
+        tokio::task::spawn_blocking(move || bundle_file::receive(reader, target, on_progress));
+    let writing = async { task.await.map_err(Failure::internal)? };
+
+    let progress = Progress::start("export", Unit::Publishers, (total > 0).then_some(total));
+    progress.track(writing, &counter, &mut session.output).await
 }
 
 /// Renders the exported bundle's contents and SHA-256.

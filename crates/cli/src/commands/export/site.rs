@@ -162,17 +162,23 @@ fn install(
     }
 
     for gone in earlier.difference(paths) {
-        ignore_absent(fs::remove_file(folder.join(gone)))?;
-        // The name of an empty folder could still be that of an erased entry.
-        for parent in gone.ancestors().skip(1) {
-            if fs::remove_dir(folder.join(parent)).is_err() {
-                break;
-            }
-        }
+        remove_with_empty_parents(folder, gone)?;
     }
 
     list.0.set_len(0)?;
     list.append(paths)
+}
+
+/// Deletes the file `path` in `folder`, and the folders that this leaves empty. Their names could
+/// still be those of erased entries.
+fn remove_with_empty_parents(folder: &Path, path: &Path) -> io::Result<()> {
+    ignore_absent(fs::remove_file(folder.join(path)))?;
+    for parent in path.ancestors().skip(1) {
+        if fs::remove_dir(folder.join(parent)).is_err() {
+            break;
+        }
+    }
+    Ok(())
 }
 
 fn create_folders(path: &Path) -> io::Result<()> {

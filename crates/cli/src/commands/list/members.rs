@@ -2,7 +2,9 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{Admission, ApiResponse, Document, OverviewRequest, Publisher, PublisherKind};
+use kreisnetz_api::{
+    Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher, PublisherKind,
+};
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_present::wording::labels;
 use kreisnetz_search::limits::FACET_VALUES_MAX;
@@ -104,27 +106,11 @@ async fn members(
         .find(|member| member.admission == Admission::Own);
     let own = own.and_then(county_of);
 
-    let unfiltered = Query {
-        limit: query.limit,
-        offset: query.offset,
-        all: query.all,
-        ..Query::default()
-    };
-    let is_unfiltered = *query == unfiltered;
-    // A publisher that is missing from a full facet may still have entries.
-    let is_complete = counts.len() < FACET_VALUES_MAX;
-
+    let is_filtered = has_filters(query);
     let mut items = Vec::new();
     for publisher in overview.members {
-        let counted = counts
-            .iter()
-            .find(|count| count.value == publisher.stable_slug());
-        let entries = match counted {
-            Some(counted) => Some(counted.count),
-            None if is_complete => Some(0),
-            None => None,
-        };
-        if is_unfiltered || entries != Some(0) {
+        let entries = entry_count(&counts, &publisher);
+        if !is_filtered || entries != Some(0) {
             items.push(Member {
                 publisher,
                 entries,
@@ -133,6 +119,28 @@ async fn members(
         }
     }
     Ok((derived(Members { items }, found), own))
+}
+
+/// Returns whether `query` does more than select rows.
+fn has_filters(query: &Query) -> bool {
+    let unfiltered = Query {
+        limit: query.limit,
+        offset: query.offset,
+        all: query.all,
+        ..Query::default()
+    };
+    *query != unfiltered
+}
+
+/// Looks up the number of a publisher's entries in the facet `counts`. Returns `None` if unknown.
+fn entry_count(counts: &[FacetValue], publisher: &Publisher) -> Option<u64> {
+    let slug = publisher.stable_slug();
+    match counts.iter().find(|counted| counted.value == slug) {
+        Some(counted) => Some(counted.count),
+        None if counts.len() < FACET_VALUES_MAX => Some(0),
+        // A publisher that is missing from a full facet may still have entries.
+        None => None,
+    }
 }
 
 fn county_of(publisher: &Publisher) -> Option<&'static County> {

@@ -221,52 +221,58 @@ impl Input {
     /// Records the entries that the files now equal, so that a later `publish` of an unchanged file
     /// cannot revert somebody else's change. Failing only makes that `publish` ask for a fresh copy.
     pub(crate) async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
+        if let Err(failure) = self.try_save_bases(client).await {
+            let language = session.screen.language;
+            let problem = Problem::with_args(
+                ProblemLevel::Warning,
+                &self.home.file_bases().display().to_string(),
+                "bases_not_saved",
+                &[("detail", &failure.message(language))],
+            );
+            session.output.note(&problem.text(language));
+        }
+    }
+
+    async fn try_save_bases(&mut self, client: &Client) -> Result<(), Failure> {
         let drafts = self
             .request
             .drafts
             .iter()
             .filter(|draft| !draft.is_generated);
-        let slugs: BTreeMap<_, _> = drafts
+        let paths_by_slug: BTreeMap<_, _> = drafts
             .filter_map(|draft| Some((draft.slug.as_deref()?, absolute(&draft.path))))
             .collect();
-
-        let save = async {
-            let request = LeavesRequest {
-                county: "self".to_owned(),
-            };
-            let bytes = client.call(&request).await?.0;
-            let leaves: Vec<Leaf> =
-                kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
-
-            self.bases.retain(|path, _| {
-                self.home.as_user(Path::new(path), || {
-                    !matches!(Path::new(path).try_exists(), Ok(false))
-                })
-            });
-            for leaf in &leaves {
-                if let Some(path) = slugs.get(leaf.slug().as_str())
-                    && let Some((digest, _)) = leaf.entry()
-                {
-                    self.bases.insert(path.clone(), digest.to_string());
-                }
-            }
-
-            let json = serde_json::to_vec(&self.bases).map_err(Failure::internal)?;
-            replace(&self.home.file_bases(), SECRET_MODE, &json)
-        };
-
-        if !slugs.is_empty()
-            && let Err(failure) = save.await
-        {
-            let problem = Problem::with_args(
-                ProblemLevel::Warning,
-                &self.home.file_bases().display().to_string(),
-                "bases_not_saved",
-                &[("detail", &failure.message(session.screen.language))],
-            );
-            session.output.note(&problem.text(session.screen.language));
+        if paths_by_slug.is_empty() {
+            return Ok(());
         }
+        let leaves = own_leaves(client).await?;
+
+        self.bases
+            .retain(|path, _| !is_gone(&self.home, Path::new(path)));
+        for leaf in &leaves {
+            if let Some(path) = paths_by_slug.get(leaf.slug().as_str())
+                && let Some((digest, _)) = leaf.entry()
+            {
+                self.bases.insert(path.clone(), digest.to_string());
+            }
+        }
+
+        let json = serde_json::to_vec(&self.bases).map_err(Failure::internal)?;
+        replace(&self.home.file_bases(), SECRET_MODE, &json)
     }
+}
+
+async fn own_leaves(client: &Client) -> Result<Vec<Leaf>, Failure> {
+    let request = LeavesRequest {
+        county: "self".to_owned(),
+    };
+    let bytes = client.call(&request).await?.0;
+    kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)
+}
+
+/// Returns whether the user's file `path` is known not to exist.
+fn is_gone(home: &Home, path: &Path) -> bool {
+    home.as_user(path, || matches!(path.try_exists(), Ok(false)))
 }
 
 fn absolute(path: &str) -> String {

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{SearchData, SearchRequest};
+use kreisnetz_api::{SearchData, SearchHit, SearchRequest};
 use kreisnetz_present::sheet;
 use kreisnetz_search::limits::{FACET_VALUES_MAX, OFFSET_MAX};
 
 use super::Query;
-use crate::connect::open;
+use crate::connect::{Backend, open};
 use crate::output_file;
 use crate::session::Session;
 
@@ -35,32 +35,48 @@ pub(crate) async fn run(
         .await?
         .data;
 
+    let parts = split_by_publisher(&request, &results, limit);
+    let hits = fetch_hits(&backend, parts, limit).await?;
+
+    let table = sheet::hits::sheet(&hits, session.output.language);
+    output_file::write_table(session, file, source, &table)
+}
+
+/// Fetches the hits of all `parts` of a search page by page, up to `limit` in total.
+async fn fetch_hits(
+    backend: &Backend,
+    parts: Vec<SearchRequest>,
+    limit: Option<u64>,
+) -> Result<Vec<SearchHit>, Failure> {
     let mut hits = Vec::new();
-    let mut solutions = BTreeSet::new();
-    for mut part in split_by_publisher(&request, &results, limit) {
-        loop {
-            let page_size = limit.map_or(PAGE_SIZE, |limit| {
-                limit.saturating_sub(hits.len() as u64).min(PAGE_SIZE)
-            });
-            part.limit = Some(page_size);
-            let page = if page_size == 0 {
-                Vec::new()
-            } else {
-                backend.call(&part).await?.data.items
-            };
+    let mut products = BTreeSet::new();
+    for mut part in parts {
+        while let Some(size) = next_page_size(limit, hits.len()) {
+            part.limit = Some(size);
+            let page = backend.call(&part).await?.data.items;
             if page.is_empty() {
                 break;
             }
             part.offset += page.len() as u64;
-            // A search that is split finds a product once for each of its users.
-            hits.extend(page.into_iter().filter(|hit| {
-                !hit.entry.is_product() || solutions.insert(hit.entry.reference.clone())
-            }));
+
+            for hit in page {
+                // A search that is split finds a product once for each of its users.
+                if !hit.entry.is_product() || products.insert(hit.entry.reference.clone()) {
+                    hits.push(hit);
+                }
+            }
         }
     }
+    Ok(hits)
+}
 
-    let table = sheet::hits::sheet(&hits, session.output.language);
-    output_file::write_table(session, file, source, &table)
+/// Returns how many hits to request next, or `None` once `limit` is reached.
+fn next_page_size(limit: Option<u64>, fetched: usize) -> Option<u64> {
+    let Some(limit) = limit else {
+        return Some(PAGE_SIZE);
+    };
+    let missing = limit.saturating_sub(fetched as u64);
+    (missing > 0).then_some(missing.min(PAGE_SIZE))
 }
 
 /// Splits a search with too many hits into one search per publisher.

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequest};
+use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequest, Warning};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
@@ -43,50 +43,33 @@ pub(super) async fn run(
     }
 
     let reference = session.reference(&args.reference)?;
-    // Normalise the path, so that macOS-style file names also match.
-    let path = SafePath::parse_lenient(path)
-        .map_or_else(|_| path.to_owned(), |path| path.as_str().to_owned());
-    let path = path.as_str();
+    let path = normalise(path);
 
     let client = connect_synced(session).await?;
     let request = FetchRequest {
         reference,
         entry: None,
-        path: Some(path.to_owned()),
+        path: Some(path.clone()),
         dry_run,
     };
     let mut fetched = fetch(session, &client, &request).await?;
-    let missing =
-        || Failure::new(ErrorCode::NotFound).with("ref", format!("{}#{path}", fetched.reference));
-    let sha256 = fetched
-        .files
-        .first()
-        .map(|file| file.sha256.clone())
-        .ok_or_else(missing)?;
+    let Some(sha256) = fetched.files.first().map(|file| file.sha256.clone()) else {
+        let reference = format!("{}#{path}", fetched.reference);
+        return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
+    };
 
     let recall = recall_warnings(session, &client, &fetched.reference).await;
     if !dry_run {
-        let reader = client
-            .file(&FileRequest {
-                reference: fetched.reference.clone(),
-                entry: None,
-                path: path.to_owned(),
-            })
-            .await?;
+        let request = FileRequest {
+            reference: fetched.reference.clone(),
+            entry: None,
+            path,
+        };
+        let reader = client.file(&request).await?;
         if to_stdout {
-            let spooled = tokio::task::spawn_blocking(move || spool(reader, &sha256))
-                .await
-                .map_err(Failure::internal)??;
-            session
-                .output
-                .print_warnings(AnswerSource::Node, session.output.now, &recall);
-            return session.output.bytes(spooled).map(|()| 0);
+            return print(session, reader, sha256, &recall).await.map(|()| 0);
         }
-        let to = target.to_owned();
-        let home = kreisnetz_home::Home::new(session.home());
-        tokio::task::spawn_blocking(move || home.as_user(&to, || write(reader, &sha256, &to)))
-            .await
-            .map_err(Failure::internal)??;
+        save(session, reader, sha256, target).await?;
     }
 
     fetched.to = Some(target.display().to_string());
@@ -95,6 +78,43 @@ pub(super) async fn run(
     response.warnings = recall;
     session.print(&response, render)?;
     Ok(0)
+}
+
+/// Normalises a path within an asset, so that macOS-style file names also match.
+fn normalise(path: &str) -> String {
+    match SafePath::parse_lenient(path) {
+        Ok(safe) => safe.as_str().to_owned(),
+        Err(_) => path.to_owned(),
+    }
+}
+
+/// Verifies the file, then prints `warnings` and writes it to stdout.
+async fn print(
+    session: &mut Session<'_>,
+    reader: ChunkReader,
+    sha256: String,
+    warnings: &[Warning],
+) -> Result<(), Failure> {
+    let spooled = tokio::task::spawn_blocking(move || spool(reader, &sha256))
+        .await
+        .map_err(Failure::internal)??;
+    let output = &mut session.output;
+    output.print_warnings(AnswerSource::Node, output.now, warnings);
+    output.bytes(spooled)
+}
+
+/// Verifies the file and saves it as `target`, with the user's rights.
+async fn save(
+    session: &Session<'_>,
+    reader: ChunkReader,
+    sha256: String,
+    target: &Path,
+) -> Result<(), Failure> {
+    let to = target.to_owned();
+    let home = kreisnetz_home::Home::new(session.home());
+    tokio::task::spawn_blocking(move || home.as_user(&to, || write(reader, &sha256, &to)))
+        .await
+        .map_err(Failure::internal)?
 }
 
 /// Writes to a temporary file and renames it to `to` only if the SHA-256 matches.

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use super::monitoring::{self, Monitor, State};
 use crate::invocation::Invocation;
-use crate::output::{OutputFormat, insert_home_flag};
+use crate::output::{Output, OutputFormat, insert_home_flag};
 
 /// Default timeout per node. It is short because monitoring agents abort slow checks.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -52,6 +52,17 @@ impl Report {
     fn exit_code(&self) -> u8 {
         let result = self.result.as_ref();
         result.map_or_else(Failure::exit_code, monitoring::exit_code)
+    }
+
+    fn line(&self, monitor: Monitor, language: Language) -> String {
+        let (line, _) = monitoring::line(monitor, &self.name(), self.status(), language);
+        line
+    }
+
+    /// Whether this is the default node, and it was never initialised.
+    fn is_unused_default(&self) -> bool {
+        let is_uninitialised = |failure: &Failure| failure.code() == ErrorCode::NotInitialised;
+        self.instance.is_none() && self.status().is_err_and(is_uninitialised)
     }
 
     /// Adds this node's `--home` flag to the commands in `text`.
@@ -114,41 +125,67 @@ pub(super) fn run(
     let worst = reports
         .iter()
         .max_by_key(|report| report.state().severity());
-    let exit = worst.map_or(0, Report::exit_code);
-    let Some(monitor) = monitor else {
-        if output.format == OutputFormat::Json {
-            let items: Vec<Value> = reports.iter().map(Report::json).collect();
-            output.json(&json!({"schema": "kreisnetz.status-all/1", "data": {"items": items}}))?;
-        } else {
-            let shown = reports
-                .iter()
-                .filter(|report| !quiet || report.exit_code() != 0);
-            output.text(&table(shown, language, grammar))?;
-        }
-        return Ok(exit);
-    };
 
-    let mut lines: Vec<String> = Vec::new();
-    let mut exit = 0;
-    if monitor == Monitor::Nagios {
-        let state = worst.map_or(State::Ok, Report::state);
-        let nodes: Vec<_> = reports
-            .iter()
-            .map(|report| (report.name(), report.status()))
-            .collect();
-        lines.push(monitoring::nagios_summary(state, &nodes, language));
-        exit = state as u8;
+    match monitor {
+        Some(Monitor::Checkmk) => {
+            output.text(&checkmk_lines(&reports, language, grammar))?;
+            Ok(0)
+        }
+        Some(Monitor::Nagios) => {
+            let state = worst.map_or(State::Ok, Report::state);
+            output.text(&nagios_lines(&reports, state, language, grammar))?;
+            Ok(state as u8)
+        }
+        None => {
+            print(&mut output, &reports, quiet)?;
+            Ok(worst.map_or(0, Report::exit_code))
+        }
     }
-    for report in &reports {
-        let (line, _) = monitoring::line(monitor, &report.name(), report.status(), language);
+}
+
+/// Prints `reports` as JSON or as a table. With `quiet`, the table omits the healthy nodes.
+fn print(output: &mut Output<'_>, reports: &[Report], quiet: bool) -> Result<(), Failure> {
+    if output.format == OutputFormat::Json {
+        let items: Vec<Value> = reports.iter().map(Report::json).collect();
+        let document = json!({"schema": "kreisnetz.status-all/1", "data": {"items": items}});
+        return output.json(&document);
+    }
+    let shown = reports
+        .iter()
+        .filter(|report| !quiet || report.exit_code() != 0);
+    let text = table(shown, output.language, output.grammar);
+    output.text(&text)
+}
+
+fn checkmk_lines(reports: &[Report], language: Language, grammar: &clap::Command) -> String {
+    let lines: Vec<String> = reports
+        .iter()
+        .map(|report| report.adapt(report.line(Monitor::Checkmk, language), grammar))
+        .collect();
+    lines.join("\n")
+}
+
+/// Returns a summary with the overall `state`, followed by one line for each node.
+fn nagios_lines(
+    reports: &[Report],
+    state: State,
+    language: Language,
+    grammar: &clap::Command,
+) -> String {
+    let nodes: Vec<_> = reports
+        .iter()
+        .map(|report| (report.name(), report.status()))
+        .collect();
+    let mut lines = vec![monitoring::nagios_summary(state, &nodes, language)];
+    for report in reports {
+        let mut line = report.line(Monitor::Nagios, language);
         // The summary carries the performance data of all nodes.
-        let line = match line.split_once(" | ") {
-            Some((text, _)) if monitor == Monitor::Nagios => text.to_owned(),
-            _ => line,
-        };
+        if let Some(end) = line.find(" | ") {
+            line.truncate(end);
+        }
         lines.push(report.adapt(line, grammar));
     }
-    output.text(&lines.join("\n")).map(|()| exit)
+    lines.join("\n")
 }
 
 fn table<'a>(
@@ -173,7 +210,7 @@ fn table<'a>(
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Queries all nodes concurrently. A zero `timeout` disables the timeout.
+/// Queries the default node and all `instances`. With `wait`, asks again unless all are ready.
 fn query(
     instances: Vec<Instance>,
     language: Language,
@@ -182,37 +219,44 @@ fn query(
 ) -> Vec<Report> {
     let has_instances = !instances.is_empty();
     let nodes = std::iter::once(None).chain(instances.into_iter().map(Some));
-    let start = |nodes: Vec<Option<Instance>>, wait| -> Vec<Report> {
-        let queries: Vec<_> = nodes
-            .iter()
-            .map(|node| Query::start(node.as_ref(), language, timeout, wait))
-            .collect();
-        let deadline = if timeout.is_zero() {
-            None
-        } else {
-            Instant::now().checked_add(timeout.saturating_add(GRACE))
-        };
-        let results = queries.into_iter().map(|query| match query {
-            Ok(query) => query.finish(deadline, timeout),
-            Err(error) => Err(Failure::internal(format!("starting status: {error}"))),
-        });
-        let reports = nodes.into_iter().zip(results);
-        reports
-            .map(|(instance, result)| Report { instance, result })
-            .collect()
-    };
-
-    let mut reports = start(nodes.collect(), false);
+    let mut reports = query_concurrently(nodes.collect(), language, timeout, false);
     // A machine with instances need not use `kreisnetz.service`.
-    reports.retain(|report| {
-        let is_unused =
-            matches!(report.status(), Err(failure) if failure.code() == ErrorCode::NotInitialised);
-        !(has_instances && report.instance.is_none() && is_unused)
-    });
+    if has_instances {
+        reports.retain(|report| !report.is_unused_default());
+    }
 
     if wait && reports.iter().any(|report| report.state() != State::Ok) {
         let nodes = reports.into_iter().map(|report| report.instance).collect();
-        return start(nodes, true);
+        return query_concurrently(nodes, language, timeout, true);
+    }
+    reports
+}
+
+/// Queries `nodes` at the same time. A zero `timeout` disables the timeout.
+fn query_concurrently(
+    nodes: Vec<Option<Instance>>,
+    language: Language,
+    timeout: Duration,
+    wait: bool,
+) -> Vec<Report> {
+    let mut started = Vec::new();
+    for instance in nodes {
+        let child = Query::start(instance.as_ref(), language, timeout, wait);
+        started.push((instance, child));
+    }
+    let deadline = if timeout.is_zero() {
+        None
+    } else {
+        Instant::now().checked_add(timeout.saturating_add(GRACE))
+    };
+
+    let mut reports = Vec::new();
+    for (instance, child) in started {
+        let result = match child {
+            Ok(child) => child.finish(deadline, timeout),
+            Err(error) => Err(Failure::internal(format!("starting status: {error}"))),
+        };
+        reports.push(Report { instance, result });
     }
     reports
 }

@@ -9,6 +9,9 @@ use kreisnetz_api::{AnswerSource, ApiResponse, Check, Level, NodeState, StatusDa
 use kreisnetz_home::Instance;
 use kreisnetz_present::wording::heads;
 
+/// The name, value and unit of a metric.
+type Metric = (&'static str, i64, &'static str);
+
 /// Returns the service name to report to the monitoring system.
 pub(super) fn service_name(instance: Option<&Instance>) -> String {
     match instance {
@@ -98,43 +101,40 @@ pub(crate) fn line(
         Ok(data) => summarize_checks(data, language),
         Err(failure) => failure.message(language),
     };
-    let samples = status.map(collect_metrics).unwrap_or_default();
-    let code = state as u8;
+    let metrics = status.map(collect_metrics).unwrap_or_default();
 
     match monitor {
         // Always exit with 0, because the Checkmk agent discards the output of a cached check that
         // fails. The state is reported in the output line instead.
-        Monitor::Checkmk => {
-            let metrics: Vec<String> = samples
-                .iter()
-                .map(|(name, value, _)| format!("{name}={value}"))
-                .collect();
-            let metrics = if metrics.is_empty() {
-                "-".to_owned()
-            } else {
-                metrics.join("|")
-            };
-            (
-                format!("{code} \"{service}\" {metrics} {}", terminal::line(&text)),
-                0,
-            )
-        }
-        Monitor::Nagios => {
-            let state = state.label();
-            // `|` starts the performance data, so it must not appear in the text.
-            let mut line = format!(
-                "{} {state}: {}",
-                service.to_uppercase(),
-                terminal::line(&text).replace('|', "/")
-            );
-            for (index, (name, value, unit)) in samples.iter().enumerate() {
-                let separator = if index == 0 { " | " } else { " " };
-                // Writing to a `String` cannot fail.
-                let _ = write!(line, "{separator}{name}={value}{unit}");
-            }
-            (line, code)
-        }
+        Monitor::Checkmk => (checkmk_line(service, state, &text, &metrics), 0),
+        Monitor::Nagios => (nagios_line(service, state, &text, &metrics), state as u8),
     }
+}
+
+fn checkmk_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> String {
+    let pairs: Vec<String> = metrics
+        .iter()
+        .map(|(name, value, _)| format!("{name}={value}"))
+        .collect();
+    let metrics = if pairs.is_empty() {
+        "-".to_owned()
+    } else {
+        pairs.join("|")
+    };
+    let code = state as u8;
+    format!("{code} \"{service}\" {metrics} {}", terminal::line(text))
+}
+
+fn nagios_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> String {
+    // `|` starts the performance data, so it must not appear in the text.
+    let text = terminal::line(text).replace('|', "/");
+    let mut line = format!("{} {}: {text}", service.to_uppercase(), state.label());
+    for (index, (name, value, unit)) in metrics.iter().enumerate() {
+        let separator = if index == 0 { " | " } else { " " };
+        // Writing to a `String` cannot fail.
+        let _ = write!(line, "{separator}{name}={value}{unit}");
+    }
+    line
 }
 
 /// Adds a failed check to `data` if the node is not running. Does nothing for a read-only home.
@@ -201,8 +201,8 @@ fn describe_check(check: &Check, data: &StatusData, language: Language) -> Strin
     parts.join("; ")
 }
 
-/// Returns the name, value and unit of each available metric.
-fn collect_metrics(data: &StatusData) -> Vec<(&'static str, i64, &'static str)> {
+/// Returns the metrics that are available.
+fn collect_metrics(data: &StatusData) -> Vec<Metric> {
     let to_i64 = |count: u64| i64::try_from(count).unwrap_or(i64::MAX);
     let is_running = data.uptime_s.is_some();
     let foreign_heads = to_i64(data.keys.foreign_heads.count);

@@ -34,34 +34,19 @@ impl Table<'_> {
     /// `heading` computes the minimum width of a heading.
     fn column_widths(&self, heading: impl Fn(&str) -> usize) -> Option<Vec<usize>> {
         let full: Vec<usize> = self.widest(UnicodeWidthStr::width, UnicodeWidthStr::width);
-        let word = |text: &str| {
-            text.split(' ')
-                .map(UnicodeWidthStr::width)
-                .max()
-                .unwrap_or_default()
-        };
-        let mut widths: Vec<usize> = self
-            .widest(word, heading)
-            .into_iter()
-            .zip(&full)
-            .map(|(word, full)| word.max(READABLE_WIDTH_MIN.min(*full)))
-            .collect();
+        let unsplit = self.widest(widest_word, heading);
+        let mut widths = Vec::new();
+        for (unsplit_width, full_width) in unsplit.into_iter().zip(&full) {
+            let readable_width = READABLE_WIDTH_MIN.min(*full_width);
+            widths.push(unsplit_width.max(readable_width));
+        }
 
         let gaps = GAP * widths.len().saturating_sub(1);
         let spare = self
             .screen
             .width
             .checked_sub(gaps + widths.iter().sum::<usize>())?;
-        for _ in 0..spare {
-            let too_narrow = widths
-                .iter_mut()
-                .zip(&full)
-                .filter(|(width, full)| **width < **full);
-            let Some((narrowest, _)) = too_narrow.min_by_key(|(width, _)| **width) else {
-                break;
-            };
-            *narrowest += 1;
-        }
+        widen_narrowest(&mut widths, &full, spare);
         Some(widths)
     }
 
@@ -120,6 +105,27 @@ impl Table<'_> {
         };
         self.columns.iter().enumerate().skip(1).map(block).collect()
     }
+}
+
+/// Gives `spare` cells, one at a time, to the narrowest column that is below its `full` width.
+fn widen_narrowest(widths: &mut [usize], full: &[usize], spare: usize) {
+    for _ in 0..spare {
+        let too_narrow = widths
+            .iter_mut()
+            .zip(full)
+            .filter(|(width, full)| **width < **full);
+        let Some((narrowest, _)) = too_narrow.min_by_key(|(width, _)| **width) else {
+            break;
+        };
+        *narrowest += 1;
+    }
+}
+
+fn widest_word(text: &str) -> usize {
+    text.split(' ')
+        .map(UnicodeWidthStr::width)
+        .max()
+        .unwrap_or_default()
 }
 
 /// Returns the width of the longer part of a `county/slug` heading, split after the slash.
