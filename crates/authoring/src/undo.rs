@@ -27,6 +27,18 @@ struct Replaced {
     after: Option<String>,
 }
 
+impl Replaced {
+    fn of(change: &EntryChange) -> Self {
+        let before = change.before.as_ref().map(Entry::bytes);
+        let after = change.after.as_ref().map(Entry::digest);
+        Self {
+            slug: change.slug().to_string(),
+            before: before.unwrap_or_default().to_vec(),
+            after: after.map(|digest| digest.to_string()),
+        }
+    }
+}
+
 impl<N: Announce> Authoring<N> {
     /// Reverts the last publication, except for the entries that have changed since.
     ///
@@ -82,7 +94,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
 
 /// Whether `change` can be reverted. A catalog keeps its profile, and a permanent withdrawal stands.
 fn is_revertible(change: &EntryChange) -> bool {
-    let is_singleton = schema::by_name(&change.kind).is_some_and(|it| it.singleton);
+    let is_singleton = schema::by_name(&change.kind).is_some_and(|schema| schema.singleton);
     has_form(&change.kind)
         && match &change.change {
             Change::Put { .. } => change.before.is_some() || !is_singleton,
@@ -98,21 +110,17 @@ pub(crate) fn is_possible(changes: &[EntryChange]) -> bool {
 
 /// Saves what `changes` replace. Changes to technical entries leave the previous record in place.
 pub(crate) fn save(home: &Home, changes: &[EntryChange]) {
-    if !changes.iter().any(|it| has_form(&it.kind)) {
+    if !changes.iter().any(|change| has_form(&change.kind)) {
         return;
     }
-    let replaced = changes
+
+    let replaced: Vec<Replaced> = changes
         .iter()
-        .filter(|it| is_revertible(it))
-        .map(|it| Replaced {
-            slug: it.slug().to_string(),
-            before: it
-                .before
-                .as_ref()
-                .map_or_else(Vec::new, |it| it.bytes().to_vec()),
-            after: it.after.as_ref().map(|it| it.digest().to_string()),
-        });
-    let bytes = serde_json::to_vec(&Vec::from_iter(replaced)).map_err(Failure::internal);
+        .filter(|change| is_revertible(change))
+        .map(Replaced::of)
+        .collect();
+    let bytes = serde_json::to_vec(&replaced).map_err(Failure::internal);
+
     // A full disk must not prevent a withdrawal.
     if let Err(failure) = bytes.and_then(|bytes| replace(&home.undo(), SECRET_MODE, &bytes)) {
         tracing::warn!(event = "undo_not_saved", %failure, "the next publication cannot be undone");
@@ -125,7 +133,10 @@ pub fn erase(
     home: &Home,
     is_erased: impl Fn(Slug) -> Result<bool, Failure>,
 ) -> Result<(), Failure> {
-    for slug in load(home)?.iter().filter_map(|it| it.slug.parse().ok()) {
+    for slug in load(home)?
+        .iter()
+        .filter_map(|replaced| replaced.slug.parse().ok())
+    {
         if is_erased(slug)? {
             return std::fs::remove_file(home.undo())
                 .map_err(|error| io_failure(&home.undo(), &error));
