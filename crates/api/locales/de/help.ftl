@@ -585,7 +585,7 @@ help-global =
       -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
       -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
       --no-input           nichts fragen
-      --timeout 30s        Frist je Anfrage; 0: keine; sonst bis zum Stillstand
+      --timeout 30s        Frist je Anfrage; 0: keine; sonst solange es vorangeht
       --color auto|always|never
 help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 
