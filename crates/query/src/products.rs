@@ -167,6 +167,7 @@ impl QueryView {
     ) -> KnownSolution {
         let maker = match found.entry.product() {
             Some(product) => product.vendor.map(Into::into),
+            None if found.entry.mirror().is_some() => None,
             None => Some(found.known.name().as_ref().into()),
         };
         KnownSolution {

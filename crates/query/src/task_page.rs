@@ -209,7 +209,9 @@ impl QueryView {
         lang: &str,
     ) -> Result<TaskData, Failure> {
         let keys = [Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id()));
-        let offered = self.linked(keys)?;
+        let mut offered = self.linked(keys)?;
+        offered.extend(self.linked([links::mirror_key(task.id())])?);
+
         let mut ranked = self.used_solutions(task, &offered, county);
         ranked.sort_by_key(|solution| Reverse((solution.similar, solution.counties)));
         let total = ranked.len();

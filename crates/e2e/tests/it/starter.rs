@@ -113,6 +113,27 @@ fn starter_content_is_not_the_countys_work() {
 }
 
 #[test]
+fn starter_content_does_not_crowd_out_own_work() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    publish_starter(node);
+    // These slugs sort after those of the starter content.
+    for slug in ["vorlage", "wegweiser"] {
+        let draft = format!(
+            "kind = \"asset\"\ntype = \"guide\"\ntitle = \"{slug}\"\n\
+             summary = \"Für Vereine.\"\ntasks = [\"ehrenamt\"]\n"
+        );
+        node.write_draft(slug, &draft);
+    }
+    node.publish();
+
+    let shown = node.run(&["show", "uelzen/vorlage", "--json"]).ok().json();
+    let others = shown["data"]["tasks_list"][0]["solutions"].as_array();
+    let others: Vec<&Value> = others.unwrap().iter().map(|other| &other["ref"]).collect();
+    assert_eq!(others, ["uelzen/wegweiser"]);
+}
+
+#[test]
 fn copies_of_two_counties_appear_once() {
     let town = Town::started(2);
     let node = &town.nodes[0];

@@ -34,24 +34,37 @@ pub(crate) fn keys(entry: &Entry) -> Vec<String> {
     let repository = entry.asset().and_then(|asset| asset.repository());
     let mut keys: Vec<_> = repository.and_then(source_key).into_iter().collect();
 
-    let is_over = matches!(entry.state(), Some(State::Discontinued | State::Closed));
-    if let Some(kind) = entry.kind()
-        && !is_over
-    {
-        keys.extend(entry.tasks().map(|task| task_key(kind, task)));
-        let is_plan =
-            entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Strategy);
-        if matches!(kind, Kind::Asset | Kind::Service) && !is_plan && entry.mirror().is_none() {
-            keys.extend(entry.tasks().map(own_work_key));
-        }
+    let Some(kind) = entry.kind() else {
+        return keys;
+    };
+    if matches!(entry.state(), Some(State::Discontinued | State::Closed)) {
+        return keys;
+    }
+    if entry.mirror().is_some() {
+        keys.extend(entry.tasks().map(mirror_key));
+        return keys;
+    }
+
+    keys.extend(entry.tasks().map(|task| task_key(kind, task)));
+    let is_plan = entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Strategy);
+    if matches!(kind, Kind::Asset | Kind::Service) && !is_plan {
+        keys.extend(entry.tasks().map(own_work_key));
     }
     keys
 }
 
-/// Returns the index key for the entries of a kind that name a task, unless they are discontinued
-/// or closed.
+/// Returns the index key for the entries of a kind that name a task, unless they are discontinued,
+/// closed or mirrors.
 pub fn task_key(kind: Kind, task: &str) -> String {
     format!("{kind} {task}")
+}
+
+/// Returns the index key for the mirrors that name a task.
+///
+/// A lookup returns only a few entries of each county. Under a common key, its mirrors would crowd
+/// out its own work.
+pub fn mirror_key(task: &str) -> String {
+    format!("mirrors {task}")
 }
 
 /// Returns the index key for the services and assets that their publishers have for a task. Plans and
