@@ -1,7 +1,7 @@
 //! Administration of a home: creation, recovery and backup.
 //!
-//! [`init`], [`recover`] and [`backup`] work without a running node. [`sheet`] writes and parses
-//! recovery sheets, and [`charter`] signs with them.
+//! [`init`], [`recover`] and [`backup`] work without a running node. [`recovery_sheet`] writes
+//! and parses recovery sheets, and [`charter`] signs with them.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
