@@ -94,7 +94,7 @@ async fn sync_unless_offline(node: &Node, has_timeout: bool) -> ApiResult<SyncDa
     }
 }
 
-/// Tells the user why the command continues without a sync.
+/// Prints a note that the command continues without a sync, with `failure` as the reason.
 fn note_not_compared(session: &mut Session<'_>, failure: &Failure) {
     let language = session.output.language;
     let why = args!["why" => failure.message(language)];

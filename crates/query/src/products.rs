@@ -182,7 +182,7 @@ impl QueryView {
     }
 }
 
-/// Returns what `found` says about its product, or `None` if it only names it.
+/// Returns the statement of `found` about its product, or `None` if it only names the product.
 fn statement_of(found: &ResolvedEntry<'_>, lang: &str) -> Option<Statement> {
     let licence = found.entry.asset().and_then(|asset| asset.licence());
     let statement = Statement {

@@ -28,7 +28,7 @@ const WORDING: [&str; 9] = [
 /// How an entry has changed since we adopted it.
 struct Change {
     kind: InboxKind,
-    /// Tells this change from others of its kind.
+    /// Distinguishes this change from others of the same `kind`.
     key: String,
 }
 

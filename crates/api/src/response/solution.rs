@@ -44,7 +44,7 @@ pub struct Statement {
 }
 
 impl Statement {
-    /// Returns who says this: the source of a mirror, or else the publisher.
+    /// Returns the source of a mirror, or else the name of the publisher.
     pub fn author(&self) -> &UntrustedText {
         self.mirror
             .as_ref()

@@ -144,7 +144,7 @@ impl SheetBuilder {
         self.next_column = 0;
     }
 
-    /// Moves past the cells that `element` stands for.
+    /// Moves past `element` and its repetitions.
     fn advance(&mut self, element: &BytesStart<'_>) {
         let repeated = count(element, "table:number-columns-repeated");
         self.next_column = self.next_column.saturating_add(repeated);
@@ -158,7 +158,7 @@ impl SheetBuilder {
             .unwrap_or_default()
     }
 
-    /// Stores `cell` at each position that `element` stands for.
+    /// Stores `cell` once for each repetition of `element`.
     fn add_cells(
         &mut self,
         element: &BytesStart<'_>,

@@ -231,7 +231,7 @@ fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String
     text
 }
 
-/// Renders what stands below a row: its other values, its problems and similar known solutions.
+/// Renders the details of a row: its other values, its problems and similar known solutions.
 fn row_details(row: &TableRow, change: Option<&Change>, screen: &Screen) -> String {
     let mut text = match change {
         Some(change) if change.op == Operation::Add => values(change, &COLUMNS, screen),
