@@ -16,7 +16,7 @@ mod sites;
 mod web_server;
 
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use clap::Args;
 
@@ -25,6 +25,7 @@ use crate::interrupt;
 use crate::measure::propagation;
 use crate::measurement::Measurement;
 use crate::terminal::{Terminal, Tone};
+use crate::wait::STALL_MAX;
 use scenario::Scenario;
 
 /// Time limit for all catalogs to reach all counties, measured from the last node's start.
@@ -192,14 +193,10 @@ fn measure(
         HEAD_LATENCY_MAX,
     ));
 
-    propagation::sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;
-    let before = scenario.proxy.requests()?;
-    propagation::sleep_with_progress(terminal, "Idle", IDLE_TIME)?;
-    let requests = scenario.proxy.requests()?;
-    let per_minute = requests.per_session_since(&before) * 60 / IDLE_TIME.as_secs();
+    let per_minute = idle_requests_per_minute(terminal, scenario)?;
     report(Measurement::non_zero(
         "requests through the proxy",
-        requests.count(),
+        scenario.proxy.requests()?.count(),
     ));
     report(Measurement::at_most(
         "idle requests per minute",
@@ -207,6 +204,31 @@ fn measure(
         REQUESTS_PER_MINUTE_MAX,
     ));
     Ok(failed)
+}
+
+/// Counts the requests of a session through the proxy while no node receives files.
+///
+/// Stewards go on copying files for minutes after a publication, with pauses in between. A period in
+/// which they did is not idle, however many requests it had.
+fn idle_requests_per_minute(terminal: Terminal, scenario: &Scenario) -> Result<u64, Failure> {
+    propagation::sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;
+
+    let deadline = Instant::now() + STALL_MAX;
+    loop {
+        let stored_before = files::stored_bytes(&scenario.network)?;
+        let before = scenario.proxy.requests()?;
+        propagation::sleep_with_progress(terminal, "Idle", IDLE_TIME)?;
+        let after = scenario.proxy.requests()?;
+
+        if files::stored_bytes(&scenario.network)? == stored_before {
+            return Ok(after.per_session_since(&before) * 60 / IDLE_TIME.as_secs());
+        }
+        if Instant::now() >= deadline {
+            return Err(Failure::StepsFailed(
+                "the stewards never become idle".to_owned(),
+            ));
+        }
+    }
 }
 
 fn wait_for_interrupt(terminal: Terminal, scenario: &Scenario, failure: Option<&Failure>) {

@@ -3,6 +3,7 @@
 
 use std::fs::{self, File};
 use std::io::{self, Read};
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -56,6 +57,23 @@ pub(super) fn transfer(
         Measurement::time("50 MB out through the proxy", outbound, ADOPT_TIMEOUT),
         Measurement::time(label, inbound, ADOPT_TIMEOUT),
     ])
+}
+
+/// Returns the disk space of all files that the nodes have received in full or in part, in bytes.
+pub(super) fn stored_bytes(network: &Network) -> Result<u64, Failure> {
+    const BLOCK_BYTES: u64 = 512;
+
+    let mut blocks = 0;
+    for member in &network.testnet.nodes {
+        for part in ["files", "partial"] {
+            let folder = member.home.join("blobs").join(part);
+            let files = fs::read_dir(&folder).map_err(Failure::at_file(&folder))?;
+            // A file vanishes from `partial` when it is complete.
+            let present = files.filter_map(|file| file.ok()?.metadata().ok());
+            blocks += present.map(|metadata| metadata.blocks()).sum::<u64>();
+        }
+    }
+    Ok(blocks * BLOCK_BYTES)
 }
 
 /// Publishes an asset with one file of random bytes and returns its reference.
