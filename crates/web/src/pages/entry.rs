@@ -194,7 +194,11 @@ fn meta(ui: &Ui<'_>, entry: &Entry) -> Vec<String> {
 /// Whether `action` recalls or withdraws the entry.
 fn is_grave(action: &Link) -> bool {
     let path = action.href.split('?').next().unwrap_or_default();
-    path.ends_with("/recall") || path.ends_with("/withdraw")
+    let Some((_, slug_and_form)) = path.split_once("/edit/entries/") else {
+        return false;
+    };
+    // Without a form, this is the slug alone, which can be `recall` too.
+    slug_and_form.ends_with("/recall") || slug_and_form.ends_with("/withdraw")
 }
 
 fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
