@@ -11,7 +11,7 @@ use crate::entries::adoption;
 use crate::world::{COESFELD, LUECHOW, UELZEN, World};
 
 static CODES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
-    let terms = vocabulary::ALL.iter().flat_map(|it| it.terms);
+    let terms = vocabulary::ALL.iter().flat_map(|list| list.terms);
     let values = terms
         .filter(|term| term.value != term.de)
         .map(|term| term.value);

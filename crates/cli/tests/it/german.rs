@@ -13,10 +13,8 @@ use crate::output::wide_screen;
 #[test]
 fn german_output_contains_no_internal_codes() {
     let world = codes::world();
-    let (catalogs, home) = (
-        world.view(demo::DAYS),
-        HomeView::new(&world.home(), &Config::default()),
-    );
+    let catalogs = world.view(demo::DAYS);
+    let home = HomeView::new(&world.home(), &Config::default());
     let context = Context {
         catalogs: &catalogs,
         home: &home,

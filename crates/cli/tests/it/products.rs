@@ -27,16 +27,16 @@ fn shared_repository_joins_no_costs() {
 #[test]
 fn false_claims_are_shown_with_their_author() {
     let text = terminal(&with_false_claims(), "product/somacos/session");
-    let hostile = Vec::from_iter(text.lines().filter(|it| {
-        ["Finger weg", "mallory", "Waffen"]
-            .iter()
-            .any(|word| it.contains(word))
-    }));
+    let claims = ["Finger weg", "mallory", "Waffen"];
+    let hostile: Vec<&str> = text
+        .lines()
+        .filter(|line| claims.iter().any(|claim| line.contains(claim)))
+        .collect();
     assert!(
         hostile.len() >= 3
             && hostile
                 .iter()
-                .all(|it| it.contains("laut Gemeinde „Probe 03360025“")),
+                .all(|line| line.contains("laut Gemeinde „Probe 03360025“")),
         "{text}"
     );
 }
