@@ -40,7 +40,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
-use kreisnetz_replica::address_book::{forward_changes, forward_silent_peers};
+use kreisnetz_replica::address_book::forward_silent_peers;
 use tokio::sync::Notify;
 use tracing_subscriber::util::SubscriberInitExt;
 
@@ -152,8 +152,6 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
     let storage = || node.storage.clone();
     let book = || node.book.clone();
     let net = || node.net.clone();
-    // The charter that the driver starts with. Read it before a task can replace it.
-    let charter = Arc::clone(&node.store_view.membership().charter);
 
     tasks.spawn_critical("network", run_network(parts.driver, node.clone()));
     tasks.spawn_critical("storing", storing::run(parts.store_jobs, storage()));
@@ -162,7 +160,6 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
     let handle = storage();
     tasks.spawn_until_stop("storage", async move { handle.stopped().await });
     tasks.spawn_until_stop("silence", forward_silent_peers(book(), net(), node.clock));
-    tasks.spawn_until_stop("losers", forks::offer_losers(node.clone()));
     tasks.spawn_until_stop("lost_entries", forks::save_lost_entries(node.clone()));
     tasks.spawn_until_stop("sweeping", sweeping::run(node.clone()));
     tasks.spawn_until_stop("erasure", erasure::run(node.clone()));
@@ -172,14 +169,7 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
     }
 
     tasks.spawn_restartable(Component::Admission, node, admission::run);
-    tasks.spawn_restartable(Component::Addresses, node, move |node, stop| {
-        forward_changes(
-            node.book.clone(),
-            node.net.clone(),
-            Arc::clone(&charter),
-            stop,
-        )
-    });
+    tasks.spawn_restartable(Component::Addresses, node, Node::forward_changes);
 
     parts.listeners.serve(node);
 }

@@ -9,6 +9,7 @@ mod bundles;
 pub(crate) mod dial_back;
 mod editing;
 mod files;
+mod forwarding;
 mod handover;
 mod lookups;
 mod membership;
@@ -119,6 +120,7 @@ pub(crate) struct NodeState {
     pub(crate) storage: StorageHandle,
     pub(crate) supervisor: Supervisor,
     pub(crate) lookups: Lookups,
+    pub(crate) forwarding: forwarding::Forwarding,
     /// The current problem with sending mail, if any.
     pub(crate) mail_problem: watch::Sender<Option<kreisnetz_query::MailProblem>>,
     /// This node's peer id and current addresses. `None` for a reader.
@@ -229,6 +231,7 @@ impl Node {
                 storage,
                 supervisor,
                 lookups: Lookups::default(),
+                forwarding: forwarding::Forwarding::default(),
                 mail_problem: watch::Sender::new(None),
                 this_node,
                 stale_addresses: watch::Sender::default(),
@@ -255,13 +258,11 @@ impl Node {
             let failure = Failure::new(ErrorCode::ImportInvalid);
             failure.detail("application").hint("application")
         })?;
-        let identity = Arc::new(identity);
 
         self.lookups.add(identity.publisher());
-        let stored = self.storage.put_identity(Arc::clone(&identity)).await;
+        let stored = self.storage.put_identity(Arc::new(identity)).await;
         stored.map_err(Failure::internal)??;
-        let known = self.net.imported(Vec::new(), vec![identity]).await;
-        known.map_err(Failure::internal)
+        self.forward().await
     }
 
     /// If `county` is an unknown publisher id, requests its identity from peers and waits briefly

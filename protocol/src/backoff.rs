@@ -1,18 +1,42 @@
-//! Per-peer exponential back-off with jitter, kept across reconnects. Requests and dials are
-//! tracked separately.
+//! Exponential back-off: the paces at which requests are repeated, and a table for dials.
 
 use std::collections::BTreeMap;
 
-use crate::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN, BUSY_MS_MAX, BUSY_MS_MIN};
+use crate::limits::{
+    BACKOFF_MS_MIN, DAY_MS, HOUR_MS, OFFER_MS_MIN, RETRY_MS_MAX, RETRY_MS_MIN, ROUND_MS,
+};
 
-/// Back-off state of a peer, persisted across restarts.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct BackoffState<P> {
-    pub peer: P,
-    /// Number of consecutive failures.
-    pub failures: u32,
-    /// Remaining back-off in milliseconds.
-    pub left_ms: u64,
+/// A wait that doubles with each failure, up to a maximum.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pace {
+    pub(crate) first_ms: u64,
+    pub(crate) longest_ms: u64,
+}
+
+impl Pace {
+    /// For something that a known node offers.
+    pub(crate) const SOON: Self = Self::new(RETRY_MS_MIN, RETRY_MS_MAX);
+    /// For something that a guest offers.
+    pub(crate) const GUEST: Self = Self::new(RETRY_MS_MIN, HOUR_MS);
+    /// For a catalog that has arrived, and could not be stored.
+    pub(crate) const UNSTORABLE: Self = Self::new(RETRY_MS_MIN, ROUND_MS);
+    /// For something that may be unreadable, or not exist at all.
+    pub(crate) const RARELY: Self = Self::new(1_000, HOUR_MS);
+    /// For handing a catalog that lost a fork to its publisher.
+    pub(crate) const HANDBACK: Self = Self::new(OFFER_MS_MIN, DAY_MS);
+
+    const fn new(first_ms: u64, longest_ms: u64) -> Self {
+        Self {
+            first_ms,
+            longest_ms,
+        }
+    }
+
+    /// Returns the wait in milliseconds after a failure that follows `earlier` ones.
+    pub(crate) fn wait(self, earlier: u32) -> u64 {
+        let factor = 1_u64.checked_shl(earlier).unwrap_or(u64::MAX);
+        self.first_ms.saturating_mul(factor).min(self.longest_ms)
+    }
 }
 
 /// Earliest retry time per peer, in milliseconds of a monotonic clock.
@@ -38,29 +62,10 @@ impl<P: Ord + Clone> Backoff<P> {
         }
     }
 
-    /// Restores the back-off state that was saved before a restart.
-    pub(crate) fn restore(&mut self, saved: Vec<BackoffState<P>>, now: u64) {
-        for saved in saved {
-            let wait = self.wait(&saved.peer);
-            wait.failures = saved.failures;
-            wait.until = now + saved.left_ms.min(BACKOFF_MS_MAX + BACKOFF_MS_MAX / 4);
-        }
-    }
-
-    /// Returns the state to persist across a restart.
-    pub(crate) fn backoff_states(&self, now: u64) -> Vec<BackoffState<P>> {
-        let saved = |(peer, wait): (&P, &Wait)| BackoffState {
-            peer: peer.clone(),
-            failures: wait.failures,
-            left_ms: wait.until.saturating_sub(now),
-        };
-        self.waits.iter().map(saved).collect()
-    }
-
     /// Records a failed attempt and doubles the peer's back-off, up to `max`.
     pub fn failed(&mut self, peer: &P, now: u64, max: u64, jitter: impl FnOnce(u64) -> u64) {
         let wait = self.wait(peer);
-        wait.until = now + jitter(exponential(BACKOFF_MS_MIN, wait.failures, max));
+        wait.until = now + jitter(Pace::new(BACKOFF_MS_MIN, max).wait(wait.failures));
         wait.failures = wait.failures.saturating_add(1);
     }
 
@@ -87,16 +92,6 @@ impl<P: Ord + Clone> Backoff<P> {
         self.waits.get(peer).map_or(0, |wait| wait.until)
     }
 
-    /// Returns when the next back-off ends.
-    pub(crate) fn deadline(&self, now: u64) -> u64 {
-        self.waits
-            .values()
-            .map(|wait| wait.until)
-            .filter(|until| *until > now)
-            .min()
-            .unwrap_or(u64::MAX)
-    }
-
     fn wait(&mut self, peer: &P) -> &mut Wait {
         if self.waits.len() >= self.peers_max && !self.waits.contains_key(peer) {
             let first = self.waits.iter().min_by_key(|(_, wait)| wait.until);
@@ -108,20 +103,10 @@ impl<P: Ord + Clone> Backoff<P> {
     }
 }
 
-/// Returns `base * 2^doublings`, capped at `max`.
-pub(crate) fn exponential(base: u64, doublings: u32, max: u64) -> u64 {
-    base.saturating_mul(1_u64.checked_shl(doublings).unwrap_or(u64::MAX))
-        .min(max)
-}
-
-/// Returns the earliest retry time after a `Busy` response that requests a delay of `millis`.
-pub(crate) fn busy_until(now: u64, millis: u64) -> u64 {
-    now + millis.clamp(BUSY_MS_MIN, BUSY_MS_MAX)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::limits::BACKOFF_MS_MAX;
 
     fn failed(backoff: &mut Backoff<&str>, peer: &'static str, now: u64) {
         backoff.failed(&peer, now, BACKOFF_MS_MAX, |wait| wait);
@@ -129,42 +114,8 @@ mod tests {
 
     #[test]
     fn wait_doubles_up_to_maximum() {
-        assert_eq!(exponential(BACKOFF_MS_MIN, 0, BACKOFF_MS_MAX), 5_000);
-        assert_eq!(exponential(BACKOFF_MS_MIN, 3, BACKOFF_MS_MAX), 40_000);
-        assert_eq!(
-            exponential(BACKOFF_MS_MIN, 64, BACKOFF_MS_MAX),
-            BACKOFF_MS_MAX
-        );
-    }
-
-    #[test]
-    fn clamps_busy_delay() {
-        assert_eq!(busy_until(7, 0), 7 + BUSY_MS_MIN);
-        assert_eq!(busy_until(7, 1_000), 1_007);
-        assert_eq!(busy_until(7, u64::MAX), 7 + BUSY_MS_MAX);
-    }
-
-    #[test]
-    fn backoff_survives_restart_until_it_is_reset() {
-        let mut backoff = Backoff::new(9);
-        failed(&mut backoff, "coesfeld", 0);
-        assert_eq!(backoff.until(&"coesfeld"), 5_000);
-        assert_eq!(backoff.until(&"uelzen"), 0, "other peers are unaffected");
-        let mut restarted = Backoff::new(9);
-        restarted.restore(backoff.backoff_states(3_000), 100);
-        assert_eq!(
-            restarted.until(&"coesfeld"),
-            2_100,
-            "the back-off survives a restart"
-        );
-        failed(&mut restarted, "coesfeld", 10_000);
-        assert_eq!(
-            restarted.until(&"coesfeld"),
-            20_000,
-            "the failure count survives a restart"
-        );
-        restarted.forget(&"coesfeld");
-        assert_eq!(restarted.until(&"coesfeld"), 0);
+        let waits = [0, 3, 64].map(|earlier| Pace::SOON.wait(earlier));
+        assert_eq!(waits, [200, 1_600, RETRY_MS_MAX]);
     }
 
     #[test]

@@ -15,7 +15,7 @@ pub struct Config {
     pub own: Option<Signed<Delegation>>,
     /// Seed for jitter and peer selection.
     pub seed: u64,
-    /// Interval between reconciliation rounds.
+    /// Interval between greetings to a dialled peer.
     pub reconcile_every_ms: u64,
     /// Daily download quota per publisher, in bytes. It resets when the publisher changes its
     /// signing key.

@@ -1,55 +1,57 @@
-//! The replication engine. Routes each input to the state machines in the other modules and queues
-//! their outputs.
+//! The replication engine. Routes each input to its handler and queues the outputs.
 
 mod announcements;
 mod batches;
 mod changes;
 mod charters;
 mod clocks;
-mod fallback;
 mod fetching;
 mod forks;
+mod greetings;
+mod identities;
 mod inquiries;
 mod later_versions;
-mod reconciling;
+mod lists;
+mod needs;
+mod offers;
 mod responses;
 mod scheduling;
 mod serving;
+mod sources;
 mod stored;
 mod syncing;
-mod unknown_identities;
+mod views;
 
+pub use announcements::Behind;
 pub use syncing::{PeerOffer, SyncStatus};
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Conflict, Head, Rank, Ranked};
-use kreisnetz_identity::{Identity, PublisherId, Verified, Voice};
+use kreisnetz_catalog::{Admission, Conflict, Rank, Ranked};
+use kreisnetz_identity::{Digest, Identity, PublisherId, Voice};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::SeedableRng;
 
-use crate::backoff::Backoff;
-use crate::catch_up::CatchUp;
 use crate::clocks::Clocks;
-use crate::fetch::Fetches;
 use crate::followed::Followed;
+use crate::handbacks::Handbacks;
 use crate::head_validator::HeadValidator;
-use crate::inquiries::{InquiryKind, InquiryQueue};
 use crate::intake::Intake;
-use crate::limits::{PEERS_MAX, SELF_ANNOUNCE_MS_MIN};
-use crate::losers::{LoserPulls, Offers};
+use crate::limits::ROUND_MS;
+use crate::need::Need;
+use crate::neighbour::Neighbour;
 use crate::newcomers::Newcomers;
 use crate::parked_requests::ParkedRequests;
-use crate::reconcile::{ReconcileStep, Reconciles};
+use crate::pulls::Pulls;
+use crate::recent::Recent;
 use crate::relays::Relays;
 use crate::requests::Requests;
 use crate::session::Sessions;
-use crate::unknown_identities::UnknownIdentities;
 use crate::verdict_cache::VerdictCache;
 use crate::{
-    BackoffState, ClockDifference, Config, Frontier, Hello, Input, Knowledge, Moment, NodeOwners,
-    Notice, Offence, Output, Reason,
+    ClockDifference, Config, Frontier, Input, Knowledge, Moment, NodeOwners, Notice, Offence,
+    Output, Reason, View,
 };
 
 /// The phase of the engine's startup.
@@ -67,104 +69,96 @@ pub struct Engine<P> {
     config: Config,
     now: Moment,
     outbox: VecDeque<Output<P>>,
-    admission: Arc<Admission>,
-    charters: charters::Charters<P>,
-    owners: NodeOwners<P>,
-    /// Number of members, excluding the local publisher.
-    other_members: usize,
-    clocks: Clocks<P>,
-    knowledge: Knowledge,
-    /// Each publisher's newest head that was announced but is not stored yet.
-    announced: BTreeMap<PublisherId, Verified<Head>>,
-    /// The latest head announced for each non-member, and the peer that announced it.
-    /// The catalog is fetched if its publisher becomes a member.
-    announced_too_early: BTreeMap<PublisherId, (P, Rank)>,
-    head_verdicts: VerdictCache,
-    relays: Relays<P>,
-    catch_up: CatchUp,
-    sessions: Sessions<P>,
-    backoff: Backoff<P>,
-    reconciles: Reconciles<P>,
-    /// Peers whose next reconciliation must start with a handshake.
-    to_notify: BTreeSet<P>,
-    fetches: Fetches<P>,
-    /// Timers for switching slow catalog downloads to another peer.
-    fallbacks: BTreeMap<PublisherId, fallback::Fallback>,
-    next_fallback_comparison: u64,
-    inquiries: InquiryQueue<P>,
-    unknown_identities: UnknownIdentities<P>,
-    newcomers: Newcomers,
-    unreadable: later_versions::Unreadable,
-    intake: Intake,
-    /// Time at which this node next announces itself, if it is not a member.
-    next_self_announcement: u64,
-    /// Number of times that this node has announced itself since the last new connection.
-    self_announcements: u32,
-    parked_requests: ParkedRequests,
-    followed: Followed<P>,
-    offers: Offers,
-    loser_pulls: LoserPulls<P>,
-    startup: Startup,
-    syncing: syncing::Syncing<P>,
-    is_pulling_enabled: bool,
-    requests: Requests<P>,
     entropy: ChaCha8Rng,
+
+    // What this node has and wants, from the latest view.
+    knowledge: Knowledge,
+    admission: Arc<Admission>,
+    /// Number of members, including the local publisher if it is one.
+    member_count: usize,
+    charters: charters::Charters,
+    owners: NodeOwners<P>,
+    newcomers: Newcomers,
+    /// The wanted identities that neighbours are asked for, even if they do not offer them.
+    guessed_identities: BTreeSet<PublisherId>,
+    followed: Followed<P>,
+    handbacks: Handbacks,
+    is_intake_open: bool,
+    /// The publishers whose catalog was stored since the last view. The next one may still lack it.
+    stored_since_view: BTreeSet<PublisherId>,
+
+    // What other nodes have.
+    neighbours: BTreeMap<P, Neighbour>,
+    /// Each publisher's newest head that was verified, but whose catalog is not stored yet.
+    awaited: BTreeMap<PublisherId, announcements::Awaited>,
+    /// Heads of our own catalog that need no merge, or no longer.
+    merged: Recent<Digest>,
+    unreadable: later_versions::Unreadable,
+    clocks: Clocks<P>,
+
+    // Work in progress.
+    requests: Requests<P>,
+    pulls: Pulls<P>,
+    merging: Option<forks::Merging<P>>,
+    relays: Relays<P>,
+    parked_requests: ParkedRequests,
+    /// When to greet all neighbours, because we have something that gossip may not bring them.
+    news_at: Option<u64>,
+    next_round: u64,
+    startup: Startup,
+    sync: Option<syncing::Sync<P>>,
+
+    // Limits on peers and publishers.
+    sessions: Sessions<P>,
+    intake: Intake,
+    head_verdicts: VerdictCache,
 }
 
 impl<P: Clone + Ord> Engine<P> {
     /// Creates an engine from the node's stored state.
-    pub fn new(
-        config: Config,
-        admission: Arc<Admission>,
-        mut knowledge: Knowledge,
-        backoff_states: Vec<BackoffState<P>>,
-        now: Moment,
-    ) -> Self {
-        knowledge.sort(|publisher| admission.membership(publisher).is_member());
-
+    pub fn new(config: Config, view: View<P>, now: Moment) -> Self {
         let mut engine = Self {
             now,
             outbox: VecDeque::new(),
-            admission,
-            charters: charters::Charters::new(),
-            owners: NodeOwners::default(),
-            other_members: 0,
-            clocks: Clocks::new(),
-            knowledge,
-            announced: BTreeMap::new(),
-            announced_too_early: BTreeMap::new(),
-            head_verdicts: VerdictCache::default(),
-            relays: Relays::new(),
-            catch_up: CatchUp::default(),
-            sessions: Sessions::new(),
-            backoff: Backoff::new(PEERS_MAX),
-            reconciles: Reconciles::new(now.millis + config.reconcile_every_ms),
-            to_notify: BTreeSet::new(),
-            fetches: Fetches::new(),
-            fallbacks: BTreeMap::new(),
-            next_fallback_comparison: 0,
-            inquiries: InquiryQueue::new(),
-            unknown_identities: UnknownIdentities::new(),
-            newcomers: Newcomers::default(),
-            unreadable: later_versions::Unreadable::default(),
-            intake: Intake::new(config.intake_bytes_per_day),
-            next_self_announcement: now.millis,
-            self_announcements: 0,
-            parked_requests: ParkedRequests::default(),
-            followed: Followed::new(),
-            offers: Offers::default(),
-            loser_pulls: LoserPulls::new(),
-            startup: Startup::Comparing,
-            syncing: syncing::Syncing::new(),
-            is_pulling_enabled: true,
-            requests: Requests::new(),
             entropy: ChaCha8Rng::seed_from_u64(config.seed),
+
+            knowledge: view.knowledge.clone(),
+            admission: Arc::clone(&view.admission),
+            member_count: 0,
+            charters: charters::Charters::default(),
+            owners: NodeOwners::default(),
+            newcomers: Newcomers::default(),
+            guessed_identities: BTreeSet::new(),
+            followed: Followed::new(),
+            handbacks: Handbacks::default(),
+            is_intake_open: true,
+            stored_since_view: BTreeSet::new(),
+
+            neighbours: BTreeMap::new(),
+            awaited: BTreeMap::new(),
+            merged: Recent::default(),
+            unreadable: later_versions::Unreadable::default(),
+            clocks: Clocks::new(),
+
+            requests: Requests::new(),
+            pulls: Pulls::new(),
+            merging: None,
+            relays: Relays::new(),
+            parked_requests: ParkedRequests::default(),
+            news_at: None,
+            next_round: now.millis + config.reconcile_every_ms.max(ROUND_MS),
+            startup: Startup::Comparing,
+            sync: None,
+
+            sessions: Sessions::new(),
+            intake: Intake::new(config.intake_bytes_per_day),
+            head_verdicts: VerdictCache::default(),
             config,
         };
 
-        engine.backoff.restore(backoff_states, now.millis);
+        engine.adopt_wishes(view);
         engine.restore_newcomers();
-        engine.count_members();
+        engine.pump();
         engine
     }
 
@@ -176,6 +170,7 @@ impl<P: Clone + Ord> Engine<P> {
         };
 
         match input {
+            Input::View(view) => self.view_changed(*view),
             Input::Connected { peer, outbound } => self.connected(&peer, outbound),
             Input::Located { peer, block } => self.sessions.located(&peer, block, self.now.millis),
             Input::Disconnected { peer } => self.disconnected(&peer),
@@ -196,19 +191,8 @@ impl<P: Clone + Ord> Engine<P> {
                 is_unmerged,
             } => self.examined(&peer, *head, conflict, is_unmerged),
             Input::Merged { outcome } => self.merged(outcome),
-            Input::Losers { heads } => self.offers.set(&heads, self.now.millis),
-            Input::Imported { head } => self.imported(head),
-            Input::IdentityAdded { identity } => self.knowledge.add_identity(identity),
-            Input::AdmissionChanged { admission } => self.admit(admission),
-            Input::CharterChanged { chain } => self.charter_changed(chain),
-            Input::CatalogDeleted { publisher } => self.catalog_deleted(&publisher),
-            Input::OwnersChanged { owners } => self.owners_changed(owners),
-            Input::IdentitiesWanted { publishers } => self.want_identities(publishers),
-            Input::Followed { nodes } => self.follow(nodes),
-            Input::ReconcileNow { peer } => self.reconciles.plan(&peer, ReconcileStep::List),
+            Input::ReconcileNow { peer } => self.plan_greeting(&peer),
             Input::Sync(command) => self.sync(command),
-            Input::Unannounced => self.greet_all(),
-            Input::Intake { is_open } => self.is_pulling_enabled = is_open,
             Input::DeadlineReached => self.expire(),
         }
 
@@ -222,25 +206,28 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns the monotonic time at which to send [`Input::DeadlineReached`].
     pub fn deadline(&self) -> u64 {
+        let now = self.now.millis;
         let startup = match self.startup {
             Startup::Pulling(deadline) => deadline,
             Startup::Comparing | Startup::Done => u64::MAX,
         };
-        startup
+        let neighbours = self.neighbours.values();
+        neighbours
+            .map(|neighbour| neighbour.deadline(now))
+            .fold(startup, u64::min)
+            .min(self.next_round)
             .min(self.requests.deadline())
-            .min(self.backoff.deadline(self.now.millis))
-            .min(self.fetches.deadline(self.now.millis))
-            .min(self.reconciles.deadline())
+            .min(self.pulls.window.deadline())
             .min(self.parked_requests.deadline())
-            .min(self.offers.deadline())
+            .min(self.handbacks.deadline())
             .min(self.relays.deadline())
-            .min(self.catch_up.deadline())
-            .min(self.charter_deadline())
-            .min(self.self_announcement_deadline())
-            .min(self.fallback_deadline())
+            .min(self.charters.deadline(now))
+            .min(self.news_deadline())
+            .min(self.list_deadline())
+            .min(self.slow_pull_deadline())
     }
 
-    /// Returns the node's frontier: the newest stored head of each member.
+    /// Returns the node's frontier: the newest stored head of each member, and its own.
     pub const fn frontier(&self) -> &Frontier {
         &self.knowledge.frontier
     }
@@ -248,11 +235,6 @@ impl<P: Clone + Ord> Engine<P> {
     /// Returns the known heads and identities. Cheap to clone.
     pub const fn knowledge(&self) -> &Knowledge {
         &self.knowledge
-    }
-
-    /// Returns the per-peer back-off state, to be persisted across restarts.
-    pub fn backoff_states(&self) -> Vec<BackoffState<P>> {
-        self.backoff.backoff_states(self.now.millis)
     }
 
     /// Returns the proof that `publisher` has signed two conflicting catalogs, if there is one.
@@ -266,21 +248,16 @@ impl<P: Clone + Ord> Engine<P> {
         self.clocks.difference(&self.owners, voice, self.now)
     }
 
-    /// Returns the number of catalog updates that are known but not stored yet.
+    /// Returns the number of catalogs of which a newer version is known or claimed to exist.
     pub fn lag(&self) -> usize {
-        self.fetches.len()
-    }
-
-    /// Returns the members for which a newer catalog was announced, but could not be fetched.
-    pub fn undelivered(&self) -> impl Iterator<Item = PublisherId> {
-        self.fetches
-            .undelivered(self.now.millis)
-            .filter(|publisher| self.is_member(publisher))
-    }
-
-    /// Whether the node is fetching many catalogs for the first time.
-    pub const fn is_catching_up(&self) -> bool {
-        self.catch_up.is_active()
+        let neighbours = self.neighbours.values();
+        let needs = neighbours.flat_map(|neighbour| neighbour.retries.needs());
+        let offered = needs.filter_map(|need| match need {
+            Need::Catalog(publisher) => Some(publisher),
+            _ => None,
+        });
+        let all: BTreeSet<PublisherId> = offered.chain(self.awaited.keys().copied()).collect();
+        all.len()
     }
 
     /// Returns a publisher's identity, if known.
@@ -289,71 +266,35 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn connected(&mut self, peer: &P, outbound: bool) {
-        self.sessions.connected(peer, self.now.millis);
-
-        // The new peer has missed our earlier announcements.
-        self.self_announcements = 0;
-        self.next_self_announcement = self
-            .next_self_announcement
-            .min(self.now.millis + SELF_ANNOUNCE_MS_MIN);
-
+        let now = self.now.millis;
+        self.sessions.connected(peer, now);
         self.clocks.plan(peer);
-        for owner in self.owners.of(peer) {
-            self.offers.restart(*owner, self.now.millis);
-        }
 
+        let neighbour = self
+            .neighbours
+            .entry(peer.clone())
+            .or_insert_with(|| Neighbour {
+                connected_at: now,
+                ..Neighbour::default()
+            });
         if outbound {
-            self.syncing.dialled.insert(peer.clone());
-            self.notify(peer);
-            // A node that runs for one command ends before its next announcement is due.
-            if let Some(own) = self.own().filter(|own| !self.is_member(own)) {
-                self.inquire(peer, own, InquiryKind::Introduce);
-            }
+            neighbour.is_dialled = true;
+            neighbour.greeting.plan(now);
         }
-    }
-
-    /// Schedules a handshake with every connected peer.
-    fn greet_all(&mut self) {
-        let peers: Vec<P> = self.sessions.peers().cloned().collect();
-        for peer in peers {
-            self.reconciles.plan(&peer, ReconcileStep::Greet);
-        }
-    }
-
-    /// Schedules a handshake that no other reconciliation step replaces.
-    fn notify(&mut self, peer: &P) {
-        self.to_notify.insert(peer.clone());
-        self.reconciles.plan(peer, ReconcileStep::Greet);
-    }
-
-    fn notify_all(&mut self) {
-        let peers: Vec<P> = self.sessions.peers().cloned().collect();
-        for peer in peers {
-            self.notify(&peer);
-        }
-    }
-
-    /// Sets the publishers that this node follows, and reconciles with their nodes.
-    fn follow(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
-        self.followed.set(nodes);
-        self.fetches
-            .set_urgent(self.followed.publishers().copied().collect());
-        self.reconcile_with_followed();
+        self.review(peer);
     }
 
     fn disconnected(&mut self, peer: &P) {
-        self.sessions.disconnected(peer, self.now.millis);
+        let now = self.now.millis;
+        self.sessions.disconnected(peer, now);
         self.drop_requests(peer);
-        self.syncing.dialled.remove(peer);
-        self.syncing.failed(peer);
-        self.reconciles.forget(peer);
-        self.to_notify.remove(peer);
-        self.fetches.forget(peer);
-        self.unknown_identities.forget(peer);
         self.clocks.forget(peer);
-        self.charters.forget(peer);
-        self.loser_pulls.forget(peer);
-        self.inquiries.forget(peer);
+        for owner in self.owners.of(peer) {
+            self.handbacks.restart(owner, now);
+        }
+        if let Some(neighbour) = self.neighbours.remove(peer) {
+            self.left_during_sync(peer, neighbour);
+        }
     }
 
     fn validator(&self) -> HeadValidator<'_> {
@@ -372,63 +313,17 @@ impl<P: Clone + Ord> Engine<P> {
         self.knowledge.head(publisher).map(|head| head.rank())
     }
 
-    fn hello(&self) -> Hello {
-        let frontier = &self.knowledge.frontier;
-        let network = Hello::network_prefix(&self.config.network);
-        Hello {
-            network,
-            fingerprint: frontier.fingerprint(),
-            count: frontier.len() as u64,
-            charter: self.charters.prefix(),
-        }
-    }
-
-    fn admit(&mut self, admission: Arc<Admission>) {
-        let is_grown = admission.members().any(|member| !self.is_member(&member));
-        self.knowledge
-            .sort(|publisher| admission.membership(publisher).is_member());
-        self.newcomers
-            .admitted(|publisher| admission.membership(publisher).is_member());
-
-        let lapsed = self.admission.lapsed_in(&admission);
-        let before = std::mem::replace(&mut self.admission, admission);
-        for publisher in &lapsed {
-            if !self.validator().accepts(publisher) {
-                self.cancel_fetch(publisher);
-            }
-        }
-
-        self.count_members();
-        if is_grown {
-            self.want_offered(|_, publisher| !before.membership(publisher).is_member());
-            self.want_announced_too_early();
-            // Peers may have the catalogs of the new members, or lack ours.
-            self.greet_all();
-        }
-    }
-
-    fn catalog_deleted(&mut self, publisher: &PublisherId) {
-        self.knowledge.forget_catalog(publisher);
-        self.announced.remove(publisher);
-        self.cancel_fetch(publisher);
-        if self.is_member(publisher) {
-            self.greet_all();
-        }
-    }
-
-    fn count_members(&mut self) {
-        let counts = |publisher: &_| self.is_other_member(publisher);
-        self.other_members = self.admission.members().filter(counts).count();
-    }
-
-    /// Records the head of a stored catalog. Returns whether the head is new.
-    fn hold(&mut self, head: Verified<Head>) -> bool {
-        let is_member = self.is_member(&head.publisher);
-        self.knowledge.hold(Arc::new(head), is_member)
+    fn peers(&self) -> Vec<P> {
+        self.neighbours.keys().cloned().collect()
     }
 
     fn is_member(&self, publisher: &PublisherId) -> bool {
         self.admission.membership(publisher).is_member()
+    }
+
+    /// Whether a publisher is a member other than the local publisher.
+    fn is_other_member(&self, publisher: &PublisherId) -> bool {
+        self.own() != Some(*publisher) && self.is_member(publisher)
     }
 
     fn voice(&self, publisher: &PublisherId) -> Voice {
@@ -445,65 +340,10 @@ impl<P: Clone + Ord> Engine<P> {
             .any(|owner| self.is_other_member(owner) && !self.is_recovering(owner))
     }
 
-    /// Schedules fetching the head `target` from `peer`, unless it is already stored.
-    fn want(
-        &mut self,
-        publisher: PublisherId,
-        target: Rank,
-        peer: &P,
-        not_before: u64,
-        by_gossip: bool,
-    ) {
-        if self.held(&publisher) >= Some(target)
-            || self.config.is_former_epoch(&publisher, target.epoch)
-            || !self.validator().accepts(&publisher)
-            || self.skips_unreadable(publisher, target, peer)
-        {
-            return;
-        }
-
-        let available_at =
-            self.intake
-                .available_at_unverified(&publisher, target.epoch, self.now.millis);
-        let not_before = not_before.max(available_at);
-
-        self.make_room_for(publisher, peer);
-        self.fetches
-            .want(publisher, target, peer, not_before, by_gossip);
-        if self.identity(&publisher).is_none() {
-            self.fetches.need_identity(&publisher);
-        }
-
-        if not_before <= self.now.millis && !self.awaits_later_epoch(&publisher, target.epoch) {
-            self.prefer_member(publisher, peer);
-        }
-    }
-
-    /// Returns the announced head of a catalog that is being fetched.
-    fn awaited(&self, publisher: &PublisherId) -> Option<&Verified<Head>> {
-        let target = self.fetches.target(publisher)?;
-        self.announced
-            .get(publisher)
-            .filter(|head| head.rank() <= target)
-    }
-
-    /// Whether we are fetching a catalog of `publisher` whose epoch is greater than `epoch`.
-    fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
-        self.awaited(publisher)
-            .is_some_and(|head| head.epoch > epoch)
-    }
-
-    /// Whether we are still fetching the first catalog that `publisher` signed with its new key.
-    fn is_recovering(&self, publisher: &PublisherId) -> bool {
-        let held = self.held(publisher);
-        held.is_some_and(|held| self.awaits_later_epoch(publisher, held.epoch))
-    }
-
-    /// Cancels any pending or active pull for a publisher.
-    fn cancel_fetch(&mut self, publisher: &PublisherId) {
-        if let Some(request) = self.fetches.drop_want(publisher) {
-            self.cancel(request);
-        }
+    /// Whether `peer` is a member's node, or one that we dialled. Anybody can be any other peer.
+    fn is_known_node(&self, peer: &P) -> bool {
+        let neighbour = self.neighbours.get(peer);
+        neighbour.is_some_and(|neighbour| neighbour.is_dialled) || self.is_members_node(peer)
     }
 
     fn out(&mut self, output: Output<P>) {

@@ -23,12 +23,15 @@ impl<P: Clone + Ord> Followed<P> {
         }
     }
 
-    pub(crate) fn set(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) {
+    /// Replaces the publishers and their nodes. Returns whether they have changed.
+    pub(crate) fn set(&mut self, nodes: BTreeMap<PublisherId, BTreeSet<P>>) -> bool {
+        let is_changed = self.nodes != nodes;
         self.nodes = nodes;
+        is_changed
     }
 
-    pub(crate) fn publishers(&self) -> impl Iterator<Item = &PublisherId> {
-        self.nodes.keys()
+    pub(crate) fn has_publisher(&self, publisher: &PublisherId) -> bool {
+        self.nodes.contains_key(publisher)
     }
 
     /// Whether `peer` belongs to a followed publisher.

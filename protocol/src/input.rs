@@ -1,12 +1,9 @@
 //! Events that the caller reports to the engine.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use kreisnetz_catalog::{Conflict, Head};
+use kreisnetz_identity::{PublisherId, Verified};
 
-use kreisnetz_catalog::{Admission, Chain, Conflict, Head};
-use kreisnetz_identity::{Identity, PublisherId, Signed, Verified};
-
-use crate::{NodeOwners, SmallDelta};
+use crate::{SmallDelta, View};
 
 /// Identifies an outbound request within one engine. Never sent on the wire.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -19,10 +16,12 @@ pub struct StreamToken(pub u64);
 /// An external event.
 #[derive(Debug)]
 pub enum Input<P> {
+    /// What the node holds or wants may have changed.
+    View(Box<View<P>>),
     /// The first connection to a peer was established.
     Connected {
         peer: P,
-        /// Whether this node dialled the peer. The dialling side starts the handshake.
+        /// Whether this node dialled the peer. The dialling side greets.
         outbound: bool,
     },
     /// The IP address block of a connected peer is now known. The engine needs this to limit how
@@ -74,56 +73,15 @@ pub enum Input<P> {
         head: Box<Verified<Head>>,
         /// The conflict that the store found, if any.
         conflict: Option<Box<Conflict>>,
-        /// Whether the head is an unmerged fork of this node's own catalog.
+        /// Whether the head may be an unmerged fork of this node's own catalog.
         is_unmerged: bool,
     },
     /// The store has completed an [`Output::Merge`](crate::Output::Merge).
     Merged { outcome: StoreOutcome },
-    /// The set of stored catalogs that lost a fork has changed.
-    Losers {
-        /// The signed heads of all stored catalogs that lost a fork.
-        heads: Vec<Signed<Head>>,
-    },
-    /// A catalog was imported from a file and stored.
-    Imported { head: Verified<Head> },
-    /// The store has saved an identity that was added locally.
-    IdentityAdded { identity: Arc<Identity> },
-    /// The set of members changed.
-    AdmissionChanged { admission: Arc<Admission> },
-    /// Sets the current charter. Send this at startup, and after each charter change has been
-    /// stored.
-    CharterChanged {
-        /// The current version and its ancestors.
-        chain: Arc<Chain>,
-    },
-    /// The store has deleted the catalog of a blocked publisher or a former member.
-    CatalogDeleted { publisher: PublisherId },
-    /// The mapping from peers to publishers changed.
-    OwnersChanged {
-        /// The new mapping, which replaces the old one entirely.
-        owners: NodeOwners<P>,
-    },
-    /// Sets the publishers whose identities the engine should fetch and keep.
-    IdentitiesWanted {
-        /// The complete new list.
-        publishers: Vec<PublisherId>,
-    },
-    /// Sets the publishers to follow. Their updates are fetched first.
-    Followed {
-        /// The nodes of each followed publisher.
-        nodes: BTreeMap<PublisherId, BTreeSet<P>>,
-    },
-    /// Triggers an immediate reconciliation with a peer.
+    /// Greets a peer now, because somebody waits to learn what it has.
     ReconcileNow { peer: P },
-    /// New data was stored without a gossip announcement. All peers are prompted to reconcile.
-    Unannounced,
-    /// Starts, retries or ends an explicit sync with the connected peers.
+    /// Starts or ends an explicit sync with the connected peers.
     Sync(SyncCommand),
-    /// Pauses or resumes the fetching of catalogs. Pending fetches stay queued.
-    Intake {
-        /// `true` to resume fetching, `false` to pause.
-        is_open: bool,
-    },
     /// The engine's deadline has passed.
     DeadlineReached,
 }
@@ -168,7 +126,5 @@ pub enum StoreOutcome {
 pub enum SyncCommand {
     /// Starts a sync with the connected peers.
     Start,
-    /// Requests the missing data again immediately.
-    Retry,
     End,
 }

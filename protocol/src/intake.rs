@@ -7,12 +7,14 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::Head;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Class, PublisherId};
 
-use crate::limits::{DAY_MS, HEADS_BURST, HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY};
+use crate::limits::{
+    DAY_MS, HEADS_BURST, HEADS_REFILL_MS, MUNICIPAL_HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY,
+};
 use crate::quota::{Bucket, Taken};
 
-/// Per-publisher quotas on announcements and downloaded bytes.
+/// Per-publisher quotas on heads and downloaded bytes.
 #[derive(Debug)]
 pub(crate) struct Intake {
     bytes_per_day: u64,
@@ -23,7 +25,10 @@ pub(crate) struct Intake {
 struct Quota {
     /// Generation number of the publisher's newest known signing key.
     epoch: u64,
-    heads: Bucket,
+    /// The heads that may be relayed.
+    relays: Bucket,
+    /// The heads whose catalogs may be fetched, however we learnt of them.
+    pulls: Bucket,
     day: Day,
     /// Bytes downloaded today for catalogs that the publisher signed with an older key.
     older_day: Day,
@@ -45,24 +50,27 @@ impl Intake {
     }
 
     /// Counts a verified announcement against its publisher's rate limit.
-    pub(crate) fn take_head(&mut self, head: &Head, now: u64) -> Taken {
-        self.quota(head.publisher, head.epoch, now).heads.take(now)
+    pub(crate) fn take_relay(&mut self, head: &Head, class: Class, now: u64) -> Taken {
+        let quota = self.quota(head.publisher, class, head.epoch, now);
+        quota.relays.take(now)
     }
 
-    /// Counts the bytes of a verified catalog against its publisher's daily quota. Returns `true`
-    /// if these bytes used up the quota.
+    /// Counts a verified catalog against its publisher's quotas. Returns `true` if its bytes used
+    /// up the daily quota.
     pub(crate) fn charge(
         &mut self,
         publisher: PublisherId,
+        class: Class,
         epoch: u64,
         bytes: u64,
         now: u64,
     ) -> bool {
         let limit = self.bytes_per_day;
-        let quota = self.quota(publisher, epoch, now);
+        let quota = self.quota(publisher, class, epoch, now);
         let day = if epoch < quota.epoch {
             &mut quota.older_day
         } else {
+            quota.pulls.take(now);
             &mut quota.day
         };
 
@@ -78,8 +86,8 @@ impl Intake {
     }
 
     /// Returns when the publisher's quota next allows a download.
-    pub(crate) fn available_at(&mut self, head: &Head, now: u64) -> u64 {
-        self.quota(head.publisher, head.epoch, now);
+    pub(crate) fn available_at(&mut self, head: &Head, class: Class, now: u64) -> u64 {
+        self.quota(head.publisher, class, head.epoch, now);
         self.available_at_unverified(&head.publisher, head.epoch, now)
     }
 
@@ -92,24 +100,30 @@ impl Intake {
         epoch: u64,
         now: u64,
     ) -> u64 {
-        let day = match self.quotas.get(publisher) {
-            Some(quota) if epoch < quota.epoch => quota.older_day,
-            Some(quota) if epoch == quota.epoch => quota.day,
+        let (day, next_head) = match self.quotas.get(publisher) {
+            Some(quota) if epoch < quota.epoch => (quota.older_day, now),
+            Some(quota) if epoch == quota.epoch => (quota.day, quota.pulls.available_at(now)),
             _ => return now,
         };
         if day.bytes >= self.bytes_per_day {
-            day.ends.max(now)
+            day.ends.max(next_head)
         } else {
-            now
+            next_head
         }
     }
 
-    fn quota(&mut self, publisher: PublisherId, epoch: u64, now: u64) -> &mut Quota {
-        let heads = Bucket::full(HEADS_BURST, HEADS_REFILL_MS, now);
+    fn quota(&mut self, publisher: PublisherId, class: Class, epoch: u64, now: u64) -> &mut Quota {
+        let refill_ms = if class == Class::Municipality {
+            MUNICIPAL_HEADS_REFILL_MS
+        } else {
+            HEADS_REFILL_MS
+        };
+        let heads = Bucket::full(HEADS_BURST, refill_ms, now);
         let renewal_ms = DAY_MS / u64::from(QUOTA_RENEWALS_PER_DAY);
         let quota = self.quotas.entry(publisher).or_insert_with(|| Quota {
             epoch,
-            heads,
+            relays: heads,
+            pulls: heads,
             day: Day::default(),
             older_day: Day::default(),
             renewals: Bucket::full(QUOTA_RENEWALS_PER_DAY, renewal_ms, now),
@@ -118,7 +132,8 @@ impl Intake {
         if epoch > quota.epoch {
             quota.epoch = epoch;
             if quota.renewals.take(now) == Taken::Yes {
-                quota.heads = heads;
+                quota.relays = heads;
+                quota.pulls = heads;
                 quota.older_day = std::mem::take(&mut quota.day);
             }
         }
@@ -137,15 +152,16 @@ mod tests {
     #[test]
     fn exhausted_quota_resets_after_a_day() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        assert!(!intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY - 1, 5));
+        assert!(!intake.charge(LOUD, Class::County, 1, INTAKE_BYTES_PER_DAY - 1, 5));
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 6), 6);
         assert!(
-            intake.charge(LOUD, 1, 1, 7) && !intake.charge(LOUD, 1, 1, 8),
+            intake.charge(LOUD, Class::County, 1, 1, 7)
+                && !intake.charge(LOUD, Class::County, 1, 1, 8),
             "reported once"
         );
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 9), 5 + DAY_MS);
         assert_eq!(intake.available_at_unverified(&QUIET, 1, 9), 9);
-        assert!(!intake.charge(LOUD, 1, 1, 6 + DAY_MS));
+        assert!(!intake.charge(LOUD, Class::County, 1, 1, 6 + DAY_MS));
         assert_eq!(
             intake.available_at_unverified(&LOUD, 1, 7 + DAY_MS),
             7 + DAY_MS
@@ -153,11 +169,23 @@ mod tests {
     }
 
     #[test]
+    fn municipality_regains_heads_more_slowly() {
+        for (class, refill_ms) in [(Class::County, 2_000), (Class::Municipality, 60_000)] {
+            let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
+            for _ in 0..HEADS_BURST {
+                assert_eq!(intake.available_at_unverified(&LOUD, 1, 0), 0);
+                intake.charge(LOUD, class, 1, 1, 0);
+            }
+            assert_eq!(intake.available_at_unverified(&LOUD, 1, 0), refill_ms);
+        }
+    }
+
+    #[test]
     fn old_and_new_keys_have_separate_quotas() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 0);
-        intake.charge(LOUD, 2, 1, 1);
-        intake.charge(LOUD, 1, INTAKE_BYTES_PER_DAY, 2);
+        intake.charge(LOUD, Class::County, 1, INTAKE_BYTES_PER_DAY, 0);
+        intake.charge(LOUD, Class::County, 2, 1, 1);
+        intake.charge(LOUD, Class::County, 1, INTAKE_BYTES_PER_DAY, 2);
         assert_eq!(intake.available_at_unverified(&LOUD, 1, 3), DAY_MS);
         assert_eq!(intake.available_at_unverified(&LOUD, 2, 3), 3);
     }
@@ -165,7 +193,8 @@ mod tests {
     #[test]
     fn key_rotation_cannot_reset_quota_indefinitely() {
         let mut intake = Intake::new(INTAKE_BYTES_PER_DAY);
-        let fresh = (1..100).filter(|epoch| intake.charge(LOUD, *epoch, INTAKE_BYTES_PER_DAY, 0));
+        let fresh = (1..100)
+            .filter(|epoch| intake.charge(LOUD, Class::County, *epoch, INTAKE_BYTES_PER_DAY, 0));
         assert_eq!(fresh.count(), 1 + QUOTA_RENEWALS_PER_DAY as usize);
     }
 }

@@ -1,4 +1,4 @@
-//! The engine's initial state: identities, highest heads and conflicts.
+//! What a node holds: identities, highest heads and conflicts.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use crate::Frontier;
 pub struct Knowledge {
     pub(crate) identities: Arc<BTreeMap<PublisherId, Arc<Identity>>>,
     pub(crate) frontier: Frontier,
-    /// The heads of non-members. Peers can request these catalogs, but reconciliation
+    /// The heads of other non-members. Peers can request these catalogs, but reconciliation
     /// ignores them.
     pub(crate) strangers: Frontier,
 }
@@ -66,8 +66,8 @@ impl Knowledge {
 
     /// Records a publisher's newest head. Returns `false` if the head is not new or the publisher
     /// is unknown.
-    pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_member: bool) -> bool {
-        let frontier = if is_member {
+    pub(crate) fn hold(&mut self, head: Arc<Verified<Head>>, is_listed: bool) -> bool {
+        let frontier = if is_listed {
             &mut self.frontier
         } else {
             &mut self.strangers
@@ -80,6 +80,11 @@ impl Knowledge {
         self.frontier
             .move_to(&mut self.strangers, |publisher| !is_member(publisher));
         self.strangers.move_to(&mut self.frontier, is_member);
+    }
+
+    /// Returns the highest stored head of each publisher, regardless of membership.
+    pub(crate) fn heads(&self) -> impl Iterator<Item = &Arc<Verified<Head>>> {
+        self.frontier.heads().chain(self.strangers.heads())
     }
 
     /// Returns the highest stored head of a publisher, regardless of membership.

@@ -11,17 +11,24 @@
 //! - **Rumour mongering.** A new head is broadcast over [gossipsub]. Small changes travel with it
 //!   (eager push). For larger ones the head is only an announcement, and receivers pull the delta
 //!   (lazy push, as in [Plumtree]). See `engine/announcements.rs` and `engine/changes.rs`.
-//! - **Anti-entropy.** On connecting, and periodically with random peers, two nodes compare their
-//!   frontiers ([`Frontier`]) and pull the missing deltas, as in [Scuttlebutt]. A two-level
-//!   hash tree over the vector keeps this cheap: equal vectors cost one fingerprint, and large ones
-//!   exchange only the buckets that differ. See `reconcile.rs` and `engine/reconciling.rs`.
+//! - **Anti-entropy.** Neighbours exchange the fingerprints of their frontiers ([`Frontier`]) every
+//!   ten seconds, and fetch a list if one has changed, as in [Scuttlebutt]. Large lists are compared
+//!   by bucket. See `engine/greetings.rs` and `engine/lists.rs`.
+//!
+//! Gossip is only the fast way, and nothing depends on it. The guarantee comes from comparing
+//! state, as in a Kubernetes controller:
+//!
+//! 1. The caller's [`View`] says what the node holds (`engine/views.rs`).
+//! 2. Lists and gossip say what each neighbour offers (`engine/offers.rs`).
+//! 3. The needs are derived from these two (`engine/needs.rs`).
+//! 4. One table holds the next try for each need and neighbour (`retries.rs`).
+//! 5. One function ranks the neighbours that offer the same catalog (`engine/sources.rs`).
 //!
 //! Peers are untrusted. Every delta is verified against its head, and inbound requests are limited
 //! by token buckets (`session.rs`). Pulls share a congestion window with additive increase and
-//! multiplicative decrease (`window.rs`), and are retried at other sources with exponential
-//! back-off (`fetch.rs`). Two heads with the same sequence number prove equivocation. The proof is
-//! replicated, and the losing catalog is returned to its publisher to be merged
-//! (`engine/forks.rs`). `transfer.rs` has the messages for asset files.
+//! multiplicative decrease (`window.rs`). Two heads with the same sequence number prove
+//! equivocation. The proof is replicated, and the losing catalog is returned to its publisher to be
+//! merged (`engine/forks.rs`). `transfer.rs` has the messages for asset files.
 //!
 //! # Structure
 //!
@@ -43,47 +50,48 @@
 
 mod backoff;
 mod buckets;
-mod catch_up;
 mod check;
 mod clocks;
 mod config;
 mod engine;
-mod fetch;
 mod followed;
 mod frontier;
+mod handbacks;
 mod head_validator;
 mod input;
-mod inquiries;
 mod intake;
 mod knowledge;
 pub mod limits;
-mod losers;
 mod message;
+mod need;
+mod neighbour;
 mod newcomers;
 mod output;
 mod owners;
 mod parked_requests;
 mod pull;
+mod pulls;
 mod quota;
+mod recent;
 mod reconcile;
 mod relays;
 mod requests;
+mod retries;
 mod serve;
 mod session;
 mod small_delta;
-mod sources;
 mod time;
 mod transfer;
-mod unknown_identities;
 mod verdict_cache;
+mod view;
 mod window;
 
-pub use backoff::{Backoff, BackoffState};
+pub use backoff::Backoff;
 pub use buckets::Buckets;
 pub use check::{HeadCheck, UncachedHeadCheck};
 pub use clocks::ClockDifference;
 pub use config::Config;
-pub use engine::{Engine, PeerOffer, SyncStatus};
+pub use engine::{Behind, Engine, PeerOffer, SyncStatus};
 pub use frontier::Frontier;
 pub use input::{Failure, Input, RequestId, StoreOutcome, StreamToken, SyncCommand};
 pub use knowledge::Knowledge;
@@ -98,3 +106,4 @@ pub use serve::{DeltaFrames, ResponseFrames};
 pub use small_delta::SmallDelta;
 pub use time::Moment;
 pub use transfer::{Have, TransferRequest, TransferResponse};
+pub use view::View;

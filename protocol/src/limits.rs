@@ -35,15 +35,8 @@ pub const BATCH_CATALOGS_MAX: usize = 64;
 pub const BATCH_CATALOG_BYTES_MAX: usize = 80 * 1024;
 /// Maximum number of leaves per catalog in a batch.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// Number of missing member catalogs above which a node enters catch-up mode.
+/// Number of missing member catalogs above which a publisher's first catalog is no reason to greet.
 pub const CATCH_UP_AFTER: usize = 32;
-/// Minimum interval between reconciliations while catching up.
-pub const CATCH_UP_MS_MIN: u64 = 1_000;
-/// Maximum interval between reconciliations while catching up.
-pub const CATCH_UP_MS_MAX: u64 = 64_000;
-/// How long to collect announcements while catching up, so that the announced catalogs can be
-/// requested in one batch.
-pub const GATHER_MS: u64 = 10_000;
 /// Maximum number of publishers in a frontier.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Number of buckets into which the frontier is split. The first byte of a publisher's ID
@@ -57,26 +50,18 @@ pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 pub const DIAL_BACK_ADDRESSES_MAX: usize = 8;
 /// Maximum number of small requests, such as clock queries, in flight per peer.
 pub const SMALL_REQUESTS_PER_PEER: usize = 2;
-/// Maximum number of small requests waiting to be sent. Further requests are dropped until a later
-/// reconciliation.
-pub const INQUIRIES_WAITING_MAX: usize = 4_096;
-/// Maximum number of non-member identities to request per round.
+/// Maximum number of identities that are requested from peers that do not offer them. Also the
+/// maximum number of non-members' heads that are remembered for a member that dialled us.
 pub const STRANGERS_WANTED_MAX: usize = 1_024;
-/// Maximum number of concurrent requests for the inceptions of non-members.
-pub const STRANGERS_AT_ONCE: usize = 8;
-/// Maximum number of peers that are asked for a non-member's identity in one round.
-pub const STRANGER_PEERS_MAX: usize = 8;
-/// Maximum number of self-announced non-members whose identity is waiting to be fetched.
-pub const SELF_ANNOUNCED_MAX: usize = 16;
-/// Maximum number of unknown non-members that one peer may announce per minute.
-pub const SELF_ANNOUNCEMENTS_PER_MINUTE: u32 = 4;
+/// Maximum number of heads that are remembered for a guest that dialled us.
+pub const GUEST_OFFERS_MAX: usize = 256;
+/// Maximum number of identities that one peer may submit per minute.
+pub const INTRODUCTIONS_PER_MINUTE: u32 = 4;
 /// Maximum number of stored identities that nobody has vouched for. At the limit, each new identity
 /// evicts an older one.
 pub const STRANGERS_KNOWN_MAX: usize = 256;
-/// Initial interval at which a non-member announces itself. Doubles each time.
-pub const SELF_ANNOUNCE_MS_MIN: u64 = 30_000;
-/// Maximum interval between a non-member's announcements of itself.
-pub const SELF_ANNOUNCE_MS_MAX: u64 = 60 * 60 * 1_000;
+/// Initial interval at which a non-member submits its identity. Doubles each time, up to an hour.
+pub const INTRODUCTION_MS_MIN: u64 = 30_000;
 /// Maximum number of small requests, such as clock queries, that one peer may send in ten seconds.
 pub const INQUIRIES_PER_TEN_SECONDS: u32 = 100;
 /// Maximum number of frontier items in one frame.
@@ -106,32 +91,36 @@ pub const LATE_MS: u64 = 2_000;
 /// Daily download quota per publisher, in bytes. It resets when the publisher changes its signing
 /// key.
 pub const INTAKE_BYTES_PER_DAY: u64 = 2 * CATALOG_BYTES_MAX;
-pub const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
-/// Maximum number of catalogs that can be queued for fetching.
-pub const WANTS_MAX: usize = PUBLISHERS_MAX;
-/// Maximum number of peers that are remembered as sources of one catalog.
-pub const SOURCES_MAX: usize = 8;
+pub const HOUR_MS: u64 = 60 * 60 * 1_000;
+pub const DAY_MS: u64 = 24 * HOUR_MS;
 /// How long we wait for a catalog from a non-member before asking members instead.
 pub const GUEST_PULL_MS: u64 = 500;
-/// Initial retry interval for fetching a catalog after a key change. Doubles each time.
-pub const RECOVERY_FALLBACK_MS: u64 = 4_000;
-/// Maximum number of retries for fetching a catalog after a key change.
-pub const RECOVERY_FALLBACKS: u32 = 5;
-/// Number of members to request a catalog from when its current download is too slow.
-pub const FALLBACK_PEERS: usize = 3;
+/// Number of members that are assumed to have a head that a guest has relayed.
+pub const GUESSES_MAX: usize = 3;
+/// How long a source ranks last after a timeout.
+pub const TIMED_OUT_MS: u64 = 10 * 60 * 1_000;
+/// How long a verified head may wait for its catalog before the node reports that it is behind.
+pub const BEHIND_AFTER_MS: u64 = 10_000;
 /// Maximum number of entry bytes in flight from all peers together. Further requests wait.
 pub const PULL_BYTES_IN_FLIGHT: u64 = 32 * 1024 * 1024;
 /// Maximum number of cached gossip verdicts.
 pub const VERDICTS_MAX: usize = 8_192;
 /// Maximum number of peer sessions, including those of disconnected peers.
 pub const PEERS_MAX: usize = 1_024;
-/// Maximum number of announcements that a publisher may make in a burst. After that, one
-/// announcement per minute is accepted.
+/// Number of a publisher's heads that are fetched, or relayed, without a pause.
 pub const HEADS_BURST: u32 = 10;
-/// Time it takes a publisher to regain one announcement of its burst allowance.
-pub const HEADS_REFILL_MS: u64 = 60_000;
-/// Per-peer rate limit on `hello` requests.
-pub const HELLOS_PER_MINUTE: u32 = 10;
+/// Time it takes a county or partner to regain one head of its burst.
+pub const HEADS_REFILL_MS: u64 = 2_000;
+/// Time it takes a municipality to regain one head of its burst.
+pub const MUNICIPAL_HEADS_REFILL_MS: u64 = 60_000;
+/// Maximum number of greetings that one peer may send in ten seconds.
+pub const HELLOS_PER_TEN_SECONDS: u32 = 10;
+/// Number of greetings, and of lists, that we request from one peer without a pause.
+pub const OWN_REQUESTS_BURST: u32 = 5;
+/// Pause between further greetings or lists.
+pub const OWN_REQUEST_MS: u64 = 1_000;
+/// Pause between further lists from a guest that dialled us.
+pub const GUEST_LIST_MS: u64 = 6_000;
 /// Maximum number of requests for our frontier that one peer may send in ten seconds.
 pub const LISTS_PER_TEN_SECONDS: u32 = 10;
 /// Maximum number of identity requests that one peer may send in ten seconds. The limit is high
@@ -156,39 +145,34 @@ pub const QUOTA_RENEWALS_PER_DAY: u32 = 4;
 /// Initial delay before we offer a forked catalog to its publisher again. The delay doubles each
 /// time.
 pub const OFFER_MS_MIN: u64 = 5_000;
-/// We dial a publisher to offer it a fork of its own catalog until it has acknowledged the offer
-/// this many times.
-pub const OFFER_DIALS_MAX: u32 = 2;
 /// Maximum number of forks of our own catalog that are queued for download from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
-/// Default interval between reconciliation rounds.
-pub const RECONCILE_EVERY_MS: u64 = 5 * 60 * 1_000;
-/// Maximum number of concurrent reconciliations. Those with guests never delay one with a member.
+/// Default interval between greetings to a dialled peer.
+pub const RECONCILE_EVERY_MS: u64 = 10_000;
+/// The lead that gossip gets over the greetings that follow a local change.
+pub const GOSSIP_LEAD_MS: u64 = 1_000;
+/// Maximum time that a greeting or a list waits for the catalogs that are arriving.
+pub const SETTLE_MS: u64 = 3_000;
+/// Maximum number of concurrent lists from known nodes, and again from guests.
 pub const COMPARISONS_MAX: usize = 8;
-/// Number of random peers per reconciliation round.
-pub const RECONCILE_PEERS: usize = 3;
-/// Maximum number of followed publishers to contact per reconciliation round.
+/// Interval for dialling followed publishers and comparing clocks.
+pub const ROUND_MS: u64 = 5 * 60 * 1_000;
+/// Number of random peers that are asked for their time in each round.
+pub const CLOCKS_PER_ROUND: usize = 3;
+/// Maximum number of followed publishers to contact per round.
 pub const FOLLOWED_PER_ROUND_MAX: usize = 32;
-/// Minimum interval between extra reconciliations with one peer. An extra reconciliation starts
-/// when we refuse the peer's handshake or cannot read its gossip.
-pub const REVERSE_SYNC_MS_MIN: u64 = 5_000;
 /// Maximum number of inbound requests that may wait for a catalog that we are still fetching.
 pub const PARKED_MAX: usize = 512;
 /// Maximum time that an inbound request waits for a catalog that we are still fetching.
 pub const PARKED_MS_MAX: u64 = 1_500;
-/// Initial back-off after a failed pull. Doubles each time.
+/// Initial back-off after a failed request. Doubles each time.
 pub const RETRY_MS_MIN: u64 = 200;
-/// Maximum back-off after a failed pull.
+/// Maximum back-off after a failed request to a member, or to a peer that we dialled.
 pub const RETRY_MS_MAX: u64 = 20_000;
-/// Maximum number of attempts to fetch a catalog. After that, the node waits for the next
-/// reconciliation.
-pub const TRIES_MAX: u32 = 12;
-/// Initial back-off after a failed reconciliation. Doubles each time.
+/// Initial back-off after a failed dial. Doubles each time.
 pub const BACKOFF_MS_MIN: u64 = 5_000;
-/// Maximum back-off after a failed reconciliation.
+/// Maximum back-off after a failed dial.
 pub const BACKOFF_MS_MAX: u64 = 600_000;
-/// Delay before retrying a peer after a broken stream.
-pub const BROKEN_MS: u64 = 2_000;
 /// Upper bound on the delay that a peer can request with BUSY.
 pub const BUSY_MS_MAX: u64 = 300_000;
 /// Minimum wait after a `Busy` response, so that a peer cannot make us retry in a tight loop.

@@ -44,9 +44,7 @@ messages! {
     /// A sync protocol request.
     #[derive(Clone, Debug, Eq, PartialEq)]
     pub enum Request, bytes <= REQUEST_BYTES_MAX, policy: (RateClass, Access) {
-        /// A handshake that starts a reconciliation. The peer responds with its own `Hello`. If the
-        /// two frontiers differ, the peer also sends its vector, either in full or as one
-        /// hash per bucket.
+        /// A greeting, which summarises the sender's state. The peer responds with its own.
         0 => Hello(hello: Hello),
             policy = (RateClass::Hello, Access::Anyone);
         /// Requests the peer's whole frontier.
@@ -69,7 +67,7 @@ messages! {
         10 => Lists(buckets: Buckets),
             policy = (RateClass::Frontier, Access::Anyone);
         /// Tells the receiver that its catalog has forked and that the sender has the other branch.
-        /// `head` is the signed head of that branch.
+        /// `head` is the signed head of that branch. The response is `Busy` until it is merged.
         11 => Offer(head: Vec<u8>), if head.len() <= HEAD_BYTES_MAX,
             policy = (RateClass::Inquiry, Access::Anyone);
         /// Requests the proof that a publisher has signed two conflicting heads.
@@ -159,7 +157,7 @@ impl Response {
     }
 }
 
-/// The handshake message, which summarises the sender's state. Encoded as `[network prefix,
+/// A greeting, which summarises the sender's state. Encoded as `[network prefix,
 /// frontier fingerprint, count, charter]`.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 #[serde(from = "HelloRow", into = "HelloRow")]

@@ -12,6 +12,8 @@ pub(crate) struct Newcomers {
     known: BTreeMap<PublisherId, Arrival>,
     /// Publishers that are exempt from eviction.
     pinned: BTreeSet<PublisherId>,
+    /// Evicted publishers whose identities the store may not have deleted yet.
+    evicted: BTreeSet<PublisherId>,
     arrivals: u64,
 }
 
@@ -57,6 +59,7 @@ impl Newcomers {
             .min_by_key(|(_, arrival)| arrival.number)
             .map(|(publisher, _)| *publisher)?;
         self.known.remove(&first);
+        self.evicted.insert(first);
         Some(first)
     }
 
@@ -70,6 +73,16 @@ impl Newcomers {
 
     pub(crate) fn is_pinned(&self, publisher: &PublisherId) -> bool {
         self.pinned.contains(publisher)
+    }
+
+    /// Whether the identity of `publisher` was evicted, and may still be in the store.
+    pub(crate) fn is_evicted(&self, publisher: &PublisherId) -> bool {
+        self.evicted.contains(publisher)
+    }
+
+    /// Forgets the evictions that the store has carried out.
+    pub(crate) fn confirm_evictions(&mut self, is_deleted: impl Fn(&PublisherId) -> bool) {
+        self.evicted.retain(|publisher| !is_deleted(publisher));
     }
 
     /// Removes newcomers that have become members.

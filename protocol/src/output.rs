@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Position, Since};
+use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Position, Rank, Since};
 use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 
 use crate::{RequestId, StreamToken};
@@ -82,8 +82,8 @@ pub enum Output<P> {
     StoreIdentity { identity: Arc<Identity> },
     /// Delete the identity of a non-member to make room for another.
     ForgetIdentity { publisher: PublisherId },
-    /// Store the new charter versions in `chain`, including any competing version. Then report
-    /// [`Input::CharterChanged`](crate::Input::CharterChanged).
+    /// Store the new charter versions in `chain`, including any competing version. Then send
+    /// a new [`View`](crate::View).
     StoreCharter {
         /// The engine's chain of charter versions, including the new ones received from a peer.
         chain: Arc<Chain>,
@@ -234,10 +234,10 @@ pub enum Notice<P> {
         peer: P,
         /// Number of publishers for which the peer has a newer head.
         behind: usize,
-        /// Number of publishers for which we have a newer head.
+        /// Number of publishers for which we had a newer head than the peer's last list.
         ahead: usize,
-        /// Whether the peer has our latest head.
-        holds_own: bool,
+        /// The peer's version of our own catalog.
+        own_rank: Option<Rank>,
     },
     /// A new conflict was detected: a publisher signed two heads with the same sequence number.
     Conflict {

@@ -44,6 +44,15 @@ impl Bucket {
         }
     }
 
+    /// Returns the earliest time from `now` on at which a token is available.
+    pub(crate) fn available_at(&self, now: u64) -> u64 {
+        if self.tokens > 0 {
+            now
+        } else {
+            now.max(self.since + self.refill_ms)
+        }
+    }
+
     /// Whether the bucket is at capacity.
     pub fn is_full(&mut self, now: u64) -> bool {
         self.refill(now);

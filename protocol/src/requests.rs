@@ -9,10 +9,10 @@ use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::RequestId;
-use crate::inquiries::Inquiry;
 use crate::limits::{IDLE_MS_MAX, LATE_MS, REQUEST_MS_MAX, SMALL_REQUESTS_PER_PEER};
+use crate::need::Need;
 use crate::pull::Pull;
-use crate::reconcile::Reconciliation;
+use crate::reconcile::List;
 
 /// The immutable data of a sent request.
 #[derive(Clone, Debug)]
@@ -43,9 +43,8 @@ impl<P> Sent<P> {
 /// The purpose of a request, along with any partial response received so far.
 #[derive(Debug)]
 pub(crate) enum Purpose {
-    Reconcile(Reconciliation),
-    /// A request for a publisher's inception.
-    Identity(PublisherId),
+    Greeting,
+    List(List),
     Delta(DeltaPull),
     Batch(Vec<PublisherId>),
     /// A request for a fork of our own catalog.
@@ -54,11 +53,8 @@ pub(crate) enum Purpose {
         /// The part of the catalog received so far. `None` until the first frame arrives.
         pull: Option<Box<Pull>>,
     },
-    /// A request for newer charter versions. Holds the index of the queue that issued it.
-    Charter(usize),
-    Inquiry(Inquiry),
-    /// A request for the inception of a non-member.
-    UnknownIdentity(PublisherId),
+    /// A request with a one-frame response.
+    Inquiry(Need),
     Clock,
 }
 
@@ -66,6 +62,8 @@ pub(crate) enum Purpose {
 #[derive(Debug)]
 pub(crate) struct DeltaPull {
     pub(crate) publisher: PublisherId,
+    /// Whether the whole catalog was requested.
+    pub(crate) is_full: bool,
     /// The part of the catalog received so far. `None` until the signed head arrives.
     pub(crate) pull: Option<Box<Pull>>,
     /// Deadline after which the transfer counts as too slow. Incoming bytes extend it. `None` until
@@ -76,36 +74,57 @@ pub(crate) struct DeltaPull {
 /// A group of requests that share a concurrency limit.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub(crate) enum Pool {
-    Reconcile,
+    Greeting,
+    List,
+    /// Requests for the catalogs of other publishers, single or in a batch.
     Fetch,
-    Batch,
-    Loser,
-    Charter(usize),
-    /// Requests with a one-frame response. They are limited by [`SMALL_REQUESTS_PER_PEER`].
+    /// All other requests. They are limited by [`SMALL_REQUESTS_PER_PEER`].
     Small,
+}
+
+/// The requests for catalogs that one peer is answering.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Load {
+    pub(crate) requests: usize,
+    /// Number of requests for a whole catalog whose head has not arrived.
+    pub(crate) of_unknown_size: u64,
+    /// Bytes reserved for the other requests.
+    pub(crate) bytes: u64,
 }
 
 impl Purpose {
     const fn pool(&self) -> Pool {
         match self {
-            Self::Reconcile(_) => Pool::Reconcile,
-            Self::Identity(_) | Self::Delta(_) => Pool::Fetch,
-            Self::Batch(_) => Pool::Batch,
-            Self::Loser { .. } => Pool::Loser,
-            Self::Charter(queue) => Pool::Charter(*queue),
-            Self::Inquiry(_) | Self::UnknownIdentity(_) | Self::Clock => Pool::Small,
+            Self::Greeting => Pool::Greeting,
+            Self::List(_) => Pool::List,
+            Self::Delta(_) | Self::Batch(_) => Pool::Fetch,
+            Self::Loser { .. } | Self::Inquiry(_) | Self::Clock => Pool::Small,
         }
     }
 
     /// Returns the publisher that the request is about, if there is exactly one.
     pub(crate) fn publisher(&self) -> Option<PublisherId> {
         match self {
-            Self::Identity(publisher)
-            | Self::UnknownIdentity(publisher)
-            | Self::Delta(DeltaPull { publisher, .. })
-            | Self::Inquiry(Inquiry { publisher, .. }) => Some(*publisher),
+            Self::Delta(delta) => Some(delta.publisher),
+            Self::Inquiry(need) => need.publisher(),
             Self::Loser { head, .. } => Some(head.publisher),
             _ => None,
+        }
+    }
+
+    /// Returns the publishers whose catalogs the request pulls.
+    pub(crate) fn catalogs(&self) -> &[PublisherId] {
+        match self {
+            Self::Delta(delta) => std::slice::from_ref(&delta.publisher),
+            Self::Batch(batch) => batch,
+            _ => &[],
+        }
+    }
+
+    fn reserved_bytes(&self) -> u64 {
+        match self {
+            Self::Delta(delta) => delta.pull.as_ref().map_or(0, |pull| pull.bytes_held()),
+            _ => 0,
         }
     }
 }
@@ -127,7 +146,7 @@ pub(crate) struct Requests<P> {
     by_pool: BTreeSet<(Pool, RequestId)>,
 }
 
-impl<P: Clone + Eq> Requests<P> {
+impl<P: Clone + Ord> Requests<P> {
     pub(crate) const fn new() -> Self {
         Self {
             last_id: 0,
@@ -194,8 +213,9 @@ impl<P: Clone + Eq> Requests<P> {
         ids.filter_map(|(_, id)| self.pending.get(id))
     }
 
-    pub(crate) fn is_idle(&self, pool: Pool) -> bool {
-        self.in_pool(pool).next().is_none()
+    pub(crate) fn is_greeting(&self, peer: &P) -> bool {
+        self.in_pool(Pool::Greeting)
+            .any(|pending| pending.sent.peer == *peer)
     }
 
     /// Whether `peer` is below its limit of in-flight [`Pool::Small`] requests.
@@ -204,23 +224,31 @@ impl<P: Clone + Eq> Requests<P> {
         small.filter(|pending| pending.sent.peer == *peer).count() < SMALL_REQUESTS_PER_PEER
     }
 
-    /// Returns the inquiries in flight, each with its peer.
-    pub(crate) fn inquiries(&self) -> impl Iterator<Item = (&P, Inquiry)> {
+    /// Returns the inquiries in flight for `need`.
+    pub(crate) fn sent_for(&self, need: Need) -> impl Iterator<Item = &Sent<P>> {
         self.in_pool(Pool::Small)
-            .filter_map(|pending| match pending.purpose {
-                Purpose::Inquiry(inquiry) => Some((&pending.sent.peer, inquiry)),
-                _ => None,
-            })
+            .filter(move |pending| matches!(pending.purpose, Purpose::Inquiry(of) if of == need))
+            .map(|pending| &pending.sent)
     }
 
-    /// Returns the non-members whose identities are being requested.
-    pub(crate) fn unknown_identities(&self) -> BTreeSet<PublisherId> {
-        self.in_pool(Pool::Small)
-            .filter_map(|pending| match pending.purpose {
-                Purpose::UnknownIdentity(publisher) => Some(publisher),
-                _ => None,
-            })
-            .collect()
+    /// Returns the total bytes reserved for the catalogs that are being received.
+    pub(crate) fn receiving_bytes(&self) -> u64 {
+        let pulls = self.in_pool(Pool::Fetch);
+        pulls.map(|pending| pending.purpose.reserved_bytes()).sum()
+    }
+
+    /// Returns the load of each peer that is answering a request for catalogs.
+    pub(crate) fn loads(&self) -> BTreeMap<&P, Load> {
+        let mut loads: BTreeMap<&P, Load> = BTreeMap::new();
+        for Pending { sent, purpose, .. } in self.in_pool(Pool::Fetch) {
+            let load = loads.entry(&sent.peer).or_default();
+            load.requests += 1;
+            load.bytes += purpose.reserved_bytes();
+            if matches!(purpose, Purpose::Delta(delta) if delta.is_full && delta.pull.is_none()) {
+                load.of_unknown_size += 1;
+            }
+        }
+        loads
     }
 }
 
@@ -228,7 +256,6 @@ impl<P: Clone + Eq> Requests<P> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::inquiries::InquiryKind;
 
     const COUNTY: PublisherId = PublisherId::from_bytes([1; 32]);
 
@@ -251,34 +278,28 @@ mod tests {
 
     #[test]
     fn limits_pending_small_requests_per_peer() {
-        let inquiry = || {
-            Purpose::Inquiry(Inquiry {
-                publisher: COUNTY,
-                kind: InquiryKind::Conflict,
-            })
-        };
-        for other in [inquiry(), Purpose::UnknownIdentity(COUNTY)] {
-            let mut requests = Requests::new();
-            requests.start("uelzen", Purpose::Identity(COUNTY), 0);
-            for _ in 1..SMALL_REQUESTS_PER_PEER {
-                requests.start("uelzen", Purpose::Clock, 0);
-            }
-            assert!(requests.has_small_slot(&"uelzen"));
-            requests.start("uelzen", other, 0);
-            assert!(!requests.has_small_slot(&"uelzen"));
-            assert!(requests.has_small_slot(&"coesfeld"));
+        let mut requests = Requests::new();
+        requests.start("uelzen", Purpose::Batch(vec![COUNTY]), 0);
+        for _ in 1..SMALL_REQUESTS_PER_PEER {
+            requests.start("uelzen", Purpose::Clock, 0);
         }
+        assert!(requests.has_small_slot(&"uelzen"));
+
+        requests.start("uelzen", Purpose::Inquiry(Need::Identity(COUNTY)), 0);
+        assert!(!requests.has_small_slot(&"uelzen"));
+        assert!(requests.has_small_slot(&"coesfeld"));
     }
 
     #[test]
     fn removing_a_peer_cancels_only_its_own_requests() {
         let mut requests = Requests::new();
-        requests.start("uelzen", Purpose::UnknownIdentity(COUNTY), 0);
-        requests.start("uelzen", Purpose::Charter(0), 0);
-        requests.start("coesfeld", Purpose::Charter(1), 7);
+        requests.start("uelzen", Purpose::Greeting, 0);
+        requests.start("uelzen", Purpose::Inquiry(Need::Charter), 0);
+        requests.start("coesfeld", Purpose::Inquiry(Need::Charter), 7);
+
         assert_eq!(requests.remove_peer(&"uelzen").len(), 2);
-        assert!(requests.unknown_identities().is_empty());
-        assert!(requests.is_idle(Pool::Charter(0)) && !requests.is_idle(Pool::Charter(1)));
+        assert!(!requests.is_greeting(&"uelzen"));
+        assert_eq!(requests.sent_for(Need::Charter).count(), 1);
         assert_eq!(requests.deadline(), 7 + IDLE_MS_MAX);
     }
 }

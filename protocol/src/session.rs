@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::limits::{
-    DELTAS_PER_TEN_SECONDS, EXAMINATIONS_PER_MINUTE, HELLOS_PER_MINUTE, IDENTITIES_PER_TEN_SECONDS,
-    INQUIRIES_PER_TEN_SECONDS, LISTS_PER_TEN_SECONDS, PEERS_MAX, QUOTA_OFFENCE_FACTOR,
-    REVERSE_SYNC_MS_MIN, SELF_ANNOUNCEMENTS_PER_MINUTE,
+    DELTAS_PER_TEN_SECONDS, EXAMINATIONS_PER_MINUTE, GUEST_LIST_MS, HELLOS_PER_TEN_SECONDS,
+    IDENTITIES_PER_TEN_SECONDS, INQUIRIES_PER_TEN_SECONDS, INTRODUCTIONS_PER_MINUTE,
+    LISTS_PER_TEN_SECONDS, OWN_REQUEST_MS, OWN_REQUESTS_BURST, PEERS_MAX, QUOTA_OFFENCE_FACTOR,
 };
 use crate::quota::{Bucket, Taken};
 
@@ -21,7 +21,7 @@ pub(crate) enum RateClass {
 
 /// The rate limit of each [`RateClass`], as a number of requests and a period in milliseconds.
 const RATES: [(u32, u64); 5] = [
-    (HELLOS_PER_MINUTE, 60_000),
+    (HELLOS_PER_TEN_SECONDS, 10_000),
     (LISTS_PER_TEN_SECONDS, 10_000),
     (DELTAS_PER_TEN_SECONDS, 10_000),
     (IDENTITIES_PER_TEN_SECONDS, 10_000),
@@ -53,11 +53,15 @@ struct Session {
     requests: [Bucket; RATES.len()],
     /// Rate limit on checking this peer's heads for forks.
     examinations: Bucket,
-    /// Rate limit on the identities of unknown non-members that this peer announces or submits.
-    self_announcements: Bucket,
-    /// Limits how often we start an extra reconciliation with this peer. We start one when we
-    /// refuse its handshake or cannot read its gossip.
-    reverse_syncs: Bucket,
+    /// Rate limit on the identities of unknown non-members that this peer submits.
+    introductions: Bucket,
+    /// Keeps our greetings within the peer's quota.
+    our_greetings: Bucket,
+    /// Keeps our requests for lists within the peer's quota.
+    our_lists: Bucket,
+    /// Limits the lists that a guest can make us fetch.
+    our_guest_lists: Bucket,
+    timed_out_at: Option<u64>,
     last_seen: u64,
 }
 
@@ -70,8 +74,11 @@ impl Session {
             block: 0,
             requests: RATES.map(bucket),
             examinations: bucket((EXAMINATIONS_PER_MINUTE, 60_000)),
-            self_announcements: bucket((SELF_ANNOUNCEMENTS_PER_MINUTE, 60_000)),
-            reverse_syncs: bucket((1, REVERSE_SYNC_MS_MIN)),
+            introductions: bucket((INTRODUCTIONS_PER_MINUTE, 60_000)),
+            our_greetings: Bucket::full(OWN_REQUESTS_BURST, OWN_REQUEST_MS, now),
+            our_lists: Bucket::full(OWN_REQUESTS_BURST, OWN_REQUEST_MS, now),
+            our_guest_lists: Bucket::full(OWN_REQUESTS_BURST, GUEST_LIST_MS, now),
+            timed_out_at: None,
             last_seen: now,
         }
     }
@@ -101,18 +108,13 @@ impl<P: Ord + Clone> Sessions<P> {
         self.peers.get(peer).map_or(0, |session| session.block)
     }
 
-    pub(crate) fn is_connected(&self, peer: &P) -> bool {
-        self.peers
-            .get(peer)
-            .is_some_and(|session| session.connected)
+    pub(crate) fn timed_out(&mut self, peer: &P, now: u64) {
+        self.session(peer, now).timed_out_at = Some(now);
     }
 
-    /// Returns the connected peers in sorted order.
-    pub(crate) fn peers(&self) -> impl Iterator<Item = &P> + Clone {
-        self.peers
-            .iter()
-            .filter(|(_, session)| session.connected)
-            .map(|(peer, _)| peer)
+    /// Returns when a request to `peer` last timed out.
+    pub(crate) fn timed_out_at(&self, peer: &P) -> Option<u64> {
+        self.peers.get(peer)?.timed_out_at
     }
 
     /// Counts a request against the peer's quota.
@@ -136,14 +138,23 @@ impl<P: Ord + Clone> Sessions<P> {
 
     /// Returns whether the rate limit allows `peer` to introduce another unknown non-member, and
     /// counts the attempt if so.
-    pub(crate) fn allow_self_announcement(&mut self, peer: &P, now: u64) -> bool {
-        self.session(peer, now).self_announcements.take(now) == Taken::Yes
+    pub(crate) fn allow_introduction(&mut self, peer: &P, now: u64) -> bool {
+        self.session(peer, now).introductions.take(now) == Taken::Yes
     }
 
-    /// Checks the rate limit for extra reconciliations with `peer`, such as after a refused
-    /// handshake. Returns `true` and consumes a token if one is allowed.
-    pub(crate) fn allow_reverse_sync(&mut self, peer: &P, now: u64) -> bool {
-        self.session(peer, now).reverse_syncs.take(now) == Taken::Yes
+    /// Counts a greeting that we are about to send.
+    pub(crate) fn take_greeting(&mut self, peer: &P, now: u64) -> Taken {
+        self.session(peer, now).our_greetings.take(now)
+    }
+
+    /// Counts a list that we are about to request.
+    pub(crate) fn take_list(&mut self, peer: &P, is_known_node: bool, now: u64) -> Taken {
+        let session = self.session(peer, now);
+        if is_known_node {
+            session.our_lists.take(now)
+        } else {
+            session.our_guest_lists.take(now)
+        }
     }
 
     fn session(&mut self, peer: &P, now: u64) -> &mut Session {
@@ -176,7 +187,7 @@ mod tests {
     #[test]
     fn reconnect_does_not_reset_quota() {
         let mut sessions = Sessions::new();
-        for _ in 0..HELLOS_PER_MINUTE {
+        for _ in 0..HELLOS_PER_TEN_SECONDS {
             sessions.connected(&"coesfeld", 0);
             assert_eq!(
                 sessions.allow(&"coesfeld", RateClass::Hello, 0),
@@ -193,7 +204,7 @@ mod tests {
     #[test]
     fn flags_excessive_request_rate_as_abuse() {
         let mut sessions = Sessions::new();
-        let verdicts: Vec<Allowance> = (0..20 * HELLOS_PER_MINUTE)
+        let verdicts: Vec<Allowance> = (0..20 * HELLOS_PER_TEN_SECONDS)
             .map(|_| sessions.allow(&"coesfeld", RateClass::Hello, 0))
             .collect();
         assert!(

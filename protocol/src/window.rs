@@ -40,6 +40,11 @@ impl Window {
         self.waiting.len() < (self.size / PARTS) as usize
     }
 
+    /// Whether no request is waiting for its response.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.waiting.is_empty()
+    }
+
     /// Records a sent request. Returns the time at which its response becomes overdue.
     pub(crate) fn sent(&mut self, request: RequestId, now: u64) -> u64 {
         let late = now + LATE_MS;

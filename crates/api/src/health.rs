@@ -92,8 +92,8 @@ checks! {
     Disputed "disputed" Warning;
     /// Some data from members requires a newer version of the program.
     UpgradeNeeded "upgrade_needed" Notice;
-    /// A newer catalog was announced, but nobody has delivered it.
-    Undelivered "undelivered" Notice;
+    /// A newer head has been verified, but its catalog is not stored.
+    Behind "behind" Notice;
     /// The copies for other publishers have reached `assets.total`.
     CopiesFull "copies_full" Notice;
     /// The catalogs have reached the total that a node holds.

@@ -9,9 +9,6 @@ pub trait Announce: Clone + Send + Sync + 'static {
     /// Announces a new version of our catalog, which must already be stored. Does not block.
     fn announce(&self, signed: &PublishedHead);
 
-    /// Tells every peer directly about our latest head, bypassing gossip.
-    fn greet_peers(&self);
-
     /// Returns the number of other nodes known to have our latest head.
     fn holder_count(&self) -> usize;
 
@@ -31,8 +28,6 @@ pub struct NoNetwork;
 
 impl Announce for NoNetwork {
     fn announce(&self, _signed: &PublishedHead) {}
-
-    fn greet_peers(&self) {}
 
     fn holder_count(&self) -> usize {
         0

@@ -46,7 +46,7 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
 use kreisnetz_catalog::Leaf;
-use kreisnetz_catalog::{Change, Rank, Ranked};
+use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -59,7 +59,7 @@ use kreisnetz_query::QueryView;
 use kreisnetz_store::StoreReader;
 use tokio::sync::watch;
 
-use kreisnetz_replica::derived::{Derived, MembershipView, RECALL, Suggester};
+use kreisnetz_replica::derived::{Derived, MembershipView, Suggester};
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
 use kreisnetz_system::clock::{Clock, moment_of};
@@ -135,10 +135,6 @@ impl<N: Announce> Authoring<N> {
 
     /// Signs and announces a new head, then waits until it is indexed.
     async fn sign(&self, order: PublishCommand) -> Result<PublishedHead, Failure> {
-        let is_recall = order.changes.iter().any(|change| match change {
-            Change::Put { kind, .. } => kind == Kind::Recall.name(),
-            Change::Withdraw { reason, .. } => reason == RECALL,
-        });
         let storage = self.storage.clone();
         let network = self.network.clone();
         // This future is cancelled if the client disconnects. Use a separate task, because a stored
@@ -146,9 +142,6 @@ impl<N: Announce> Authoring<N> {
         let signing = tokio::spawn(async move {
             let signed = storage.publish(order).await?;
             network.announce(&signed);
-            if is_recall {
-                network.greet_peers();
-            }
             Ok::<_, Failure>(signed)
         });
 

@@ -4,7 +4,7 @@ use std::sync::{Arc, LazyLock};
 
 use kreisnetz_catalog::Admission;
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, Output, RequestId, StreamToken,
+    Config, Engine, Hello, Input, Knowledge, Moment, Output, Request, RequestId, StreamToken, View,
 };
 use kreisnetz_testkit::{START, put};
 
@@ -37,9 +37,7 @@ impl Default for Node {
         );
         let engine = Engine::new(
             Config::new(id, Some(own.signer.delegation().clone()), 1),
-            Arc::clone(&ADMISSION),
-            knowledge,
-            Vec::new(),
+            View::new(knowledge, Arc::clone(&ADMISSION)),
             now,
         );
         let mut node = Self {
@@ -87,10 +85,21 @@ impl Node {
             })
         });
         match question % 3 {
-            0 => self.take(Input::ReconcileNow { peer: PEER }),
+            0 => self.greet(),
             1 => self.gossip(&HEADS[0]),
             _ => self.gossip(&HEADS[1]),
         }
+    }
+
+    /// Delivers a greeting with an unknown fingerprint, so that the engine requests the list.
+    fn greet(&mut self) {
+        let hello = Hello {
+            network: Hello::network_prefix(&founder(0).identity().network()),
+            fingerprint: kreisnetz_catalog::fingerprint(&[]),
+            count: 1,
+            charter: None,
+        };
+        self.request(&Request::Hello(hello).encode());
     }
 
     /// Delivers `bytes` as a response frame for each request that the engine has sent.

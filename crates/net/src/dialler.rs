@@ -11,6 +11,9 @@
 //!
 //! All nodes learn a new address at the same time. To avoid a thundering herd, a node with enough
 //! connections and enough known peers dials an additional peer only every minute or two.
+//!
+//! A node with all its connections still replaces one every few minutes. Otherwise the parts of a
+//! network that was cut for long would each fill their slots, and never meet again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -47,6 +50,8 @@ const SEEK_PAUSE_MS: u64 = 120_000;
 /// Maximum delay before trying the next peer after a failed dial. Applies only to dials for extra
 /// connections.
 const SEEK_AGAIN_AFTER: Duration = Duration::from_secs(5);
+/// Maximum time for which a node keeps the same outbound connections, in milliseconds.
+const ROTATE_EVERY_MS: u64 = 10 * 60 * 1_000;
 /// Maximum number of peers whose addresses are stored. Equals the maximum number of publishers.
 const CONTACTS_MAX: usize = 16_384;
 
@@ -174,6 +179,8 @@ pub struct Dialler {
     last_dial: Duration,
     /// Earliest time at which to dial an additional peer.
     seeks_from: Duration,
+    /// When to replace an outbound connection. `None` while a slot is free.
+    rotate_at: Option<Duration>,
 }
 
 impl Dialler {
@@ -190,6 +197,7 @@ impl Dialler {
             refilled: now,
             last_dial: now,
             seeks_from: now,
+            rotate_at: None,
         }
     }
 
@@ -487,6 +495,45 @@ impl Dialler {
             .filter(|peer| !self.contacts.contains_key(peer))
     }
 
+    /// Returns the connection to close if it is time to try another peer: the oldest that is no
+    /// anchor, not from the settings and not in use.
+    pub fn take_rotated(
+        &mut self,
+        now: Duration,
+        is_used: impl Fn(&PeerId) -> bool,
+        mut entropy: impl FnMut() -> u64,
+    ) -> Option<PeerId> {
+        if self.outbound() < OUTBOUND_WANTED {
+            self.rotate_at = None;
+            return None;
+        }
+        let next = || now + Duration::from_millis(jitter(entropy())(ROTATE_EVERY_MS));
+        if *self.rotate_at.get_or_insert_with(next) > now {
+            return None;
+        }
+        self.rotate_at = None;
+
+        let mut contacts = self.contacts.iter();
+        if !contacts.any(|(peer, known)| self.is_open(peer, known)) {
+            return None;
+        }
+        let replaceable = self.links.iter().filter_map(|(peer, link)| {
+            let known = self.contacts.get(peer)?;
+            let is_kept = known.is_anchor
+                || !known.addresses.of(AddressSource::Settings).is_empty()
+                || is_used(peer);
+            match link {
+                Link::Outbound { since, .. } if !is_kept => Some((*since, *peer)),
+                _ => None,
+            }
+        });
+        let (_, oldest) = replaceable.min()?;
+
+        // All other peers come before this one.
+        self.contacts.get_mut(&oldest)?.tried = Some(now);
+        Some(oldest)
+    }
+
     /// Returns the earliest time at which `peer` may be dialled, or zero if there is no back-off.
     pub fn retry_at(&self, peer: &PeerId) -> Duration {
         self.contacts.get(peer).map_or(Duration::ZERO, |known| {
@@ -559,6 +606,7 @@ impl Dialler {
                     !known.is_anchor,
                     known.addresses.of(AddressSource::Settings).is_empty(),
                     self.is_in(&full, known),
+                    known.tried,
                     known.rank,
                     **peer,
                 )
@@ -813,6 +861,22 @@ mod tests {
             dialler.next(at(99), anyone).is_none(),
             "ten outbound links are wanted"
         );
+    }
+
+    #[test]
+    fn full_node_still_tries_other_peers() {
+        let mut dialler = dialler(30);
+        let mut dialled = std::collections::BTreeSet::new();
+        for second in 0..3_600 {
+            if let Some(peer) = dialler.take_rotated(at(second), anyone, || 0) {
+                dialler.disconnected(at(second), peer, 0);
+            }
+            while let Some(dial) = dialler.next(at(second), anyone) {
+                dialler.connected(at(second), dial.peer, dial.addresses.first());
+                assert!(dialled.insert(dial.peer), "a peer was dialled twice");
+            }
+        }
+        assert!(dialled.len() >= super::OUTBOUND_WANTED + 6, "{dialled:?}");
     }
 
     #[test]

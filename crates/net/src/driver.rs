@@ -7,15 +7,12 @@
 mod arrivals;
 mod commands;
 mod connections;
-mod deadlines;
 mod dial_back;
 mod events;
 mod files;
-mod greetings;
 mod outputs;
 mod peers;
 mod subscriptions;
-mod verdicts;
 mod visits;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -25,11 +22,9 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
-use kreisnetz_catalog::{Admission, Chain};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, NodeOwners, RequestId, StreamToken,
-};
+use kreisnetz_protocol::{Config, Engine, Input, Moment, RequestId, StreamToken, View};
+use libp2p::gossipsub::MessageId;
 use libp2p::swarm::{ConnectionId, SwarmEvent};
 use libp2p::{Multiaddr, PeerId, Swarm};
 use tokio::sync::{broadcast, mpsc, watch};
@@ -55,10 +50,8 @@ use super::swarm::{DialRefused, NetworkSettings, StartError, build, dial_rules};
 use arrivals::Arrivals;
 use connections::Connections;
 use dial_back::DialBacks;
-use greetings::Greetings;
 use peers::PeerTable;
 use subscriptions::SubscriptionTimeouts;
-use verdicts::Verdicts;
 use visits::Visits;
 
 /// Interval for polling the dialler.
@@ -77,13 +70,8 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 pub struct DriverSettings {
     pub network: NetworkSettings,
     pub engine: Config,
-    pub charter: Arc<Chain>,
-    /// The publishers that are currently members of the network.
-    pub admission: Arc<Admission>,
-    /// Maps peers to the members that run them.
-    pub owners: NodeOwners<PeerId>,
-    /// The contents of the store at startup.
-    pub knowledge: Knowledge,
+    /// What the node holds at startup.
+    pub view: View<PeerId>,
     /// Known peer addresses, by source.
     pub contacts: BTreeMap<AddressSource, Vec<Contact>>,
     /// State persisted by the previous run.
@@ -127,7 +115,6 @@ pub struct Driver {
     dials: BTreeMap<ConnectionId, PeerId>,
     peers: PeerTable,
     connections: Connections,
-    greetings: Greetings,
     subscriptions: SubscriptionTimeouts,
     entropy: Box<dyn FnMut() -> u64 + Send>,
     clocks: Clocks,
@@ -156,7 +143,9 @@ pub struct Driver {
     large_responses: Arc<Slots>,
     /// Limits how many file streams non-members may open from each IP block.
     guest_file_streams: Arc<Slots>,
-    verdicts: Verdicts,
+    /// Gossip messages awaiting the engine's verdict, by token. The engine gives each one a verdict
+    /// within seconds.
+    validating: BTreeMap<u64, MessageId>,
     arrivals: Arrivals,
     visits: Visits,
     dial_backs: DialBacks,
@@ -236,7 +225,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     let mut swarm = build(&settings.network, settings.memory.standing(now))?;
     swarm
         .behaviour_mut()
-        .set_members(settings.owners.peers().copied().collect());
+        .set_members(settings.view.owners.peers().copied().collect());
 
     let rules = dial_rules(&settings.network);
     let mut entropy = settings.entropy;
@@ -257,23 +246,9 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     };
 
     let own = settings.engine.own.as_ref();
-    let peers = PeerTable::new(own.map(|own| own.claims().publisher), &settings.owners);
+    let peers = PeerTable::new(own.map(|own| own.claims().publisher), &settings.view.owners);
 
-    let mut engine = Engine::new(
-        settings.engine,
-        settings.admission,
-        settings.knowledge,
-        settings.memory.patience(now),
-        clocks.moment(),
-    );
-    engine.handle(
-        clocks.moment(),
-        Input::OwnersChanged {
-            owners: settings.owners,
-        },
-    );
-    let chain = settings.charter;
-    engine.handle(clocks.moment(), Input::CharterChanged { chain });
+    let engine = Engine::new(settings.engine, settings.view, clocks.moment());
 
     let (task_sender, task_events) = mpsc::channel(TASK_EVENTS_MAX);
     let driver = Driver {
@@ -285,7 +260,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         dials: BTreeMap::new(),
         peers,
         connections: Connections::default(),
-        greetings: Greetings::default(),
         subscriptions: SubscriptionTimeouts::default(),
         entropy,
         clocks,
@@ -307,7 +281,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         waiting: BTreeMap::new(),
         large_responses: Slots::new(LARGE_RESPONSES_TO_GUESTS_MAX, LARGE_RESPONSES_TO_GUESTS_MAX),
         guest_file_streams: Slots::new(usize::MAX, SERVED_FILE_STREAMS_MAX),
-        verdicts: Verdicts::default(),
+        validating: BTreeMap::new(),
         arrivals: Arrivals::default(),
         visits: Visits::default(),
         dial_backs: DialBacks::default(),
@@ -409,21 +383,9 @@ impl Driver {
             self.swarm.behaviour_mut().refresh_scores();
         }
 
-        for validation in self.verdicts.take_overdue(self.clocks.waiting.now()) {
-            self.report_validation(&validation);
-        }
-        for peer in self.greetings.take_overdue(self.clocks.waiting.now()) {
-            self.feed(Input::Connected {
-                peer,
-                outbound: true,
-            });
-        }
         for silent in self.subscriptions.take_overdue(self.clocks.waiting.now()) {
             tracing::info!(peer = %silent, event = "silent_peer_left", "peer sent no gossip subscriptions; reconnecting");
             let _ = self.swarm.disconnect_peer_id(silent);
-        }
-        if self.greetings.take_greet_all(self.clocks.waiting.now()) {
-            self.feed(Input::Unannounced);
         }
         for dead in self.connections.take_dead(self.clocks.waiting.now()) {
             self.swarm.close_connection(dead);
@@ -432,6 +394,7 @@ impl Driver {
         self.repeat_visits();
         self.end_visits();
         self.evict_unlisted_peer();
+        self.rotate_peer();
         self.dial_due_peers();
     }
 
@@ -471,7 +434,6 @@ impl Driver {
             self.clocks.wall.now(),
             &self.swarm.behaviour().limits.standing,
             &self.dialler,
-            &self.engine.backoff_states(),
         )
     }
 

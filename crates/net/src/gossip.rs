@@ -48,9 +48,9 @@ const MESSAGES_PER_RPC_MAX: usize = 32;
 /// peers fill the cache.
 const DUPLICATES_REMEMBERED: Duration = Duration::from_secs(120);
 
-/// Number of heartbeats for which a message may wait for validation. The default of 5 is too short
-/// to fetch an unknown county's identity and catalog.
-pub const VERDICT_HEARTBEATS: usize = 60;
+/// Number of heartbeats for which a message may wait for validation. A change waits up to two
+/// seconds for the store, and the default of 5 leaves a loaded node too little room.
+const VERDICT_HEARTBEATS: usize = 10;
 
 /// How long the score of a disconnected peer is kept. The gossipsub default of one hour would let
 /// an attacker fill our memory by reconnecting under new peer IDs.

@@ -1,14 +1,13 @@
 //! The cloneable handle through which the rest of the node sends commands to the network task.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
-use kreisnetz_catalog::{Admission, Chain, FrontierItem, Head, Position};
-use kreisnetz_identity::{Identity, PublisherId, Signed, Timestamp, Verified};
+use kreisnetz_catalog::{Head, Position, Rank};
+use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
-    ClockDifference, DialBackResult, Input, NodeOwners, Offence, Reason, Request, Response,
-    SmallDelta, SyncCommand, SyncStatus,
+    Behind, ClockDifference, DialBackResult, Offence, Reason, Request, Response, SmallDelta,
+    SyncCommand, SyncStatus, View,
 };
 use libp2p::{Multiaddr, PeerId};
 use tokio::sync::{broadcast, mpsc, oneshot, watch};
@@ -50,14 +49,13 @@ pub struct NetworkHandle {
 
 #[derive(Debug)]
 pub(super) enum Command {
-    /// Passes inputs to the engine.
-    Feed {
-        inputs: Vec<Input<PeerId>>,
+    Published {
+        head: Box<Verified<Head>>,
+        change: Option<SmallDelta>,
         done: oneshot::Sender<()>,
     },
-    Admission {
-        admission: Arc<Admission>,
-        owners: NodeOwners<PeerId>,
+    View {
+        view: Box<View<PeerId>>,
         done: oneshot::Sender<()>,
     },
     Learn {
@@ -111,9 +109,6 @@ pub(super) enum Command {
     Status {
         reply: oneshot::Sender<NetworkStatus>,
     },
-    Frontier {
-        reply: oneshot::Sender<Vec<FrontierItem>>,
-    },
     Heard {
         publisher: PublisherId,
         reply: oneshot::Sender<Vec<(Position, Duration)>>,
@@ -146,12 +141,10 @@ pub struct NetworkStatus {
     /// Number of catalogs and charters that were skipped because they need a newer version of the
     /// program.
     pub left_out: usize,
-    /// The members for which a newer catalog was announced, but could not be fetched.
-    pub undelivered: BTreeSet<PublisherId>,
+    /// The catalogs of which a newer head is verified, and has not been stored for a while.
+    pub behind: Option<Behind>,
     /// Whether guests are refused for lack of memory.
     pub is_short_of_memory: bool,
-    /// Whether the node is still doing its initial download of the members' catalogs.
-    pub is_catching_up: bool,
     /// Offset of the local wall clock from those of other members, if known.
     pub clock: Option<ClockDifference>,
     pub listening: Vec<Multiaddr>,
@@ -232,8 +225,8 @@ pub enum NetworkEvent {
         behind: usize,
         /// Number of catalogs for which our version was newer than the peer's.
         ahead: usize,
-        /// Whether the peer has the latest version of our own catalog.
-        holds_own: bool,
+        /// The peer's version of our own catalog.
+        own_rank: Option<Rank>,
     },
     /// Data from a peer was rejected.
     Refused {
@@ -257,13 +250,15 @@ impl NetworkHandle {
         head: Verified<Head>,
         change: Option<SmallDelta>,
     ) -> Result<(), NetworkStopped> {
-        self.feed([Input::Published { head, change }]).await
+        let head = Box::new(head);
+        self.call(|done| Command::Published { head, change, done })
+            .await
     }
 
-    /// Sets the heads of the catalogs that were on the losing side of a fork. The node offers each
-    /// catalog to its publisher, who can merge it.
-    pub async fn set_losers(&self, heads: Vec<Signed<Head>>) -> Result<(), NetworkStopped> {
-        self.feed([Input::Losers { heads }]).await
+    /// Replaces the view of what the node holds and wants. All of it must already be stored.
+    pub async fn set_view(&self, view: View<PeerId>) -> Result<(), NetworkStopped> {
+        let view = Box::new(view);
+        self.call(|done| Command::View { view, done }).await
     }
 
     /// Whether [`Self::caught_up`] would return immediately.
@@ -277,52 +272,6 @@ impl NetworkHandle {
         let mut is_caught_up = self.is_caught_up.clone();
         let waited = is_caught_up.wait_for(|is_caught_up| *is_caught_up).await;
         waited.map(drop).map_err(|_| NetworkStopped)
-    }
-
-    /// Reports that catalogs were imported from a file.
-    pub async fn imported(
-        &self,
-        heads: Vec<Verified<Head>>,
-        identities: Vec<Arc<Identity>>,
-    ) -> Result<(), NetworkStopped> {
-        let identities = identities
-            .into_iter()
-            .map(|identity| Input::IdentityAdded { identity });
-        let heads = heads.into_iter().map(|head| Input::Imported { head });
-        let inputs: Vec<_> = identities.chain(heads).collect();
-        self.feed(inputs).await
-    }
-
-    /// Sets the charter offered to peers. It must already be persisted.
-    pub async fn set_charter(&self, chain: Arc<Chain>) -> Result<(), NetworkStopped> {
-        self.feed([Input::CharterChanged { chain }]).await
-    }
-
-    /// Reports that the store has deleted a publisher's catalog.
-    pub async fn catalog_deleted(&self, publisher: PublisherId) -> Result<(), NetworkStopped> {
-        self.feed([Input::CatalogDeleted { publisher }]).await
-    }
-
-    /// Sets which publishers are members, and which peers belong to them.
-    pub async fn set_admission(
-        &self,
-        admission: Arc<Admission>,
-        owners: NodeOwners<PeerId>,
-    ) -> Result<(), NetworkStopped> {
-        self.call(|done| Command::Admission {
-            admission,
-            owners,
-            done,
-        })
-        .await
-    }
-
-    /// Sets the publishers whose identities should be requested from peers.
-    pub async fn want_identities(
-        &self,
-        publishers: Vec<PublisherId>,
-    ) -> Result<(), NetworkStopped> {
-        self.feed([Input::IdentitiesWanted { publishers }]).await
     }
 
     /// Replaces the complete list of contacts from `source`. A peer that is no longer listed by any
@@ -345,26 +294,7 @@ impl NetworkHandle {
         self.call(|done| Command::SetSilent { peers, done }).await
     }
 
-    /// Sets the publishers to follow, with their peer IDs. Their nodes are regularly asked for
-    /// updates.
-    pub async fn follow(
-        &self,
-        nodes: BTreeMap<PublisherId, BTreeSet<PeerId>>,
-    ) -> Result<(), NetworkStopped> {
-        self.feed([Input::Followed { nodes }]).await
-    }
-
-    /// Starts a catalog comparison with all connected peers.
-    pub async fn greet_all(&self) -> Result<(), NetworkStopped> {
-        self.feed([Input::Unannounced]).await
-    }
-
-    /// Resumes or pauses the download of catalogs.
-    pub async fn set_intake(&self, is_open: bool) -> Result<(), NetworkStopped> {
-        self.feed([Input::Intake { is_open }]).await
-    }
-
-    /// Starts a catalog comparison with all connected peers now. Returns the number of peers.
+    /// Greets all connected peers now. Returns the number of peers.
     pub async fn reconcile_now(&self) -> Result<usize, NetworkStopped> {
         self.call(|reply| Command::ReconcileNow { reply }).await
     }
@@ -460,11 +390,6 @@ impl NetworkHandle {
         self.call(|reply| Command::Status { reply }).await
     }
 
-    /// Returns the latest stored version of every catalog, sorted by publisher.
-    pub async fn frontier(&self) -> Result<Vec<FrontierItem>, NetworkStopped> {
-        self.call(|reply| Command::Frontier { reply }).await
-    }
-
     /// Returns the times at which a publisher's recent heads arrived by gossip. Times
     /// are measured from the Unix epoch.
     pub async fn heard(
@@ -485,11 +410,6 @@ impl NetworkHandle {
             .upgrade()
             .map(|events| events.subscribe())
             .ok_or(NetworkStopped)
-    }
-
-    async fn feed(&self, inputs: impl Into<Vec<Input<PeerId>>>) -> Result<(), NetworkStopped> {
-        let inputs = inputs.into();
-        self.call(|done| Command::Feed { inputs, done }).await
     }
 
     async fn call<T>(

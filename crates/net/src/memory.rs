@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kreisnetz_protocol::BackoffState;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 
@@ -26,19 +25,11 @@ pub struct NetworkMemory {
     /// Peer addresses that worked most recently or were entered by the operator.
     #[serde(default)]
     pub addresses: Vec<AddressRecord>,
-    /// The saved back-off state of each peer.
-    #[serde(default)]
-    pub patience: Vec<BackoffRecord>,
 }
 
 impl NetworkMemory {
     /// Captures the state to persist.
-    pub fn of(
-        now: Duration,
-        standing: &Reputation,
-        dialler: &Dialler,
-        patience: &[BackoffState<PeerId>],
-    ) -> Self {
+    pub fn of(now: Duration, standing: &Reputation, dialler: &Dialler) -> Self {
         let anchors = dialler.anchors().map(|(peer, held)| AnchorRecord {
             peer: peer.to_base58(),
             held_seconds: held.as_secs(),
@@ -57,17 +48,10 @@ impl NetworkMemory {
                     })
             });
 
-        let patience = patience.iter().map(|waiting| BackoffRecord {
-            peer: waiting.peer.to_base58(),
-            failures: waiting.failures,
-            until_seconds: now.as_secs() + waiting.left_ms.div_ceil(1_000),
-        });
-
         Self {
             standing: standing.records(now),
             anchors: anchors.collect(),
             addresses: addresses.collect(),
-            patience: patience.collect(),
         }
     }
 
@@ -76,19 +60,6 @@ impl NetworkMemory {
         let mut standing = Reputation::default();
         standing.restore(now, self.standing.iter().cloned());
         standing
-    }
-
-    /// Returns the saved back-off state of each peer.
-    pub fn patience(&self, now: Duration) -> Vec<BackoffState<PeerId>> {
-        let read = |record: &BackoffRecord| {
-            let left_ms = record.until_seconds.saturating_sub(now.as_secs()) * 1_000;
-            Some(BackoffState {
-                peer: record.peer.parse().ok()?,
-                failures: record.failures,
-                left_ms,
-            })
-        };
-        self.patience.iter().filter_map(read).collect()
     }
 
     /// Returns the saved long-term peers and their uptimes.
@@ -132,18 +103,6 @@ impl AddressRecord {
         let addresses = texts.filter_map(|text| text.parse().ok()).collect();
         Some(Contact::new(self.peer.parse().ok()?, addresses))
     }
-}
-
-/// The saved back-off state of a peer.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct BackoffRecord {
-    /// Peer ID in base58.
-    pub peer: String,
-    /// Number of consecutive failures.
-    pub failures: u32,
-    /// End of the back-off, in seconds since the Unix epoch.
-    pub until_seconds: u64,
 }
 
 #[cfg(test)]

@@ -24,7 +24,7 @@ pub enum StoreJob {
     /// Delete the identity of a publisher that has no other stored data.
     ForgetIdentity { publisher: PublisherId },
     /// Store new charter versions, then call
-    /// [`NetworkHandle::set_charter`](crate::handle::NetworkHandle::set_charter).
+    /// [`NetworkHandle::set_view`](crate::handle::NetworkHandle::set_view).
     Charter {
         /// The current charter, followed by the new versions that a peer sent.
         chain: Arc<Chain>,

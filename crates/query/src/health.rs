@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component};
-use kreisnetz_api::i18n::{Args, Language, ago, args, size, utc_day};
+use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
 use kreisnetz_api::{Check, KeysStatus};
 use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel};
@@ -236,11 +236,13 @@ impl QueryView {
         if network.is_short_of_memory {
             checks.report(CheckId::MemoryShort, &catalogs());
         }
-        if !network.undelivered.is_empty() {
-            checks.report(
-                CheckId::Undelivered,
-                &args!["names" => self.names(&network.undelivered)],
-            );
+        if let Some(behind) = &network.behind {
+            let arguments = args![
+                "count" => behind.publishers.len() as u64,
+                "since" => instant(language, moment_of(behind.since), moment_of(self.now)),
+                "names" => self.names(&behind.publishers),
+            ];
+            checks.report(CheckId::Behind, &arguments);
         }
 
         if files.is_full {

@@ -2,28 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use kreisnetz_catalog::{Chain, Leaf, Rank, Ranked, Trustee};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::{Entry, PeerView};
 use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
-use kreisnetz_net::addresses::AddressSource;
-use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
+use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_protocol::NodeOwners;
 use kreisnetz_store::ReadError;
 use libp2p::PeerId;
-use tokio_util::sync::CancellationToken;
 
 use crate::derived::{MembershipView, in_use};
-use crate::storage::{StoreView, throttle};
+use crate::storage::StoreView;
 use kreisnetz_system::clock::Clock;
 
 /// Slug of the entry in which a publisher lists its nodes.
 pub const NODE_SLUG: &str = "node";
-/// Minimum pause between two address updates.
-const DEBOUNCE: Duration = Duration::from_millis(250);
 /// Interval for checking which publishers are inactive.
 const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
@@ -35,27 +31,11 @@ pub struct MemberNode {
     pub storage_gib: Option<u64>,
 }
 
-/// The digest of each member's `node` entry.
-type EntryDigests = Vec<(PublisherId, Option<Digest>)>;
-
-/// The nodes of each publisher whose entries this county uses.
-type Providers = BTreeMap<PublisherId, BTreeSet<PeerId>>;
-
 /// Cache of all members' node addresses. Clones share the cache.
 #[derive(Clone, Debug)]
 pub struct AddressBook {
     store_view: StoreView,
     cache: Arc<Mutex<BTreeMap<PublisherId, CachedNodes>>>,
-    /// The entries that [`forward_changes`] sent last, or `None` if another task has sent contacts
-    /// since. See [`Self::lock_forwarding`].
-    forwarded: Arc<tokio::sync::Mutex<Option<EntryDigests>>>,
-}
-
-/// Guard returned by [`AddressBook::lock_forwarding`].
-#[derive(Debug)]
-#[must_use]
-pub struct ForwardingGuard<'a> {
-    _guard: tokio::sync::MutexGuard<'a, Option<EntryDigests>>,
 }
 
 #[derive(Debug)]
@@ -74,22 +54,11 @@ impl AddressBook {
         Self {
             store_view,
             cache: Arc::default(),
-            forwarded: Arc::default(),
         }
     }
 
     pub fn store_view(&self) -> &StoreView {
         &self.store_view
-    }
-
-    /// Keeps other tasks from sending the charter, contacts and members to the network task.
-    ///
-    /// Each update replaces the previous one, so a stale update must not arrive last. Hold the guard
-    /// from before reading the membership until the update is sent.
-    pub async fn lock_forwarding(&self) -> ForwardingGuard<'_> {
-        let mut guard = self.forwarded.lock().await;
-        *guard = None;
-        ForwardingGuard { _guard: guard }
     }
 
     /// Returns the trustees' nodes from the charter.
@@ -202,14 +171,6 @@ impl AddressBook {
         let silent = cache.iter().filter(|(id, _)| is_silent(id));
         silent
             .flat_map(|(_, cached)| cached.contacts().map(Contact::peer))
-            .collect()
-    }
-
-    /// Returns the digest of each member's `node` entry.
-    fn entry_digests(&self, membership: &MembershipView) -> EntryDigests {
-        self.refresh(membership)
-            .iter()
-            .map(|(id, cached)| (*id, cached.entry))
             .collect()
     }
 
@@ -337,132 +298,6 @@ fn dialable(contacts: &[Contact]) -> Vec<Contact> {
 impl CachedNodes {
     fn contacts(&self) -> impl Iterator<Item = &Contact> {
         self.nodes.iter().map(|node| &node.contact)
-    }
-}
-
-/// Forwards charter and address book updates to the network task until `stop` is cancelled.
-/// `charter` is the version that the network task started with.
-pub async fn forward_changes(
-    book: AddressBook,
-    network: NetworkHandle,
-    charter: Arc<Chain>,
-    stop: CancellationToken,
-) {
-    let mut changes = book.store_view.changes();
-    let mut memberships = book.store_view.membership_changes();
-
-    let reading = book.clone();
-    let Ok(followed) = tokio::task::spawn_blocking(move || reading.providers()).await else {
-        return;
-    };
-    // Start following the publishers of already adopted entries right away.
-    if !followed.is_empty() && network.follow(followed.clone()).await.is_err() {
-        return;
-    }
-
-    let mut sent = Sent {
-        charter,
-        membership: book.store_view.membership(),
-        providers: followed,
-    };
-    loop {
-        tokio::select! {
-            () = stop.cancelled() => return,
-            changed = changes.changed() => if changed.is_err() { return },
-            changed = memberships.changed() => if changed.is_err() { return },
-        }
-
-        let mut forwarded = book.forwarded.lock().await;
-        let sent_entries = forwarded.take();
-        let sent_membership = Arc::clone(&sent.membership);
-        let reading = book.clone();
-        let start = Instant::now();
-        let read = tokio::task::spawn_blocking(move || {
-            Update::read(&reading, sent_entries, &sent_membership)
-        });
-        let Ok(update) = read.await else { return };
-        let pause = throttle::pause_after(start.elapsed(), DEBOUNCE);
-
-        let Ok(entries) = update.send(&network, &mut sent).await else {
-            return;
-        };
-        *forwarded = Some(entries);
-        drop(forwarded);
-
-        tokio::select! {
-            () = stop.cancelled() => return,
-            () = tokio::time::sleep(pause) => {}
-        }
-    }
-}
-
-/// What [`forward_changes`] has told the network task so far.
-struct Sent {
-    charter: Arc<Chain>,
-    membership: Arc<MembershipView>,
-    providers: Providers,
-}
-
-/// The state of the address book after a change in the store.
-struct Update {
-    membership: Arc<MembershipView>,
-    entries: EntryDigests,
-    /// The members' contacts and their owners, or `None` if the network task already has them.
-    nodes: Option<(Vec<Contact>, NodeOwners<PeerId>)>,
-    providers: Providers,
-}
-
-impl Update {
-    /// Reads the current state. Blocking.
-    fn read(
-        book: &AddressBook,
-        sent_entries: Option<EntryDigests>,
-        sent_membership: &MembershipView,
-    ) -> Self {
-        let membership = book.store_view.membership();
-        let entries = book.entry_digests(&membership);
-
-        // Most changes do not affect `node` entries.
-        let is_new = sent_entries.is_none_or(|sent| sent != entries)
-            || membership.admission != sent_membership.admission
-            || !Arc::ptr_eq(&membership.charter, &sent_membership.charter);
-        let nodes = is_new.then(|| (book.contacts(), book.owners(&membership)));
-
-        Self {
-            membership,
-            entries,
-            nodes,
-            providers: book.providers(),
-        }
-    }
-
-    /// Sends whatever differs from `sent`. Returns the entries that the network task now has.
-    async fn send(
-        self,
-        network: &NetworkHandle,
-        sent: &mut Sent,
-    ) -> Result<EntryDigests, NetworkStopped> {
-        let membership = self.membership;
-        if !Arc::ptr_eq(&sent.charter, &membership.charter) {
-            sent.charter = Arc::clone(&membership.charter);
-            network.set_charter(Arc::clone(&sent.charter)).await?;
-        }
-
-        if let Some((contacts, owners)) = self.nodes {
-            let trustees = AddressBook::unblocked_contacts(&membership);
-            network.learn(AddressSource::Charter, trustees).await?;
-            network.learn(AddressSource::Entry, contacts).await?;
-            let admission = Arc::new(membership.admission.clone());
-            network.set_admission(admission, owners).await?;
-        }
-        sent.membership = membership;
-
-        // Must come after the contacts, since following a peer requires its address.
-        if self.providers != sent.providers {
-            network.follow(self.providers.clone()).await?;
-            sent.providers = self.providers;
-        }
-        Ok(self.entries)
     }
 }
 

@@ -12,5 +12,6 @@ pub mod bundle;
 pub mod derived;
 pub mod files;
 pub mod index;
+pub mod network_view;
 pub mod outbound;
 pub mod storage;

@@ -1,8 +1,6 @@
 //! Recomputes admission when identities, vouches or the local policy change.
 //!
-//! The storage thread does the computation; this module schedules it. This module also requests a
-//! missing identity from peers if a member vouches for that publisher, or if a local user looks it
-//! up.
+//! The storage thread does the computation; this module schedules it.
 
 use std::time::Duration;
 
@@ -21,8 +19,6 @@ enum Trigger {
     Store,
     /// The policy file may have changed.
     Policy,
-    /// A user has looked up a publisher.
-    Lookup,
 }
 
 /// The local policy, as last read and as last applied.
@@ -55,15 +51,14 @@ impl LocalPolicy {
         self.applied.as_ref() == Some(&self.current)
     }
 
-    /// Recomputes the membership under the current policy. Returns whether that succeeded.
-    async fn apply(&mut self, node: &Node) -> bool {
+    /// Recomputes the membership under the current policy.
+    async fn apply(&mut self, node: &Node) {
         if let Err(failure) = node.storage.admit(self.current.clone()).await {
             tracing::warn!(event = "admission_waits", %failure, "admission failed; membership is unchanged");
             self.applied = None;
-            return false;
+            return;
         }
         self.applied = Some(self.current.clone());
-        true
     }
 }
 
@@ -71,47 +66,30 @@ impl LocalPolicy {
 pub(super) async fn run(node: Node, stop: CancellationToken) {
     let mut due = node.store_view.admission_changes();
     let mut settings = node.settings.subscribe();
-    let mut lookup_ids = node.lookups.subscribe();
     let mut local = LocalPolicy::new(node.store_view.membership().register.policy().clone());
-
-    let request_identities = || node.lookups.request_identities(&node.net, &node.store_view);
-    if request_identities().await.is_err() {
-        return;
-    }
 
     loop {
         let trigger = tokio::select! {
             () = stop.cancelled() => return,
             changed = due.changed() => changed.map(|()| Trigger::Store),
             changed = settings.changed() => changed.map(|()| Trigger::Policy),
-            changed = lookup_ids.changed() => changed.map(|()| Trigger::Lookup),
             () = tokio::time::sleep(POLICY_POLL_INTERVAL) => Ok(Trigger::Policy),
         };
         let Ok(trigger) = trigger else {
             return;
         };
 
-        let may_lack_identities = match trigger {
-            Trigger::Store => {
-                tokio::select! {
-                    () = stop.cancelled() => return,
-                    () = tokio::time::sleep(node.timing.debounce) => {}
-                }
-                due.mark_unchanged();
-                local.reread(&node);
-                local.apply(&node).await
+        let has_store_changed = matches!(trigger, Trigger::Store);
+        if has_store_changed {
+            tokio::select! {
+                () = stop.cancelled() => return,
+                () = tokio::time::sleep(node.timing.debounce) => {}
             }
-            Trigger::Policy => {
-                local.reread(&node);
-                if local.is_applied() {
-                    continue;
-                }
-                local.apply(&node).await
-            }
-            Trigger::Lookup => true,
-        };
-        if may_lack_identities && request_identities().await.is_err() {
-            return;
+            due.mark_unchanged();
+        }
+        local.reread(&node);
+        if has_store_changed || !local.is_applied() {
+            local.apply(&node).await;
         }
     }
 }

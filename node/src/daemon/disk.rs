@@ -15,7 +15,6 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Monitors free space until `stop` is cancelled.
 pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
-    let net = &node.net;
     let mut before = None;
     loop {
         let disk = node.disk_space.clone();
@@ -34,9 +33,8 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
             if !is_normal_start {
                 log_space_change(space);
             }
-            if net.set_intake(space == SpaceLevel::Plenty).await.is_err() {
-                return;
-            }
+            let is_intake_open = &node.forwarding.is_intake_open;
+            is_intake_open.send_replace(space == SpaceLevel::Plenty);
             before = Some(space);
         }
 

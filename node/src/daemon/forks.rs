@@ -1,5 +1,4 @@
-//! Fork handling. If a catalog lost a fork, it is offered to its publisher. If one of our own
-//! entries lost a merge, it is saved to a file.
+//! Saves each of our own entries that lost a merge to a file.
 
 use std::time::Duration;
 
@@ -10,31 +9,9 @@ use tokio::time::timeout;
 
 use crate::service::Node;
 use kreisnetz_home::Home;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
 
 const RETRY_AFTER: Duration = Duration::from_secs(60);
-
-/// Keeps the network task informed of the catalogs that lost a fork. Runs forever.
-pub(super) async fn offer_losers(node: Node) {
-    let store_view = &node.store_view;
-    let net = &node.net;
-    let mut changes = store_view.fork_changes();
-    loop {
-        let reader = store_view.reader.clone();
-        let read = spawn_blocking(move || reader.losers().map_err(read_failure)).await;
-        let read = read.map_err(Failure::internal).flatten();
-        let has_failed = read.is_err();
-        match read {
-            // Ignore the error: if the network has stopped, the node is shutting down.
-            Ok(heads) => drop(net.set_losers(heads).await),
-            Err(failure) => {
-                tracing::error!(event = "integrity_failed", %failure, "the losing catalogs could not be read");
-            }
-        }
-        wait(&mut changes, has_failed).await;
-    }
-}
 
 /// Saves our entries to files when a merge overwrites them. Runs forever.
 pub(super) async fn save_lost_entries(node: Node) {

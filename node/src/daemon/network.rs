@@ -19,9 +19,10 @@ use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::storing::StoreJob;
 use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};
-use kreisnetz_protocol::{Config as EngineConfig, Knowledge};
+use kreisnetz_protocol::Config as EngineConfig;
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::derived::{Derived, MembershipView};
+use kreisnetz_replica::derived::MembershipView;
+use kreisnetz_replica::network_view;
 use kreisnetz_system::clock::Clock;
 use kreisnetz_system::entropy::Entropy;
 use rand_core::Rng;
@@ -43,10 +44,8 @@ pub(super) fn driver_settings(
 ) -> Result<DriverSettings, Failure> {
     let store_view = book.store_view();
     let mut entropy = Entropy::system()?;
-    let derived = store_view.derived();
     let membership = store_view.membership();
     let network = membership.charter.network();
-    let knowledge = stored_knowledge(network, &derived);
 
     let key = match delegation {
         Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
@@ -57,10 +56,7 @@ pub(super) fn driver_settings(
     Ok(DriverSettings {
         network: network_settings(config, home, network, key)?,
         engine,
-        admission: Arc::new(membership.admission.clone()),
-        charter: Arc::clone(&membership.charter),
-        owners: book.owners(&membership),
-        knowledge,
+        view: network_view::read(book),
         contacts: contacts(config, &membership, book)?,
         memory: network_memory::read(store_view),
         wall: kreisnetz_net::clock::Clock::new(move || {
@@ -71,17 +67,6 @@ pub(super) fn driver_settings(
         source: Arc::new(storing::CatalogServer::new(store_view.clone())),
         files: Arc::new(files),
     })
-}
-
-/// Returns the stored identities, heads and conflicts, with which the engine starts.
-fn stored_knowledge(network: NetworkId, derived: &Derived) -> Knowledge {
-    let publishers = || derived.publishers.values();
-    let identities = publishers().map(|known| known.identity.clone());
-    let heads = publishers()
-        .filter_map(|known| known.head.clone())
-        .map(Arc::new);
-    let conflicts = publishers().filter_map(|known| known.conflict.as_deref().cloned());
-    Knowledge::new(network, identities, heads, conflicts)
 }
 
 fn network_settings(

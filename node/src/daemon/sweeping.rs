@@ -1,4 +1,4 @@
-//! Schedules deletions on the storage thread and notifies the network of deleted catalogs.
+//! Schedules deletions on the storage thread.
 
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ pub(super) async fn run(node: Node) {
         let is_settled = caught_up.is_some_and(|at: Instant| {
             at.max(changed).elapsed() >= node.timing.settle_time || at.elapsed() >= SETTLE_TIME_MAX
         });
-        if node.sweep(is_settled).await.is_err() {
+        if node.storage.sweep(is_settled).await.is_err() {
             break;
         }
 

@@ -8,14 +8,12 @@ use kreisnetz_api::{
     ImportRequest, Moment,
 };
 use kreisnetz_home::charter_file::Update;
-use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 use kreisnetz_replica::bundle::{Export, Importer};
-use kreisnetz_replica::storage::{ImportOutcome, ImportPart, StorageHandle};
 use kreisnetz_system::clock::moment_of;
 use tokio::runtime::Handle;
 
-use super::{Node, stopping};
+use super::Node;
 
 impl Node {
     /// Starts exporting catalogs as a bundle.
@@ -36,7 +34,6 @@ impl Node {
             .map_err(|_| ErrorCode::NodeBusy)?;
         let store_view = self.store_view.clone();
         let storage = self.storage.clone();
-        let net = self.net.clone();
         let now = self.clock.now();
         let runtime = Handle::current();
 
@@ -53,7 +50,7 @@ impl Node {
 
             let derived = store_view.derived();
             let membership = store_view.membership();
-            let mut store_batch = |parts| runtime.block_on(store_batch(&storage, &net, parts));
+            let mut store_batch = |parts| runtime.block_on(storage.import(parts));
             let importer = Importer::new(
                 &store_view.reader,
                 (&derived, &membership),
@@ -70,6 +67,7 @@ impl Node {
             Ok::<_, Failure>((data, has_new_charter))
         });
         let (data, has_new_charter) = data.await.map_err(Failure::internal)??;
+        self.forward().await?;
 
         let response = import_response(data, moment_of(now));
         Ok(if has_new_charter {
@@ -78,29 +76,6 @@ impl Node {
             response
         })
     }
-}
-
-/// Stores a batch of catalogs from a bundle and notifies the network task.
-async fn store_batch(
-    storage: &StorageHandle,
-    net: &NetworkHandle,
-    parts: Vec<ImportPart>,
-) -> Result<Vec<ImportOutcome>, Failure> {
-    let identities = parts
-        .iter()
-        .filter_map(|part| match part {
-            ImportPart::Catalog { identity, .. } => Some(Arc::clone(identity)),
-            ImportPart::Own(_) => None,
-        })
-        .collect();
-    let outcomes = storage.import(parts).await?;
-    let heads = outcomes
-        .iter()
-        .filter_map(ImportOutcome::head)
-        .cloned()
-        .collect();
-    net.imported(heads, identities).await.map_err(stopping)?;
-    Ok(outcomes)
 }
 
 /// Wraps the result in a response, with a warning if the bundle was truncated or altered.

@@ -21,16 +21,12 @@ use crate::assets::Uploads;
 const COMPARE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to wait for further peers after the first confirmation.
 const COMPARE_GRACE: Duration = Duration::from_millis(300);
-/// Minimum interval between the handshakes that prompt peers to download our catalog. Peers accept
-/// at most ten handshakes per minute.
-const GREET_INTERVAL: Duration = Duration::from_secs(15);
 
 /// The progress of copying our catalog and its files to other members.
 #[derive(Debug)]
 pub(super) struct Handover {
     rank: Rank,
     holders: BTreeSet<PublisherId>,
-    greeted: Option<Instant>,
     uploads: Uploads,
 }
 
@@ -50,12 +46,13 @@ impl Handler for HandoverRequest {
             outdated => outdated.insert(Handover {
                 rank: head.rank(),
                 holders: BTreeSet::new(),
-                greeted: None,
                 uploads: node.assets.uploads().await?,
             }),
         };
         if handover.holders.is_empty() {
-            node.offer_head(handover).await.map_err(stopping)?;
+            node.collect_confirmations(handover)
+                .await
+                .map_err(stopping)?;
         }
         let assets = node.assets.hand_over(&mut handover.uploads).await?;
 
@@ -87,32 +84,9 @@ impl Node {
         Ok(())
     }
 
-    /// Prompts peers to download our latest catalog, unless one of them already has it.
-    async fn offer_head(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
-        // Until the engine has the new head, a confirmation would refer to the previous one.
-        let own = self.store_view.membership().own;
-        let frontier = self.net.frontier().await?;
-        let listed = frontier.iter().find(|item| item.publisher == own);
-        if listed.map(|item| item.rank) != Some(handover.rank) {
-            return Ok(());
-        }
-
-        self.collect_confirmations(&mut handover.holders).await?;
-        let may_greet = handover
-            .greeted
-            .is_none_or(|at| at.elapsed() >= GREET_INTERVAL);
-        if handover.holders.is_empty() && may_greet {
-            handover.greeted = Some(Instant::now());
-            self.net.greet_all().await?;
-        }
-        Ok(())
-    }
-
-    /// Compares heads with the connected peers, and adds the members that have ours to `holders`.
-    async fn collect_confirmations(
-        &self,
-        holders: &mut BTreeSet<PublisherId>,
-    ) -> Result<(), NetworkStopped> {
+    /// Greets the connected peers, which prompts them to download our catalog, and records the
+    /// members that have it.
+    async fn collect_confirmations(&self, handover: &mut Handover) -> Result<(), NetworkStopped> {
         let mut events = self.net.events()?;
         let asked = self.net.reconcile_now().await?;
         let mut deadline = Instant::now() + COMPARE_TIMEOUT;
@@ -120,12 +94,10 @@ impl Node {
 
         while responded.len() < asked {
             match timeout_at(deadline, events.recv()).await {
-                Ok(Ok(NetworkEvent::Reconciled {
-                    peer, holds_own, ..
-                })) => {
+                Ok(Ok(NetworkEvent::Reconciled { peer, own_rank, .. })) => {
                     responded.insert(peer);
-                    if holds_own {
-                        holders.extend(self.book.members(&[peer].into()));
+                    if own_rank >= Some(handover.rank) {
+                        handover.holders.extend(self.book.members(&[peer].into()));
                         deadline = deadline.min(Instant::now() + COMPARE_GRACE);
                     }
                 }

@@ -1,12 +1,9 @@
 //! Pending lookups of publishers by id.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::{NetworkHandle, NetworkStopped};
-use kreisnetz_replica::storage::StoreView;
-use tokio::sync::{Mutex, watch};
+use tokio::sync::watch;
 
 const LOOKUPS_MAX: usize = 16;
 
@@ -14,8 +11,6 @@ const LOOKUPS_MAX: usize = 16;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lookups {
     pending: watch::Sender<VecDeque<PublisherId>>,
-    /// Serialises requests. Each replaces the previous one, so a stale one must not arrive last.
-    requesting: Arc<Mutex<()>>,
 }
 
 impl Lookups {
@@ -36,16 +31,9 @@ impl Lookups {
         self.pending.subscribe()
     }
 
-    /// Requests the identities of the pending publishers, and those that admission needs.
-    pub(crate) async fn request_identities(
-        &self,
-        net: &NetworkHandle,
-        store_view: &StoreView,
-    ) -> Result<(), NetworkStopped> {
-        let _guard = self.requesting.lock().await;
-        let mut wanted: Vec<_> = self.pending.borrow().iter().copied().collect();
-        wanted.extend(store_view.membership().register.wanted_identities());
-        net.want_identities(wanted).await
+    /// Returns the publishers, oldest first.
+    pub(super) fn pending(&self) -> Vec<PublisherId> {
+        self.pending.borrow().iter().copied().collect()
     }
 }
 

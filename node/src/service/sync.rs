@@ -13,11 +13,9 @@ use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
 use kreisnetz_query::QueryView;
-use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_system::clock::day_of;
 use tokio::sync::OwnedMutexGuard;
@@ -27,8 +25,8 @@ use tokio::time::{Instant, sleep};
 use super::{Handler, Node, stopping};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
-/// Interval for repeating requests while there is no progress.
-const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+/// How long the catalogs from a peer that has disconnected may take to be stored.
+const STORING_TIMEOUT: Duration = Duration::from_secs(2);
 /// Maximum time to wait for further peers once all known catalogs are stored.
 const PATIENCE_MAX: Duration = Duration::from_secs(1);
 /// Time without progress after which a sync fails. It exceeds the dial and request timeouts, so
@@ -129,7 +127,6 @@ impl Tally {
 struct Timers {
     started: Instant,
     progressed: Instant,
-    retried: Instant,
     /// How long the first peer took to respond.
     first_response: Option<Duration>,
     /// The derived state at the last progress.
@@ -144,7 +141,6 @@ impl Timers {
         Self {
             started: now,
             progressed: now,
-            retried: now,
             first_response: None,
             derived,
             peers: 0,
@@ -222,21 +218,6 @@ impl Node {
         }
     }
 
-    /// Runs the storage sweep, and reports the deleted catalogs to the network task.
-    pub(crate) async fn sweep(&self, is_settled: bool) -> Result<(), Failure> {
-        let storage = self.storage.clone();
-        let net = self.net.clone();
-        // Storage reports a deletion only once, so this must complete even if the caller is gone.
-        let task = tokio::spawn(async move {
-            let deleted = storage.sweep(is_settled).await?;
-            for publisher in &deleted {
-                net.catalog_deleted(*publisher).await.map_err(stopping)?;
-            }
-            Ok(())
-        });
-        task.await.map_err(Failure::internal)?
-    }
-
     async fn sync(&self) -> ApiResult<SyncData> {
         let _turn = Turn {
             guard: Some(Arc::clone(&self.sync.turn).lock_owned().await),
@@ -244,8 +225,8 @@ impl Node {
         };
         let is_embedded = self.reset_progress();
         let tally = self.fetch_offered().await?;
-        self.sweep(tally.failed == 0 && tally.delivering == 0)
-            .await?;
+        let is_settled = tally.failed == 0 && tally.delivering == 0;
+        self.storage.sweep(is_settled).await?;
 
         let now = self.now();
         // The adopter counts in the index depend on the date.
@@ -325,11 +306,6 @@ impl Node {
                     }
                     break;
                 }
-                if idle >= RETRY_INTERVAL && timers.retried.elapsed() >= RETRY_INTERVAL {
-                    self.forward().await?;
-                    command = Some(SyncCommand::Retry);
-                    timers.retried = Instant::now();
-                }
             }
             sleep(POLL_INTERVAL).await;
         }
@@ -351,7 +327,7 @@ impl Node {
         }
 
         // Catalogs from a disconnected peer may still be queued for storage.
-        let may_be_storing = !report.status.peers.is_empty() && idle < RETRY_INTERVAL;
+        let may_be_storing = !report.status.peers.is_empty() && idle < STORING_TIMEOUT;
         if report.is_dialling || may_be_storing {
             return Ok(false);
         }
@@ -363,28 +339,6 @@ impl Node {
     /// with a warning.
     fn has_partial_result(&self, tally: &Tally) -> bool {
         !tally.missing.is_empty() && !ranks(&self.store_view.derived()).is_empty()
-    }
-
-    /// Sends the current charter, addresses and members to the network task.
-    async fn forward(&self) -> Result<(), Failure> {
-        let _guard = self.book.lock_forwarding().await;
-        let membership = self.store_view.membership();
-        let book = self.book.clone();
-        let view = Arc::clone(&membership);
-        let read = spawn_blocking(move || (book.contacts(), book.owners(&view))).await;
-        let (contacts, owners) = read.map_err(Failure::internal)?;
-        let trustees = AddressBook::unblocked_contacts(&membership);
-        let admission = Arc::new(membership.admission.clone());
-
-        let forwarded = async {
-            let net = &self.net;
-            net.set_charter(Arc::clone(&membership.charter)).await?;
-            net.learn(AddressSource::Charter, trustees).await?;
-            net.learn(AddressSource::Entry, contacts).await?;
-            net.set_admission(admission, owners).await?;
-            self.lookups.request_identities(net, &self.store_view).await
-        };
-        forwarded.await.map_err(stopping)
     }
 
     async fn sync_data(&self) -> Result<SyncData, Failure> {

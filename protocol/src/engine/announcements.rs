@@ -1,15 +1,51 @@
 //! Handles gossiped heads and announces this node's heads.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_catalog::{Head, Ranked};
-use kreisnetz_identity::{Digest, PublisherId, Verified};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
 
 use super::Engine;
+use super::sources::Standing;
 use crate::head_validator::Rejection;
-use crate::limits::{GATHER_MS, GOSSIP_RECEIVED_BYTES_MAX};
+use crate::limits::{BEHIND_AFTER_MS, GOSSIP_LEAD_MS, GOSSIP_RECEIVED_BYTES_MAX};
+use crate::need::Need;
 use crate::quota::Taken;
-use crate::{Announcement, MessageError, Notice, Output, Reason, SmallDelta, Verdict};
+use crate::{Announcement, MessageError, Moment, Notice, Output, Reason, SmallDelta, Verdict};
+
+/// A verified head whose catalog is not stored yet.
+#[derive(Debug)]
+pub(super) struct Awaited {
+    pub(super) head: Verified<Head>,
+    /// Since when this node has lacked a verified head of the publisher.
+    since: Moment,
+    /// When this node relayed the head, if it did.
+    pub(super) relayed_at: Option<u64>,
+}
+
+/// The catalogs of which a node has verified a newer head, and has not stored it for a while.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Behind {
+    pub publishers: BTreeSet<PublisherId>,
+    /// When the node learnt of the first of these heads.
+    pub since: Timestamp,
+}
 
 impl<P: Clone + Ord> Engine<P> {
+    /// Returns the catalogs that this node is known to be behind on. A peer's mere claim does not
+    /// count.
+    pub fn behind(&self) -> Option<Behind> {
+        let overdue = || {
+            let awaited = self.awaited.values();
+            awaited.filter(|awaited| awaited.since.millis + BEHIND_AFTER_MS <= self.now.millis)
+        };
+        let first = overdue().min_by_key(|awaited| awaited.since.millis)?;
+        Some(Behind {
+            publishers: overdue().map(|awaited| awaited.head.publisher).collect(),
+            since: first.since.wall,
+        })
+    }
+
     /// Validates a gossip message and fetches the catalog that it announces.
     pub(super) fn head_gossip(&mut self, peer: P, token: u64, bytes: &[u8]) {
         let digest = Digest::of(bytes);
@@ -19,7 +55,7 @@ impl<P: Clone + Ord> Engine<P> {
             verdict
         } else if let Some(head) = self.relays.head(digest) {
             // The pending change may still be dropped, and gossip will not deliver this head again.
-            self.want(head.publisher, head.rank(), &peer, self.now.millis, true);
+            self.add_offer(&peer, head.publisher, head.rank(), false);
             Verdict::Accept
         } else {
             match Announcement::decode(bytes) {
@@ -38,9 +74,6 @@ impl<P: Clone + Ord> Engine<P> {
             }
         };
         self.head_verdicts.remember(digest, verdict);
-        if verdict == Verdict::Ignore(Reason::UnknownVersion) {
-            self.unreadable_gossip(&peer);
-        }
         self.out(Output::Verdict {
             token,
             peer: peer.clone(),
@@ -51,52 +84,100 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
+    /// Records a verified head that is newer than the stored one, and decides whether to relay it.
     pub(super) fn announced(&mut self, peer: &P, head: &Verified<Head>) -> Verdict {
-        let (publisher, rank) = (head.publisher, head.rank());
+        let publisher = head.publisher;
+        let now = self.now.millis;
         self.observe(peer, head);
-        let awaited = self.awaited(&publisher).map(Ranked::rank);
-        if awaited >= Some(rank) {
-            // Add another source for the pending fetch.
-            self.want(publisher, rank, peer, self.now.millis, true);
+        let awaited = self.awaited.get(&publisher);
+        let known = awaited
+            .map(|awaited| awaited.head.rank())
+            .max(self.held(&publisher));
+        if known.is_some_and(|known| known.epoch < head.epoch) {
+            // The thief of the old key may have started the running pull.
+            self.cancel_pull(publisher);
+        }
+        if !self.await_head(head) {
+            self.add_offer(peer, publisher, head.rank(), false);
             return Verdict::Ignore(Reason::Old);
         }
-        let previous = awaited.max(self.held(&publisher));
-        if previous.is_some_and(|previous| previous.epoch < rank.epoch)
-            && self.fetches.storing_from(&publisher).is_none()
-        {
-            // An attacker who stole the old key may have started the active pull, and may have
-            // caused the delays that apply to its sources.
-            self.cancel_fetch(&publisher);
+
+        // Otherwise one silent peer could delay the updates of many publishers.
+        let running = self.pulls.running(&publisher);
+        if running.is_some_and(|running| running.is_batch && running.sent.peer != *peer) {
+            self.pull_alone(publisher);
         }
-        self.announced.insert(publisher, head.clone());
-        match self.intake.take_head(head, self.now.millis) {
-            Taken::Yes if !self.is_member(&publisher) => {
-                // A former member's catalog is kept up to date, but not relayed.
-                self.want(publisher, rank, peer, self.now.millis, true);
-                Verdict::Ignore(Reason::Unadmitted)
-            }
-            Taken::Yes => {
-                self.out(Output::Notice(Notice::HeadReceived {
-                    publisher,
-                    position: head.position(),
-                }));
-                if self.catch_up.is_active() && self.knowledge.head(&publisher).is_none() {
-                    // The identity arrived in a batch and the catalog is still being stored.
-                    // Relaying the head now would make neighbours request a catalog we cannot serve
-                    // yet.
-                    self.want(publisher, rank, peer, self.now.millis, false);
-                    return Verdict::Ignore(Reason::NeedIdentity);
-                }
-                self.want(publisher, rank, peer, self.now.millis, true);
-                self.plan_fallback(publisher, peer, self.now.millis);
-                Verdict::Accept
-            }
-            Taken::Wait(millis) => {
-                self.want(publisher, rank, peer, self.now.millis + millis, true);
-                self.plan_fallback(publisher, peer, self.now.millis + millis);
-                Verdict::Ignore(Reason::Rate)
-            }
+        self.add_offer(peer, publisher, head.rank(), false);
+        // After a key change, the thief of the old key could pose as any member.
+        if self.standing(peer) != Standing::Member || self.is_recovering(&publisher) {
+            self.guess_sources(publisher, head.rank());
         }
+
+        if !self.is_member(&publisher) {
+            return Verdict::Ignore(Reason::Unadmitted);
+        }
+        let class = self.class(&publisher);
+        if let Taken::Wait(_) = self.intake.take_relay(head, class, now) {
+            return Verdict::Ignore(Reason::Rate);
+        }
+
+        if let Some(awaited) = self.awaited.get_mut(&publisher) {
+            awaited.relayed_at = Some(now);
+        }
+        self.out(Output::Notice(Notice::HeadReceived {
+            publisher,
+            position: head.position(),
+        }));
+        Verdict::Accept
+    }
+
+    /// Records a verified head that is newer than the stored one. Returns `false` if an equal or
+    /// newer one is awaited already.
+    pub(super) fn await_head(&mut self, head: &Verified<Head>) -> bool {
+        let publisher = head.publisher;
+        let earlier = self.awaited.get(&publisher);
+        let earlier_rank = earlier.map(|awaited| awaited.head.rank());
+        if earlier_rank >= Some(head.rank()) {
+            return false;
+        }
+
+        let awaited = Awaited {
+            head: head.clone(),
+            since: earlier.map_or(self.now, |awaited| awaited.since),
+            relayed_at: None,
+        };
+        self.awaited.insert(publisher, awaited);
+
+        let previous = earlier_rank.max(self.held(&publisher));
+        if previous.is_some_and(|previous| previous.epoch < head.epoch) {
+            self.start_afresh(publisher);
+        }
+        true
+    }
+
+    /// Forgets the failed pulls of a catalog, and derives its needs again.
+    pub(super) fn start_afresh(&mut self, publisher: PublisherId) {
+        self.pulls.forget_history(&publisher);
+        for neighbour in self.neighbours.values_mut() {
+            let need = Need::Catalog(publisher);
+            neighbour.retries.reset(need, self.now.millis);
+        }
+        self.review_everywhere(publisher);
+    }
+
+    /// Whether we know a head of `publisher` whose epoch is greater than `epoch`, and lack its
+    /// catalog.
+    pub(super) fn awaits_later_epoch(&self, publisher: &PublisherId, epoch: u64) -> bool {
+        let awaited = self.awaited.get(publisher);
+        awaited.is_some_and(|awaited| awaited.head.epoch > epoch)
+    }
+
+    /// Whether we still lack the first catalog that `publisher` signed with its new key.
+    pub(super) fn is_recovering(&self, publisher: &PublisherId) -> bool {
+        self.awaited.get(publisher).is_some_and(|awaited| {
+            let held = self.held(publisher);
+            held.is_some_and(|held| held.epoch < awaited.head.epoch)
+        })
     }
 
     pub(super) fn head_rejected(&mut self, peer: &P, refused: Rejection) -> Verdict {
@@ -109,17 +190,8 @@ impl<P: Clone + Ord> Engine<P> {
             self.observe(peer, &lower);
         }
         match (reason, claims) {
-            (Reason::NeedIdentity, Some((publisher, rank))) => {
-                let wait = if self.catch_up.is_gathering() {
-                    GATHER_MS
-                } else {
-                    0
-                };
-                self.want(publisher, rank, peer, self.now.millis + wait, false);
-                self.plan_fallback(publisher, peer, self.now.millis + wait);
-            }
-            (Reason::Unadmitted, Some((publisher, rank))) => {
-                self.non_member_announced(peer, publisher, rank)
+            (Reason::NeedIdentity | Reason::Unadmitted, Some((publisher, rank))) => {
+                self.add_offer(peer, publisher, rank, false);
             }
             (Reason::UnknownVersion | Reason::Old | Reason::Known, _) => {}
             _ => return Verdict::Reject(reason),
@@ -130,20 +202,9 @@ impl<P: Clone + Ord> Engine<P> {
     /// Announces a locally published head after it has been stored.
     pub(super) fn published(&mut self, head: Verified<Head>, change: Option<SmallDelta>) {
         self.announce_own(&head, change);
+        self.stored_since_view.insert(head.publisher);
         self.advance(head);
-    }
-
-    /// Announces the head of an imported catalog.
-    pub(super) fn imported(&mut self, head: Verified<Head>) {
-        let (publisher, rank, seq) = (head.publisher, head.rank(), head.seq);
-        if !self.advance(head.clone()) {
-            return;
-        }
-        self.fetches.held(&publisher, rank);
-        self.out(Output::Notice(Notice::Replicated { publisher, seq }));
-        if self.is_member(&publisher) {
-            self.announce(&head);
-        }
+        self.plan_news(self.now.millis + GOSSIP_LEAD_MS);
     }
 
     pub(super) fn announce(&mut self, head: &Verified<Head>) {
@@ -151,21 +212,5 @@ impl<P: Clone + Ord> Engine<P> {
         self.out(Output::Announce {
             bytes: head.bytes().to_vec(),
         });
-    }
-
-    /// Records a newly stored head and serves the requests waiting for it. Returns whether the head
-    /// is new.
-    pub(super) fn advance(&mut self, head: Verified<Head>) -> bool {
-        let (publisher, rank): (PublisherId, _) = (head.publisher, head.rank());
-        if self
-            .announced
-            .get(&publisher)
-            .is_some_and(|newest| newest.rank() <= rank)
-        {
-            self.announced.remove(&publisher);
-        }
-        let is_newer = self.hold(head);
-        self.serve_parked(&publisher);
-        is_newer
     }
 }

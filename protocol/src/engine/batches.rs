@@ -1,72 +1,20 @@
-//! Sends and serves batch requests, which fetch many small catalogs at once.
+//! Handles and serves batch requests, which fetch many small catalogs at once.
 //!
 //! Batches cover only the common case. Catalogs missing from the response are pulled individually.
 
 use kreisnetz_catalog::{Rank, Since};
 use kreisnetz_identity::PublisherId;
-use rand_core::Rng;
 
 use super::Engine;
 use super::responses::{Flow, Handled};
-use crate::backoff::busy_until;
-use crate::fetch::Start;
-use crate::limits::{
-    BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, CATCH_UP_AFTER, ENTRY_BYTES_PER_FRAME,
-};
-use crate::reconcile::ReconcileStep;
-use crate::requests::{Pool, Purpose, Sent};
+use crate::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, ENTRY_BYTES_PER_FRAME};
+use crate::need::Need;
+use crate::pulls::Mode;
+use crate::requests::Sent;
 use crate::session::{Allowance, RateClass};
-use crate::{
-    BatchPart, BatchRead, Offence, Output, Reason, Request, Response, StoreRead, StreamToken,
-};
+use crate::{BatchPart, BatchRead, Offence, Output, Reason, Response, StoreRead, StreamToken};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Records that a publisher's first catalog was stored. Returns whether to announce it now.
-    pub(super) fn first_catalog_stored(&mut self) -> bool {
-        let is_behind = self.catch_up.is_active() || self.missing_catalogs() > CATCH_UP_AFTER;
-        !is_behind || self.catch_up.stored(self.now.millis)
-    }
-
-    /// Schedules the next reconciliation while the node is catching up.
-    pub(super) fn plan_catch_up(&mut self) {
-        if self.missing_catalogs() == 0 {
-            self.catch_up.end();
-        }
-        if self.catch_up.end_burst(self.now.millis) {
-            self.notify_all();
-        }
-
-        let is_busy = self.fetches.has_bytes_in_flight()
-            || !self.requests.is_idle(Pool::Batch)
-            || !self.requests.is_idle(Pool::Reconcile);
-        if self.catch_up.take_due(self.now.millis, is_busy) {
-            let index = self.entropy.next_u32() as usize % self.sessions.peers().count().max(1);
-            if let Some(peer) = self.sessions.peers().nth(index) {
-                self.reconciles.plan(peer, ReconcileStep::List);
-            }
-        }
-    }
-
-    /// Returns the number of other members without a stored catalog.
-    fn missing_catalogs(&self) -> usize {
-        let mut expected = self.other_members;
-        if self.is_own_listed() {
-            expected += 1;
-        }
-        expected.saturating_sub(self.knowledge.frontier.len())
-    }
-
-    /// Requests several catalogs from one peer in a batch. Returns `None` if batching would not
-    /// help.
-    pub(super) fn start_batch(&mut self, start: &Start<P>) -> Option<Sent<P>> {
-        let batch = self.fetches.gather(start, self.now.millis)?;
-        let with_held = |publisher: &PublisherId| (*publisher, self.held(publisher));
-        let request = Request::Batch(batch.iter().map(with_held).collect());
-        let sent = self.send(&start.peer, &request, Purpose::Batch(batch.clone()));
-        self.fetches.batch_started(&sent, &batch);
-        Some(sent)
-    }
-
     /// Handles a batch response. Catalogs that did not fit in the frame are requested again.
     pub(super) fn batch_response(
         &mut self,
@@ -76,32 +24,66 @@ impl<P: Clone + Ord> Engine<P> {
         frame_bytes: usize,
     ) -> Handled {
         let now = self.now.millis;
-        match response {
-            Response::Batch(parts) if (1..=batch.len()).contains(&parts.len()) => {
-                let served = parts.len();
-                self.fetches.batch_truncated(sent, &batch[served..], now);
-                for (publisher, part) in batch.iter().zip(parts) {
-                    self.handle_batch_part(&sent.peer, *publisher, part)?;
-                }
-                if served < batch.len() && frame_bytes > ENTRY_BYTES_PER_FRAME / 2 {
-                    self.fetches.batch_filled(served);
-                }
+        let is_late = now >= sent.late_at();
+        let parts = match response {
+            Response::Batch(parts) if (1..=batch.len()).contains(&parts.len()) => parts,
+            _ => return Flow::declined(&response),
+        };
+
+        let (served, omitted) = batch.split_at(parts.len());
+        self.pulls.batch_answered(is_late);
+        // Smaller batches can run in parallel.
+        if !omitted.is_empty() && frame_bytes > ENTRY_BYTES_PER_FRAME / 2 {
+            self.pulls.limit_batches(served.len());
+        }
+
+        for (publisher, part) in served.iter().zip(parts) {
+            self.handle_batch_part(&sent.peer, *publisher, part)?;
+        }
+        for publisher in self.pulled_by(sent, served) {
+            self.pull_alone(publisher);
+        }
+
+        for publisher in self.pulled_by(sent, omitted) {
+            // Otherwise one slow peer could stall them all.
+            if is_late {
+                self.pull_alone(publisher);
+            } else {
+                self.end_pull(publisher);
             }
-            Response::Absent => {
-                for publisher in batch {
-                    self.fetches.pull_alone(publisher);
-                }
+            // Other sources get the first chance.
+            if let Some(neighbour) = self.neighbours.get_mut(&sent.peer) {
+                let need = Need::Catalog(publisher);
+                neighbour.retries.reschedule(need, now + 1);
             }
-            Response::Busy(millis) => {
-                self.fetches.batch_failed(sent, batch, now);
-                for publisher in batch {
-                    self.fetches
-                        .defer(publisher, &sent.peer, busy_until(now, millis));
-                }
-            }
-            _ => return Err(Reason::UnexpectedResponse),
         }
         Ok(Flow::Close)
+    }
+
+    /// Ends a failed batch. A catalog that fails repeatedly is then requested on its own.
+    pub(super) fn batch_failed(&mut self, sent: &Sent<P>, batch: &[PublisherId], not_before: u64) {
+        if self.now.millis >= sent.first_frame_deadline() {
+            self.pulls
+                .limit_batches(self.pulls.batch_size().div_ceil(2));
+        }
+
+        let pace = self.pace_of(&sent.peer);
+        for publisher in self.pulled_by(sent, batch) {
+            let neighbour = self.neighbours.get(&sent.peer);
+            let next = neighbour.and_then(|peer| peer.retries.get(Need::Catalog(publisher)));
+            if next.is_some_and(|next| next.failures > 1) {
+                self.pulls.require(publisher, Mode::Alone);
+            }
+            self.end_pull(publisher);
+            self.pull_failed(&sent.peer, publisher, pace, not_before);
+        }
+    }
+
+    /// Takes a catalog out of its batch, to be requested on its own.
+    pub(super) fn pull_alone(&mut self, publisher: PublisherId) {
+        self.pulls.require(publisher, Mode::Alone);
+        self.end_pull(publisher);
+        self.review_everywhere(publisher);
     }
 
     /// Processes one publisher's part of a batch response.
@@ -111,7 +93,6 @@ impl<P: Clone + Ord> Engine<P> {
         publisher: PublisherId,
         part: BatchPart,
     ) -> Result<(), Reason> {
-        self.fetches.pull_alone(&publisher);
         if let Some(inception) = part.inception {
             match self.inception_received(publisher, peer, &inception) {
                 Err(Reason::UnknownVersion) => return Ok(()),

@@ -35,7 +35,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
 
         let since = Since::Seq(change.since());
-        let charter = self.charters.chain();
+        let charter = self.charters.chain.as_deref();
         let is_blocked =
             charter.is_some_and(|chain| change.carries_blocked(&head.publisher, chain));
         let is_accepted = !is_blocked
@@ -68,7 +68,7 @@ impl<P: Clone + Ord> Engine<P> {
         let is_from_publisher = self.owners.of(peer).any(|owner| *owner == head.publisher);
         if is_from_publisher
             || bytes <= DECLINED_ABOVE_BYTES
-            || self.sessions.peers().count() <= RELAY_AT_ONCE_PEERS
+            || self.neighbours.len() <= RELAY_AT_ONCE_PEERS
             || self.entropy.next_u64() % 100 < RELAY_AT_ONCE_PERCENT
         {
             0
@@ -79,11 +79,9 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Announces this node's new head. The announcement includes `change` if it is small
     /// enough.
-    ///
-    /// Call this before recording the new head.
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
-            .filter(|change| self.is_member(&head.publisher) && self.follows_held(head, change))
+            .filter(|change| self.is_member(&head.publisher) && change.since() > 0)
             .filter(|change| kreisnetz_canonical::encode(change).len() <= CHANGE_BYTES_MAX)
             .map(|change| Announcement::Change(change).encode())
             .filter(|bytes| bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX);

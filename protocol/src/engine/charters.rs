@@ -1,62 +1,35 @@
 //! Exchanges charter versions with peers whose greeting advertises a different charter.
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Charter, CharterError};
 use kreisnetz_identity::Digest;
 
 use super::Engine;
-use super::responses::{Flow, Handled};
 use crate::limits::{
     CHARTER_DIGESTS_MAX, CHARTER_GUEST_PAUSE_MS, CHARTER_MEMBER_PAUSE_MS, CHARTERS_PER_FRAME,
     FRAME_BYTES_MAX,
 };
-use crate::requests::{Pool, Purpose};
-use crate::{Hello, Output, Reason, Request, Response};
+use crate::need::Need;
+use crate::neighbour::Neighbour;
+use crate::{Output, Reason, Request, Response};
 
-/// Index of the request queue for members. Non-members have a separate queue.
-const MEMBERS: usize = 0;
-const GUESTS: usize = 1;
-
-/// The local charter, and the peers that we will query for newer versions.
-#[derive(Debug)]
-pub(super) struct Charters<P> {
-    chain: Option<Arc<Chain>>,
-    queues: [Queue<P>; 2],
+/// The local charter, and when peers may next be asked for other versions.
+#[derive(Debug, Default)]
+pub(super) struct Charters {
+    pub(super) chain: Option<Arc<Chain>>,
+    members_paused_until: u64,
+    guests_paused_until: u64,
 }
 
-/// A queue of peers to ask for newer charter versions. They are asked one at a time, because
-/// verifying a response is expensive.
-#[derive(Debug)]
-struct Queue<P> {
-    waiting: VecDeque<P>,
-    paused_until: u64,
-}
-
-impl<P: Ord> Charters<P> {
-    pub(super) fn new() -> Self {
-        let queue = || Queue {
-            waiting: VecDeque::new(),
-            paused_until: 0,
-        };
-        Self {
-            chain: None,
-            queues: [queue(), queue()],
-        }
-    }
-
-    pub(super) fn chain(&self) -> Option<&Chain> {
-        self.chain.as_deref()
-    }
-
+impl Charters {
     /// Returns the first 8 bytes of the current charter's digest.
     pub(super) fn prefix(&self) -> Option<u64> {
         prefix_of(self.chain.as_ref()?.digest())
     }
 
     /// Whether we have a charter version whose digest starts with `prefix`.
-    pub(super) fn has_version(&self, prefix: u64) -> bool {
+    fn has_version(&self, prefix: u64) -> bool {
         let mut digests = self.chain.iter().flat_map(|chain| chain.digests());
         digests.any(|digest| prefix_of(digest) == Some(prefix))
     }
@@ -84,98 +57,63 @@ impl<P: Ord> Charters<P> {
         }
     }
 
-    pub(super) fn pause(&mut self, queue: usize, now: u64) {
-        let pause = if queue == MEMBERS {
-            CHARTER_MEMBER_PAUSE_MS
-        } else {
-            CHARTER_GUEST_PAUSE_MS
-        };
-        self.queues[queue].paused_until = now + pause;
-    }
-
-    pub(super) fn forget(&mut self, peer: &P) {
-        for queue in &mut self.queues {
-            queue.waiting.retain(|waiting| waiting != peer);
-        }
+    /// Returns when the next pause ends.
+    pub(super) fn deadline(&self, now: u64) -> u64 {
+        let ends = [self.members_paused_until, self.guests_paused_until];
+        let next = ends.into_iter().filter(|end| *end > now).min();
+        next.unwrap_or(u64::MAX)
     }
 }
 
 impl<P: Clone + Ord> Engine<P> {
-    pub(super) fn charter_changed(&mut self, chain: Arc<Chain>) {
-        let previous = self.charters.prefix();
-        self.charters.chain = Some(chain);
-        if self.charters.prefix() != previous {
-            self.notify_all();
-            self.request_offered_charters();
-        }
+    /// Whether a neighbour's charter is none of the versions that we have.
+    pub(super) fn has_other_charter(&self, neighbour: &Neighbour) -> bool {
+        let is_unknown = |prefix| !self.charters.has_version(prefix);
+        self.charters.chain.is_some() && neighbour.charter().is_some_and(is_unknown)
     }
 
-    /// Schedules a charter request if the peer's charter differs from ours.
-    pub(super) fn compare_charter(&mut self, peer: &P, hello: &Hello) {
-        self.record_greeting(peer, hello.charter);
-        let charters = hello.charter.zip(self.charters.prefix());
-        if charters.is_some_and(|(theirs, ours)| theirs != ours) {
-            self.queue_charter_request(peer);
-        }
-    }
-
-    pub(super) fn queue_charter_request(&mut self, peer: &P) {
-        let index = if self.is_members_node(peer) {
-            MEMBERS
+    /// Whether `peer` may be asked now. Verifying a response is expensive, so only one member and
+    /// one guest are asked at a time.
+    pub(super) fn may_request_charter(&self, peer: &P) -> bool {
+        let is_member = self.is_members_node(peer);
+        let paused_until = if is_member {
+            self.charters.members_paused_until
         } else {
-            GUESTS
+            self.charters.guests_paused_until
         };
-        let waiting = &mut self.charters.queues[index].waiting;
-        if self.sessions.is_connected(peer) && !waiting.contains(peer) {
-            waiting.push_back(peer.clone());
+        let mut asked = self.requests.sent_for(Need::Charter);
+        paused_until <= self.now.millis
+            && asked.all(|sent| self.is_members_node(&sent.peer) != is_member)
+    }
+
+    pub(super) fn charter_request(&self) -> Option<Request> {
+        let chain = self.charters.chain.as_ref()?;
+        let rival = chain.rival().map(Charter::digest);
+        let held = rival.into_iter().chain(chain.digests());
+        Some(Request::Charter(held.take(CHARTER_DIGESTS_MAX).collect()))
+    }
+
+    pub(super) fn charter_received(&mut self, peer: &P, versions: Vec<Vec<u8>>) {
+        if !self.extend_charter(peer, versions) {
+            self.pause_charter_requests(peer);
         }
     }
 
-    /// Returns the time at which the queue at `index` may send its next charter request. Returns
-    /// `None` if the queue is empty or has a request in flight.
-    fn next_charter_request(&self, index: usize) -> Option<u64> {
-        let queue = &self.charters.queues[index];
-        let can_send = !queue.waiting.is_empty() && self.requests.is_idle(Pool::Charter(index));
-        can_send.then_some(queue.paused_until)
-    }
-
-    pub(super) fn charter_deadline(&self) -> u64 {
-        let due = |index| self.next_charter_request(index).unwrap_or(u64::MAX);
-        due(MEMBERS).min(due(GUESTS))
-    }
-
-    pub(super) fn start_charter_requests(&mut self) {
-        for index in [MEMBERS, GUESTS] {
-            if let Some(due) = self.next_charter_request(index)
-                && due <= self.now.millis
-                && let Some(chain) = &self.charters.chain
-                && let Some(peer) = self.charters.queues[index].waiting.pop_front()
-            {
-                let rival = chain.rival().map(Charter::digest);
-                let held = rival.into_iter().chain(chain.digests());
-                let request = Request::Charter(held.take(CHARTER_DIGESTS_MAX).collect());
-                self.send(&peer, &request, Purpose::Charter(index));
-            }
+    /// Pauses the requests to peers like `peer`, whose response was unusable.
+    pub(super) fn pause_charter_requests(&mut self, peer: &P) {
+        let now = self.now.millis;
+        if self.is_members_node(peer) {
+            self.charters.members_paused_until = now + CHARTER_MEMBER_PAUSE_MS;
+        } else {
+            self.charters.guests_paused_until = now + CHARTER_GUEST_PAUSE_MS;
         }
     }
 
-    pub(super) fn charter_response(
-        &mut self,
-        peer: &P,
-        queue: usize,
-        response: Response,
-    ) -> Handled {
-        match response {
-            Response::Absent => self.syncing.charter_exhausted(peer),
-            Response::Busy(_) => {}
-            Response::Charters(versions) => {
-                if !self.extend_charter(peer, versions) {
-                    self.charters.pause(queue, self.now.millis);
-                }
-            }
-            _ => return Err(Reason::UnexpectedResponse),
+    /// Records that `peer` has no charter version that we can use, so that a sync does not wait.
+    pub(super) fn charter_exhausted(&mut self, peer: &P) {
+        if let Some(neighbour) = self.neighbours.get_mut(peer) {
+            neighbour.is_charter_exhausted = true;
         }
-        Ok(Flow::Close)
     }
 
     /// Adds a peer's charter versions to our chain. Returns `false` if they were unusable.
@@ -183,7 +121,7 @@ impl<P: Clone + Ord> Engine<P> {
     /// The peer is not penalised for a version that lacks signatures, because the peer's operator
     /// may have installed that version manually.
     fn extend_charter(&mut self, peer: &P, mut versions: Vec<Vec<u8>>) -> bool {
-        let Some(mut chain) = self.charters.chain().cloned() else {
+        let Some(mut chain) = self.charters.chain.as_deref().cloned() else {
             return false;
         };
         // Another peer may have sent the same versions since the request.
@@ -206,7 +144,7 @@ impl<P: Clone + Ord> Engine<P> {
         let current = chain.digest();
         let is_changed = chain.extend(parsed);
         if chain.digest() == current && !versions.is_empty() {
-            self.syncing.charter_exhausted(peer);
+            self.charter_exhausted(peer);
         }
         if is_changed {
             let chain = Arc::new(chain);

@@ -1,76 +1,205 @@
-//! Requests single catalogs and their inceptions, and handles the responses.
+//! Starts the pulls that are due, and handles the responses to single ones.
 
 use kreisnetz_catalog::{Delta, Head, Since};
 use kreisnetz_identity::{PublisherId, Verified};
 
 use super::Engine;
 use super::responses::{Flow, Handled};
-use crate::backoff::busy_until;
-use crate::fetch::{FetchKind, Start};
-use crate::limits::TRANSFER_RATE_MIN;
+use super::sources::{Source, Standing};
+use crate::backoff::Pace;
+use crate::limits::{BATCH_CATALOGS_MAX, TRANSFER_RATE_MIN};
+use crate::need::{Lane, Need};
 use crate::pull::{Progress, Pull};
+use crate::pulls::{Mode, Running};
 use crate::requests::{DeltaPull, Purpose, Sent};
-use crate::sources::Reservation;
 use crate::{Output, Reason, Request, Response};
 
+/// Maximum number of a neighbour's needs that are considered for one request.
+const CANDIDATES_MAX: usize = 4 * BATCH_CATALOGS_MAX;
+
 impl<P: Clone + Ord> Engine<P> {
-    pub(super) fn start_fetches(&mut self) {
-        while self.is_pulling_enabled
-            && let Some(start) = self.fetches.next(self.now.millis, self.sessions.peers())
-        {
-            let sent = self.start_batch(&start);
-            let sent = sent.unwrap_or_else(|| self.start_fetch(&start));
-            // A slow guest must not occupy a slot of the window, and must not shrink the window.
-            if !self.is_deprioritised(&sent.peer) {
-                self.fetches.enter_window(&sent);
-            }
+    pub(super) fn start_pulls(&mut self) {
+        if !self.is_intake_open {
+            return;
+        }
+        self.preempt_slow_pulls();
+        for lane in [Lane::Followed, Lane::Catalog] {
+            while self.advance_lane(lane) {}
         }
     }
 
-    fn start_fetch(&mut self, start: &Start<P>) -> Sent<P> {
-        let publisher = start.publisher;
-        let (request, purpose, reserved) = match start.kind {
-            FetchKind::Identity => (
-                Request::Identity { publisher },
-                Purpose::Identity(publisher),
-                Reservation::Nothing,
-            ),
-            FetchKind::Delta { full } => {
-                let since = if full { None } else { self.held(&publisher) };
-                let reserved = match since {
-                    Some(_) => Reservation::Bytes(0),
-                    None => Reservation::Unknown,
-                };
-                let state = DeltaPull {
-                    publisher,
-                    pull: None,
-                    credit_until: None,
-                };
-                (
-                    Request::Delta { publisher, since },
-                    Purpose::Delta(state),
-                    reserved,
-                )
-            }
-        };
+    /// Sends one request, or sets aside needs that have to wait. Returns whether it did either.
+    fn advance_lane(&mut self, lane: Lane) -> bool {
+        let now = self.now.millis;
+        let mut neighbours = self.neighbours.values();
+        if !neighbours.any(|neighbour| neighbour.retries.due(lane, now).next().is_some()) {
+            return false;
+        }
+        // Followed publishers are few, so they bypass the byte limits and the window.
+        let is_urgent = lane == Lane::Followed;
+        if !is_urgent && !self.pulls.has_capacity(self.requests.receiving_bytes()) {
+            return false;
+        }
 
-        let sent = self.send(&start.peer, &request, purpose);
-        self.fetches.started(&publisher, sent.clone(), reserved);
-        sent
+        let sources = self.free_sources(is_urgent);
+        for source in &sources {
+            let due = self.neighbours[&source.peer].retries.due(lane, now);
+            let publishers = due.filter_map(|(_, need)| need.publisher());
+            let mut candidates: Vec<PublisherId> = publishers.take(CANDIDATES_MAX).collect();
+
+            let count = candidates.len();
+            candidates.retain(|publisher| !self.set_aside(&source.peer, *publisher));
+            let has_set_aside = candidates.len() < count;
+
+            let chosen = self.choose(source, &sources, &candidates, is_urgent);
+            if !chosen.is_empty() {
+                self.start_pull(source, chosen);
+                return true;
+            }
+            if has_set_aside {
+                return true;
+            }
+        }
+        false
     }
 
-    pub(super) fn identity_response(
+    /// Takes a catalog out of the queue of `peer` if it is on its way already, or has to wait for a
+    /// quota. Returns whether it did.
+    fn set_aside(&mut self, peer: &P, publisher: PublisherId) -> bool {
+        let now = self.now.millis;
+        let need = Need::Catalog(publisher);
+        let Some(neighbour) = self.neighbours.get_mut(peer) else {
+            return false;
+        };
+        if self.pulls.is_active(&publisher) {
+            return neighbour.retries.suspend(need);
+        }
+
+        let epoch = neighbour.offered(&publisher).map_or(0, |rank| rank.epoch);
+        let available_at = self.intake.available_at_unverified(&publisher, epoch, now);
+        let due = available_at.max(self.pulls.history(&publisher).not_before);
+        if due > now {
+            neighbour.retries.reschedule(need, due);
+        }
+        due > now
+    }
+
+    /// Picks the catalogs for one request to `source`.
+    fn choose(
+        &self,
+        source: &Source<P>,
+        sources: &[Source<P>],
+        candidates: &[PublisherId],
+        is_urgent: bool,
+    ) -> Vec<PublisherId> {
+        let is_batched = |publisher: &PublisherId| {
+            !is_urgent && self.pulls.history(publisher).mode == Mode::Batch
+        };
+        let mut its_turn = candidates
+            .iter()
+            .copied()
+            .filter(|publisher| self.is_first(source, sources, *publisher));
+
+        let Some(first) = its_turn.next() else {
+            return Vec::new();
+        };
+        let mut chosen = vec![first];
+        if is_batched(&first) {
+            let others = its_turn.filter(is_batched);
+            chosen.extend(others.take(self.pulls.batch_size() - 1));
+        }
+        chosen
+    }
+
+    fn start_pull(&mut self, source: &Source<P>, publishers: Vec<PublisherId>) {
+        let first = publishers[0];
+        let is_batch = publishers.len() > 1 || self.identity(&first).is_none();
+        let sent = if is_batch {
+            let with_held = |publisher: &PublisherId| (*publisher, self.held(publisher));
+            let request = Request::Batch(publishers.iter().map(with_held).collect());
+            self.send(&source.peer, &request, Purpose::Batch(publishers.clone()))
+        } else {
+            self.request_delta(&source.peer, first)
+        };
+
+        // A slow guest must not occupy a slot of the window, and must not shrink the window.
+        let has_member = || {
+            self.neighbours
+                .keys()
+                .any(|peer| self.is_members_node(peer))
+        };
+        if source.standing < Standing::Guest || !has_member() {
+            self.pulls.window.sent(sent.id, sent.at);
+        }
+        for publisher in publishers {
+            let sent = sent.clone();
+            self.pulls.started(publisher, Running { sent, is_batch });
+        }
+    }
+
+    fn request_delta(&mut self, peer: &P, publisher: PublisherId) -> Sent<P> {
+        let since = match self.pulls.history(&publisher).mode {
+            Mode::Full => None,
+            Mode::Batch | Mode::Alone => self.held(&publisher),
+        };
+        let state = DeltaPull {
+            publisher,
+            is_full: since.is_none(),
+            pull: None,
+            credit_until: None,
+        };
+        let request = Request::Delta { publisher, since };
+        self.send(peer, &request, Purpose::Delta(state))
+    }
+
+    /// Returns those of `publishers` whose catalog still depends on the request `sent`.
+    pub(super) fn pulled_by(&self, sent: &Sent<P>, publishers: &[PublisherId]) -> Vec<PublisherId> {
+        let depends = |publisher: &PublisherId| {
+            let running = self.pulls.running(publisher);
+            running.is_some_and(|running| running.sent.id == sent.id)
+        };
+        publishers.iter().copied().filter(depends).collect()
+    }
+
+    /// Stops waiting for the request that fetches the catalog of `publisher`. A batch goes on for
+    /// its other catalogs.
+    pub(super) fn cancel_pull(&mut self, publisher: PublisherId) {
+        if let Some(running) = self.pulls.running(&publisher)
+            && !running.is_batch
+        {
+            self.cancel(running.sent.id);
+        }
+        self.end_pull(publisher);
+    }
+
+    /// Puts a catalog back into the queues of its sources.
+    pub(super) fn end_pull(&mut self, publisher: PublisherId) {
+        self.pulls.end(&publisher);
+        for neighbour in self.neighbours.values_mut() {
+            neighbour.retries.resume(Need::Catalog(publisher));
+        }
+    }
+
+    /// Ends the turn of `peer`, which has not delivered the catalog of `publisher`.
+    pub(super) fn pull_failed(
         &mut self,
         peer: &P,
         publisher: PublisherId,
-        response: Response,
-    ) -> Handled {
-        let Response::Inception(bytes) = response else {
-            return self.fetch_declined(peer, publisher, &response);
-        };
-        self.inception_received(publisher, peer, &bytes)?;
-        self.fetches.identity_received(&publisher);
-        Ok(Flow::Close)
+        pace: Pace,
+        not_before: u64,
+    ) {
+        if !self.is_members_node(peer) {
+            self.pulls.guest_failed(publisher, self.now.millis);
+        }
+        self.retry(peer, Need::Catalog(publisher), pace, not_before);
+
+        let neighbour = self.neighbours.get_mut(peer);
+        if let Some(offer) = neighbour.and_then(|neighbour| neighbour.offers.get_mut(&publisher))
+            && offer.is_guess()
+        {
+            offer.announced = None;
+        }
+        self.review_everywhere(publisher);
     }
 
     /// Handles one frame of a response to a catalog request.
@@ -89,16 +218,16 @@ impl<P: Clone + Ord> Engine<P> {
             (None, Response::Head { head, since }) => {
                 match self.check_pulled(publisher, peer, &head, since) {
                     Ok((head, since)) => Pull::begin(head, since),
-                    Err(reason) => return self.pulled_head_rejected(publisher, reason),
+                    Err(reason) => return pulled_head_rejected(reason),
                 }
             }
             (None, response) | (_, response @ (Response::Absent | Response::Busy(_))) => {
-                return self.fetch_declined(peer, publisher, &response);
+                return Flow::declined(&response);
             }
             (Some(pull), response) => match (*pull).take(response) {
                 (Some(pull), Progress::More) => pull,
                 (_, Progress::Complete(delta)) => {
-                    self.fetches.storing(&delta);
+                    self.pulls.arrived(peer, &delta, false);
                     self.out(Output::Store { delta });
                     return Ok(Flow::Ended);
                 }
@@ -106,7 +235,11 @@ impl<P: Clone + Ord> Engine<P> {
             },
         };
 
-        self.fetches.reserve(&publisher, pull.bytes_held());
+        if state.is_full
+            && let Some(neighbour) = self.neighbours.get_mut(peer)
+        {
+            neighbour.catalog_bytes = Some(pull.bytes_held());
+        }
         state.pull = Some(Box::new(pull));
 
         let credit_until = state.credit_until.get_or_insert(now);
@@ -114,34 +247,6 @@ impl<P: Clone + Ord> Engine<P> {
         Ok(Flow::Continue(
             sent.next_frame_deadline(now.min(*credit_until)),
         ))
-    }
-
-    /// Schedules a retry after a peer has responded with `Absent` or `Busy`.
-    fn fetch_declined(&mut self, peer: &P, publisher: PublisherId, response: &Response) -> Handled {
-        let now = self.now.millis;
-        match response {
-            Response::Absent => self.fetches.failed(&publisher, now),
-            Response::Busy(millis) => {
-                self.fetches.failed(&publisher, now);
-                let until = busy_until(now, *millis);
-                self.fetches.defer(&publisher, peer, until);
-            }
-            _ => return Err(Reason::UnexpectedResponse),
-        }
-        Ok(Flow::Ended)
-    }
-
-    /// Handles a catalog response whose signed head was rejected.
-    fn pulled_head_rejected(&mut self, publisher: PublisherId, reason: Reason) -> Handled {
-        use Reason::{Known, NeedIdentity, Old, Rate, Unadmitted};
-        if !matches!(reason, NeedIdentity | Old | Known | Unadmitted | Rate) {
-            return Err(reason);
-        }
-        self.fetches.failed(&publisher, self.now.millis);
-        if reason == NeedIdentity {
-            self.fetches.need_identity(&publisher);
-        }
-        Ok(Flow::Close)
     }
 
     /// Validates the first frame of a catalog response.
@@ -170,11 +275,10 @@ impl<P: Clone + Ord> Engine<P> {
         if self.awaits_later_epoch(&publisher, head.epoch) {
             return Err(Reason::Old);
         }
+        self.await_head(&head);
 
         // The quota was checked for the claimed epoch. Check again for the verified one.
-        let available_at = self.intake.available_at(&head, self.now.millis);
-        if available_at > self.now.millis {
-            self.fetches.defer(&publisher, peer, available_at);
+        if self.available_at(&head) > self.now.millis {
             return Err(Reason::Rate);
         }
 
@@ -192,13 +296,28 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Passes a small catalog update to the store. Returns whether the update was passed on.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
-        let now = self.now.millis;
-        let is_accepted = self.is_pulling_enabled
-            && self.intake.available_at(&delta.head, now) <= now
-            && self.fetches.arrived(peer, &delta);
+        let publisher = &delta.head.publisher;
+        let is_pulled_alone = self
+            .pulls
+            .running(publisher)
+            .is_some_and(|running| !running.is_batch);
+        let is_accepted = self.is_intake_open
+            && !is_pulled_alone
+            && !self.pulls.is_storing(publisher)
+            && self.available_at(&delta.head) <= self.now.millis;
         if is_accepted {
+            self.pulls.arrived(peer, &delta, true);
             self.out(Output::Store { delta });
         }
         is_accepted
+    }
+}
+
+/// Distinguishes a head that is of no use now from one that no honest peer sends.
+const fn pulled_head_rejected(reason: Reason) -> Handled {
+    use Reason::{Known, NeedIdentity, Old, Rate, Unadmitted};
+    match reason {
+        NeedIdentity | Old | Known | Unadmitted | Rate => Ok(Flow::Declined { wait_ms: 0 }),
+        _ => Err(reason),
     }
 }

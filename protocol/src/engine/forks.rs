@@ -2,21 +2,35 @@
 //! the local publisher's losing catalogs. See "Two heads with one number" in docs/protocol.md.
 
 use kreisnetz_catalog::{Conflict, ConflictError, Head, Ranked, Since};
-use kreisnetz_identity::{PublisherId, Verified};
+use kreisnetz_identity::{Digest, PublisherId, Verified};
 
 use super::Engine;
 use super::responses::{Flow, Handled};
+use crate::backoff::Pace;
 use crate::head_validator::{Rejection, parse_reason};
-use crate::inquiries::InquiryKind;
+use crate::limits::{LOSERS_QUEUED_PER_PEER, OFFER_MS_MIN};
+use crate::need::Need;
 use crate::requests::{Pool, Purpose, Sent};
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
+
+/// A fork of our own catalog that the store is merging.
+#[derive(Debug)]
+pub(super) struct Merging<P> {
+    peer: P,
+    head: Verified<Head>,
+    entry_bytes: u64,
+}
 
 impl<P: Clone + Ord> Engine<P> {
     /// Checks a newly seen head for signs that its catalog has forked. The caller must not pass the
     /// currently stored head.
     pub(super) fn observe(&mut self, peer: &P, head: &Verified<Head>) {
         let held = self.knowledge.head(&head.publisher).map(AsRef::as_ref);
-        let mut known = held.into_iter().chain(self.announced.get(&head.publisher));
+        let awaited = self
+            .awaited
+            .get(&head.publisher)
+            .map(|awaited| &awaited.head);
+        let mut known = held.into_iter().chain(awaited);
         let conflict = known.find_map(|known| Conflict::between(known, head));
 
         let is_own = self
@@ -53,9 +67,21 @@ impl<P: Clone + Ord> Engine<P> {
         if let Some(conflict) = conflict {
             self.keep_conflict(*conflict);
         }
-        let is_wanted = self.fetches.target(&head.publisher) == Some(head.rank());
-        if is_unmerged && !is_wanted && self.sessions.is_connected(peer) {
-            self.loser_pulls.push(peer, head);
+        if self.own() != Some(head.publisher) {
+            return;
+        }
+        if !is_unmerged {
+            return self.merged.insert(head.digest());
+        }
+
+        // A head above ours is pulled like any other catalog.
+        let is_newer = self.held(&head.publisher) < Some(head.rank());
+        if let Some(neighbour) = self.neighbours.get_mut(peer)
+            && !(is_newer && neighbour.offered(&head.publisher) == Some(head.rank()))
+            && neighbour.losers.len() < LOSERS_QUEUED_PER_PEER
+        {
+            neighbour.losers.insert(head.digest(), head);
+            self.review_own_affairs(peer);
         }
     }
 
@@ -97,20 +123,19 @@ impl<P: Clone + Ord> Engine<P> {
                 publisher,
                 position,
             }));
+            self.review_everywhere(publisher);
         }
     }
 
-    /// Offers each catalog that lost a fork to its publisher, so that the publisher can merge it.
-    pub(super) fn offer_losers(&mut self) {
-        for (publisher, head) in self.offers.take_due(self.now.millis) {
+    /// Dials the publishers of the catalogs that lost a fork, so that they can merge them.
+    pub(super) fn dial_for_handbacks(&mut self) {
+        for publisher in self.handbacks.take_due(self.now.millis) {
             if self.own() == Some(publisher) {
                 continue;
             }
             let nodes: Vec<P> = self.owners.nodes(publisher).cloned().collect();
             for peer in nodes {
-                if self.sessions.is_connected(&peer) {
-                    self.inquire(&peer, publisher, InquiryKind::Offer(head));
-                } else if self.offers.needs_dial(publisher, head) {
+                if !self.neighbours.contains_key(&peer) {
                     self.out(Output::Connect { peer });
                 }
             }
@@ -119,7 +144,10 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Handles a peer's offer to send us a fork of our own catalog. `bytes` is the fork's signed
     /// head.
-    pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) {
+    ///
+    /// The response is `End` only if there is nothing left to merge. Until then, the peer keeps
+    /// dialling us.
+    pub(super) fn offered(&mut self, peer: &P, bytes: &[u8]) -> Response {
         let head = match self.validator().validate(bytes) {
             Ok(head) => head,
             Err(Rejection {
@@ -128,30 +156,51 @@ impl<P: Clone + Ord> Engine<P> {
             Err(Rejection {
                 reason: Reason::Known | Reason::Old,
                 ..
-            }) => return,
-            Err(Rejection { reason, .. }) => return self.refused(peer, None, reason),
+            }) => return Response::End,
+            Err(Rejection { reason, .. }) => {
+                self.refused(peer, None, reason);
+                return Response::Absent;
+            }
         };
-        if self.own() == Some(head.publisher) {
-            self.observe(peer, &head);
+
+        if self.own() != Some(head.publisher) {
+            return Response::Absent;
         }
+        if self.merged.contains(&head.digest()) {
+            return Response::End;
+        }
+        self.observe(peer, &head);
+        Response::Busy(OFFER_MS_MIN)
     }
 
-    pub(super) fn start_loser_pull(&mut self) {
-        let now = self.now.millis;
-        while !self.loser_pulls.is_empty()
-            && self.requests.is_idle(Pool::Loser)
-            && let Some((peer, head)) = self.loser_pulls.next()
-        {
-            if !self.is_pulling_enabled || self.intake.available_at(&head, now) > now {
-                continue;
-            }
-            let request = Request::Loser {
-                publisher: head.publisher,
-                head: head.digest(),
-            };
-            let head = Box::new(head);
-            self.send(&peer, &request, Purpose::Loser { head, pull: None });
+    /// Requests or postpones a fork of our own catalog. Returns `false` while another is on its way.
+    pub(super) fn start_loser_pull(&mut self, peer: &P, digest: Digest) -> bool {
+        let mut small = self.requests.in_pool(Pool::Small);
+        let is_pulling = small.any(|pending| matches!(pending.purpose, Purpose::Loser { .. }));
+        drop(small);
+        if is_pulling || self.merging.is_some() || !self.is_intake_open {
+            return false;
         }
+
+        let need = Need::Loser(digest);
+        let head = self.neighbours[peer].losers[&digest].clone();
+        let available_at = self.available_at(&head);
+        let Some(neighbour) = self.neighbours.get_mut(peer) else {
+            return false;
+        };
+        if available_at > self.now.millis {
+            neighbour.retries.reschedule(need, available_at);
+            return true;
+        }
+
+        neighbour.retries.suspend(need);
+        let request = Request::Loser {
+            publisher: head.publisher,
+            head: digest,
+        };
+        let head = Box::new(head);
+        self.send(peer, &request, Purpose::Loser { head, pull: None });
+        true
     }
 
     /// Handles one response frame while downloading the losing fork (`loser`) of our own catalog.
@@ -163,7 +212,12 @@ impl<P: Clone + Ord> Engine<P> {
         response: Response,
     ) -> Handled {
         let next = match (pull.take(), response) {
-            (_, Response::Absent | Response::Busy(_)) => return Ok(Flow::Close),
+            // A peer that does keep the fork offers it again.
+            (_, Response::Absent) => {
+                self.forget_loser(&sent.peer, &loser.digest());
+                return Ok(Flow::Close);
+            }
+            (_, busy @ Response::Busy(_)) => return Flow::declined(&busy),
             (None, Response::Head { head, since: 0 }) if head == loser.bytes() => {
                 Pull::begin(loser.clone(), Since::Start)
             }
@@ -171,8 +225,11 @@ impl<P: Clone + Ord> Engine<P> {
             (Some(pull), response) => match (*pull).take(response) {
                 (Some(pull), Progress::More) => pull,
                 (_, Progress::Complete(delta)) => {
-                    let bytes = delta.entry_bytes();
-                    self.loser_pulls.merging = Some((sent.peer.clone(), loser.clone(), bytes));
+                    self.merging = Some(Merging {
+                        peer: sent.peer.clone(),
+                        head: loser.clone(),
+                        entry_bytes: delta.entry_bytes(),
+                    });
                     self.out(Output::Merge { delta });
                     return Ok(Flow::Ended);
                 }
@@ -185,18 +242,41 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn merged(&mut self, outcome: StoreOutcome) {
-        let Some((peer, loser, bytes)) = self.loser_pulls.merging.take() else {
+        let Some(merging) = self.merging.take() else {
             return;
         };
+        let now = self.now.millis;
+        let digest = merging.head.digest();
+        let need = Need::Loser(digest);
+        let publisher = merging.head.publisher;
+
         match outcome {
-            StoreOutcome::Incomplete | StoreOutcome::Failed => return,
-            StoreOutcome::RootMismatch | StoreOutcome::BadCatalog => {
-                return self.refused(&peer, Some(loser.publisher), Reason::BadCatalog);
+            StoreOutcome::Incomplete | StoreOutcome::Failed => {
+                return self.retry(&merging.peer, need, Pace::UNSTORABLE, now);
             }
-            StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => self.imported(head),
+            StoreOutcome::RootMismatch | StoreOutcome::BadCatalog => {
+                self.retry(&merging.peer, need, Pace::RARELY, now);
+                return self.refused(&merging.peer, Some(publisher), Reason::BadCatalog);
+            }
+            StoreOutcome::Stored(head) | StoreOutcome::Repaired(head) => {
+                let seq = head.seq;
+                self.out(Output::Notice(Notice::Replicated { publisher, seq }));
+                self.published(head, None);
+            }
             StoreOutcome::Superseded => {}
         }
-        self.loser_pulls.merged(loser.digest());
-        self.count_intake(&loser, bytes);
+
+        self.merged.insert(digest);
+        self.count_intake(&merging.head, merging.entry_bytes);
+        for peer in self.peers() {
+            self.forget_loser(&peer, &digest);
+        }
+    }
+
+    fn forget_loser(&mut self, peer: &P, head: &Digest) {
+        let neighbour = self.neighbours.get_mut(peer);
+        if neighbour.is_some_and(|neighbour| neighbour.losers.remove(head).is_some()) {
+            self.review_own_affairs(peer);
+        }
     }
 }

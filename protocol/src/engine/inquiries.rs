@@ -1,67 +1,126 @@
-//! Sends inquiries and handles their responses.
-
-use kreisnetz_identity::PublisherId;
+//! Sends the requests for all needs other than catalogs, and handles the one-frame responses.
 
 use super::Engine;
 use super::responses::{Flow, Handled};
-use crate::inquiries::{Inquiry, InquiryKind};
+use crate::backoff::Pace;
+use crate::limits::{GUEST_PULL_MS, HOUR_MS, INTRODUCTION_MS_MIN};
+use crate::need::{Lane, Need};
 use crate::requests::Purpose;
-use crate::{Notice, Output, Reason, Request, Response};
+use crate::{Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
-    /// Queues a small request to `peer` about `publisher`, ignoring duplicates.
-    pub(super) fn inquire(&mut self, peer: &P, publisher: PublisherId, kind: InquiryKind) {
-        let inquiry = Inquiry { publisher, kind };
-        let is_in_flight = self
-            .requests
-            .inquiries()
-            .any(|other| other == (peer, inquiry));
-        if !is_in_flight && !self.inquiries.push(peer, inquiry) {
-            self.out(Output::Notice(Notice::Refused {
-                peer: peer.clone(),
-                publisher: Some(publisher),
-                reason: Reason::Quota,
-            }));
-        }
-    }
-
     pub(super) fn start_inquiries(&mut self) {
-        while let Some((peer, inquiry)) = self.inquiries.pop(
-            |peer| self.sessions.is_connected(peer),
-            |peer| self.requests.has_small_slot(peer),
-        ) {
-            let publisher = inquiry.publisher;
-            let request = match inquiry.kind {
-                InquiryKind::Conflict => Request::Conflict { publisher },
-                InquiryKind::Offer(head) => match self.offers.head(publisher, head) {
-                    Some(head) => Request::Offer(head.to_vec()),
-                    None => continue,
-                },
-                InquiryKind::Introduce => match self.identity(&publisher) {
-                    Some(identity) => Request::Introduce(identity.bytes().to_vec()),
-                    None => continue,
-                },
-            };
-            self.send(&peer, &request, Purpose::Inquiry(inquiry));
+        let now = self.now.millis;
+        for lane in [Lane::Charter, Lane::Loser, Lane::Inquiry, Lane::Guess] {
+            // The neighbour that has waited longest goes first.
+            let mut waiting: Vec<(u64, P)> = Vec::new();
+            for (peer, neighbour) in &self.neighbours {
+                if let Some((since, _)) = neighbour.retries.due(lane, now).next() {
+                    waiting.push((since, peer.clone()));
+                }
+            }
+            waiting.sort();
+
+            for (_, peer) in waiting {
+                while self.requests.has_small_slot(&peer) && self.advance_inquiry(&peer, lane) {}
+            }
         }
     }
 
-    pub(super) fn inquiry_response(
-        &mut self,
-        peer: &P,
-        inquiry: Inquiry,
-        response: Response,
-    ) -> Handled {
-        let publisher = inquiry.publisher;
-        match (inquiry.kind, response) {
-            (_, Response::Absent | Response::Busy(_)) | (InquiryKind::Introduce, Response::End) => {
+    /// Sends or postpones the next request of `lane` to `peer`. Returns whether it did either.
+    fn advance_inquiry(&mut self, peer: &P, lane: Lane) -> bool {
+        let now = self.now.millis;
+        let Some((_, need)) = self.neighbours[peer].retries.due(lane, now).next() else {
+            return false;
+        };
+        let request = match need {
+            Need::Charter if !self.may_request_charter(peer) => return false,
+            Need::Loser(head) => return self.start_loser_pull(peer, head),
+            _ => self.inquiry(need),
+        };
+
+        // All neighbours would give the same answer, so a prompt one saves the other requests.
+        let others = self.requests.sent_for(need);
+        let next_turn = others.map(|sent| sent.at + GUEST_PULL_MS).max();
+        let next_turn = next_turn.filter(|at| need.publisher().is_some() && *at > now);
+
+        let Some(neighbour) = self.neighbours.get_mut(peer) else {
+            return false;
+        };
+        match (request, next_turn) {
+            (None, _) => neighbour.retries.remove(need),
+            (Some(_), Some(at)) => neighbour.retries.reschedule(need, at),
+            (Some(request), None) => {
+                neighbour.retries.suspend(need);
+                self.send(peer, &request, Purpose::Inquiry(need));
             }
-            (InquiryKind::Conflict, Response::Conflict(bytes)) => {
+        }
+        true
+    }
+
+    fn inquiry(&self, need: Need) -> Option<Request> {
+        match need {
+            Need::Charter => self.charter_request(),
+            Need::Identity(publisher) => Some(Request::Identity { publisher }),
+            Need::Conflict(publisher) => Some(Request::Conflict { publisher }),
+            Need::Handback(head) => Some(Request::Offer(self.handbacks.head(&head)?.to_vec())),
+            Need::Introduction => {
+                let identity = self.identity(&self.own()?)?;
+                Some(Request::Introduce(identity.bytes().to_vec()))
+            }
+            Need::Catalog(_) | Need::Loser(_) => unreachable!("{need:?} takes several frames"),
+        }
+    }
+
+    pub(super) fn inquiry_response(&mut self, peer: &P, need: Need, response: Response) -> Handled {
+        match (need, response) {
+            (Need::Charter, Response::Charters(versions)) => self.charter_received(peer, versions),
+            (Need::Charter, Response::Absent) => {
+                self.charter_exhausted(peer);
+                return Flow::declined(&Response::Absent);
+            }
+            (Need::Identity(publisher), Response::Inception(bytes)) => {
+                self.inception_received(publisher, peer, &bytes)?;
+            }
+            (Need::Conflict(publisher), Response::Conflict(bytes)) => {
                 self.conflict_received(peer, publisher, &bytes)?;
             }
-            (InquiryKind::Offer(head), Response::End) => self.offers.acknowledged(publisher, head),
-            _ => return Err(Reason::UnexpectedResponse),
+            (Need::Handback(head), Response::End) => self.handbacks.merged(&head),
+            (Need::Introduction, Response::End) => {}
+            (_, response) => return Flow::declined(&response),
         }
+
+        // If the need outlasts its answer, asking again soon would bring the same one.
+        let pace = self.own_pace(need).unwrap_or(Pace::RARELY);
+        self.retry(peer, need, pace, self.now.millis);
         Ok(Flow::Close)
+    }
+
+    pub(super) fn inquiry_failed(&mut self, peer: &P, need: Need, not_before: u64) {
+        let neighbour = self.neighbours.get(peer);
+        let is_unlikely = neighbour.is_some_and(|neighbour| match need {
+            Need::Identity(publisher) => !neighbour.offers.contains_key(&publisher),
+            Need::Charter => neighbour.is_charter_exhausted,
+            _ => false,
+        });
+        let pace = match self.own_pace(need) {
+            Some(pace) => pace,
+            None if is_unlikely => Pace::RARELY,
+            None => self.pace_of(peer),
+        };
+        self.retry(peer, need, pace, not_before);
+    }
+
+    /// Returns the pace of a need that hands something to the peer. It is repeated even after a
+    /// success, because the peer may lose what it got.
+    fn own_pace(&self, need: Need) -> Option<Pace> {
+        match need {
+            Need::Handback(_) => Some(Pace::HANDBACK),
+            Need::Introduction => Some(Pace {
+                first_ms: INTRODUCTION_MS_MIN,
+                longest_ms: HOUR_MS.max(self.config.reconcile_every_ms),
+            }),
+            _ => None,
+        }
     }
 }

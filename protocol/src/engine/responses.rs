@@ -2,8 +2,10 @@
 //! disconnects.
 
 use super::Engine;
-use crate::limits::BROKEN_MS;
-use crate::requests::{DeltaPull, Pending, Purpose, Sent};
+use crate::backoff::Pace;
+use crate::limits::{BUSY_MS_MAX, BUSY_MS_MIN};
+use crate::need::Need;
+use crate::requests::{Pending, Purpose, Sent};
 use crate::{Failure, MessageError, Notice, Output, Reason, Request, RequestId, Response};
 
 /// The next step for a request after a valid response frame has arrived.
@@ -14,17 +16,23 @@ pub(super) enum Flow {
     Ended,
     /// No further frame is needed, so we close the stream.
     Close,
+    /// The peer has not delivered. It is asked again after a back-off of at least `wait_ms`.
+    Declined { wait_ms: u64 },
 }
 
 /// Result of handling a frame. An error ends the request and counts against the peer.
 pub(super) type Handled = Result<Flow, Reason>;
 
-/// Why a request ended without a usable response.
-#[derive(Clone, Copy, Eq, PartialEq)]
-enum Abort {
-    Invalid,
-    Failed(Failure),
-    Disconnected,
+impl Flow {
+    /// Handles a response that is not the requested data. Only `Absent` and `Busy` are valid.
+    pub(super) fn declined(response: &Response) -> Handled {
+        let wait_ms = match response {
+            Response::Absent => 0,
+            Response::Busy(millis) => (*millis).clamp(BUSY_MS_MIN, BUSY_MS_MAX),
+            _ => return Err(Reason::UnexpectedResponse),
+        };
+        Ok(Self::Declined { wait_ms })
+    }
 }
 
 impl<P: Clone + Ord> Engine<P> {
@@ -40,7 +48,9 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Closes a request's stream. Frames that are still on their way are ignored.
     pub(super) fn cancel(&mut self, request: RequestId) {
-        self.requests.remove(request);
+        if let Some(Pending { sent, .. }) = self.requests.remove(request) {
+            self.pulls.window.ended(sent.id, sent.late_at());
+        }
         self.out(Output::Cancel { request });
     }
 
@@ -62,9 +72,13 @@ impl<P: Clone + Ord> Engine<P> {
             }),
             Ok(Flow::Ended) => {}
             Ok(Flow::Close) => self.cancel(id),
+            Ok(Flow::Declined { wait_ms }) => {
+                self.cancel(id);
+                self.abort(sent, purpose, self.now.millis + wait_ms);
+            }
             Err(reason) => {
                 self.cancel(id);
-                self.abort(sent, purpose, Abort::Invalid);
+                self.abort_invalid(sent, purpose, reason);
                 self.refused(&sent.peer, purpose.publisher(), reason);
             }
         }
@@ -72,11 +86,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn handle_frame(&mut self, sent: &Sent<P>, purpose: &mut Purpose, frame: &[u8]) -> Handled {
         // Congestion control counts every frame, valid or not.
-        match purpose {
-            Purpose::Identity(_) | Purpose::Delta(_) => self.fetches.frame_received(sent),
-            Purpose::Batch(batch) => self.fetches.batch_received(sent, batch, self.now.millis),
-            _ => {}
-        }
+        self.pulls.window.responded(sent.id, sent.late_at());
 
         let response = Response::decode(frame).map_err(|error| match error {
             MessageError::UnknownType(_) => Reason::UnknownVersion,
@@ -85,16 +95,12 @@ impl<P: Clone + Ord> Engine<P> {
 
         let peer = &sent.peer;
         match purpose {
-            Purpose::Reconcile(state) => self.reconcile_response(peer, state, response),
-            Purpose::Identity(publisher) => self.identity_response(peer, *publisher, response),
+            Purpose::Greeting => self.greeting_response(sent, &response),
+            Purpose::List(list) => self.list_response(peer, list, response),
             Purpose::Delta(state) => self.delta_response(sent, state, response, frame.len()),
             Purpose::Batch(batch) => self.batch_response(sent, batch, response, frame.len()),
             Purpose::Loser { head, pull } => self.loser_response(sent, head, pull, response),
-            Purpose::Charter(queue) => self.charter_response(peer, *queue, response),
-            Purpose::Inquiry(inquiry) => self.inquiry_response(peer, *inquiry, response),
-            Purpose::UnknownIdentity(publisher) => {
-                self.unknown_identity_response(peer, *publisher, response)
-            }
+            Purpose::Inquiry(need) => self.inquiry_response(peer, *need, response),
             Purpose::Clock => self.clock_response(sent, &response),
         }
     }
@@ -107,7 +113,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     pub(super) fn expire_requests(&mut self) {
-        self.fetches.expire_window(self.now.millis);
+        self.pulls.window.expire(self.now.millis);
         while let Some(pending) = self.requests.pop_expired(self.now.millis) {
             self.cancel(pending.sent.id);
             self.fail(&pending, Failure::Timeout);
@@ -117,28 +123,28 @@ impl<P: Clone + Ord> Engine<P> {
     /// Ends the requests to a disconnected peer, without a penalty.
     pub(super) fn drop_requests(&mut self, peer: &P) {
         for Pending { sent, purpose, .. } in self.requests.remove_peer(peer) {
-            self.abort(&sent, &purpose, Abort::Disconnected);
+            self.abort(&sent, &purpose, self.now.millis);
         }
     }
 
-    /// Ends a failed request and reports the failure. The peer may be penalised for a timeout or an
-    /// oversized frame.
+    /// Ends a failed request and reports the failure. Only an oversized frame costs a member points.
     fn fail(&mut self, Pending { sent, purpose, .. }: &Pending<P>, failure: Failure) {
-        self.abort(sent, purpose, Abort::Failed(failure));
-
+        let now = self.now.millis;
         let peer = &sent.peer;
+        if failure == Failure::Timeout {
+            self.sessions.timed_out(peer, now);
+        }
+        self.abort(sent, purpose, now);
+
         let publisher = purpose.publisher();
         let (reason, is_penalised) = match (failure, purpose) {
-            // Clock requests go to idle connections, which may have died unnoticed.
-            (_, Purpose::Clock) => return,
+            (Failure::TooLarge, _) => (Reason::TooLarge, true),
+            // These go to idle connections, which may have died unnoticed.
+            (_, Purpose::Clock | Purpose::Greeting) => return,
             // Firewalls break streams.
             (Failure::Broken, _) => (Reason::UnexpectedResponse, false),
-            // Our own link may be too slow for a full frame, so don't penalise a member's node.
-            (Failure::Timeout, Purpose::Batch(_)) => {
-                (Reason::Timeout, self.owners.of(peer).next().is_none())
-            }
-            (Failure::Timeout, _) => (Reason::Timeout, true),
-            (Failure::TooLarge, _) => (Reason::TooLarge, true),
+            // The line may be at fault, even our own.
+            (Failure::Timeout, _) => (Reason::Timeout, self.owners.of(peer).next().is_none()),
         };
 
         if is_penalised {
@@ -152,41 +158,42 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Releases the resources of an unsuccessful request and schedules any retry.
-    fn abort(&mut self, sent: &Sent<P>, purpose: &Purpose, cause: Abort) {
+    /// Releases the resources of an unsuccessful request, and schedules the next try for
+    /// `not_before` or later.
+    fn abort(&mut self, sent: &Sent<P>, purpose: &Purpose, not_before: u64) {
         let peer = &sent.peer;
-        let now = self.now.millis;
-        if !matches!(purpose, Purpose::Clock | Purpose::Inquiry(_)) {
-            self.syncing.failed(peer);
+        self.pulls.window.ended(sent.id, sent.late_at());
+        match purpose {
+            Purpose::Greeting => self.greeting_failed(peer, not_before),
+            Purpose::List(_) => self.list_failed(peer, not_before),
+            Purpose::Delta(delta) => {
+                self.end_pull(delta.publisher);
+                self.pull_failed(peer, delta.publisher, self.pace_of(peer), not_before);
+            }
+            Purpose::Batch(batch) => self.batch_failed(sent, batch, not_before),
+            Purpose::Loser { head, .. } => {
+                let need = Need::Loser(head.digest());
+                self.retry(peer, need, self.pace_of(peer), not_before);
+            }
+            Purpose::Inquiry(need) => self.inquiry_failed(peer, *need, not_before),
+            Purpose::Clock => {}
         }
+    }
 
-        match (purpose, cause) {
-            (Purpose::Reconcile(_), Abort::Invalid) => self.back_off(peer),
-            (Purpose::Reconcile(_), Abort::Failed(failure)) => {
-                // A broken stream usually means a lost connection. Use a fixed delay, because
-                // exponential back-off would block a peer for minutes after a few restarts.
-                if failure == Failure::Broken {
-                    self.backoff.defer(peer, now + BROKEN_MS);
-                } else {
-                    self.back_off(peer);
-                }
-                self.notify(peer);
+    /// Like [`Self::abort`], for a response that was refused for `reason`.
+    fn abort_invalid(&mut self, sent: &Sent<P>, purpose: &Purpose, reason: Reason) {
+        let now = self.now.millis;
+        match purpose {
+            Purpose::Greeting => self.greeting_rejected(&sent.peer),
+            Purpose::Delta(delta) if reason == Reason::UnknownVersion => {
+                self.end_pull(delta.publisher);
+                self.pull_failed(&sent.peer, delta.publisher, Pace::RARELY, now);
             }
-            (Purpose::Identity(publisher) | Purpose::Delta(DeltaPull { publisher, .. }), _) => {
-                self.fetches.failed(publisher, now);
-                if cause == Abort::Failed(Failure::Timeout) {
-                    self.fetch_from_members(*publisher, Some(peer));
-                }
+            Purpose::Inquiry(Need::Charter) => {
+                self.pause_charter_requests(&sent.peer);
+                self.abort(sent, purpose, now);
             }
-            (Purpose::Batch(batch), _) => {
-                // An invalid frame has already ended the batch.
-                if cause != Abort::Invalid {
-                    self.fetches.end_batch(sent, batch);
-                }
-                self.fetches.batch_failed(sent, batch, now);
-            }
-            (Purpose::Charter(queue), Abort::Invalid) => self.charters.pause(*queue, now),
-            _ => {}
+            _ => self.abort(sent, purpose, now),
         }
     }
 }

@@ -4,21 +4,20 @@ use rand_core::Rng;
 
 use super::{Engine, Startup};
 use crate::Output;
-use crate::limits::{CAUGHT_UP_MS_MAX, RECONCILE_PEERS};
-use crate::reconcile::ReconcileStep;
+use crate::limits::{CAUGHT_UP_MS_MAX, CLOCKS_PER_ROUND, ROUND_MS};
+use crate::need::Need;
 
 impl<P: Clone + Ord> Engine<P> {
     /// Sends all requests that are ready.
     pub(super) fn pump(&mut self) {
-        self.finish_startup();
-        self.offer_losers();
-        self.start_reconciles();
-        self.start_charter_requests();
+        // A finished comparison can end needs, and a new pull can postpone the news.
+        self.start_lists();
+        self.start_pulls();
+        self.start_greetings();
         self.start_clocks();
         self.start_inquiries();
-        self.start_unknown_identities();
-        self.start_fetches();
-        self.start_loser_pull();
+        self.dial_for_handbacks();
+        self.finish_startup();
     }
 
     /// Records a completed reconciliation. The first one moves startup to its next phase.
@@ -36,9 +35,11 @@ impl<P: Clone + Ord> Engine<P> {
         let Startup::Pulling(deadline) = self.startup else {
             return;
         };
-        let is_pulling = self
-            .own()
-            .is_some_and(|own| self.fetches.target(&own).is_some());
+        let is_pulling = self.own().is_some_and(|own| {
+            let mut neighbours = self.neighbours.values();
+            self.awaited.contains_key(&own)
+                || neighbours.any(|neighbour| neighbour.retries.get(Need::Catalog(own)).is_some())
+        });
         if !is_pulling || deadline <= self.now.millis {
             self.startup = Startup::Done;
             if self.own().is_some() {
@@ -52,51 +53,37 @@ impl<P: Clone + Ord> Engine<P> {
             .is_some_and(|own| self.admission.members().eq([own]))
     }
 
-    /// Handles timeouts and starts a reconciliation round if one is due.
+    /// Handles timeouts, and starts a round if one is due.
     pub(super) fn expire(&mut self) {
         let now = self.now.millis;
         self.expire_requests();
-        self.run_fallbacks();
         self.relay_due();
         for publisher in self.parked_requests.overdue(now) {
             self.serve_parked(&publisher);
         }
 
-        if self
-            .reconciles
-            .is_round_due(now, self.config.reconcile_every_ms)
-        {
-            self.plan_round();
-            self.unknown_identities.begin_round();
+        if self.next_round <= now {
+            self.next_round = now + self.config.reconcile_every_ms.max(ROUND_MS);
+            self.plan_clocks();
+            self.dial_followed();
         }
-
-        self.plan_catch_up();
-        self.announce_self();
     }
 
-    /// Schedules reconciliation with a few random peers, so that no single peer can withhold
-    /// updates.
-    fn plan_round(&mut self) {
-        let mut peers: Vec<P> = self.sessions.peers().cloned().collect();
-        for _ in 0..RECONCILE_PEERS.min(peers.len()) {
-            let index = self.entropy.next_u64() % peers.len() as u64;
-            let peer = peers.swap_remove(usize::try_from(index).unwrap_or_default());
-            self.reconciles.plan(&peer, ReconcileStep::Greet);
-            self.clocks.plan(&peer);
+    /// Schedules clock requests to a few random peers.
+    fn plan_clocks(&mut self) {
+        let mut peers = self.peers();
+        for _ in 0..CLOCKS_PER_ROUND.min(peers.len()) {
+            let index = self.entropy.next_u32() as usize % peers.len();
+            self.clocks.plan(&peers.swap_remove(index));
         }
-        self.reconcile_with_followed();
     }
 
-    /// Reconciles with the publishers whose entries are in use on this node, dialling them if
-    /// necessary.
+    /// Dials the publishers whose entries are in use on this node.
     ///
     /// Asking the publisher directly ensures that other peers cannot hide the recall of an entry.
-    pub(super) fn reconcile_with_followed(&mut self) {
+    pub(super) fn dial_followed(&mut self) {
         for peer in self.followed.round() {
-            if self.sessions.is_connected(&peer) {
-                self.reconciles.plan(&peer, ReconcileStep::Greet);
-            } else {
-                // The greeting follows once the connection is up.
+            if !self.neighbours.contains_key(&peer) {
                 self.out(Output::Connect { peer });
             }
         }

@@ -1,16 +1,15 @@
 //! Serves inbound requests.
 
 use kreisnetz_catalog::Membership;
-use kreisnetz_catalog::{FrontierItem, Rank, Since};
+use kreisnetz_catalog::{FrontierItem, Rank, Ranked, Since};
 use kreisnetz_identity::PublisherId;
 
 use super::Engine;
 use crate::limits::PLAIN_LIST_MAX;
 use crate::message::{Access, MessageError};
-use crate::reconcile::ReconcileStep;
 use crate::serve::ResponseFrames;
 use crate::session::Allowance;
-use crate::{Buckets, Hello, Output, Reason, Request, Response, StoreRead, StreamToken};
+use crate::{Buckets, Output, Reason, Request, Response, StoreRead, StreamToken};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Handles an inbound request. Every stream gets a response, even if the request is refused.
@@ -32,16 +31,7 @@ impl<P: Clone + Ord> Engine<P> {
                 self.serve(peer, stream, request)
             }
             Allowance::Granted => self.respond(stream, ResponseFrames::absent()),
-            Allowance::Busy(millis) => {
-                self.respond(stream, ResponseFrames::busy(millis));
-                // A peer that restarts often will exceed its rate limit. Its updates should still
-                // not have to wait for its next greeting.
-                if matches!(request, Request::Hello(_))
-                    && self.sessions.allow_reverse_sync(peer, self.now.millis)
-                {
-                    self.reconciles.plan(peer, ReconcileStep::List);
-                }
-            }
+            Allowance::Busy(millis) => self.respond(stream, ResponseFrames::busy(millis)),
             Allowance::Abuse(millis) => {
                 self.refused(peer, None, Reason::Quota);
                 self.respond(stream, ResponseFrames::busy(millis));
@@ -86,8 +76,8 @@ impl<P: Clone + Ord> Engine<P> {
                 self.respond(stream, vec![frame.encode()]);
             }
             Request::Offer(head) => {
-                self.respond(stream, vec![Response::End.encode()]);
-                self.offered(peer, &head);
+                let response = self.offered(peer, &head);
+                self.respond(stream, vec![response.encode()]);
             }
             Request::Loser { publisher, .. } if self.is_hidden(&publisher) => {
                 self.respond(stream, ResponseFrames::absent())
@@ -111,38 +101,6 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Responds to a handshake, and starts a reconciliation if the peer's catalogs differ from
-    /// ours.
-    fn handle_hello(&mut self, peer: &P, stream: StreamToken, hello: &Hello) {
-        let ours = self.hello();
-        if hello.network != ours.network {
-            self.refused(peer, None, Reason::WrongNetwork);
-            return self.respond(stream, ResponseFrames::absent());
-        }
-
-        self.to_notify.remove(peer);
-        self.compare_charter(peer, hello);
-
-        let is_equal = hello.fingerprint == ours.fingerprint;
-        let rest = if is_equal {
-            vec![Response::End.encode()]
-        } else if self.is_long() {
-            ResponseFrames::fingerprints(self.knowledge.frontier.fingerprints())
-        } else {
-            ResponseFrames::frontier(&self.items(None))
-        };
-
-        let mut frames = vec![Response::Hello(ours).encode()];
-        frames.extend(rest);
-        self.respond(stream, frames);
-
-        if is_equal {
-            self.record_comparison();
-        } else {
-            self.reconciles.plan(peer, ReconcileStep::List);
-        }
-    }
-
     /// Serves a request for catalog changes.
     ///
     /// If we are still fetching that catalog ourselves, the response may be delayed until the fetch
@@ -156,13 +114,13 @@ impl<P: Clone + Ord> Engine<P> {
         since: Option<Rank>,
     ) {
         let held = self.held(&publisher);
-        let is_fetching = self
-            .fetches
-            .target(&publisher)
-            .is_some_and(|target| Some(target) > since)
-            && self.fetches.active_source(&publisher) != Some(peer);
+        let awaited = self.awaited.get(&publisher);
+        let is_fetching = awaited.is_some_and(|awaited| Some(awaited.head.rank()) > since)
+            || self.pulls.is_active(&publisher);
+        let running = self.pulls.running(&publisher);
+        let is_our_source = running.is_some_and(|running| running.sent.peer == *peer);
 
-        let must_wait = held <= since && is_fetching;
+        let must_wait = held <= since && is_fetching && !is_our_source;
         let is_parked = must_wait
             && self
                 .parked_requests

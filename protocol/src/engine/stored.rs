@@ -1,80 +1,129 @@
 //! Handles the store's result for a pulled catalog.
 
-use kreisnetz_catalog::{Head, Ranked};
-use kreisnetz_identity::{PublisherId, Verified};
+use std::sync::Arc;
+
+use kreisnetz_catalog::{Head, Ranked, Since};
+use kreisnetz_identity::{Class, PublisherId, Verified};
 
 use super::Engine;
+use crate::backoff::Pace;
 use crate::input::StoreOutcome;
+use crate::limits::{CATCH_UP_AFTER, PARKED_MS_MAX};
+use crate::pulls::{Mode, Storing};
 use crate::{Notice, Output, Reason};
 
 impl<P: Clone + Ord> Engine<P> {
     pub(super) fn stored(&mut self, publisher: PublisherId, outcome: StoreOutcome) {
         self.schedule_relay(&publisher, &outcome);
-        match outcome {
-            StoreOutcome::Stored(head) => self.catalog_stored(publisher, head, false),
-            StoreOutcome::Repaired(head) => self.catalog_stored(publisher, head, true),
-            StoreOutcome::Superseded => self.cancel_fetch(&publisher),
-            StoreOutcome::RootMismatch => self.verification_failed(publisher, false),
-            StoreOutcome::BadCatalog => self.verification_failed(publisher, true),
-            StoreOutcome::Incomplete | StoreOutcome::Failed => {
-                self.fetches.not_stored(&publisher, self.now.millis);
+        let storing = self.pulls.take_storing(&publisher);
+        let entry_bytes = storing.as_ref().map_or(0, |storing| storing.entry_bytes);
+        if storing.is_some() {
+            self.end_pull(publisher);
+        }
+
+        match (outcome, storing) {
+            (StoreOutcome::Stored(head), _) => self.catalog_stored(head, entry_bytes),
+            (StoreOutcome::Repaired(head), _) => {
+                self.announce(&head);
+                self.catalog_stored(head, entry_bytes);
             }
+            (outcome, Some(storing)) => self.not_stored(publisher, &storing, &outcome),
+            (_, None) => {}
         }
         self.relay_due();
     }
 
-    /// Counts `bytes` against the publisher's daily download quota.
-    ///
-    /// Call this only after verifying the catalog, so that forged data cannot use up the quota.
-    pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
+    fn catalog_stored(&mut self, head: Verified<Head>, entry_bytes: u64) {
+        let now = self.now.millis;
         let publisher = head.publisher;
-        if self
-            .intake
-            .charge(publisher, head.epoch, bytes, self.now.millis)
-        {
-            self.out(Output::Notice(Notice::QuotaExhausted { publisher }));
-        }
-    }
-
-    fn catalog_stored(
-        &mut self,
-        publisher: PublisherId,
-        head: Verified<Head>,
-        is_locally_signed: bool,
-    ) {
-        self.count_intake(&head, self.fetches.storing_bytes(&publisher));
-        let (announce, redundant) = self.fetches.stored(&publisher, head.rank());
-        if let Some(request) = redundant {
-            self.cancel(request);
-        }
-
+        self.count_intake(&head, entry_bytes);
         self.out(Output::Notice(Notice::Replicated {
             publisher,
             seq: head.seq,
         }));
 
-        let may_announce = self.knowledge.head(&publisher).is_some() || self.first_catalog_stored();
-        if is_locally_signed || (announce && may_announce && self.is_member(&publisher)) {
-            self.announce(&head);
+        // Neighbours that asked for a relayed head are still waiting for it.
+        let is_relayed = self.awaited.get(&publisher).is_some_and(|awaited| {
+            let is_recent = |at| now < at + PARKED_MS_MAX;
+            awaited.head.rank() >= head.rank() && awaited.relayed_at.is_some_and(is_recent)
+        });
+        // In a new network, the regular greetings let each list and batch carry many catalogs.
+        let missing = self.member_count.saturating_sub(self.frontier().len());
+        let is_catching_up = self.held(&publisher).is_none() && missing > CATCH_UP_AFTER;
+        if !is_relayed && !is_catching_up {
+            self.plan_news(now);
         }
 
+        self.stored_since_view.insert(publisher);
         self.advance(head);
-        // Gossip does not redeliver messages, so neighbours can only learn of this head by
-        // reconciling.
-        if self.announced_too_early.remove(&publisher).is_some() {
-            self.greet_all();
+    }
+
+    /// Records the head of a stored catalog, and serves the requests that wait for it.
+    pub(super) fn advance(&mut self, head: Verified<Head>) {
+        let publisher = head.publisher;
+        let awaited = self.awaited.get(&publisher);
+        if awaited.is_some_and(|awaited| awaited.head.rank() <= head.rank()) {
+            self.awaited.remove(&publisher);
+        }
+
+        let is_listed = self.is_member(&publisher) || self.own() == Some(publisher);
+        if self.knowledge.hold(Arc::new(head), is_listed) {
+            self.start_afresh(publisher);
+        }
+        self.serve_parked(&publisher);
+    }
+
+    fn not_stored(&mut self, publisher: PublisherId, storing: &Storing<P>, outcome: &StoreOutcome) {
+        let now = self.now.millis;
+        let peer = &storing.peer;
+        // A small bogus message must not trigger a full download.
+        let mode = if storing.is_small {
+            Mode::Alone
+        } else {
+            Mode::Full
+        };
+
+        match outcome {
+            StoreOutcome::RootMismatch | StoreOutcome::BadCatalog => {
+                self.pulls.require(publisher, mode);
+                self.pull_failed(peer, publisher, self.pace_of(peer), now);
+                // A delta that does not fit proves nothing, because our copy may have forked.
+                if storing.since == Since::Start || matches!(outcome, StoreOutcome::BadCatalog) {
+                    self.refused(peer, Some(publisher), Reason::BadCatalog);
+                }
+            }
+            StoreOutcome::Incomplete => {
+                self.pulls.require(publisher, mode);
+                self.pull_failed(peer, publisher, Pace::UNSTORABLE, now);
+            }
+            StoreOutcome::Failed => self.pulls.store_failed(publisher, now),
+            // The next view brings the head that the store prefers, and so ends the need.
+            StoreOutcome::Superseded | StoreOutcome::Stored(_) | StoreOutcome::Repaired(_) => {
+                self.pull_failed(peer, publisher, Pace::RARELY, now);
+            }
         }
     }
 
-    /// Handles a catalog that failed verification.
+    /// Returns when the quotas of its publisher allow the catalog of `head` to be fetched.
+    pub(super) fn available_at(&mut self, head: &Head) -> u64 {
+        let class = self.class(&head.publisher);
+        self.intake.available_at(head, class, self.now.millis)
+    }
+
+    /// Counts a catalog with `bytes` of new entries against its publisher's quotas.
     ///
-    /// The sender is penalised only if it sent the full catalog, or if `is_certain` says that it is
-    /// at fault. A failed delta alone proves nothing, because our copy may have forked.
-    fn verification_failed(&mut self, publisher: PublisherId, is_certain: bool) {
-        if let Some((peer, was_full)) = self.fetches.not_stored(&publisher, self.now.millis)
-            && (was_full || is_certain)
-        {
-            self.refused(&peer, Some(publisher), Reason::BadCatalog);
+    /// Call this only after verifying the catalog, so that forged data cannot use up the quotas.
+    pub(super) fn count_intake(&mut self, head: &Head, bytes: u64) {
+        let publisher = head.publisher;
+        let class = self.class(&publisher);
+        let now = self.now.millis;
+        if self.intake.charge(publisher, class, head.epoch, bytes, now) {
+            self.out(Output::Notice(Notice::QuotaExhausted { publisher }));
         }
+    }
+
+    pub(super) fn class(&self, publisher: &PublisherId) -> Class {
+        let identity = self.identity(publisher);
+        identity.map_or(Class::Municipality, |identity| identity.class())
     }
 }

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use kreisnetz_catalog::{Admission, Head};
+use kreisnetz_catalog::{Admission, FrontierItem, Head, fingerprint};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Moment, Output, Reason, Request, Response, StoreOutcome,
-    StreamToken, Verdict,
+    Config, Engine, Hello, Input, Knowledge, Moment, Output, Reason, Request, RequestId, Response,
+    ResponseFrames, StoreOutcome, StreamToken, Verdict, View,
 };
 use kreisnetz_testkit::{County, START, network, put};
 
@@ -30,9 +30,10 @@ pub(crate) fn engine_of(county: &County) -> Engine<usize> {
         [UELZEN, COESFELD, LOERRACH].map(|number| County::new(number).identity().clone());
     Engine::new(
         Config::new(network(), Some(county.signer.delegation().clone()), 1),
-        Arc::new(admission(0..3)),
-        Knowledge::new(network(), identities, [], []),
-        Vec::new(),
+        View::new(
+            Knowledge::new(network(), identities, [], []),
+            Arc::new(admission(0..3)),
+        ),
         moment(0),
     )
 }
@@ -103,6 +104,84 @@ pub(crate) fn connect(engine: &mut Engine<usize>, peer: usize) {
     );
 }
 
+/// Sends the engine a view of what it holds and of its members, after `change` has completed it.
+pub(crate) fn update(
+    engine: &mut Engine<usize>,
+    change: impl FnOnce(&mut View<usize>),
+) -> Vec<Output<usize>> {
+    let mut view = View::new(engine.knowledge().clone(), engine.sync_status().admission);
+    change(&mut view);
+    outputs(engine, Input::View(Box::new(view)))
+}
+
+/// Stores a catalog that did not come from a peer.
+pub(crate) fn import(engine: &mut Engine<usize>, head: &Verified<Head>) -> Vec<Output<usize>> {
+    let identities = engine.identity(&head.publisher).cloned();
+    let knowledge = Knowledge::new(network(), identities, [Arc::new(head.clone())], []);
+    update(engine, |view| view.knowledge = knowledge)
+}
+
+/// Returns the greeting of a peer that lists `items`.
+pub(crate) fn hello_of(items: &[FrontierItem]) -> Hello {
+    Hello {
+        network: Hello::network_prefix(&network()),
+        fingerprint: fingerprint(items),
+        count: items.len() as u64,
+        charter: None,
+    }
+}
+
+/// Delivers the greeting of a peer that lists `items`.
+pub(crate) fn greet(
+    engine: &mut Engine<usize>,
+    peer: usize,
+    items: &[FrontierItem],
+) -> Vec<Output<usize>> {
+    let greeting = Input::Requested {
+        peer,
+        stream: StreamToken(1),
+        request: Request::Hello(hello_of(items)).encode(),
+    };
+    outputs(engine, greeting)
+}
+
+/// Lets `peer` greet the engine, and answers its request with the list `items`.
+pub(crate) fn list(
+    engine: &mut Engine<usize>,
+    peer: usize,
+    items: &[FrontierItem],
+) -> Vec<Output<usize>> {
+    let asked = greet(engine, peer, items);
+    let (_, request) = find(&asked, |request| *request == Request::Frontier).expect("a list");
+    let frames = ResponseFrames::frontier(items).into_iter();
+    frames
+        .flat_map(|frame| outputs(engine, Input::Received { request, frame }))
+        .collect()
+}
+
+/// Returns the peer and the ID of the first request that `is_wanted`.
+pub(crate) fn find(
+    outputs: &[Output<usize>],
+    is_wanted: impl Fn(&Request) -> bool,
+) -> Option<(usize, RequestId)> {
+    outputs.iter().find_map(|output| match output {
+        Output::Request {
+            peer,
+            request,
+            bytes,
+        } if is_wanted(&Request::decode(bytes).unwrap()) => Some((*peer, *request)),
+        _ => None,
+    })
+}
+
+/// Returns the peers that are greeted.
+pub(crate) fn greeted(outputs: &[Output<usize>]) -> Vec<usize> {
+    let all = requests(outputs).into_iter();
+    all.filter(|(_, request)| matches!(request, Request::Hello(_)))
+        .map(|(peer, _)| peer)
+        .collect()
+}
+
 fn first_head(county: &mut County) -> Verified<Head> {
     county.publish(vec![put("kuubu", "kuubu")])
 }
@@ -137,14 +216,14 @@ fn duplicate_announcements_cause_only_one_download() {
 fn no_catalog_is_requested_while_fetching_is_paused() {
     let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
     connect(&mut engine, COESFELD);
-    outputs(&mut engine, Input::Intake { is_open: false });
+    update(&mut engine, |view| view.is_intake_open = false);
     let (verdict, all) = gossip(&mut engine, COESFELD, first_head(&mut coesfeld).bytes());
     assert_eq!(
         (verdict, requests(&all)),
         (Verdict::Accept, vec![]),
         "the head is still relayed"
     );
-    let resumed = outputs(&mut engine, Input::Intake { is_open: true });
+    let resumed = update(&mut engine, |view| view.is_intake_open = true);
     assert_eq!(
         requests(&resumed),
         [(
@@ -180,9 +259,7 @@ fn rejects_gossip_from_another_network() {
     let head = first_head(&mut coesfeld);
     let mut elsewhere: Engine<usize> = Engine::new(
         Config::new(other, None, 1),
-        Arc::new(admission(0..3)),
-        Knowledge::empty(other),
-        Vec::new(),
+        View::new(Knowledge::empty(other), Arc::new(admission(0..3))),
         moment(0),
     );
     let all = outputs(
@@ -410,15 +487,13 @@ fn holding(count: usize) -> Engine<usize> {
     );
     Engine::new(
         Config::new(network(), None, 1),
-        Arc::new(admission),
-        knowledge,
-        Vec::new(),
+        View::new(knowledge, Arc::new(admission)),
         moment(0),
     )
 }
 
 #[test]
-fn large_networks_reconcile_in_two_round_trips() {
+fn large_networks_exchange_only_the_bucket_that_differs() {
     const COUNT: usize = 620;
     let mut ahead = holding(COUNT);
     let mut behind = holding(COUNT);
@@ -471,9 +546,9 @@ fn large_networks_reconcile_in_two_round_trips() {
             })
             .collect();
     }
-    assert_eq!(trips, 2, "{asked:?}");
+    assert_eq!(trips, 3, "{asked:?}");
     assert!(
-        matches!(asked[..], [Request::Hello(_), Request::Lists(buckets), Request::Delta { .. }] if buckets.count() == 1),
+        matches!(asked[..], [Request::Hello(_), Request::Fingerprints, Request::Lists(buckets), Request::Delta { .. }] if buckets.count() == 1),
         "{asked:?}"
     );
     assert!(
@@ -484,35 +559,19 @@ fn large_networks_reconcile_in_two_round_trips() {
 }
 
 #[test]
-fn catalog_import_completes_pending_fetch() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
-    let head = first_head(&mut coesfeld);
+fn catalog_import_ends_the_need() {
+    let mut engine = uelzen();
+    connect(&mut engine, LOERRACH);
+    let head = first_head(&mut coesfeld());
     gossip(&mut engine, LOERRACH, head.bytes());
+    assert_eq!(engine.lag(), 1);
+
+    import(&mut engine, &head);
     assert_eq!(
-        engine.lag(),
-        1,
-        "nobody is connected, so the catalog is waited for"
-    );
-    let announced = |outputs: Vec<Output<usize>>| {
-        outputs
-            .iter()
-            .filter(|output| matches!(output, Output::Announce { .. }))
-            .count()
-    };
-    assert_eq!(
-        announced(outputs(&mut engine, Input::Imported { head: head.clone() })),
-        1
-    );
-    assert_eq!(
-        engine.frontier().position(&coesfeld.publisher()),
+        engine.frontier().position(&head.publisher),
         Some(head.position())
     );
-    assert_eq!(engine.lag(), 0, "the wanted catalog is stored");
-    assert_eq!(
-        announced(outputs(&mut engine, Input::Imported { head })),
-        0,
-        "a duplicate head is ignored"
-    );
+    assert_eq!(engine.lag(), 0);
 }
 
 /// Returns an engine that a peer has asked for a catalog it is still fetching. Also returns that
@@ -565,7 +624,7 @@ fn pending_request_is_answered_when_catalog_arrives() {
 #[test]
 fn importing_a_catalog_answers_pending_requests() {
     let (mut engine, head) = asked_too_early();
-    let all = outputs(&mut engine, Input::Imported { head });
+    let all = import(&mut engine, &head);
     assert!(
         all.iter().any(|output| matches!(
             output,
@@ -609,124 +668,45 @@ fn deferred_request_times_out_with_not_found() {
     assert!(all.iter().any(|output| matches!(output, Output::Respond { stream: StreamToken(9), frames } if absent(frames))), "{all:?}");
 }
 
-/// Returns the input that tells an engine to follow `publisher`, whose node is `peer`.
-fn following(publisher: PublisherId, peer: usize) -> Input<usize> {
-    Input::Followed {
-        nodes: BTreeMap::from([(publisher, BTreeSet::from([peer]))]),
-    }
-}
-
-/// Answers each handshake in `sent`, acting as a peer that has the same catalogs.
-fn answer_in_step(engine: &mut Engine<usize>, now: u64, sent: &[Output<usize>]) {
-    for output in sent {
-        let Output::Request { request, bytes, .. } = output else {
-            continue;
-        };
-        let answer = outputs(
-            &mut uelzen(),
-            Input::Requested {
-                peer: 0,
-                stream: StreamToken(1),
-                request: bytes.clone(),
-            },
-        );
-        let Some(Output::Respond { frames, .. }) = answer.first() else {
-            panic!("an answer: {answer:?}")
-        };
-        for frame in frames {
-            outputs_at(
-                engine,
-                now,
-                Input::Received {
-                    request: *request,
-                    frame: frame.clone(),
-                },
-            );
-        }
-    }
+/// Makes an engine follow `publisher`, whose node is `peer`.
+fn follow(view: &mut View<usize>, publisher: PublisherId, peer: usize) {
+    view.followed = BTreeMap::from([(publisher, BTreeSet::from([peer]))]);
 }
 
 #[test]
-fn always_syncs_with_publishers_it_follows() {
+fn dials_followed_publishers_in_every_round() {
+    let dials =
+        |outputs: Vec<Output<usize>>| matches!(outputs[..], [Output::Connect { peer: COESFELD }]);
     let mut engine = uelzen();
-    let others = 10..40;
-    for peer in others.clone() {
-        connect(&mut engine, peer);
-    }
-    let outputs_seen = outputs(&mut engine, following(coesfeld().publisher(), COESFELD));
-    assert!(
-        outputs_seen
-            .iter()
-            .any(|output| matches!(output, Output::Connect { peer: COESFELD })),
-        "it is not connected yet: {outputs_seen:?}"
-    );
-    outputs(
-        &mut engine,
-        Input::Connected {
-            peer: COESFELD,
-            outbound: false,
-        },
-    );
+    let publisher = coesfeld().publisher();
+    assert!(dials(update(&mut engine, |view| follow(
+        view, publisher, COESFELD
+    ))));
+
     for round in 1..=5 {
-        let now = round * (kreisnetz_protocol::limits::RECONCILE_EVERY_MS + 1);
-        let sent = outputs_at(&mut engine, now, Input::DeadlineReached);
-        let asked = requests(&sent);
-        let greets = |wanted: usize| {
-            asked
-                .iter()
-                .any(|(peer, request)| *peer == wanted && matches!(request, Request::Hello(_)))
-        };
-        assert!(greets(COESFELD), "round {round}: {asked:?}");
-        assert!(
-            others.clone().filter(|peer| greets(*peer)).count() < others.len(),
-            "other peers are still sampled"
-        );
-        answer_in_step(&mut engine, now, &sent);
+        let now = round * kreisnetz_protocol::limits::ROUND_MS;
+        assert!(dials(outputs_at(&mut engine, now, Input::DeadlineReached)));
     }
 }
 
 #[test]
 fn prioritises_catalogs_of_followed_publishers() {
-    let mut engine = uelzen();
-    connect(&mut engine, 9);
-    let (mut coesfeld, mut loerrach) = (coesfeld(), County::new(LOERRACH));
-    // Both catalogs are queued for the same peer. Only one is requested until its size is known.
-    let heads = [
-        coesfeld.publish(vec![put("kuubu", "a")]),
-        loerrach.publish(vec![put("bus", "b")]),
-    ];
-    let mut engine_without = uelzen();
-    connect(&mut engine_without, 9);
-    let order = |engine: &mut Engine<usize>| {
-        let busy: Vec<_> = heads
-            .iter()
-            .flat_map(|head| gossip(engine, 8, head.bytes()).1)
-            .collect();
-        assert!(requests(&busy).is_empty(), "their source is not connected");
-        let asked = requests(&outputs(
-            engine,
-            Input::Connected {
-                peer: 8,
-                outbound: false,
-            },
-        ));
-        asked
-            .into_iter()
-            .filter_map(|(_, request)| {
-                if let Request::Delta { publisher, .. } = request {
-                    Some(publisher)
-                } else {
-                    None
-                }
-            })
-            .collect::<Vec<_>>()
-    };
-    let followed = heads.iter().map(|head| head.publisher).max().unwrap();
-    outputs(&mut engine, following(followed, COESFELD));
-    assert_eq!(order(&mut engine).first(), Some(&followed));
-    assert_ne!(
-        order(&mut engine_without).first(),
-        Some(&followed),
-        "the lower id is first otherwise"
-    );
+    let heads = [COESFELD, LOERRACH].map(|number| first_head(&mut County::new(number)));
+    for followed in &heads {
+        let mut engine = uelzen();
+        connect(&mut engine, 9);
+        update(&mut engine, |view| view.is_intake_open = false);
+        for head in &heads {
+            gossip(&mut engine, 9, head.bytes());
+        }
+
+        let asked = update(&mut engine, |view| {
+            follow(view, followed.publisher, COESFELD)
+        });
+        let first = Request::Delta {
+            publisher: followed.publisher,
+            since: None,
+        };
+        assert_eq!(requests(&asked)[0], (9, first));
+    }
 }

@@ -4,10 +4,12 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::Chain;
 use kreisnetz_protocol::limits::{CHARTER_GUEST_PAUSE_MS, CHARTERS_PER_FRAME};
-use kreisnetz_protocol::{Engine, Hello, Input, Output, Request, RequestId, Response, StreamToken};
+use kreisnetz_protocol::{
+    Engine, Hello, Input, Output, Request, RequestId, Response, StreamToken, View,
+};
 use kreisnetz_testkit::{County, charter, network, numbered_key};
 
-use crate::behaviour::{connect, engine_of, outputs, outputs_at};
+use crate::behaviour::{connect, engine_of, outputs, outputs_at, update};
 
 fn founded() -> Chain {
     let founders = [0, 1, 2].map(|number| County::new(number).identity().clone());
@@ -30,17 +32,12 @@ fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
     let mut engines = [0, 1].map(|number| engine_of(&County::new(number)));
     let mut inputs = std::collections::VecDeque::new();
     for side in [0, 1] {
-        let (chain, peer, outbound) = (Arc::clone(&chains[side]), 1 - side, side == 0);
-        inputs.push_front((side, Input::CharterChanged { chain }));
-        outputs(
-            &mut engines[side],
-            Input::Connected {
-                peer,
-                outbound: false,
-            },
-        );
-        inputs.extend(outbound.then_some((side, Input::Unannounced)));
+        let chain = Arc::clone(&chains[side]);
+        update(&mut engines[side], |view| view.charter = Some(chain));
+        connect(&mut engines[side], 1 - side);
     }
+    inputs.push_back((0, Input::ReconcileNow { peer: 1 }));
+
     let (mut open, mut offences) = (Vec::new(), 0);
     while let Some((side, input)) = inputs.pop_front() {
         for output in outputs(&mut engines[side], input) {
@@ -65,7 +62,12 @@ fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
                 }
                 Output::StoreCharter { chain } => {
                     chains[side] = Arc::clone(&chain);
-                    inputs.push_back((side, Input::CharterChanged { chain }));
+                    let admission = engines[side].sync_status().admission;
+                    let view = View {
+                        charter: Some(chain),
+                        ..View::new(engines[side].knowledge().clone(), admission)
+                    };
+                    inputs.push_back((side, Input::View(Box::new(view))));
                 }
                 Output::Offence { .. } => offences += 1,
                 _ => {}
@@ -137,7 +139,7 @@ fn charter_request(outputs: &[Output<usize>]) -> Option<RequestId> {
 fn backs_off_after_receiving_an_invalid_charter() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
-    outputs(&mut engine, Input::CharterChanged { chain });
+    update(&mut engine, |view| view.charter = Some(chain));
     let request = charter_request(&greet(&mut engine, 7)).unwrap();
     let frame = Response::Charters(vec![amended(&founded(), "x", 1).bytes().to_vec()]).encode();
     outputs(&mut engine, Input::Received { request, frame });
@@ -150,9 +152,10 @@ fn backs_off_after_receiving_an_invalid_charter() {
 fn unsupported_charter_is_reported_only_from_members() {
     let mut engine = engine_of(&County::new(0));
     let chain = Arc::new(founded());
-    outputs(&mut engine, Input::CharterChanged { chain });
-    let owners = [(1, County::new(1).publisher())].into_iter().collect();
-    outputs(&mut engine, Input::OwnersChanged { owners });
+    update(&mut engine, |view| {
+        view.charter = Some(chain);
+        view.owners = [(1, County::new(1).publisher())].into_iter().collect();
+    });
     let mut version = founded().bytes().to_vec();
     let at = version
         .windows(3)

@@ -5,7 +5,7 @@ use kreisnetz_protocol::{
 };
 use kreisnetz_testkit::County;
 
-use crate::behaviour::{COESFELD, LOERRACH, UELZEN, engine_of, moment};
+use crate::behaviour::{COESFELD, LOERRACH, UELZEN, engine_of, moment, update};
 
 fn outputs(engine: &mut Engine<usize>, now: Moment, input: Input<usize>) -> Vec<Output<usize>> {
     engine.handle(now, input);
@@ -42,13 +42,6 @@ fn time_is_requested_only_from_network_members() {
     outputs(
         &mut uelzen,
         behind,
-        Input::OwnersChanged {
-            owners: NodeOwners::default(),
-        },
-    );
-    outputs(
-        &mut uelzen,
-        behind,
         Input::Connected {
             peer: COESFELD,
             outbound: false,
@@ -62,11 +55,7 @@ fn time_is_requested_only_from_network_members() {
             outbound: false,
         },
     );
-    let asked = clocks_asked(outputs(
-        &mut uelzen,
-        behind,
-        Input::OwnersChanged { owners },
-    ));
+    let asked = clocks_asked(update(&mut uelzen, |view| view.owners = owners));
     let [(COESFELD, request)] = asked[..] else {
         panic!("{asked:?}")
     };

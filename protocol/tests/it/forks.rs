@@ -2,15 +2,16 @@
 
 use kreisnetz_catalog::{Conflict, Head, Ranked, Since, parse_head};
 use kreisnetz_identity::Verified;
-use kreisnetz_protocol::limits::{OFFER_DIALS_MAX, OFFER_MS_MIN};
+use kreisnetz_protocol::limits::{OFFER_MS_MIN, RETRY_MS_MAX};
 use kreisnetz_protocol::{
-    DeltaFrames, Engine, Input, Output, Reason, Request, Response, StoreOutcome, StoreRead,
-    StreamToken, Verdict,
+    DeltaFrames, Engine, Failure, Input, Output, Reason, Request, Response, StoreOutcome,
+    StoreRead, StreamToken, Verdict,
 };
 use kreisnetz_testkit::{County, put};
 
 use crate::behaviour::{
-    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, outputs_at, requests, store,
+    COESFELD, LOERRACH, UELZEN, connect, engine_of, find, gossip, greeted, outputs, outputs_at,
+    requests, store, update,
 };
 
 pub(crate) type Outputs = Vec<Output<usize>>;
@@ -152,20 +153,25 @@ fn peers_learn_of_a_fork_when_syncing() {
             outbound: true,
         },
     );
-    let inquiry = exchange(&mut uelzen, &greeting, &mut loerrach);
+    let list = exchange(&mut uelzen, &greeting, &mut loerrach);
+    let inquiry = exchange(&mut uelzen, &list, &mut loerrach);
     exchange(&mut uelzen, &inquiry, &mut loerrach);
     assert!(uelzen.conflict(&loser.publisher()).is_some());
     assert!(uelzen.frontier().items().eq(loerrach.frontier().items()));
+}
+
+fn keep_loser(engine: &mut Engine<usize>, loser: &County) -> Outputs {
+    update(engine, |view| {
+        view.owners = [(COESFELD, loser.publisher())].into_iter().collect();
+        view.losers = vec![parse_head(head(loser).bytes()).unwrap()];
+    })
 }
 
 #[test]
 fn only_the_publisher_can_download_a_discarded_fork() {
     let [loser, winner] = clones();
     let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
-    let owners = [(COESFELD, publisher)].into_iter().collect();
-    outputs(&mut uelzen, Input::OwnersChanged { owners });
-    let heads = vec![parse_head(head(&loser).bytes()).unwrap()];
-    let kept = outputs(&mut uelzen, Input::Losers { heads });
+    let kept = keep_loser(&mut uelzen, &loser);
     assert!(matches!(kept[..], [Output::Connect { peer: COESFELD }]));
     let again = outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached);
     assert!(matches!(again[..], [Output::Connect { peer: COESFELD }]));
@@ -194,42 +200,36 @@ fn only_the_publisher_can_download_a_discarded_fork() {
 }
 
 #[test]
-fn fork_notification_has_a_retry_limit() {
+fn publisher_is_dialled_until_it_has_merged_its_fork() {
     let [loser, winner] = clones();
     let mut uelzen = holding(UELZEN, head(&winner));
-    let owners = [(COESFELD, loser.publisher())].into_iter().collect();
-    outputs(&mut uelzen, Input::OwnersChanged { owners });
-    outputs(
-        &mut uelzen,
-        Input::Losers {
-            heads: vec![parse_head(head(&loser).bytes()).unwrap()],
-        },
-    );
-    for _ in 0..OFFER_DIALS_MAX {
-        let offer = outputs(
-            &mut uelzen,
-            Input::Connected {
-                peer: COESFELD,
-                outbound: false,
-            },
-        );
-        let offer = offer.into_iter().filter(|output| {
-            matches!(
-                requests(std::slice::from_ref(output))[..],
-                [(_, Request::Offer(_))]
-            )
-        });
-        answer(&mut uelzen, &offer.collect(), vec![Response::End.encode()]);
+    keep_loser(&mut uelzen, &loser);
+
+    let busy = Response::Busy(OFFER_MS_MIN);
+    for (turn, response) in (1..).zip([&busy, &busy, &busy, &Response::End]) {
+        let connected = Input::Connected {
+            peer: COESFELD,
+            outbound: false,
+        };
+        let asked = outputs(&mut uelzen, connected);
+        let (_, request) = find(&asked, |request| matches!(request, Request::Offer(_))).unwrap();
+        let frame = response.encode();
+        outputs(&mut uelzen, Input::Received { request, frame });
         outputs(&mut uelzen, Input::Disconnected { peer: COESFELD });
+
+        let later = outputs_at(&mut uelzen, turn * OFFER_MS_MIN, Input::DeadlineReached);
+        let dials = matches!(later[..], [Output::Connect { peer: COESFELD }]);
+        assert_eq!(dials, *response != Response::End, "turn {turn}");
     }
-    assert!(outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached).is_empty());
 }
 
 /// Simulates a peer that offers the engine a fork of the engine's own catalog.
 fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> Outputs {
     connect(coesfeld, UELZEN);
     let offer = Request::Offer(head(loser).bytes().to_vec());
-    let Some(Output::Examine { peer, head }) = ask(coesfeld, UELZEN, &offer).pop() else {
+    let mut all = ask(coesfeld, UELZEN, &offer).into_iter();
+    let examine = all.find(|output| matches!(output, Output::Examine { .. }));
+    let Some(Output::Examine { peer, head }) = examine else {
         panic!("not examined")
     };
     outputs(
@@ -243,11 +243,58 @@ fn offered(coesfeld: &mut Engine<usize>, loser: &County, is_unmerged: bool) -> O
     )
 }
 
+/// Returns the response to a peer that offers `loser` again.
+fn response_to_offer(coesfeld: &mut Engine<usize>, loser: &County) -> Response {
+    let offer = Request::Offer(head(loser).bytes().to_vec());
+    let responses = ask(coesfeld, UELZEN, &offer).into_iter();
+    let mut frames = responses.filter_map(|output| match output {
+        Output::Respond { frames, .. } => Some(frames),
+        _ => None,
+    });
+    Response::decode(&frames.next().unwrap()[0]).unwrap()
+}
+
+#[test]
+fn merged_fork_is_acknowledged_and_not_pulled() {
+    let [loser, winner] = clones();
+    let mut coesfeld = holding(COESFELD, head(&winner));
+    assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
+    assert_eq!(response_to_offer(&mut coesfeld, &loser), Response::End);
+}
+
+#[test]
+fn fork_is_not_acknowledged_before_it_is_merged() {
+    let [loser, winner] = clones();
+    let mut coesfeld = holding(COESFELD, head(&winner));
+    let mut asked = offered(&mut coesfeld, &loser, true);
+
+    for attempt in 1..=3 {
+        let (_, request) =
+            find(&asked, |request| matches!(request, Request::Loser { .. })).unwrap();
+        let failure = Failure::Broken;
+        outputs(&mut coesfeld, Input::Failed { request, failure });
+        assert!(matches!(
+            response_to_offer(&mut coesfeld, &loser),
+            Response::Busy(_)
+        ));
+        asked = outputs_at(
+            &mut coesfeld,
+            attempt * RETRY_MS_MAX,
+            Input::DeadlineReached,
+        );
+        asked.retain(|output| greeted(std::slice::from_ref(output)).is_empty());
+    }
+
+    answer(&mut coesfeld, &asked, catalog_frames(&loser));
+    let outcome = StoreOutcome::Superseded;
+    outputs(&mut coesfeld, Input::Merged { outcome });
+    assert_eq!(response_to_offer(&mut coesfeld, &loser), Response::End);
+}
+
 #[test]
 fn announces_catalog_update_after_merging_a_fork() {
     let [loser, mut winner] = clones();
     let mut coesfeld = holding(COESFELD, head(&winner));
-    assert_eq!(requests(&offered(&mut coesfeld, &loser, false)), []);
     let asked = offered(&mut coesfeld, &loser, true);
     let pulled = answer(&mut coesfeld, &asked, catalog_frames(&loser));
     assert!(matches!(pulled[..], [Output::Merge { .. }]));
@@ -302,9 +349,9 @@ fn initial_sync_waits_until_local_catalog_is_stored() {
             outbound: true,
         },
     );
-    assert!(
-        !is_caught_up(&greeting) && !is_caught_up(&exchange(&mut coesfeld, &greeting, &mut uelzen))
-    );
+    let list = exchange(&mut coesfeld, &greeting, &mut uelzen);
+    let pull = exchange(&mut coesfeld, &list, &mut uelzen);
+    assert!(![greeting, list, pull].iter().any(is_caught_up));
     let outcome = StoreOutcome::Stored(head(&county).clone());
     assert!(is_caught_up(&outputs(
         &mut coesfeld,

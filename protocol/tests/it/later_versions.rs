@@ -5,14 +5,15 @@ use kreisnetz_catalog::{FrontierItem, Since};
 use kreisnetz_identity::{Digest, PublisherId, cose};
 use kreisnetz_protocol::{
     BatchPart, DeltaFrames, Engine, Input, Output, Reason, Request, Response, ResponseFrames,
-    SmallDelta, Verdict,
+    SmallDelta, Verdict, View,
 };
 use kreisnetz_testkit::{County, key, put};
 use serde::{Deserialize, Serialize};
 use serde_bytes::{ByteBuf, Bytes};
 
 use crate::behaviour::{
-    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, outputs_at, requests, store,
+    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, list, outputs_at, requests, store,
+    update,
 };
 use crate::forks::{answer, catalog_frames, offence};
 
@@ -43,7 +44,7 @@ fn uelzen() -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
     let owners = [(LOERRACH, County::new(LOERRACH).publisher())];
     let owners = owners.into_iter().collect();
-    outputs(&mut engine, Input::OwnersChanged { owners });
+    update(&mut engine, |view| view.owners = owners);
     connect(&mut engine, GUEST);
     connect(&mut engine, LOERRACH);
     engine
@@ -60,10 +61,9 @@ fn offer(
         rank: (1, 1, Digest::of(head)).into(),
         conflict: None,
     };
-    let mut items = Vec::from_iter(heads.iter().map(item));
+    let mut items = heads.iter().map(item).collect::<Vec<_>>();
     items.sort_unstable();
-    let asked = outputs(engine, Input::ReconcileNow { peer });
-    answer(engine, &asked, ResponseFrames::frontier(&items))
+    list(engine, peer, &items)
 }
 
 fn head_frame(head: &[u8]) -> Vec<Vec<u8>> {
@@ -90,12 +90,6 @@ fn ignores_unknown_gossip_unless_oversized() {
 }
 
 #[test]
-fn unreadable_gossip_from_member_triggers_reconciliation() {
-    let (_, all) = gossip(&mut uelzen(), LOERRACH, &later(1));
-    assert_eq!(requests(&all), [(LOERRACH, Request::Frontier)]);
-}
-
-#[test]
 fn unknown_frames_are_skipped() {
     let (mut engine, mut county) = (uelzen(), County::new(COESFELD));
     let head = county.publish(vec![put("kuubu", "kuubu")]);
@@ -113,7 +107,8 @@ fn unsupported_update_is_not_requested_again() {
     let asked = offer(&mut engine, GUEST, &offered);
     let all = answer(&mut engine, &asked, head_frame(&head));
     assert_eq!((offence(&all), engine.lag()), (None, 0));
-    assert_eq!(requests(&offer(&mut engine, GUEST, &offered)), []);
+    let later = outputs_at(&mut engine, 10_000, Input::DeadlineReached);
+    assert_eq!(requests(&later), []);
     assert_eq!(engine.left_out(), 0);
 
     assert_eq!(requests(&offer(&mut engine, LOERRACH, &offered)), []);
@@ -170,15 +165,18 @@ fn skips_unsupported_update_in_a_batch() {
 #[test]
 fn unsupported_identity_is_skipped_without_penalty() {
     let (mut engine, inception) = (uelzen(), later(65_000));
-    let wanted = || Input::IdentitiesWanted {
-        publishers: vec![Digest::of(&inception).into()],
+    let want = |view: &mut View<usize>| {
+        view.owners = [(LOERRACH, County::new(LOERRACH).publisher())]
+            .into_iter()
+            .collect();
+        view.wanted_identities = vec![Digest::of(&inception).into()];
     };
-    let asked = outputs(&mut engine, wanted());
+    let asked = update(&mut engine, want);
     let all = answer(&mut engine, &asked, ResponseFrames::identity(&inception));
     assert_eq!((offence(&all), engine.left_out()), (None, 1));
     assert_eq!(requests(&all), []);
-    assert_eq!(requests(&outputs(&mut engine, wanted())), []);
-    let publishers = Vec::new();
-    outputs(&mut engine, Input::IdentitiesWanted { publishers });
+    assert_eq!(requests(&update(&mut engine, want)), []);
+
+    update(&mut engine, |view| view.wanted_identities.clear());
     assert_eq!(engine.left_out(), 0);
 }

@@ -2,21 +2,26 @@
 
 use std::sync::Arc;
 
+use kreisnetz_catalog::FrontierItem;
 use kreisnetz_catalog::admission::{Policy, Register};
-use kreisnetz_protocol::limits::SELF_ANNOUNCE_MS_MAX;
-use kreisnetz_protocol::{Engine, Input, Reason, Request, StoreOutcome, Verdict};
-use kreisnetz_testkit::County;
+use kreisnetz_protocol::limits::{HOUR_MS, LATE_MS};
+use kreisnetz_protocol::{Engine, Input, Knowledge, Output, Reason, Request, Response, Verdict};
+use kreisnetz_testkit::{County, network};
 
 use crate::behaviour::{
-    COESFELD, UELZEN, admission, connect, engine_of, gossip, outputs, outputs_at, requests,
+    COESFELD, UELZEN, admission, connect, engine_of, find, gossip, import, list, outputs,
+    outputs_at, requests, store, update,
 };
+
+fn admit(engine: &mut Engine<usize>, members: std::ops::Range<usize>) -> Vec<Output<usize>> {
+    update(engine, |view| view.admission = Arc::new(admission(members)))
+}
 
 /// Returns an engine that stores the catalog of a former member.
 fn after_lapse(coesfeld: &County) -> Engine<usize> {
     let mut engine = engine_of(&County::new(UELZEN));
-    let (head, admission) = (coesfeld.head_at(1), Arc::new(admission([UELZEN])));
-    outputs(&mut engine, Input::Imported { head });
-    outputs(&mut engine, Input::AdmissionChanged { admission });
+    import(&mut engine, &coesfeld.head_at(1));
+    admit(&mut engine, UELZEN..COESFELD);
     connect(&mut engine, COESFELD);
     engine
 }
@@ -32,53 +37,85 @@ fn takes_no_heads_from_former_members() {
 }
 
 #[test]
-fn blocked_or_deleted_catalog_is_not_fetched() {
+fn blocked_catalog_is_not_fetched() {
     let coesfeld = County::new(COESFELD);
-    let publisher = coesfeld.publisher();
     let mut register = Register::default();
-    register.set_policy(Policy::default().blocking([publisher]));
-    let admission = Arc::new(register.admit());
-    for input in [
-        Input::AdmissionChanged { admission },
-        Input::CatalogDeleted { publisher },
-    ] {
-        let mut engine = after_lapse(&coesfeld);
-        outputs(&mut engine, input);
-        let (_, pulled) = gossip(&mut engine, COESFELD, coesfeld.head_at(2).bytes());
-        assert!(requests(&pulled).is_empty());
-    }
+    register.set_policy(Policy::default().blocking([coesfeld.publisher()]));
+    let mut engine = after_lapse(&coesfeld);
+    update(&mut engine, |view| {
+        view.admission = Arc::new(register.admit())
+    });
+
+    let (_, pulled) = gossip(&mut engine, COESFELD, coesfeld.head_at(2).bytes());
+    assert!(requests(&pulled).is_empty());
 }
 
 #[test]
-fn syncs_after_storing_catalog_of_new_member() {
-    let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
-    let members = |count| Input::AdmissionChanged {
-        admission: Arc::new(admission(0..count)),
-    };
-    outputs(&mut engine, members(1));
-    gossip(&mut engine, COESFELD, coesfeld.head_at(1).bytes());
-    outputs(&mut engine, members(2));
-    connect(&mut engine, 7);
-    let (publisher, outcome) = (
-        coesfeld.publisher(),
-        StoreOutcome::Stored(coesfeld.head_at(1)),
-    );
-    let stored = outputs(&mut engine, Input::Stored { publisher, outcome });
-    assert!(matches!(requests(&stored)[..], [(7, Request::Hello(_))]));
+fn deleted_catalog_is_fetched_again() {
+    let head = County::new(COESFELD).head_at(1);
+    let items = [FrontierItem::from_head(&head)];
+    let mut engine = engine_of(&County::new(UELZEN));
+    connect(&mut engine, COESFELD);
+    import(&mut engine, &head);
+    assert_eq!(requests(&list(&mut engine, COESFELD, &items)), []);
+
+    let asked = update(&mut engine, |view| {
+        view.knowledge = Knowledge::empty(network())
+    });
+    assert_eq!(requests(&asked), [(COESFELD, Request::Frontier)]);
+}
+
+#[test]
+fn lagging_view_does_not_undo_a_stored_catalog() {
+    let coesfeld = County::new(COESFELD);
+    let mut engine = engine_of(&County::new(UELZEN));
+    let lagging = engine.knowledge().clone();
+    store(&mut engine, &coesfeld.head_at(1));
+    update(&mut engine, |view| view.knowledge = lagging);
+    assert_eq!(engine.frontier().len(), 1);
 }
 
 #[test]
 fn fetches_announced_catalog_after_its_publisher_joins() {
-    let (mut engine, coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
-    let members = |count| Input::AdmissionChanged {
-        admission: Arc::new(admission(0..count)),
-    };
-    outputs(&mut engine, members(1));
+    let mut engine = engine_of(&County::new(UELZEN));
+    admit(&mut engine, 0..1);
     connect(&mut engine, COESFELD);
-    gossip(&mut engine, COESFELD, coesfeld.head_at(1).bytes());
-    let sent = requests(&outputs(&mut engine, members(2)));
-    let is_pull = |(_, request): &(usize, Request)| !matches!(request, Request::Hello(_));
-    assert!(sent.iter().any(is_pull), "{sent:?}");
+    gossip(
+        &mut engine,
+        COESFELD,
+        County::new(COESFELD).head_at(1).bytes(),
+    );
+
+    let sent = requests(&admit(&mut engine, 0..2));
+    assert!(matches!(sent[..], [(COESFELD, Request::Delta { .. })]));
+}
+
+#[test]
+fn absent_does_not_end_the_search_for_an_identity() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    connect(&mut engine, COESFELD);
+    let mut asked = update(&mut engine, |view| {
+        view.owners = [(COESFELD, County::new(COESFELD).publisher())]
+            .into_iter()
+            .collect();
+        view.wanted_identities = vec![County::new(40).publisher()];
+    });
+
+    let mut times = Vec::new();
+    let mut now = 0;
+    while now < 4 * HOUR_MS {
+        if let Some((_, request)) = find(&asked, |request| {
+            matches!(request, Request::Identity { .. })
+        }) {
+            times.push(now);
+            let frame = Response::Absent.encode();
+            outputs(&mut engine, Input::Received { request, frame });
+        }
+        now = engine.deadline();
+        asked = outputs_at(&mut engine, now, Input::DeadlineReached);
+    }
+    assert!(times[1] < LATE_MS, "{times:?}");
+    assert!(matches!(times[..], [.., before, last] if last - before == HOUR_MS));
 }
 
 #[test]
@@ -86,7 +123,7 @@ fn newcomer_applies_to_each_peer_that_it_dials() {
     let newcomer = County::new(UELZEN);
     let mut engine = engine_of(&newcomer);
     let admission = Arc::new(admission(COESFELD..3));
-    outputs(&mut engine, Input::AdmissionChanged { admission });
+    update(&mut engine, |view| view.admission = admission);
     // The first announcement is due before there is a peer.
     outputs(&mut engine, Input::DeadlineReached);
     let (peer, outbound) = (COESFELD, true);
@@ -99,24 +136,23 @@ fn newcomer_applies_to_each_peer_that_it_dials() {
 fn newcomer_repeats_a_lost_application_until_admitted() {
     let newcomer = County::new(UELZEN);
     let mut engine = engine_of(&newcomer);
-    let members = |first| Input::AdmissionChanged {
-        admission: Arc::new(admission(first..3)),
-    };
-    outputs(&mut engine, members(COESFELD));
+    admit(&mut engine, COESFELD..3);
     connect(&mut engine, COESFELD);
     let inception = newcomer.identity().bytes().to_vec();
     let application = (COESFELD, Request::Introduce(inception));
-    // Every request is dropped: the member disconnects without a response, and comes back.
+
+    // Every request times out.
     let applies = |engine: &mut Engine<usize>, round: u64| {
-        let now = round * SELF_ANNOUNCE_MS_MAX;
-        let sent = requests(&outputs_at(engine, now, Input::DeadlineReached));
-        let (peer, outbound) = (COESFELD, false);
-        outputs_at(engine, now, Input::Disconnected { peer });
-        outputs_at(engine, now, Input::Connected { peer, outbound });
-        sent.contains(&application)
+        outputs_at(engine, round * HOUR_MS, Input::DeadlineReached);
+        let later = outputs_at(
+            engine,
+            round * HOUR_MS + HOUR_MS / 2,
+            Input::DeadlineReached,
+        );
+        requests(&later).contains(&application)
     };
     assert!(applies(&mut engine, 1));
     assert!(applies(&mut engine, 2));
-    outputs_at(&mut engine, 2 * SELF_ANNOUNCE_MS_MAX, members(UELZEN));
+    admit(&mut engine, UELZEN..3);
     assert!(!applies(&mut engine, 3));
 }

@@ -2,11 +2,11 @@
 
 use kreisnetz_catalog::Conflict;
 use kreisnetz_protocol::limits::HEADS_BURST;
-use kreisnetz_protocol::{Input, Output, Reason, Request, Verdict};
+use kreisnetz_protocol::{Output, Reason, Request, Verdict};
 use kreisnetz_testkit::{County, put};
 
 use crate::behaviour::{
-    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, outputs, requests, store,
+    COESFELD, LOERRACH, UELZEN, connect, engine_of, gossip, import, requests, store,
 };
 use crate::forks::{answer, catalog_frames, offence};
 
@@ -99,11 +99,6 @@ fn key_change_clears_recorded_conflict() {
         uelzen.conflict(&thief.publisher()),
         Conflict::between(&heads[0], &heads[1]).as_ref()
     );
-    outputs(
-        &mut uelzen,
-        Input::Imported {
-            head: recovered().head_at(1),
-        },
-    );
+    import(&mut uelzen, &recovered().head_at(1));
     assert_eq!(uelzen.conflict(&thief.publisher()), None);
 }

@@ -2,38 +2,43 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{FrontierItem, Head, Leaf, Ranked, combine_fingerprints, fingerprint};
+use kreisnetz_catalog::{FrontierItem, Head, Leaf, combine_fingerprints, fingerprint};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{
-    BUCKETS, BUSY_MS_MIN, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, SOURCES_MAX,
+    BUCKETS, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, RETRY_MS_MIN,
 };
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response,
+    Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response, View,
 };
 use kreisnetz_testkit::{County, network, put};
 
-use crate::behaviour::{admission, connect, moment, outputs, outputs_at, requests};
+use crate::behaviour::{
+    admission, connect, greet, list, moment, outputs, outputs_at, requests, update,
+};
 
 const MEMBER: usize = 50;
 const OTHER_MEMBER: usize = 51;
 const GUEST: usize = 0;
+/// Number of peers with which an attacker tries to crowd out a member.
+const CROWD: usize = 20;
 
 /// Returns an engine connected to two peers, and the head of a catalog that it does not have yet.
-fn engine(knows_identity: bool) -> (Engine<usize>, Verified<Head>) {
+fn engine() -> (Engine<usize>, Verified<Head>) {
     let mut county = County::new(0);
-    let identities = knows_identity.then(|| Arc::clone(county.signer.identity()));
+    let identities = [0, 1].map(|number| County::new(number).identity().clone());
     let mut engine = Engine::new(
         Config::new(network(), None, 1),
-        Arc::new(admission(0..2)),
-        Knowledge::new(network(), identities, [], []),
-        Vec::new(),
+        View::new(
+            Knowledge::new(network(), identities, [], []),
+            Arc::new(admission(0..2)),
+        ),
         moment(0),
     );
     let owner = County::new(1).publisher();
     let owners = [(MEMBER, owner), (OTHER_MEMBER, owner)]
         .into_iter()
         .collect();
-    outputs(&mut engine, Input::OwnersChanged { owners });
+    update(&mut engine, |view| view.owners = owners);
     connect(&mut engine, GUEST);
     connect(&mut engine, MEMBER);
     let entries = (0..20).map(|number| put(&format!("entry-{number}"), "text"));
@@ -82,19 +87,12 @@ fn answer(
 
 /// Completes a comparison in which `peer` lists `head`.
 fn offer(engine: &mut Engine<usize>, peer: usize, head: &Verified<Head>) -> Vec<Output<usize>> {
-    let request = first_request(&outputs(engine, Input::ReconcileNow { peer }));
-    let item = FrontierItem {
-        publisher: head.publisher,
-        rank: head.rank(),
-        conflict: None,
-    };
-    answer(engine, 0, request, &Response::Frontier(vec![item]));
-    answer(engine, 0, request, &Response::End)
+    list(engine, peer, &[FrontierItem::from_head(head)])
 }
 
 #[test]
 fn retries_stalled_download_with_another_peer() {
-    let (mut engine, head) = engine(true);
+    let (mut engine, head) = engine();
     let (peer, stalled) = pull(&announce(&mut engine, GUEST, &head)).unwrap();
     assert_eq!((peer, engine.deadline()), (GUEST, GUEST_PULL_MS));
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
@@ -108,7 +106,7 @@ fn retries_stalled_download_with_another_peer() {
 
 #[test]
 fn waits_full_timeout_if_no_other_source_exists() {
-    let (mut engine, head) = engine(true);
+    let (mut engine, head) = engine();
     announce(&mut engine, GUEST, &head);
     let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
     answer(
@@ -117,7 +115,7 @@ fn waits_full_timeout_if_no_other_source_exists() {
         pull(&later).unwrap().1,
         &Response::Absent,
     );
-    let again = GUEST_PULL_MS + LATE_MS;
+    let again = GUEST_PULL_MS + RETRY_MS_MIN;
     let retried = outputs_at(&mut engine, again, Input::DeadlineReached);
     assert_eq!(pull(&retried).unwrap().0, GUEST);
     let patient = outputs_at(&mut engine, again + IDLE_MS_MAX - 1, Input::DeadlineReached);
@@ -126,53 +124,79 @@ fn waits_full_timeout_if_no_other_source_exists() {
 
 #[test]
 fn prefers_members_as_download_sources() {
-    let (mut engine, _) = engine(true);
+    let (mut engine, _) = engine();
     let mut county = County::new(0);
     let mut next_head = |number: usize| county.publish(vec![put("kuubu", &number.to_string())]);
-    for guest in 0..SOURCES_MAX {
+    for guest in 0..CROWD {
         connect(&mut engine, guest);
         announce(&mut engine, guest, &next_head(guest));
     }
-    let announced = announce(&mut engine, MEMBER, &next_head(MEMBER));
-    assert_eq!(pull(&announced).unwrap().0, MEMBER);
+    announce(&mut engine, MEMBER, &next_head(MEMBER));
+    let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
+    assert_eq!(pull(&later).unwrap().0, MEMBER);
 }
 
 #[test]
-fn nodes_of_one_county_cannot_take_all_sources() {
-    let (mut engine, head) = engine(true);
+fn nodes_of_one_county_cannot_take_all_turns() {
+    let (mut engine, head) = engine();
     let owner = |peer| County::new(usize::from(peer != MEMBER)).publisher();
-    let owners = (0..SOURCES_MAX).chain([MEMBER]);
+    let owners = (0..CROWD).chain([MEMBER]);
     let owners = owners.map(|peer| (peer, owner(peer))).collect();
-    outputs(&mut engine, Input::OwnersChanged { owners });
+    update(&mut engine, |view| view.owners = owners);
     let mut next = None;
-    for peer in 0..SOURCES_MAX {
+    for peer in (0..CROWD).chain([MEMBER]) {
         connect(&mut engine, peer);
         next = next.or(pull(&offer(&mut engine, peer, &head)));
     }
-    announce(&mut engine, MEMBER, &head);
+
     let mut asked = Vec::new();
-    for millis in (1..=SOURCES_MAX as u64 + 1).map(|turn| turn * LATE_MS) {
+    for turn in 0..=CROWD as u64 {
         let (peer, request) = next.unwrap();
         asked.push(peer);
-        answer(&mut engine, millis - LATE_MS, request, &Response::Absent);
-        next = pull(&outputs_at(&mut engine, millis, Input::DeadlineReached));
+        next = pull(&answer(
+            &mut engine,
+            turn * LATE_MS,
+            request,
+            &Response::Absent,
+        ));
     }
     assert!(asked.contains(&MEMBER), "{asked:?}");
 }
 
 #[test]
-fn unverifiable_announcement_triggers_sync_with_a_member() {
-    let (mut engine, head) = engine(false);
-    announce(&mut engine, GUEST, &head);
-    let later = outputs_at(&mut engine, GUEST_PULL_MS, Input::DeadlineReached);
-    assert_eq!(requests(&later), [(MEMBER, Request::Frontier)]);
+fn source_that_timed_out_ranks_last_for_other_catalogs() {
+    let (mut engine, head) = engine();
+    announce(&mut engine, MEMBER, &head);
+    let timed_out = outputs_at(&mut engine, IDLE_MS_MAX, Input::DeadlineReached);
+    let is_offence = |output: &Output<usize>| matches!(output, Output::Offence { .. });
+    assert!(!timed_out.iter().any(is_offence));
+
+    connect(&mut engine, OTHER_MEMBER);
+
+    // The other member is only assumed to have this head, and is still asked after half a second.
+    let other = County::new(1).head_at(1);
+    assert_eq!(
+        pull(&announce(&mut engine, MEMBER, &other)).unwrap().0,
+        MEMBER
+    );
+    let later = outputs_at(
+        &mut engine,
+        IDLE_MS_MAX + GUEST_PULL_MS,
+        Input::DeadlineReached,
+    );
+    let taken_over = Request::Delta {
+        publisher: other.publisher,
+        since: None,
+    };
+    assert!(requests(&later).contains(&(OTHER_MEMBER, taken_over)));
 }
 
 #[test]
 fn abandons_download_from_slow_peer() {
-    let (mut engine, head) = engine(true);
+    let (mut engine, head) = engine();
     connect(&mut engine, OTHER_MEMBER);
     let (_, request) = pull(&announce(&mut engine, MEMBER, &head)).unwrap();
+    offer(&mut engine, OTHER_MEMBER, &head);
     let first = Response::Head {
         head: head.bytes().to_vec(),
         since: 0,
@@ -192,28 +216,27 @@ fn abandons_download_from_slow_peer() {
 
 #[test]
 fn slow_guests_do_not_block_comparisons() {
-    let (mut engine, _) = engine(true);
+    let (mut engine, _) = engine();
     for peer in 0..=COMPARISONS_MAX {
         connect(&mut engine, peer);
-        let all = outputs(&mut engine, Input::ReconcileNow { peer });
+        let all = greet(&mut engine, peer, &[]);
         assert_eq!(requests(&all).len(), usize::from(peer < COMPARISONS_MAX));
     }
-    let all = outputs(&mut engine, Input::ReconcileNow { peer: MEMBER });
+    let all = greet(&mut engine, MEMBER, &[]);
     assert_eq!(requests(&all), [(MEMBER, Request::Frontier)]);
 }
 
 #[test]
 fn waiting_comparisons_start_in_order_of_arrival() {
-    let (mut engine, _) = engine(true);
-    let mut request = first_request(&outputs(&mut engine, Input::ReconcileNow { peer: GUEST }));
+    let (mut engine, _) = engine();
+    let mut request = first_request(&greet(&mut engine, GUEST, &[]));
     let waiting = [COMPARISONS_MAX + 1, COMPARISONS_MAX];
-    for peer in (1..COMPARISONS_MAX).chain(waiting) {
+    for (millis, peer) in (1..).zip((1..COMPARISONS_MAX).chain(waiting)) {
+        outputs_at(&mut engine, millis, Input::DeadlineReached);
         connect(&mut engine, peer);
-        outputs(&mut engine, Input::ReconcileNow { peer });
+        greet(&mut engine, peer, &[]);
     }
     for peer in waiting {
-        // The guest with the lowest key queues again, but must not overtake the others.
-        outputs(&mut engine, Input::ReconcileNow { peer: GUEST });
         let all = answer(&mut engine, 0, request, &Response::End);
         assert_eq!(requests(&all), [(peer, Request::Frontier)]);
         request = first_request(&all);
@@ -222,37 +245,70 @@ fn waiting_comparisons_start_in_order_of_arrival() {
 
 #[test]
 fn guests_cannot_crowd_out_member() {
-    let (mut engine, head) = engine(true);
+    let (mut engine, head) = engine();
     let (_, request) = pull(&offer(&mut engine, GUEST, &head)).unwrap();
-    for guest in 1..SOURCES_MAX {
+    for guest in 1..CROWD {
         connect(&mut engine, guest);
         offer(&mut engine, guest, &head);
     }
-    answer(&mut engine, 0, request, &Response::Absent);
-    assert_eq!(pull(&offer(&mut engine, MEMBER, &head)).unwrap().0, MEMBER);
+    offer(&mut engine, MEMBER, &head);
+    let next = answer(&mut engine, 0, request, &Response::Absent);
+    assert_eq!(pull(&next).unwrap().0, MEMBER);
+}
+
+#[test]
+fn new_peer_ids_cannot_starve_a_guest() {
+    let (mut engine, head) = engine();
+    let (_, honest) = pull(&offer(&mut engine, GUEST, &head)).unwrap();
+    answer(&mut engine, 0, honest, &Response::Absent);
+
+    let mut claim = FrontierItem::from_head(&head);
+    claim.rank.seq += 1;
+    outputs_at(&mut engine, 1, Input::DeadlineReached);
+    connect(&mut engine, 1);
+    let (_, stalled) = pull(&list(&mut engine, 1, &[claim])).unwrap();
+    connect(&mut engine, 2);
+    list(&mut engine, 2, &[claim]);
+
+    let next = answer(&mut engine, LATE_MS, stalled, &Response::Absent);
+    assert_eq!(pull(&next).unwrap().0, GUEST);
+}
+
+#[test]
+fn failing_member_cannot_keep_a_guest_from_finishing() {
+    let (mut engine, head) = engine();
+    offer(&mut engine, GUEST, &head);
+    offer(&mut engine, MEMBER, &head);
+
+    let mut taken_over = 0;
+    for turn in 1..10 {
+        let now = turn * 2 * GUEST_PULL_MS;
+        let due = outputs_at(&mut engine, now, Input::DeadlineReached);
+        if let Some((MEMBER, request)) = pull(&due) {
+            taken_over += 1;
+            answer(&mut engine, now, request, &Response::Absent);
+        }
+    }
+    assert_eq!(taken_over, 2);
 }
 
 #[test]
 fn busy_peer_is_not_retried_immediately() {
-    let (mut engine, _) = engine(true);
-    let all = outputs(&mut engine, Input::ReconcileNow { peer: GUEST });
+    let (mut engine, _) = engine();
+    let all = greet(&mut engine, GUEST, &[]);
     let all = answer(&mut engine, 0, first_request(&all), &Response::Busy(0));
     assert_eq!(requests(&all), []);
-    let later = outputs_at(&mut engine, BUSY_MS_MIN, Input::DeadlineReached);
+    let later = outputs_at(&mut engine, RETRY_MS_MIN, Input::DeadlineReached);
     assert_eq!(requests(&later).len(), 1);
 }
 
 #[test]
 fn rejects_unrequested_fingerprints() {
-    let (peer, outbound) = (GUEST + 1, true);
-    // The first input requests the whole frontier. The second sends a greeting, whose response must
-    // start with a greeting.
-    for input in [
-        Input::ReconcileNow { peer: GUEST },
-        Input::Connected { peer, outbound },
-    ] {
-        let (mut engine, _) = engine(true);
-        let request = first_request(&outputs(&mut engine, input));
+    let (mut engine, _) = engine();
+    let list = greet(&mut engine, GUEST, &[]);
+    let greeting = outputs(&mut engine, Input::ReconcileNow { peer: GUEST });
+
+    for request in [first_request(&list), first_request(&greeting)] {
         let differing = vec![combine_fingerprints(&[fingerprint(&[])]); BUCKETS];
         let all = answer(&mut engine, 0, request, &Response::Fingerprints(differing));
         let reason = all.iter().find_map(|output| match output {
@@ -260,9 +316,5 @@ fn rejects_unrequested_fingerprints() {
             _ => None,
         });
         assert_eq!(reason, Some(Reason::UnexpectedResponse));
-        assert_eq!(
-            requests(&answer(&mut engine, 0, request, &Response::End)),
-            []
-        );
     }
 }

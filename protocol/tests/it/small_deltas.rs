@@ -5,18 +5,20 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Chain, Change, Head, Leaf, Since, Terms};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::limits::{
-    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_MS_MIN, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
-    FRAME_BYTES_MAX, GATHER_MS, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX, RETRY_MS_MIN,
+    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS, FRAME_BYTES_MAX,
+    IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX,
 };
 use kreisnetz_protocol::{
-    Announcement, BatchPart, Config, Engine, Hello, Input, Knowledge, Output, Reason, Request,
-    RequestId, Response, ResponseFrames, SmallDelta, StoreOutcome, StoreRead, StreamToken, Verdict,
+    Announcement, BatchPart, Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId,
+    Response, ResponseFrames, SmallDelta, StoreOutcome, StoreRead, StreamToken, Verdict, View,
 };
 use kreisnetz_testkit::{County, network, put};
 use proptest::prelude::*;
 use serde_bytes::Bytes;
 
-use crate::behaviour::{admission, connect, moment, outputs, outputs_at, requests};
+use crate::behaviour::{
+    admission, connect, greeted, list, moment, outputs, outputs_at, requests, update,
+};
 
 const COESFELD: usize = 1;
 const LOERRACH: usize = 2;
@@ -111,18 +113,6 @@ fn ask(engine: &mut Engine<usize>, peer: usize, request: &Request) -> Outputs {
     )
 }
 
-fn greet(engine: &mut Engine<usize>, peer: usize) {
-    connect(engine, peer);
-    let hello = Hello {
-        charter: None,
-        network: Hello::network_prefix(&network()),
-        fingerprint: kreisnetz_catalog::fingerprint(&[]),
-        count: 0,
-    };
-    let list = ask(engine, peer, &Request::Hello(hello));
-    answer(engine, &list, &Response::End);
-}
-
 /// Returns an engine with the given catalogs and two peers.
 fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     let identities = held
@@ -131,13 +121,14 @@ fn uelzen(members: usize, held: &[Published]) -> Engine<usize> {
     let heads = held.iter().map(|held| Arc::new(held.head.clone()));
     let mut engine = Engine::new(
         Config::new(network(), None, 1),
-        Arc::new(admission(0..members)),
-        Knowledge::new(network(), identities, heads, []),
-        Vec::new(),
+        View::new(
+            Knowledge::new(network(), identities, heads, []),
+            Arc::new(admission(0..members)),
+        ),
         moment(0),
     );
-    greet(&mut engine, COESFELD);
-    greet(&mut engine, LOERRACH);
+    connect(&mut engine, COESFELD);
+    connect(&mut engine, LOERRACH);
     engine
 }
 
@@ -179,12 +170,11 @@ fn answer(engine: &mut Engine<usize>, asked: &Outputs, frame: &Response) -> Outp
 
 /// Runs a reconciliation in which `peer` claims to have the catalogs in `all`.
 fn compare(engine: &mut Engine<usize>, peer: usize, all: &[Published]) -> Outputs {
-    let asked = outputs(engine, Input::ReconcileNow { peer });
-    let items = all
+    let items: Vec<_> = all
         .iter()
-        .map(|held| kreisnetz_catalog::FrontierItem::from_head(&held.head));
-    answer(engine, &asked, &Response::Frontier(items.collect()));
-    answer(engine, &asked, &Response::End)
+        .map(|held| kreisnetz_catalog::FrontierItem::from_head(&held.head))
+        .collect();
+    list(engine, peer, &items)
 }
 
 fn batch_of(all: &[Published]) -> Request {
@@ -205,13 +195,6 @@ fn announced(all: &Outputs) -> Vec<&[u8]> {
             _ => None,
         })
         .collect()
-}
-
-fn greeted(all: &Outputs) -> Vec<usize> {
-    let greetings = requests(all)
-        .into_iter()
-        .filter(|(_, it)| matches!(it, Request::Hello(_)));
-    greetings.map(|(peer, _)| peer).collect()
 }
 
 fn stores(all: &Outputs) -> usize {
@@ -265,14 +248,14 @@ fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
     let all = first_catalogs(40, "first");
     let mut uelzen = uelzen(all.len(), &all);
     for peer in LOERRACH + 1..=peers {
-        greet(&mut uelzen, peer);
+        connect(&mut uelzen, peer);
     }
     if is_first_hand {
         let owners = all
             .iter()
             .map(|held| (COESFELD, held.head.publisher))
             .collect();
-        outputs(&mut uelzen, Input::OwnersChanged { owners });
+        update(&mut uelzen, |view| view.owners = owners);
     }
     let mut now = 0;
     all.into_iter()
@@ -346,7 +329,7 @@ fn does_not_relay_blocked_entry() {
         ..Terms::default()
     };
     let chain = Arc::new(Chain::found(network(), terms).unwrap());
-    outputs(&mut uelzen, Input::CharterChanged { chain });
+    update(&mut uelzen, |view| view.charter = Some(chain));
     let heard = hear(&mut uelzen, COESFELD, &change.message());
     assert_eq!(stores(&heard), 0);
     assert_replaced_by_head(&heard, &change);
@@ -355,7 +338,7 @@ fn does_not_relay_blocked_entry() {
 #[test]
 fn paused_node_strips_deltas_from_relayed_announcements() {
     let (mut uelzen, change) = before_a_change("second");
-    outputs(&mut uelzen, Input::Intake { is_open: false });
+    update(&mut uelzen, |view| view.is_intake_open = false);
     let heard = hear(&mut uelzen, COESFELD, &change.message());
     assert_eq!(stores(&heard), 0);
     assert_replaced_by_head(&heard, &change);
@@ -376,9 +359,8 @@ fn forged_delta_is_not_relayed() {
         },
     );
     assert_replaced_by_head(&refused, &change);
-    let again = outputs_at(&mut uelzen, RETRY_MS_MIN, Input::DeadlineReached);
     assert!(matches!(
-        requests(&again)[..],
+        requests(&refused)[..],
         [(LOERRACH, Request::Delta { since: Some(_), .. })]
     ));
 }
@@ -460,8 +442,7 @@ fn invalid_batch_causes_only_one_penalty() {
             (stores(&came), offences(&came)),
             (0, vec![(COESFELD, reason)])
         );
-        let again = outputs_at(&mut uelzen, RETRY_MS_MIN, Input::DeadlineReached);
-        assert_eq!(requests(&again)[0].0, LOERRACH);
+        assert_eq!(requests(&came)[0].0, LOERRACH);
     }
 }
 
@@ -475,12 +456,7 @@ fn reassigns_batch_on_timeout_or_disconnect() {
         let mut uelzen = uelzen(3, &[]);
         compare(&mut uelzen, COESFELD, &all);
         compare(&mut uelzen, LOERRACH, &all);
-        outputs_at(&mut uelzen, IDLE_MS_MAX, end);
-        let again = outputs_at(
-            &mut uelzen,
-            IDLE_MS_MAX + RETRY_MS_MIN,
-            Input::DeadlineReached,
-        );
+        let again = outputs_at(&mut uelzen, IDLE_MS_MAX, end);
         assert_eq!(requests(&again), [(LOERRACH, batch_of(&all))]);
     }
 }
@@ -495,7 +471,7 @@ fn requests_are_still_batched_after_non_member_timeouts() {
         .collect();
     let (honest, bait) = changes.split_at(2);
     for (guest, pair) in (100..).zip(bait.chunks(2)) {
-        greet(&mut uelzen, guest);
+        connect(&mut uelzen, guest);
         let asked = compare(&mut uelzen, guest, pair);
         assert!(matches!(requests(&asked)[..], [(_, Request::Batch(_))]));
     }
@@ -508,32 +484,23 @@ fn requests_are_still_batched_after_non_member_timeouts() {
 }
 
 #[test]
-fn node_limits_its_announcements_while_catching_up() {
-    for (members, passed_on, comparisons) in [(CATCH_UP_AFTER, 5, 0), (2 * CATCH_UP_AFTER, 1, 7)] {
-        let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(5, "first"));
+fn first_catalogs_are_news_unless_many_are_missing() {
+    for (members, news) in [
+        (CATCH_UP_AFTER, vec![COESFELD, LOERRACH]),
+        (2 * CATCH_UP_AFTER, vec![]),
+    ] {
+        let mut uelzen = uelzen(members, &[]);
+        let all = first_catalogs(5, "first");
         let asked = compare(&mut uelzen, COESFELD, &all);
-        answer(
-            &mut uelzen,
-            &asked,
-            &Response::Batch(all.iter().map(Published::part).collect()),
-        );
-        let stored = all
+        let parts = all.iter().map(Published::part).collect();
+        answer(&mut uelzen, &asked, &Response::Batch(parts));
+
+        let stored: Outputs = all
             .iter()
             .flat_map(|published| outputs(&mut uelzen, published.stored()))
             .collect();
-        assert_eq!(announced(&stored).len(), passed_on);
-        let mut compared = 0;
-        for round in 1..290 {
-            let due = outputs_at(&mut uelzen, round * CATCH_UP_MS_MIN, Input::DeadlineReached);
-            for output in due {
-                let output = vec![output];
-                if let [(_, request)] = &requests(&output)[..] {
-                    answer(&mut uelzen, &output, &Response::End);
-                    compared += usize::from(matches!(request, Request::Frontier));
-                }
-            }
-        }
-        assert_eq!((compared, uelzen.is_catching_up()), (comparisons, false));
+        assert_eq!(greeted(&stored), news, "one greeting for the whole batch");
+        assert!(announced(&stored).is_empty());
     }
 }
 
@@ -591,87 +558,10 @@ fn handles_gossip_while_batch_request_is_pending() {
 }
 
 #[test]
-fn burst_of_catalogs_ends_with_greeting_all_peers() {
-    let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(4, "first"));
-    let asked = compare(&mut uelzen, COESFELD, &all);
-    answer(
-        &mut uelzen,
-        &asked,
-        &Response::Batch(all.iter().map(Published::part).collect()),
-    );
-    for published in &all[..3] {
-        outputs(&mut uelzen, published.stored());
-    }
-    let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
-    assert_eq!(greeted(&ended), [COESFELD, LOERRACH]);
-    assert_eq!(
-        announced(&outputs(&mut uelzen, all[3].stored())),
-        [all[3].head.bytes()]
-    );
-}
-
-#[test]
-fn relaying_is_delayed_while_node_catches_up() {
-    for (members, is_relayed) in [(2, true), (2 * CATCH_UP_AFTER, false)] {
-        let (mut uelzen, all) = (uelzen(members, &[]), first_catalogs(2, "first"));
-        let asked = compare(&mut uelzen, COESFELD, &all);
-        answer(
-            &mut uelzen,
-            &asked,
-            &Response::Batch(all.iter().map(Published::part).collect()),
-        );
-        outputs(&mut uelzen, all[0].stored());
-        let heard = hear(&mut uelzen, LOERRACH, all[1].head.bytes());
-        assert_eq!(verdict(&heard) == Some(Verdict::Accept), is_relayed);
-        if !is_relayed {
-            outputs(&mut uelzen, all[1].stored());
-            let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
-            assert_eq!(greeted(&ended), [COESFELD, LOERRACH]);
-        }
-    }
-}
-
-#[test]
 fn announcement_is_relayed_even_if_storage_hangs() {
     let (mut uelzen, change) = before_a_change("second");
     hear(&mut uelzen, COESFELD, &change.message());
     assert_head_alone(&mut uelzen, &change, LATE_MS);
-}
-
-#[test]
-fn greeting_after_a_burst_survives_a_busy_response() {
-    let (mut uelzen, all) = (uelzen(2 * CATCH_UP_AFTER, &[]), first_catalogs(2, "first"));
-    let asked = compare(&mut uelzen, COESFELD, &all);
-    answer(
-        &mut uelzen,
-        &asked,
-        &Response::Batch(all.iter().map(Published::part).collect()),
-    );
-    for published in &all {
-        outputs(&mut uelzen, published.stored());
-    }
-    let ended = outputs_at(&mut uelzen, GATHER_MS, Input::DeadlineReached);
-    answer(&mut uelzen, &ended, &Response::Busy(100));
-    let peer = greeted(&ended)[0];
-    outputs(&mut uelzen, Input::ReconcileNow { peer });
-    let again = outputs_at(&mut uelzen, GATHER_MS + 100, Input::DeadlineReached);
-    assert_eq!(greeted(&again), [peer]);
-}
-
-#[test]
-fn resends_hello_after_busy_response() {
-    let mut uelzen = uelzen(1, &[]);
-    let greeting = outputs(
-        &mut uelzen,
-        Input::Connected {
-            peer: COESFELD,
-            outbound: true,
-        },
-    );
-    answer(&mut uelzen, &greeting, &Response::Busy(100));
-    outputs(&mut uelzen, Input::ReconcileNow { peer: COESFELD });
-    let again = requests(&outputs_at(&mut uelzen, 100, Input::DeadlineReached));
-    assert!(matches!(again[..], [(COESFELD, Request::Hello(_))]));
 }
 
 /// Returns the parts of a batch response, or an empty list if the request is refused.

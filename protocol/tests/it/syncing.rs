@@ -7,14 +7,14 @@ use kreisnetz_protocol::{Engine, Input, Output, Request, Response, SyncCommand};
 use kreisnetz_testkit::{County, put};
 
 use crate::behaviour::{
-    COESFELD, LOERRACH, UELZEN, admission, connect, engine_of, outputs, requests,
+    COESFELD, LOERRACH, UELZEN, admission, connect, engine_of, find, outputs, requests, update,
 };
 
 /// Starts a sync in which a peer offers the catalog of a non-member.
 fn offered_stranger() -> (Engine<usize>, County) {
     let mut engine = engine_of(&County::new(UELZEN));
     let admission = Arc::new(admission([UELZEN, COESFELD]));
-    outputs(&mut engine, Input::AdmissionChanged { admission });
+    update(&mut engine, |view| view.admission = admission);
     outputs(&mut engine, Input::Sync(SyncCommand::Start));
     let (peer, outbound) = (COESFELD, true);
     let sent = outputs(&mut engine, Input::Connected { peer, outbound });
@@ -35,11 +35,10 @@ fn offered_stranger() -> (Engine<usize>, County) {
         conflict: None,
     };
     hello.fingerprint = kreisnetz_catalog::fingerprint([&item]);
-    for response in [
-        Response::Hello(hello),
-        Response::Frontier(vec![item]),
-        Response::End,
-    ] {
+    let frame = Response::Hello(hello).encode();
+    let sent = outputs(&mut engine, Input::Received { request, frame });
+    let (_, request) = find(&sent, |request| *request == Request::Frontier).unwrap();
+    for response in [Response::Frontier(vec![item]), Response::End] {
         let frame = response.encode();
         outputs(&mut engine, Input::Received { request, frame });
     }
@@ -52,7 +51,7 @@ fn fetches_catalog_after_its_publisher_becomes_a_member() {
     let publisher = loerrach.publisher();
     assert_eq!(engine.sync_status().peers[0].strangers, [publisher]);
     let admission = Arc::new(admission(0..3));
-    let sent = outputs(&mut engine, Input::AdmissionChanged { admission });
+    let sent = update(&mut engine, |view| view.admission = admission);
     let since = None;
     assert!(requests(&sent).contains(&(COESFELD, Request::Delta { publisher, since })));
     assert_eq!(engine.sync_status().peers[0].members, [publisher]);

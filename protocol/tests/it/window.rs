@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use kreisnetz_protocol::limits::{LATE_MS, WINDOW_MIN, WINDOW_START};
-use kreisnetz_protocol::{Config, Engine, Input, Knowledge, Output, Request, RequestId, Response};
+use kreisnetz_protocol::{
+    Config, Engine, Input, Knowledge, Output, Request, RequestId, Response, View,
+};
 use kreisnetz_testkit::{County, network, put};
 
 use crate::behaviour::{admission, moment};
@@ -21,9 +23,7 @@ fn behind() -> (Engine<usize>, Vec<RequestId>) {
     let own = County::new(0).signer.delegation().clone();
     let mut engine = Engine::new(
         Config::new(network(), Some(own), 1),
-        Arc::new(admission(0..=COUNTIES)),
-        knowledge,
-        Vec::new(),
+        View::new(knowledge, Arc::new(admission(0..=COUNTIES))),
         moment(0),
     );
     let mut asked = Vec::new();

@@ -21,7 +21,9 @@ use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::storing::NoFiles;
 use kreisnetz_net::swarm::NetworkSettings;
 use kreisnetz_node::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};
-use kreisnetz_protocol::{Config, Knowledge, NodeOwners};
+use kreisnetz_protocol::Config;
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::network_view;
 use kreisnetz_replica::storage::{self, PublishCommand, PublishedHead, StorageHandle, StoreView};
 use kreisnetz_search::Query;
 use kreisnetz_system::clock::Clock;
@@ -87,7 +89,6 @@ impl County {
         let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
         let key = read_key(&home.transport_key(), KeyRole::Transport)?;
         let peer = peer_id(&key);
-        let derived = shelf.derived();
         let mut drawn = u64::from(publisher.as_bytes()[0]);
         let settings = DriverSettings {
             network: NetworkSettings {
@@ -110,22 +111,7 @@ impl County {
                 topic: gossip::topic(&network.network()),
             },
             engine: Config::new(network.network(), Some(delegation), drawn),
-            charter: Arc::new(network.clone()),
-            admission: Arc::new(shelf.membership().admission.clone()),
-            owners: NodeOwners::default(),
-            knowledge: Knowledge::new(
-                network.network(),
-                derived
-                    .publishers
-                    .values()
-                    .map(|known| known.identity.clone()),
-                derived
-                    .publishers
-                    .values()
-                    .filter_map(|known| known.head.clone())
-                    .map(Arc::new),
-                [],
-            ),
+            view: network_view::read(&AddressBook::new(shelf.clone())),
             contacts: std::collections::BTreeMap::new(),
             memory: NetworkMemory::default(),
             wall: kreisnetz_net::clock::Clock::wall(),

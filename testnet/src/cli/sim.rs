@@ -8,9 +8,9 @@ use kreisnetz_protocol::limits::PUBLISHERS_MAX;
 /// Arguments of `sim`.
 #[derive(Args, Debug)]
 #[command(after_help = "\
-Scenarios: join, partition, churn, crash, restored-backup, clone, thief, old-keys, replay, equivocation,
-split-view, freeze, flood, recall, recall-orphaned, admission, sybil, decade, country, firewalls, besieged,
-continent; `all` runs each of them.
+Scenarios: join, quick-join, bursts, no-gossip, refusals, stalling, islands, partition, churn, crash,
+restored-backup, clone, thief, old-keys, replay, equivocation, split-view, freeze, flood, recall, recall-orphaned,
+admission, sybil, decade, country, firewalls, besieged, continent; `all` runs each of them.
 
 Runs are deterministic: the same seed gives the same state and trace digests. A failed run exits with code 50 and prints the seed,
 the revision, the step and the command that replays it.

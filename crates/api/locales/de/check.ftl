@@ -8,6 +8,12 @@ check-backup_old =
        *[other] die neueste Sicherung in { $folder } ist vom { $day }
     }
 check-backup_old-hint = jetzt sichern: kreisnetz backup create; den Timer prüfen: systemctl status kreisnetz-backup.timer kreisnetz-backup.service
+check-behind =
+    { $count ->
+        [one] 1 Katalog ist
+       *[other] { $count } Kataloge sind
+    } seit { $since } nicht auf dem neuesten Stand: { $names }
+check-behind-hint = der Knoten ruft den neuen Stand ab, sobald ein anderer Knoten ihn liefert; bleibt es dabei, geben Sie dem Herausgeber Bescheid
 check-charter_rival = Treuhänder haben auch eine konkurrierende Fassung { $version } der Satzung unterzeichnet ({ $digits }); Knoten mit dieser Fassung sehen möglicherweise andere Mitglieder
 check-charter_rival-hint = die Treuhänder verständigen; ihre nächste Fassung löst beide ab: kreisnetz hilfe charter_rival
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
@@ -154,8 +160,6 @@ check-store_full = die Kataloge haben die Höchstgröße des Bestands erreicht; 
 check-store_full-hint = sprechen Sie diese oder einen Treuhänder an, oder sperren Sie einen Herausgeber hier: kreisnetz trust KREIS --block
 check-support_ending = von Ihnen nachgenutzt, aber die Wartung ist nicht mehr gesichert: { $names }
 check-support_ending-hint = kreisnetz posteingang nennt die weiteren Nachnutzer; die Warnung endet, wenn die Nachricht als gelesen markiert ist
-check-undelivered = ein neuerer Katalog wurde angekündigt, ließ sich aber nicht abrufen: { $names }
-check-undelivered-hint = der Knoten versucht es weiter; bleibt es dabei, geben Sie dem Herausgeber Bescheid
 check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries ->
         [0] 0
        *[other] { $entries } (von { $names })

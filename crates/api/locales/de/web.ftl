@@ -160,6 +160,7 @@ web-foot =
 
 web-health-address_stale = Andere Kreise erreichen uns unter unserer Adresse nicht.
 web-health-backup_old = Eine aktuelle Sicherung fehlt.
+web-health-behind = Einzelne Kataloge sind nicht auf dem neuesten Stand.
 web-health-charter_rival = Es gibt zwei konkurrierende Fassungen der Satzung.
 web-health-clock_off = Die Uhr des Rechners geht falsch.
 web-health-copies_full = Der Platz für die Dateien anderer Kreise ist belegt.
@@ -194,7 +195,6 @@ web-health-site_outdated = Unsere exportierte Website zeigt noch Einträge, die 
 web-health-stopped = Der Knoten läuft nicht.
 web-health-store_full = Der Bestand ist voll; neue Herausgeber werden nicht aufgenommen.
 web-health-support_ending = Die Wartung einer nachgenutzten Lösung ist nicht gesichert.
-web-health-undelivered = Einzelne Kataloge sind möglicherweise nicht auf dem neuesten Stand.
 web-health-upgrade_needed = Eine neuere Programmversion ist erforderlich.
 
 web-hits = { $value } Treffer

@@ -8,6 +8,12 @@ check-backup_old =
        *[other] the newest backup in { $folder } is from { $day }
     }
 check-backup_old-hint = make one: kreisnetz backup create; see why the timer did not: systemctl status kreisnetz-backup.timer kreisnetz-backup.service
+check-behind =
+    behind on { $count ->
+        [one] 1 catalog
+       *[other] { $count } catalogs
+    } since { $since }: { $names }
+check-behind-hint = the node fetches the new version as soon as another node delivers it; if this lasts, tell the publisher
 check-charter_rival = trustees also signed a competing version { $version } of the charter ({ $digits }); nodes that hold it may see other members
 check-charter_rival-hint = tell the trustees; their next version names both: kreisnetz help charter_rival
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
@@ -154,8 +160,6 @@ check-store_full = the catalogs have reached what a node can hold; the largest a
 check-store_full-hint = ask them or a trustee, or block one here: kreisnetz trust COUNTY --block
 check-support_ending = adopted here, but its maintenance is no longer assured: { $names }
 check-support_ending-hint = kreisnetz inbox names the other users; this warning ends when the message is marked as read
-check-undelivered = a newer catalog was announced, but could not be fetched: { $names }
-check-undelivered-hint = the node keeps trying; if this lasts, tell the publisher
 check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries ->
         [0] 0
        *[other] { $entries } (from { $names })

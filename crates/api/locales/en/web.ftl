@@ -160,6 +160,7 @@ web-foot =
 
 web-health-address_stale = Other counties cannot reach us at our address.
 web-health-backup_old = There is no recent backup.
+web-health-behind = Some catalogs are out of date.
 web-health-charter_rival = There are two rival versions of the charter.
 web-health-clock_off = The machine's clock is wrong.
 web-health-copies_full = The space for the files of other counties is full.
@@ -194,7 +195,6 @@ web-health-site_outdated = Our exported website still shows entries that were er
 web-health-stopped = The node is not running.
 web-health-store_full = The node takes no new publishers, because it is full.
 web-health-support_ending = An adopted solution may lose its maintenance.
-web-health-undelivered = Some catalogs may be out of date.
 web-health-upgrade_needed = A newer version of the program is required.
 
 web-hits =

@@ -16,8 +16,6 @@ impl Announce for Recorder {
         self.0.try_send(signed.head.seq).unwrap();
     }
 
-    fn greet_peers(&self) {}
-
     fn holder_count(&self) -> usize {
         0
     }

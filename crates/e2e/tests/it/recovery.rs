@@ -261,13 +261,13 @@ fn catalog_that_nobody_delivers_is_named() {
         .json();
     assert_eq!(connected["warnings"][0]["where"], "uelzen", "{connected}");
     assert!(reader.title("luechow-dannenberg/lotse").is_some());
-    wait_for("the notice", || third.failing_checks() == ["undelivered"]);
+    wait_for("the notice", || third.failing_checks() == ["behind"]);
     assert!(
         third
             .run(&["status"])
             .ok()
             .stdout
-            .contains("fetched: uelzen")
+            .contains("behind on 1 catalog since ")
     );
 }
 

@@ -17,23 +17,19 @@ impl Driver {
     /// Executes a command. The reply is discarded if the caller has stopped waiting.
     pub(super) fn command(&mut self, command: Command) {
         match command {
-            Command::Feed { inputs, done } => {
-                for input in inputs {
-                    self.feed(input);
-                }
+            Command::Published { head, change, done } => {
+                self.feed(Input::Published {
+                    head: *head,
+                    change,
+                });
                 let _ = done.send(());
             }
-            Command::Admission {
-                admission,
-                owners,
-                done,
-            } => {
-                self.swarm
-                    .behaviour_mut()
-                    .set_members(owners.peers().copied().collect());
-                self.peers.set_owners(&owners, self.clocks.waiting.now());
-                self.feed(Input::AdmissionChanged { admission });
-                self.feed(Input::OwnersChanged { owners });
+            Command::View { view, done } => {
+                let members = view.owners.peers().copied().collect();
+                self.swarm.behaviour_mut().set_members(members);
+                self.peers
+                    .set_owners(&view.owners, self.clocks.waiting.now());
+                self.feed(Input::View(view));
                 let _ = done.send(());
             }
             Command::Learn {
@@ -77,9 +73,6 @@ impl Driver {
             }
             Command::Peers { reply } => drop(reply.send(self.report())),
             Command::Status { reply } => drop(reply.send(self.status())),
-            Command::Frontier { reply } => {
-                drop(reply.send(self.engine.frontier().items().copied().collect()));
-            }
             Command::Heard { publisher, reply } => drop(reply.send(self.arrivals.of(&publisher))),
             Command::Memory { reply } => drop(reply.send(self.memory())),
         }
@@ -104,11 +97,7 @@ impl Driver {
         let limits = &self.swarm.behaviour().limits;
         SyncReport {
             status: self.engine.sync_status(),
-            is_dialling: self.dialler.is_busy(|peer| limits.is_banned(peer))
-                || self
-                    .peers
-                    .connected_peers()
-                    .any(|peer| self.greetings.is_deferred(&peer)),
+            is_dialling: self.dialler.is_busy(|peer| limits.is_banned(peer)),
         }
     }
 
@@ -142,9 +131,8 @@ impl Driver {
             publishers: self.engine.frontier().len(),
             lag: self.engine.lag(),
             left_out: self.engine.left_out(),
-            undelivered: self.engine.undelivered().collect(),
+            behind: self.engine.behind(),
             is_short_of_memory: self.swarm.behaviour().limits.is_short_of_memory(),
-            is_catching_up: self.engine.is_catching_up(),
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),
             reconciled_at: self.peers.reconciled_at(),

@@ -1,6 +1,6 @@
 //! Handles swarm and stream events.
 
-use kreisnetz_protocol::{Announcement, Failure, Input, RequestId, StreamToken};
+use kreisnetz_protocol::{Failure, Input, RequestId, StreamToken};
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::{self, MessageId};
 use libp2p::swarm::{ConnectionId, DialError, SwarmEvent};
@@ -105,15 +105,12 @@ impl Driver {
             peer,
             block: IpBlock::of(address).number(),
         });
-        match direction {
-            Direction::Inbound => self.feed(Input::Connected {
-                peer,
-                outbound: false,
-            }),
-            Direction::Outbound => {
-                self.greetings.defer(self.clocks.waiting.now(), peer);
-                self.subscriptions.dialled(self.clocks.waiting.now(), peer);
-            }
+        self.feed(Input::Connected {
+            peer,
+            outbound: outbound.is_some(),
+        });
+        if outbound.is_some() {
+            self.subscriptions.dialled(self.clocks.waiting.now(), peer);
         }
     }
 
@@ -125,9 +122,7 @@ impl Driver {
         self.subscriptions.cancel(&peer);
         self.peers.disconnected(&peer, self.clocks.waiting.now());
         self.emit(NetworkEvent::Disconnected { peer });
-        if !self.greetings.cancel(&peer) {
-            self.feed(Input::Disconnected { peer });
-        }
+        self.feed(Input::Disconnected { peer });
     }
 
     /// Handles a failed dial.
@@ -168,15 +163,7 @@ impl Driver {
                 message_id,
                 message,
             } => self.gossiped(propagation_source, message_id, message.data),
-            gossipsub::Event::Subscribed { peer_id: peer, .. } => {
-                self.subscriptions.cancel(&peer);
-                if self.greetings.cancel(&peer) {
-                    self.feed(Input::Connected {
-                        peer,
-                        outbound: true,
-                    });
-                }
-            }
+            gossipsub::Event::Subscribed { peer_id, .. } => self.subscriptions.cancel(&peer_id),
             _ => {}
         }
     }
@@ -184,8 +171,7 @@ impl Driver {
     fn gossiped(&mut self, peer: PeerId, message: MessageId, bytes: Vec<u8>) {
         self.swarm.behaviour().traffic().gossip_in(bytes.len());
         let token = self.number();
-        self.verdicts
-            .submitted(token, message, Announcement::is_head(&bytes));
+        self.validating.insert(token, message);
         self.feed(Input::Gossip { peer, token, bytes });
     }
 
@@ -238,7 +224,7 @@ impl Driver {
             TaskEvent::InvalidRequest { peer, error } => {
                 tracing::debug!(%peer, %error, "failed to read request");
                 if let Some(offence) = translate::request_offence(&error) {
-                    self.swarm.behaviour_mut().penalise(peer, offence.points);
+                    self.offended(peer, offence);
                 }
             }
         }

@@ -6,18 +6,17 @@ use futures::FutureExt;
 use kreisnetz_catalog::{Delta, Head};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::{
-    Failure, Input, Notice, Offence, Output, RequestId, ResponseFrames, StoreOutcome, StreamToken,
+    Failure, Input, Notice, Offence, Output, Reason, RequestId, ResponseFrames, StoreOutcome,
+    StreamToken,
 };
 use libp2p::PeerId;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::oneshot;
 
 use super::Driver;
-use super::verdicts::Validation;
 use crate::behaviour::Announced;
 use crate::exchange::{self, FrameSink};
 use crate::frames::FrameError;
-use crate::gossip::message_id;
 use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::SMALL_RESPONSE_BYTES_MAX;
@@ -33,9 +32,10 @@ impl Driver {
                 peer,
                 verdict,
             } => {
-                let now = self.clocks.waiting.now();
-                if let Some(validation) = self.verdicts.resolve(now, token, peer, verdict) {
-                    self.report_validation(&validation);
+                if let Some(message) = self.validating.remove(&token) {
+                    let acceptance = translate::acceptance(verdict);
+                    let behaviour = self.swarm.behaviour_mut();
+                    behaviour.gossip_verdict(&message, &peer, acceptance);
                 }
             }
             Output::Announce { bytes } => self.announce(bytes),
@@ -89,10 +89,14 @@ impl Driver {
         });
 
         let examined = move |found: Result<Examined, _>| {
+            // If the store has failed, the head must not pass for merged.
             let Examined {
                 conflict,
                 is_unmerged,
-            } = found.unwrap_or_default();
+            } = found.unwrap_or(Examined {
+                conflict: None,
+                is_unmerged: true,
+            });
             Input::Examined {
                 peer,
                 head,
@@ -143,36 +147,21 @@ impl Driver {
     }
 
     pub(super) fn offended(&mut self, peer: PeerId, offence: Offence) {
+        // A timeout may be the fault of the line.
+        if offence.reason == Reason::Timeout && self.swarm.behaviour().limits.is_member(&peer) {
+            return;
+        }
         tracing::info!(%peer, reason = offence.reason.code(), points = offence.points, "offence");
         self.swarm.behaviour_mut().penalise(peer, offence.points);
     }
 
-    pub(super) fn report_validation(&mut self, validation: &Validation) {
-        let behaviour = self.swarm.behaviour_mut();
-        behaviour.gossip_verdict(
-            &validation.message,
-            &validation.source,
-            validation.acceptance,
-        );
-    }
-
     fn announce(&mut self, bytes: Vec<u8>) {
-        let message = message_id(&self.topic.hash(), &bytes);
-        if let Some(validation) = self.verdicts.announced(&message) {
-            return self.report_validation(&validation);
-        }
-
         let announced = self.swarm.behaviour_mut().announce(&self.topic, bytes);
         if announced != Announced::Sent {
-            tracing::debug!(?announced, "gossip failed; falling back to reconciliation");
-            // If gossipsub already knows the message, then gossipsub has forwarded it. The
-            // exception is a message whose verdict came too late. Ignore this exception during
-            // catch-up, because greeting all peers would then cost more than transferring the
-            // catalogs.
-            let is_lapsed = self.verdicts.is_lapsed(&message) && !self.engine.is_catching_up();
-            if announced != Announced::Known || is_lapsed {
-                self.greetings.unannounced();
-            }
+            tracing::debug!(
+                ?announced,
+                "not gossiped; the next greeting tells the peers"
+            );
         }
     }
 
@@ -233,7 +222,7 @@ impl Driver {
                 peer,
                 behind,
                 ahead,
-                holds_own,
+                own_rank,
             } => {
                 self.peers
                     .reconciled(peer, behind, ahead, self.clocks.timestamp());
@@ -241,7 +230,7 @@ impl Driver {
                     peer,
                     behind,
                     ahead,
-                    holds_own,
+                    own_rank,
                 });
             }
             Notice::QuotaExhausted { publisher } => {

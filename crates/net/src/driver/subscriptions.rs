@@ -8,11 +8,10 @@
 //! Peers normally subscribe immediately, so the node disconnects from any that do not. By the next
 //! dial, the peer has dropped the dead connection.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use libp2p::PeerId;
-
-use super::deadlines::Deadlines;
 
 /// How long a dialled peer may take to subscribe to gossip before we disconnect it.
 const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
@@ -21,14 +20,14 @@ const SUBSCRIBED_WITHIN: Duration = Duration::from_secs(15);
 /// bounded by the connection limits.
 #[derive(Debug)]
 pub(super) struct SubscriptionTimeouts {
-    deadlines: Deadlines,
+    deadlines: BTreeMap<PeerId, Duration>,
     pub(super) timeout: Duration,
 }
 
 impl Default for SubscriptionTimeouts {
     fn default() -> Self {
         Self {
-            deadlines: Deadlines::default(),
+            deadlines: BTreeMap::new(),
             timeout: SUBSCRIBED_WITHIN,
         }
     }
@@ -37,7 +36,7 @@ impl Default for SubscriptionTimeouts {
 impl SubscriptionTimeouts {
     /// Starts waiting for the gossip subscription of a peer that we have just dialled.
     pub(super) fn dialled(&mut self, now: Duration, peer: PeerId) {
-        self.deadlines.set(peer, now + self.timeout);
+        self.deadlines.insert(peer, now + self.timeout);
     }
 
     /// Cancels the timeout when the peer subscribes or disconnects.
@@ -47,7 +46,8 @@ impl SubscriptionTimeouts {
 
     /// Removes and returns the peers that timed out.
     pub(super) fn take_overdue(&mut self, now: Duration) -> Vec<PeerId> {
-        self.deadlines.take_overdue(now)
+        let overdue = self.deadlines.extract_if(.., |_, until| *until <= now);
+        overdue.map(|(peer, _)| peer).collect()
     }
 }
 

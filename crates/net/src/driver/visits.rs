@@ -110,6 +110,16 @@ impl Driver {
         }
     }
 
+    /// Closes one outbound connection now and then, so that the dialler tries another peer.
+    pub(super) fn rotate_peer(&mut self) {
+        let files = &self.swarm.behaviour().files;
+        let is_used = |peer: &PeerId| self.visits.0.contains_key(peer) || files.is_used(peer);
+        let now = self.clocks.waiting.now();
+        if let Some(peer) = self.dialler.take_rotated(now, is_used, &mut self.entropy) {
+            let _ = self.swarm.disconnect_peer_id(peer);
+        }
+    }
+
     /// Closes expired temporary connections, provided that the node has enough other connections.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;

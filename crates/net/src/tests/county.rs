@@ -11,7 +11,8 @@ use kreisnetz_catalog::{
 };
 use kreisnetz_identity::{Digest, Identity, PublisherId, Signer, Verified};
 use kreisnetz_protocol::{
-    Config, DeltaFrames, Knowledge, NodeOwners, ResponseFrames, SmallDelta, StoreOutcome, StoreRead,
+    Config, DeltaFrames, Knowledge, NodeOwners, ResponseFrames, SmallDelta, StoreOutcome,
+    StoreRead, View,
 };
 use kreisnetz_testkit::{START, network, put};
 use tokio::sync::{broadcast, mpsc};
@@ -183,10 +184,13 @@ impl County {
                 Some(signer.delegation().clone()),
                 signer.publisher().as_bytes()[0].into(),
             ),
-            charter: Arc::new(Chain::unfounded(network(), "driver-tests")),
-            admission: Arc::new(admission()),
-            owners: NodeOwners::default(),
-            knowledge: Knowledge::new(network(), [Arc::clone(signer.identity())], [], []),
+            view: View {
+                charter: Some(Arc::new(Chain::unfounded(network(), "driver-tests"))),
+                ..View::new(
+                    Knowledge::new(network(), [Arc::clone(signer.identity())], [], []),
+                    Arc::new(admission()),
+                )
+            },
             contacts: BTreeMap::from([(AddressSource::Charter, contacts)]),
             memory,
             wall: Clock::new(move || Duration::from_secs(START.as_seconds()) + since.elapsed()),
@@ -260,6 +264,21 @@ impl County {
         let update = update.unwrap();
         memory_store.keep(&update);
         update
+    }
+
+    /// Tells the network task which peers belong to which county.
+    pub(super) async fn set_owners(&self, owners: NodeOwners<libp2p::PeerId>) {
+        let knowledge = {
+            let store = self.memory_store.0.lock().unwrap();
+            let identities = store.identities.values().chain([self.signer.identity()]);
+            let heads = store.held.values().map(|(head, _)| Arc::new(head.clone()));
+            Knowledge::new(network(), identities.cloned(), heads, [])
+        };
+        let view = View {
+            owners,
+            ..View::new(knowledge, Arc::new(admission()))
+        };
+        self.handle.set_view(view).await.unwrap();
     }
 
     /// Waits for the first event for which `closure` returns `Some`, and returns that value.

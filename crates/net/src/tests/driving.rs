@@ -28,7 +28,7 @@ async fn replicates_published_catalog() {
     uelzen.publish(&["mobil"], 300).await;
     coesfeld.replicated(uelzen.publisher(), 2).await;
     assert_eq!(coesfeld.holds(&uelzen.publisher()).len(), 2);
-    assert_eq!(coesfeld.handle.frontier().await.unwrap().len(), 1);
+    assert_eq!(coesfeld.handle.status().await.unwrap().publishers, 1);
 }
 
 #[tokio::test]
@@ -197,9 +197,7 @@ async fn reports_peers_and_status() {
         (None, true)
     );
     let owners = [(peer_of("Uelzen"), uelzen.publisher())].into_iter();
-    let admission = std::sync::Arc::new(super::county::admission());
-    let events = coesfeld.handle.set_admission(admission, owners.collect());
-    events.await.unwrap();
+    coesfeld.set_owners(owners.collect()).await;
     let status = coesfeld.handle.status().await.unwrap();
     assert!(status.reconciled_at.is_some() && status.alone_for.is_none());
     assert_eq!(coesfeld.handle.reconcile_now().await.unwrap(), 1);

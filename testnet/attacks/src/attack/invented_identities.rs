@@ -6,14 +6,14 @@ use std::time::{Duration, Instant};
 use kreisnetz_testnet::failure::Failure;
 use kreisnetz_testnet::measurement::Measurement;
 
-use super::foreign::introduction::{announce, introduce};
+use super::foreign::introduction::introduce;
 use super::foreign::{Publisher, Target, Visitor};
 use super::observer::observe;
 use super::stage::{Count, Stage};
 use super::victims::{Victims, network_id};
 
 const CONNECTIONS: u16 = 8;
-/// Number of fake identities per attacking peer. Matches a node's limit of four identity lookups
+/// Number of fake identities per attacking peer. Matches a node's limit of four introductions
 /// per peer per minute.
 const EACH: u16 = 4;
 /// Total number of attacking peers. This is enough for the longest attack.
@@ -40,7 +40,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
         "another, after a restart",
         2,
     ));
-    figures.push(Measurement::non_zero("identities asked for", taken.get()));
+    figures.push(Measurement::non_zero("identities taken", taken.get()));
     Ok(figures)
 }
 
@@ -53,7 +53,7 @@ async fn fill(target: Target, attacker: u16, taken: Count) {
             .collect();
         // Ignore failures; the next visitor may get through.
         taken.add(
-            introduce(&target, &Visitor::hostile(visitor), 2, &publishers)
+            introduce(&target, &Visitor::hostile(visitor), &publishers)
                 .await
                 .unwrap_or_default(),
         );
@@ -74,11 +74,8 @@ fn newcomer_is_seen(
     let began = Instant::now();
     let _calling = stage.attack([async move {
         let visitor = Visitor::newcomer(100 + number);
-        let publishers = [newcomer];
-        // Like a real newcomer, stay connected while the node fetches the identity.
-        if let Ok((connection, _)) = announce(&target, &visitor, 2, &publishers).await {
-            connection.closed().await;
-        }
+        // If this fails, the newcomer is not seen, which the measurement reports.
+        let _ = introduce(&target, &visitor, &[newcomer]).await;
     }]);
 
     let node = victims.network.node(&victims.network.testnet.nodes[0]);

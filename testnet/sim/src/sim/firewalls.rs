@@ -58,6 +58,16 @@ impl Connector {
             .map(|dial| node_of(&dial.peer))
     }
 
+    /// Returns the peer to disconnect from, if it is time to try another.
+    pub(crate) fn take_rotated(
+        &mut self,
+        now: Micros,
+        entropy: impl FnMut() -> u64,
+    ) -> Option<NodeId> {
+        let peer = self.dialler.take_rotated(at(now), |_| false, entropy)?;
+        Some(node_of(&peer))
+    }
+
     /// Records a dial timeout.
     pub(crate) fn failed(&mut self, now: Micros, peer: NodeId, entropy: u64) {
         let end = DialOutcome::Failed(vec![(address(peer), DialFailure::TimedOut)]);

@@ -11,6 +11,7 @@ mod junk;
 mod lying;
 mod mixed;
 mod replay;
+mod stall;
 mod suppress;
 
 use std::fmt::Debug;
@@ -74,6 +75,11 @@ pub(crate) trait Adversary: Debug + Send {
     /// Observes an incoming gossip message.
     fn on_gossip(&mut self, _bytes: &[u8]) {}
 
+    /// Whether the attacker gets each head to its peers before the publisher does.
+    fn announces_first(&self) -> bool {
+        false
+    }
+
     fn withholds(&self, _peer: NodeId, _bytes: &[u8]) -> bool {
         false
     }
@@ -94,6 +100,7 @@ impl Mode {
             Self::Flood => Box::new(flood::Flood),
             Self::Junk => Box::new(junk::Junk),
             Self::Endless => Box::new(endless::Endless),
+            Self::Stall => Box::new(stall::Stall),
         }
     }
 }

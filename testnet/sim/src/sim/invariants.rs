@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use kreisnetz_catalog::{Leaf, Rank, parse_head};
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::HeadCheck;
-use kreisnetz_protocol::limits::{DELTAS_PER_PEER, PUBLISHERS_MAX, REQUESTS_PER_PEER, WANTS_MAX};
+use kreisnetz_protocol::limits::{DELTAS_PER_PEER, PUBLISHERS_MAX, REQUESTS_PER_PEER};
 
 use super::cast::{Cast, NodeId};
 use super::clock::{Micros, shown};
@@ -32,8 +32,10 @@ pub(crate) enum Invariant {
     ConflictShown,
     /// The state that a node keeps about other nodes stays within its limits at every step (I8).
     Bounded,
-    /// Only hostile peers are banned (I9).
-    NoHonestBans,
+    /// Only hostile peers get penalty points (I9).
+    NoHonestPenalties,
+    /// A catalog reaches every neighbour within 30 seconds, if the link is good.
+    Delivery,
     /// A fake county or partner cannot be a member without three vouches from at least two federal
     /// states.
     FalseMembers,
@@ -69,7 +71,8 @@ impl std::fmt::Display for Invariant {
             Self::Verifies => "I4 (stored data passes verification)",
             Self::ConflictShown => "I6 (all nodes show the same conflict)",
             Self::Bounded => "I8 (state stays within its bounds)",
-            Self::NoHonestBans => "I9 (no honest node is banned)",
+            Self::NoHonestPenalties => "I9 (no honest node is penalised)",
+            Self::Delivery => "delivery (a neighbour has each catalog after 30 s)",
             Self::FalseMembers => "membership (no false member without a quorum)",
             Self::StaysMember => "membership (no honest county lapses)",
             Self::Agreement => "agreement (on charter, members and catalogs)",
@@ -223,10 +226,10 @@ impl Checker {
         }
     }
 
-    /// Checks that the engine's tables are within their size limits. Called after every input.
+    /// Checks that the engine's tables are within their size limits.
     pub(crate) fn check_bounds(&mut self, at_node: Checkpoint<'_>, node: &Node) {
         let Some(engine) = &node.engine else { return };
-        if engine.lag() > WANTS_MAX || engine.frontier().len() > PUBLISHERS_MAX {
+        if engine.lag().max(engine.frontier().len()) > PUBLISHERS_MAX {
             self.violated(
                 Invariant::Bounded,
                 at_node,
@@ -254,8 +257,8 @@ impl Checker {
         }
     }
 
-    /// Checks that a banned peer is really hostile.
-    pub(crate) fn check_ban(
+    /// Checks that a penalised peer is really hostile.
+    pub(crate) fn check_penalty(
         &mut self,
         at_node: Checkpoint<'_>,
         peer: NodeId,
@@ -265,9 +268,9 @@ impl Checker {
         if !is_suspect {
             let name = at_node.cast.name(peer);
             self.violated(
-                Invariant::NoHonestBans,
+                Invariant::NoHonestPenalties,
                 at_node,
-                format!("{name} was banned for {reason}"),
+                format!("{name} was penalised for {reason}"),
             );
         }
     }

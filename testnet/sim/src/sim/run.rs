@@ -183,7 +183,7 @@ fn add_crowd(scenario: &mut Scenario, cast: &Cast) {
     };
 
     let per_mode = scenario.publishers / one_each_among;
-    let modes = Mode::ALL
+    let modes = Mode::CROWD
         .iter()
         .flat_map(|mode| std::iter::repeat_n(*mode, per_mode));
     for (index, mode) in (0..cast.real()).rev().zip(modes) {

@@ -13,8 +13,17 @@ use super::clock::{MILLISECOND, Micros, SECOND};
 pub(crate) use self::membership::{DecadePlan, SybilPlan, Vouching};
 
 /// The built-in scenarios, in the order in which `all` runs them.
-const BUILT_IN: [(&str, &str); 22] = [
+const BUILT_IN: [(&str, &str); 28] = [
     ("join", include_str!("../../scenarios/join.toml")),
+    (
+        "quick-join",
+        include_str!("../../scenarios/quick-join.toml"),
+    ),
+    ("bursts", include_str!("../../scenarios/bursts.toml")),
+    ("no-gossip", include_str!("../../scenarios/no-gossip.toml")),
+    ("refusals", include_str!("../../scenarios/refusals.toml")),
+    ("stalling", include_str!("../../scenarios/stalling.toml")),
+    ("islands", include_str!("../../scenarios/islands.toml")),
     ("partition", include_str!("../../scenarios/partition.toml")),
     ("churn", include_str!("../../scenarios/churn.toml")),
     ("crash", include_str!("../../scenarios/crash.toml")),
@@ -95,7 +104,7 @@ pub(crate) struct Scenario {
     /// Duration of the run in seconds. A scripted run ends with its script instead.
     #[serde(default)]
     pub(crate) until_s: u64,
-    /// Reconciliation interval in seconds.
+    /// Interval between greetings, in seconds.
     #[serde(default = "reconcile_every_s")]
     pub(crate) reconcile_every_s: u64,
     #[serde(default)]
@@ -151,10 +160,13 @@ pub(crate) enum Mode {
     Junk,
     /// Sends slow responses that never end.
     Endless,
+    /// Announces each head first, and then stalls the download.
+    Stall,
 }
 
 impl Mode {
-    pub(crate) const ALL: [Self; 11] = [
+    /// The modes of a [`Crowd`].
+    pub(crate) const CROWD: [Self; 11] = [
         Self::Replay,
         Self::Foreign,
         Self::Equivocate,
@@ -238,6 +250,8 @@ pub(crate) struct Links {
     pub(crate) doubled: u32,
     /// Number of streams per thousand that fail or stall.
     pub(crate) broken: u32,
+    /// Number of requests per thousand that get `Absent`, `Busy` or no response.
+    pub(crate) refused: u32,
     /// Uplink bandwidth in kbit/s.
     pub(crate) kbit: u64,
     /// Share of slow nodes, per thousand.
@@ -577,6 +591,7 @@ impl Default for Links {
             lost: 0,
             doubled: 0,
             broken: 0,
+            refused: 0,
             kbit: 10_000,
             slow: 0,
             slow_kbit: 256,

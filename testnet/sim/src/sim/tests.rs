@@ -33,6 +33,36 @@ fn network_converges_when_nodes_join_gradually() {
 }
 
 #[test]
+fn new_network_converges_within_thirty_seconds() {
+    holds("quick-join", None, 0..3);
+}
+
+#[test]
+fn burst_of_changes_crosses_a_star() {
+    holds("bursts", None, 0..3);
+}
+
+#[test]
+fn converges_without_gossip() {
+    holds("no-gossip", None, 0..3);
+}
+
+#[test]
+fn converges_when_a_third_of_all_requests_fail() {
+    holds("refusals", None, 0..3);
+}
+
+#[test]
+fn member_cannot_delay_a_change_by_announcing_it_first() {
+    holds("stalling", None, 0..3);
+}
+
+#[test]
+fn halves_rejoin_after_a_long_partition() {
+    holds("islands", None, 0..1);
+}
+
+#[test]
 fn partition_heals_within_a_minute() {
     holds("partition", None, 0..3);
 }
@@ -376,10 +406,10 @@ fn checker_detects_data_loss_after_a_fork() {
 }
 
 #[test]
-fn checker_detects_ban_of_honest_peer() {
+fn checker_detects_penalty_for_honest_peer() {
     assert_eq!(
         violated_by(InjectedBug::PenalisesAllPeers, "partition"),
-        Invariant::NoHonestBans
+        Invariant::NoHonestPenalties
     );
 }
 

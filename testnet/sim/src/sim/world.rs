@@ -5,6 +5,7 @@ mod charters;
 mod connections;
 mod copying;
 mod decade;
+mod delivery;
 mod dialling;
 mod files;
 mod final_checks;
@@ -89,6 +90,7 @@ pub(crate) struct World {
     island: Option<[NodeId; 2]>,
     /// Number of publications that did not happen, because they failed or the node was down.
     pub(crate) unpublished: u64,
+    deliveries: delivery::Deliveries,
     queue: Queue<Event>,
     messages: Messages,
     /// The publisher and sequence number that each message announces.
@@ -193,6 +195,7 @@ impl World {
     /// The first invariant violation.
     pub(crate) fn run_until(&mut self, until: Micros) -> Result<(), Violation> {
         while let Some((at, event)) = self.queue.take(until) {
+            self.check_deliveries(at);
             self.now = at;
             let (node, what, detail) = event.trace();
             self.trace.add(TracedEvent {
@@ -321,8 +324,6 @@ impl World {
         let at_node = checkpoint(&self.cast, node, self.now);
         self.checker
             .check_refusals_reported(at_node, rejected, reported);
-        self.checker
-            .check_bounds(at_node, &self.nodes[node.index()]);
         self.plan_deadline(node);
     }
 
@@ -338,6 +339,9 @@ impl World {
             .map_or(u64::MAX, kreisnetz_protocol::Engine::deadline);
         if due <= self.now / MILLISECOND {
             self.feed(node, Input::DeadlineReached);
+            let at_node = checkpoint(&self.cast, node, self.now);
+            self.checker
+                .check_bounds(at_node, &self.nodes[node.index()]);
         } else {
             self.plan_deadline(node);
         }

@@ -57,7 +57,7 @@ async function ask (connection, type, body) {
   const frames = [...split(Buffer.concat(chunks))].filter(([type]) => KNOWN.includes(type))
   const [last, value] = frames.at(-1) ?? []
   if (last === BUSY) return sleep(value).then(() => ask(connection, type, body))
-  if (![END, ABSENT, IDENTITY].includes(last)) throw new Error('answer was cut off')
+  if (![END, ABSENT, GREETING, IDENTITY].includes(last)) throw new Error('answer was cut off')
   return frames
 }
 

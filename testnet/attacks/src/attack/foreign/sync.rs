@@ -3,6 +3,7 @@
 
 use std::io;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use ciborium::Value;
@@ -24,6 +25,7 @@ pub(crate) const END: u64 = 8;
 pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
 pub(crate) const DIAL_BACK: u64 = 16;
+pub(crate) const INTRODUCE: u64 = 21;
 
 /// A marker that is not sent as a frame. Instead, the responder pauses until just before the node
 /// would time out.
@@ -48,14 +50,19 @@ pub(crate) fn end() -> Vec<u8> {
 
 /// Encodes a handshake message as `[network, fingerprint, count]`. Requests and responses use the
 /// same format.
+///
+/// The fingerprint is new each time, so that every greeting makes the node fetch a list.
 pub(crate) fn greeting(network: &Id) -> Vec<u8> {
+    static GREETINGS: AtomicU64 = AtomicU64::new(0);
+
+    let fingerprint = u128::from(GREETINGS.fetch_add(1, Ordering::Relaxed)).to_be_bytes();
     let prefix = network
         .iter()
         .take(8)
         .fold(0, |prefix: u64, byte| prefix << 8 | u64::from(*byte));
     message(
         HELLO,
-        Value::Array(vec![prefix.into(), cbor::bytes([0; 16]), 0.into()]),
+        Value::Array(vec![prefix.into(), cbor::bytes(fingerprint), 0.into()]),
     )
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{FrontierItem, Leaf, Since, fingerprint};
 use kreisnetz_identity::{Digest, PublisherId, Signer, Timestamp};
-use kreisnetz_protocol::limits::{HEADS_BURST, HELLOS_PER_MINUTE, LISTS_PER_TEN_SECONDS};
+use kreisnetz_protocol::limits::{HEADS_BURST, HELLOS_PER_TEN_SECONDS, LISTS_PER_TEN_SECONDS};
 use kreisnetz_protocol::{Hello, Request, Response, ResponseFrames};
 
 use super::{Action, Adversary, AttackContext, Reply, endless};
@@ -179,7 +179,7 @@ impl Adversary for Forger {
 
         let (heads, requests) = if attack == Attack::Requests {
             let hello = Request::Hello(self.hello(context)).encode();
-            let hellos = vec![hello; HELLOS_PER_MINUTE as usize];
+            let hellos = vec![hello; HELLOS_PER_TEN_SECONDS as usize];
             let lists = vec![Request::Frontier.encode(); LISTS_PER_TEN_SECONDS as usize + 2];
             (Vec::new(), [hellos, lists].concat())
         } else {
@@ -215,8 +215,7 @@ impl Adversary for Forger {
     ) -> Option<Reply> {
         Some(match request {
             Request::Hello(_) => {
-                let hello = vec![Response::Hello(self.hello(context)).encode()];
-                Reply::at_once([hello, self.frontier()].concat())
+                Reply::at_once(vec![Response::Hello(self.hello(context)).encode()])
             }
             Request::Frontier => Reply::at_once(self.frontier()),
             Request::Delta { publisher, since } => {

@@ -38,11 +38,7 @@ impl Adversary for LyingFrontier {
         request: &Request,
     ) -> Option<Reply> {
         let frames = match request {
-            Request::Hello(_) => [
-                vec![Response::Hello(hello(context)).encode()],
-                ResponseFrames::frontier(&lies(context)),
-            ]
-            .concat(),
+            Request::Hello(_) => vec![Response::Hello(hello(context)).encode()],
             Request::Frontier => ResponseFrames::frontier(&lies(context)),
             Request::Delta { .. } => ResponseFrames::absent(),
             _ => return None,

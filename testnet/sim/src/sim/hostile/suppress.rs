@@ -18,10 +18,7 @@ impl Adversary for Suppress {
     ) -> Option<Reply> {
         let frames = match request {
             // Echo the greeting, to claim that both sides are in sync.
-            Request::Hello(hello) => vec![
-                Response::Hello(hello.clone()).encode(),
-                Response::End.encode(),
-            ],
+            Request::Hello(hello) => vec![Response::Hello(hello.clone()).encode()],
             Request::Frontier => vec![Response::End.encode()],
             _ => ResponseFrames::absent(),
         };

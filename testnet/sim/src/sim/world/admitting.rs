@@ -6,7 +6,6 @@ use kreisnetz_catalog::Admission;
 use kreisnetz_catalog::admission::{Register, VOUCHES_MAX};
 use kreisnetz_entries::Vouch;
 use kreisnetz_identity::Class;
-use kreisnetz_protocol::Input;
 
 use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
@@ -117,22 +116,12 @@ impl World {
         let before = trust.run(&mut self.outcomes);
         let after = trust.outcome().clone();
 
-        if before.admission != after.admission {
-            if !self.node(node).is_suspect {
-                self.check_members(node, &before.admission, &after.admission);
-            }
-            let admission = after.admission;
-            self.feed(node, Input::AdmissionChanged { admission });
+        let has_other_members = before.admission != after.admission;
+        if has_other_members && !self.node(node).is_suspect {
+            self.check_members(node, &before.admission, &after.admission);
         }
-        if before.needed_identities != after.needed_identities {
-            self.want_identities(node);
-        }
-    }
-
-    pub(super) fn want_identities(&mut self, node: NodeId) {
-        if let Some(trust) = &self.node(node).trust {
-            let publishers = trust.outcome().needed_identities.to_vec();
-            self.feed(node, Input::IdentitiesWanted { publishers });
+        if has_other_members || before.needed_identities != after.needed_identities {
+            self.send_view(node);
         }
     }
 
@@ -182,8 +171,7 @@ impl World {
     /// Makes `author` publish a vouch for `subject`.
     pub(super) fn vouch(&mut self, author: NodeId, subject: NodeId) {
         self.keep_identity(author, subject);
-        let identity = Arc::clone(&self.cast.part(subject).identity);
-        self.feed(author, Input::IdentityAdded { identity });
+        self.send_view(author);
         self.submit(author, vouches::put(&self.cast, subject));
     }
 

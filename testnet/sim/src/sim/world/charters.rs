@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::Chain;
-use kreisnetz_protocol::Input;
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -43,15 +42,9 @@ impl World {
         }
 
         self.admit(node);
-        self.announce_charter(node);
+        self.send_view(node);
         for blocked in chain.blocked.iter().filter_map(|id| cast.number(id)) {
             self.delete_catalog(node, blocked);
-        }
-    }
-
-    pub(super) fn announce_charter(&mut self, node: NodeId) {
-        if let Some(chain) = self.node(node).store.charter.clone() {
-            self.feed(node, Input::CharterChanged { chain });
         }
     }
 
@@ -59,8 +52,9 @@ impl World {
     pub(super) fn delete_catalog(&mut self, node: NodeId, publisher: NodeId) {
         if publisher != node && self.node_mut(node).store.delete(publisher) {
             self.set_vouches(node, publisher, &[]);
-            let publisher = self.cast.publisher(publisher);
-            self.feed(node, Input::CatalogDeleted { publisher });
+            // The engine does not believe the first view that lacks a catalog which it has just stored.
+            self.send_view(node);
+            self.send_view(node);
         }
     }
 }

@@ -1,12 +1,13 @@
 //! Connection management: bootstrapping, peer discovery through catalogs, and redialling of
 //! anchors.
 
-use kreisnetz_protocol::{Config, Engine, Failure, Input};
+use kreisnetz_protocol::{Config, Engine, Failure, Input, View};
 
 use super::World;
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{MILLISECOND, Micros, SECOND, moment};
 use crate::sim::event::Event;
+use crate::sim::scenario::Mode;
 
 /// Number of peers a node knows on first start.
 const BOOTSTRAP: usize = 3;
@@ -55,25 +56,38 @@ impl World {
             config.intake_bytes_per_day = bytes;
         }
 
-        let admission = self.admission(node);
-        let knowledge = state.store.knowledge(&self.cast);
-        let now = moment(self.now, state.skew);
-        let mut engine = Engine::new(config, admission, knowledge, Vec::new(), now);
-        let owners = self.owners_known_to(node);
-        let heads = state.store.losers();
-        engine.handle(now, Input::OwnersChanged { owners });
-        engine.handle(now, Input::Losers { heads });
+        let engine = Engine::new(config, self.view(node), moment(self.now, state.skew));
         self.node_mut(node).engine = Some(engine);
 
-        self.plan_deadline(node);
-        self.announce_charter(node);
-        self.want_identities(node);
-        self.follow_publisher(node);
+        self.feed(node, Input::DeadlineReached);
         self.create_connector(node);
 
         let wait = self.rngs.peers.below(SEEK);
         let run = self.node(node).run;
         self.plan(self.now + wait, Event::Seek { node, run });
+    }
+
+    fn view(&self, node: NodeId) -> View<NodeId> {
+        let state = self.node(node);
+        let trust = state.trust.as_ref();
+        let wanted = trust.map(|trust| trust.outcome().needed_identities.to_vec());
+        View {
+            knowledge: state.store.knowledge(&self.cast),
+            charter: state.store.charter.clone(),
+            admission: self.admission(node),
+            owners: self.owners_known_to(node),
+            wanted_identities: wanted.unwrap_or_default(),
+            followed: self.followed_by(node),
+            losers: state.store.losers(),
+            is_intake_open: true,
+        }
+    }
+
+    /// Tells a running node's engine what the node holds now.
+    pub(super) fn send_view(&mut self, node: NodeId) {
+        if self.node(node).is_up() {
+            self.feed(node, Input::View(Box::new(self.view(node))));
+        }
     }
 
     pub(super) fn needs_first_head(&self, node: NodeId) -> bool {
@@ -104,19 +118,21 @@ impl World {
         }
 
         let name = self.cast.name(node);
-        let equivocates = self
-            .scenario
-            .hostile
-            .iter()
-            .any(|hostile| hostile.mode.equivocates() && hostile.node == name);
-        if !equivocates {
+        let mut hostile = self.scenario.hostile.iter();
+        let Some(hostile) = hostile.find(|hostile| hostile.node == name) else {
             return Vec::new();
-        }
+        };
 
         // Only honest peers count, since hostile nodes do not attack each other.
         let honest: Vec<NodeId> = self.honest().collect();
-        let ends = honest.iter().take(2).chain(honest.iter().rev().take(2));
-        ends.copied().collect()
+        match hostile.mode {
+            Mode::Stall => honest,
+            mode if mode.equivocates() => {
+                let ends = honest.iter().take(2).chain(honest.iter().rev().take(2));
+                ends.copied().collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     pub(super) fn dial_anchors(&mut self, node: NodeId) {
@@ -218,6 +234,7 @@ impl World {
         self.fill_mesh(from, to);
         self.record_contact(from, to);
         self.record_contact(to, from);
+        self.expect_exchange(from, to);
 
         self.feed(
             from,
@@ -296,6 +313,7 @@ impl World {
 
     pub(super) fn cut(&mut self, number: usize, active: bool) {
         self.cuts[number].set_active(active);
+        self.expect_after_cut();
         if !active {
             self.convergence.disturbed(self.now);
         }

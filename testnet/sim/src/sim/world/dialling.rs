@@ -26,10 +26,14 @@ impl World {
     /// Dials all peers that are due and schedules the next poll. Returns whether the node has a
     /// dialler.
     pub(super) fn poll_dialler(&mut self, node: NodeId) -> bool {
-        if self.node(node).connector.is_none() {
+        let Some(connector) = &mut self.nodes[node.index()].connector else {
             return false;
-        }
+        };
         let now = self.now;
+        if let Some(peer) = connector.take_rotated(now, || self.rngs.peers.number()) {
+            self.disconnect(node, peer);
+        }
+
         while let Some(peer) = self
             .connector(node)
             .and_then(|connector| connector.next(now))

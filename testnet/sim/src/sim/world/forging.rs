@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_identity::next_epoch;
-use kreisnetz_protocol::{Input, NodeOwners};
+use kreisnetz_protocol::NodeOwners;
 
 use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
@@ -116,13 +116,6 @@ impl World {
                 county
             }
         })
-    }
-
-    pub(super) fn update_owners(&mut self, node: NodeId) {
-        if self.scenario.theft.is_some() {
-            let owners = self.owners_known_to(node);
-            self.feed(node, Input::OwnersChanged { owners });
-        }
     }
 
     /// Records that `node` has contacted `peer`. If `node` is new and `peer` is honest and up to

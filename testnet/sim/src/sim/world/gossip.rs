@@ -35,8 +35,25 @@ impl World {
                 .insert(message, (publisher, head.claims().seq));
         }
         if self.node_mut(node).seen.insert(message) {
+            self.let_attackers_announce(node, message);
             for peer in self.node(node).connections.clone() {
                 self.pass(node, peer, message);
+            }
+        }
+    }
+
+    /// Delivers the head in `message` from each attacker that is faster than its publisher.
+    fn let_attackers_announce(&mut self, publisher: NodeId, message: MessageId) {
+        let is_faster = |peer: &&NodeId| {
+            let adversary = self.node(**peer).adversary.as_ref();
+            adversary.is_some_and(|adversary| adversary.announces_first())
+        };
+        let connections = self.node(publisher).connections.iter();
+        for from in connections.filter(is_faster).copied().collect::<Vec<_>>() {
+            let head = self.messages.message(message).signed().to_vec();
+            let message = self.messages.number(&head);
+            for to in self.node(from).connections.clone() {
+                self.plan(self.now, Event::Gossip { to, from, message });
             }
         }
     }

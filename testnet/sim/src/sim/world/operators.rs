@@ -9,8 +9,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::admission::{Profile, Register, VOUCHES_MAX};
 use kreisnetz_catalog::{Admission, Chain, Change, Terms};
-use kreisnetz_identity::{SecretKey, Timestamp, Verified, next_epoch};
-use kreisnetz_protocol::Input;
+use kreisnetz_identity::{SecretKey, Timestamp, next_epoch};
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -304,9 +303,8 @@ impl<'a> Operators<'a> {
     ) -> Result<Arc<SignedCatalog>, Violation> {
         let genuine = self.catalog(via, victim)?;
         let forged = Arc::new(self.sign(victim, Some(&genuine), changes(&genuine))?);
-        let head = Verified::clone(&forged.head);
         self.world.keep(via, victim, forged);
-        self.world.feed(via, Input::Imported { head });
+        self.world.send_view(via);
         Ok(genuine)
     }
 

@@ -191,20 +191,19 @@ impl World {
             *self.offences.entry(reason).or_default() += 1;
         }
 
-        let now = self.now;
-        if self.node_mut(node).reputation.offended(peer, points, now) {
-            // A stolen peer ID may legitimately be banned because of the thief.
-            let is_abused = |other: &Node| other.is_suspect && other.peer_id == peer;
-            let is_suspect = self.node(node).is_suspect
-                || self.node(peer.node()).is_suspect
-                || self.nodes[self.cast.len()..].iter().any(is_abused);
-            let at_node = checkpoint(&self.cast, node, self.now);
-            self.checker
-                .check_ban(at_node, peer.node(), is_suspect, reason);
+        // A stolen peer ID may legitimately be penalised because of the thief.
+        let is_abused = |other: &Node| other.is_suspect && other.peer_id == peer;
+        let is_suspect = self.node(node).is_suspect
+            || self.node(peer.node()).is_suspect
+            || self.nodes[self.cast.len()..].iter().any(is_abused);
+        let at_node = checkpoint(&self.cast, node, self.now);
+        self.checker
+            .check_penalty(at_node, peer.node(), is_suspect, reason);
 
-            if let Some(process) = self.process_of(node, peer) {
-                self.disconnect(node, process);
-            }
+        let now = self.now;
+        let is_banned = self.node_mut(node).reputation.offended(peer, points, now);
+        if is_banned && let Some(process) = self.process_of(node, peer) {
+            self.disconnect(node, process);
         }
     }
 }

@@ -158,7 +158,7 @@ impl World {
         let head = Verified::clone(&held.head);
         self.feed(node, Input::Published { head, change });
         if number == RECALL {
-            self.recall_signed(node, held.head.seq);
+            self.recall_signed(held.head.seq);
         }
     }
 

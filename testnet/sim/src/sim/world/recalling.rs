@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_protocol::Input;
+use kreisnetz_identity::PublisherId;
 
 use super::World;
 use crate::sim::cast::NodeId;
@@ -70,29 +70,22 @@ impl World {
         self.publish(node, RECALL, false);
     }
 
-    /// If `node` has adopted the recalled entry, makes it follow the entry's publisher.
-    pub(super) fn follow_publisher(&mut self, node: NodeId) {
-        let Some(recall) = self
-            .recall
-            .as_ref()
-            .filter(|recall| recall.adopters.contains(&node))
-        else {
-            return;
-        };
-        let nodes = BTreeMap::from([(
-            self.cast.publisher(recall.publisher),
-            BTreeSet::from([recall.publisher]),
-        )]);
-        self.feed(node, Input::Followed { nodes });
+    /// Returns the publisher of the recalled entry and its node, if `node` has adopted the entry.
+    pub(super) fn followed_by(&self, node: NodeId) -> BTreeMap<PublisherId, BTreeSet<NodeId>> {
+        let mut followed = BTreeMap::new();
+        if let Some(recall) = &self.recall
+            && recall.adopters.contains(&node)
+        {
+            let publisher = self.cast.publisher(recall.publisher);
+            followed.insert(publisher, BTreeSet::from([recall.publisher]));
+        }
+        followed
     }
 
-    /// Records that the recall was signed, and notifies the publisher's peers.
-    pub(super) fn recall_signed(&mut self, node: NodeId, seq: u64) {
-        let now = self.now;
+    pub(super) fn recall_signed(&mut self, seq: u64) {
         if let Some(recall) = self.recall.as_mut() {
-            recall.signed = Some((now, seq));
+            recall.signed = Some((self.now, seq));
         }
-        self.feed(node, Input::Unannounced);
     }
 
     /// Records that node `from` queried node `to`, provided that `to` is honest and has the recall.

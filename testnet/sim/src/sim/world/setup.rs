@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::{Rank, RevisionError};
 
+use super::delivery::Deliveries;
 use super::{Counts, Rngs, World};
 use crate::sim::acknowledged::Acknowledged;
 use crate::sim::cast::{Cast, NodeId};
@@ -128,6 +129,7 @@ impl World {
             last_activity: None,
             island: None,
             unpublished: 0,
+            deliveries: Deliveries::default(),
             queue: Queue::new(),
             messages: Messages::default(),
             announces: BTreeMap::new(),
@@ -223,7 +225,7 @@ impl World {
                     _ if outages.restored => RESTORED,
                     _ => honest.len(),
                 };
-                let Some(node) = rng.pick(&honest[..eligible]).copied() else {
+                let Some(node) = rng.pick(&honest[..eligible.min(honest.len())]).copied() else {
                     continue;
                 };
 

@@ -66,11 +66,10 @@ impl World {
         }
 
         self.feed(node, Input::Stored { publisher, outcome });
-        if self.node(node).store.loser_digests(number) != losers {
-            let heads = self.node(node).store.losers();
-            self.feed(node, Input::Losers { heads });
+        // After a theft, a catalog can change who owns a peer ID.
+        if self.node(node).store.loser_digests(number) != losers || self.scenario.theft.is_some() {
+            self.send_view(node);
         }
-        self.update_owners(node);
     }
 
     /// Merges a fork of the node's own catalog, and reports the outcome to the engine.
@@ -196,6 +195,7 @@ impl World {
         }
 
         self.check_epoch(node, publisher);
+        self.expect_from(node, publisher);
         if catalog.is_forged {
             self.counts.forgeries_stored += 1;
         }

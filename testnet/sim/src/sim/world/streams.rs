@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_protocol::limits::FRAME_BYTES_MAX;
-use kreisnetz_protocol::{Failure, Input, Request, RequestId, StreamToken};
+use kreisnetz_protocol::{Failure, Input, Request, RequestId, ResponseFrames, StreamToken};
 
 use super::{Stream, World, checkpoint};
 use crate::sim::cast::NodeId;
@@ -15,6 +15,8 @@ use crate::sim::traffic::{Kind, frame_bytes};
 
 /// Maximum delay until a stream failure is detected.
 const FAILURE_DETECTION_MAX: Micros = 500 * MILLISECOND;
+/// The wait that a refusing node asks for.
+const BUSY_MS: u64 = 1_000;
 
 impl World {
     pub(super) fn send_engine_request(
@@ -102,7 +104,10 @@ impl World {
             },
         );
 
-        if !self.intercepts_request(to, from, stream, bytes) {
+        let refused = self.scenario.links.refused;
+        if refused > 0 && self.rngs.links.per_mille(refused) {
+            self.refuse(to, stream);
+        } else if !self.intercepts_request(to, from, stream, bytes) {
             self.feed(
                 to,
                 Input::Requested {
@@ -112,6 +117,16 @@ impl World {
                 },
             );
         }
+    }
+
+    /// Answers a request with `Absent`, with `Busy`, or not at all.
+    fn refuse(&mut self, node: NodeId, stream: StreamToken) {
+        let frames = match self.rngs.links.below(3) {
+            0 => ResponseFrames::absent(),
+            1 => ResponseFrames::busy(BUSY_MS),
+            _ => Vec::new(),
+        };
+        self.respond(node, stream, frames);
     }
 
     pub(super) fn respond(&mut self, node: NodeId, stream: StreamToken, frames: Vec<Vec<u8>>) {

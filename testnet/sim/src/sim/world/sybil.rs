@@ -132,9 +132,9 @@ impl Attack<'_> {
         }
         self.operators.expect_members()?;
 
-        // Inceptions of pending identities arrive with later rounds of reconciliation.
+        // The inceptions of pending identities take a few tries for each hop.
         let world = &mut *self.operators.world;
-        world.run_until(world.now + 2 * world.scenario.reconcile_every_s * SECOND)?;
+        world.run_until(world.now + 120 * SECOND)?;
 
         let admitted = self.admitted()?;
         let observer = self.operators.observer()?;

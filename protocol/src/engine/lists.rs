@@ -1,0 +1,202 @@
+//! Learns what a neighbour has, after a greeting has shown that it may be something new.
+//!
+//! A list is fetched only if the neighbour's fingerprint differs from ours and from that of its last
+//! list. A lasting difference therefore costs nothing.
+
+use kreisnetz_catalog::Fingerprint;
+
+use super::Engine;
+use super::responses::{Flow, Handled};
+use crate::limits::{BUCKETS, COMPARISONS_MAX, IDLE_MS_MAX, SETTLE_MS};
+use crate::neighbour::{Comparison, Timer};
+use crate::quota::Taken;
+use crate::reconcile::List;
+use crate::requests::{Pool, Purpose};
+use crate::{Notice, Output, Request, Response};
+
+impl<P: Clone + Ord> Engine<P> {
+    /// Takes the next step with each neighbour whose offers may not match its latest greeting.
+    pub(super) fn start_lists(&mut self) {
+        let now = self.now.millis;
+        let mut waiting: Vec<(u64, P)> = self
+            .neighbours
+            .iter()
+            .filter_map(|(peer, neighbour)| Some((neighbour.comparison.list.due?, peer.clone())))
+            .collect();
+        waiting.sort();
+
+        for (_, peer) in waiting {
+            let comparison = &self.neighbours[&peer].comparison;
+            let Some(hello) = &comparison.hello else {
+                continue;
+            };
+            let theirs = hello.fingerprint;
+            let mut running = self.requests.in_pool(Pool::List);
+            if running.any(|pending| pending.sent.peer == peer) {
+                continue;
+            }
+            drop(running);
+
+            if theirs == self.knowledge.frontier.fingerprint() {
+                self.found_equal(&peer, theirs);
+            } else if comparison.listed == Some(theirs) {
+                self.end_announced_offers(&peer);
+                self.compared(&peer);
+            } else if self.list_start(comparison) <= now && self.has_list_slot(&peer) {
+                self.request_list(&peer, theirs);
+            }
+        }
+    }
+
+    /// Returns when to request a list. While catalogs are arriving, the difference may be just
+    /// those, so a further list waits for them.
+    fn list_start(&self, comparison: &Comparison) -> u64 {
+        let is_further = comparison.compared_as_of.is_some() && comparison.differing.is_none();
+        match comparison.list.due {
+            Some(due) if is_further && self.pulls.is_busy() => due + SETTLE_MS,
+            Some(due) => due,
+            None => u64::MAX,
+        }
+    }
+
+    pub(super) fn list_deadline(&self) -> u64 {
+        let neighbours = self.neighbours.values();
+        let starts = neighbours.map(|neighbour| self.list_start(&neighbour.comparison));
+        let next = starts.filter(|start| *start > self.now.millis).min();
+        next.unwrap_or(u64::MAX)
+    }
+
+    /// Guests have slots of their own, so that slow ones cannot hold up a member.
+    fn has_list_slot(&self, peer: &P) -> bool {
+        let is_known = self.is_known_node(peer);
+        let running = self.requests.in_pool(Pool::List);
+        let alike = running.filter(|pending| self.is_known_node(&pending.sent.peer) == is_known);
+        alike.count() < COMPARISONS_MAX || self.followed.has_node(peer)
+    }
+
+    fn request_list(&mut self, peer: &P, theirs: Fingerprint) {
+        let now = self.now.millis;
+        let is_known = self.is_known_node(peer);
+        let is_long = self.is_long();
+        let Some(neighbour) = self.neighbours.get_mut(peer) else {
+            return;
+        };
+
+        let (request, fingerprint) = match neighbour.comparison.differing.take() {
+            Some((buckets, of)) if buckets.count() as usize * 2 > BUCKETS => {
+                (Request::Frontier, of)
+            }
+            Some((buckets, of)) => (Request::Lists(buckets), of),
+            None => {
+                if let Taken::Wait(millis) = self.sessions.take_list(peer, is_known, now) {
+                    neighbour.comparison.list.due = Some(now + millis);
+                    return;
+                }
+                if is_long {
+                    (Request::Fingerprints, theirs)
+                } else {
+                    (Request::Frontier, theirs)
+                }
+            }
+        };
+        let list = List::new(&request, fingerprint);
+        self.send(peer, &request, Purpose::List(list));
+    }
+
+    pub(super) fn list_response(
+        &mut self,
+        peer: &P,
+        list: &mut List,
+        response: Response,
+    ) -> Handled {
+        match response {
+            Response::Frontier(items) => list.add_items(items)?,
+            Response::Fingerprints(theirs) => {
+                list.set_fingerprints(&self.knowledge.frontier.fingerprints(), &theirs)?;
+            }
+            Response::End => {
+                self.list_ended(peer, list);
+                return Ok(Flow::Ended);
+            }
+            _ => return Flow::declined(&response),
+        }
+        Ok(Flow::Continue(self.now.millis + IDLE_MS_MAX))
+    }
+
+    fn list_ended(&mut self, peer: &P, list: &List) {
+        let Some(neighbour) = self.neighbours.get_mut(peer) else {
+            return;
+        };
+        let comparison = &mut neighbour.comparison;
+        match list.differing {
+            Some(buckets) if buckets.count() == 0 => self.found_equal(peer, list.fingerprint),
+            Some(buckets) => comparison.differing = Some((buckets, list.fingerprint)),
+            None => {
+                let ours = &self.knowledge.frontier;
+                let own = self.config.own.as_ref();
+                let own = own.and_then(|own| ours.item(&own.claims().publisher));
+                let theirs = own.and_then(|own| list.counterpart(own));
+                comparison.own_rank = theirs.map(|item| item.rank);
+                comparison.ahead = list.count_older(ours);
+                comparison.listed = Some(list.fingerprint);
+
+                self.replace_offers(peer, &list.items);
+                self.compared(peer);
+            }
+        }
+    }
+
+    pub(super) fn list_failed(&mut self, peer: &P, not_before: u64) {
+        let now = self.now.millis;
+        let pace = self.pace_of(peer);
+        if let Some(neighbour) = self.neighbours.get_mut(peer) {
+            let list = &mut neighbour.comparison.list;
+            list.due = Some(not_before.max(now + pace.wait(list.failures)));
+            list.failures = list.failures.saturating_add(1);
+        }
+    }
+
+    fn found_equal(&mut self, peer: &P, fingerprint: Fingerprint) {
+        let own_rank = self.own().and_then(|own| self.held(&own));
+        if let Some(neighbour) = self.neighbours.get_mut(peer) {
+            let comparison = &mut neighbour.comparison;
+            comparison.own_rank = own_rank;
+            comparison.ahead = 0;
+            comparison.listed = Some(fingerprint);
+            comparison.differing = None;
+        }
+        self.replace_offers(peer, &[]);
+        self.compared(peer);
+    }
+
+    /// Reports a finished comparison. Another follows if the peer has greeted us in the meantime.
+    fn compared(&mut self, peer: &P) {
+        let Some(neighbour) = self.neighbours.get_mut(peer) else {
+            return;
+        };
+        let comparison = &mut neighbour.comparison;
+        let latest = comparison.hello.as_ref().map(|hello| hello.fingerprint);
+        if comparison.listed == latest {
+            comparison.list = Timer::default();
+            comparison.compared_as_of = Some(comparison.greeted_as_of);
+        } else {
+            comparison.list = Timer {
+                due: Some(self.now.millis),
+                failures: 0,
+            };
+        }
+
+        let neighbour = &self.neighbours[peer];
+        let is_newer = |publisher: &&_| {
+            self.is_member(publisher) && neighbour.offered(publisher) > self.held(publisher)
+        };
+        let notice = Notice::Reconciled {
+            peer: peer.clone(),
+            behind: neighbour.offers.keys().filter(is_newer).count(),
+            ahead: neighbour.comparison.ahead,
+            own_rank: neighbour.comparison.own_rank,
+        };
+        self.out(Output::Notice(notice));
+        self.record_comparison();
+    }
+}

@@ -1,0 +1,217 @@
+//! A change arrives without gossip, and the engine knows when it has not.
+
+use kreisnetz_catalog::{FrontierItem, Since};
+use kreisnetz_protocol::limits::{
+    BEHIND_AFTER_MS, GUEST_OFFERS_MAX, HEADS_BURST, HEADS_REFILL_MS, HOUR_MS, RETRY_MS_MAX,
+    RETRY_MS_MIN,
+};
+use kreisnetz_protocol::{DeltaFrames, Engine, Input, Output, Request, Response, StoreOutcome};
+use kreisnetz_testkit::{County, START};
+
+use crate::behaviour::{
+    COESFELD, LOERRACH, UELZEN, admission, connect, engine_of, find, gossip, greet, greeted,
+    hello_of, list, outputs, outputs_at, requests, store, update,
+};
+use crate::forks::{answer, offence};
+
+/// Returns an engine that the nodes of the two other members have dialled.
+fn uelzen() -> Engine<usize> {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let owners = [COESFELD, LOERRACH].map(|peer| (peer, County::new(peer).publisher()));
+    update(&mut engine, |view| {
+        view.owners = owners.into_iter().collect()
+    });
+    connect(&mut engine, COESFELD);
+    connect(&mut engine, LOERRACH);
+    engine
+}
+
+fn item(seq: u64) -> FrontierItem {
+    FrontierItem::from_head(&County::new(COESFELD).head_at(seq))
+}
+
+fn is_pull(request: &Request) -> bool {
+    matches!(request, Request::Delta { .. })
+}
+
+fn dial(engine: &mut Engine<usize>, peer: usize) -> Vec<Output<usize>> {
+    let connected = Input::Connected {
+        peer,
+        outbound: true,
+    };
+    outputs(engine, connected)
+}
+
+#[test]
+fn only_the_dialling_side_greets_every_ten_seconds() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    connect(&mut engine, LOERRACH);
+    let mut sent = dial(&mut engine, COESFELD);
+
+    let mut last = 0;
+    for _ in 0..10 {
+        let [(COESFELD, Request::Hello(same))] = &requests(&sent)[..] else {
+            panic!("{sent:?}")
+        };
+        answer(
+            &mut engine,
+            &sent,
+            vec![Response::Hello(same.clone()).encode()],
+        );
+
+        let now = engine.deadline();
+        assert!((9_000..=11_000).contains(&(now - last)));
+        sent = outputs_at(&mut engine, now, Input::DeadlineReached);
+        last = now;
+    }
+}
+
+#[test]
+fn refused_greeting_is_repeated_soon() {
+    for refusal in [Response::Absent, Response::Busy(0)] {
+        let mut engine = engine_of(&County::new(UELZEN));
+        let sent = dial(&mut engine, COESFELD);
+        assert_eq!(
+            offence(&answer(&mut engine, &sent, vec![refusal.encode()])),
+            None
+        );
+        let again = outputs_at(&mut engine, RETRY_MS_MIN, Input::DeadlineReached);
+        assert_eq!(greeted(&again), [COESFELD]);
+    }
+}
+
+#[test]
+fn peer_of_another_network_is_not_greeted_again_soon() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let sent = dial(&mut engine, COESFELD);
+    let mut foreign = hello_of(&[]);
+    foreign.network = [0; 8];
+    answer(&mut engine, &sent, vec![Response::Hello(foreign).encode()]);
+    let later = outputs_at(&mut engine, 60_000, Input::ReconcileNow { peer: COESFELD });
+    assert!(greeted(&later).is_empty());
+}
+
+#[test]
+fn lasting_difference_costs_no_further_list() {
+    let mut engine = uelzen();
+    let stranger = [FrontierItem::from_head(&County::new(40).head_at(1))];
+    list(&mut engine, COESFELD, &stranger);
+    assert_eq!(requests(&greet(&mut engine, COESFELD, &stranger)), []);
+
+    let changed = greet(&mut engine, COESFELD, &[item(1)]);
+    assert_eq!(requests(&changed), [(COESFELD, Request::Frontier)]);
+}
+
+#[test]
+fn offered_catalog_is_never_given_up() {
+    let mut engine = uelzen();
+    let mut sent = list(&mut engine, COESFELD, &[item(1)]);
+
+    for turn in 1..100 {
+        let (_, request) = find(&sent, is_pull).expect("another try");
+        let frame = Response::Absent.encode();
+        assert_eq!(
+            offence(&outputs(&mut engine, Input::Received { request, frame })),
+            None
+        );
+        sent = outputs_at(&mut engine, turn * RETRY_MS_MAX, Input::DeadlineReached);
+    }
+}
+
+#[test]
+fn offer_ends_with_the_next_list_or_the_connection() {
+    let mut engine = uelzen();
+    list(&mut engine, COESFELD, &[item(1)]);
+    list(&mut engine, LOERRACH, &[item(1)]);
+    outputs(&mut engine, Input::Disconnected { peer: COESFELD });
+    assert_eq!(engine.lag(), 1);
+
+    outputs_at(&mut engine, HOUR_MS, Input::DeadlineReached);
+    list(&mut engine, LOERRACH, &[]);
+    assert_eq!(engine.lag(), 0);
+}
+
+#[test]
+fn offers_of_a_guest_are_limited() {
+    let members = 0..2 * GUEST_OFFERS_MAX;
+    let mut engine = engine_of(&County::new(UELZEN));
+    update(&mut engine, |view| {
+        view.admission = admission(members.clone()).into()
+    });
+    let claim = |number| FrontierItem {
+        publisher: County::new(number).publisher(),
+        ..item(1)
+    };
+    let mut items: Vec<FrontierItem> = members.map(claim).collect();
+    items.sort_unstable();
+
+    connect(&mut engine, 9);
+    list(&mut engine, 9, &items);
+    assert_eq!(engine.lag(), GUEST_OFFERS_MAX);
+}
+
+#[test]
+fn head_over_the_quota_is_fetched_later_and_passed_on() {
+    let coesfeld = County::new(COESFELD);
+    let mut engine = uelzen();
+    for seq in 1..=HEADS_BURST {
+        gossip(&mut engine, 9, coesfeld.head_at(seq.into()).bytes());
+        store(&mut engine, &coesfeld.head_at(seq.into()));
+    }
+
+    let eleventh = coesfeld.head_at(11);
+    let (_, at_once) = gossip(&mut engine, COESFELD, eleventh.bytes());
+    assert_eq!(find(&at_once, is_pull), None);
+
+    let asked = outputs_at(&mut engine, HEADS_REFILL_MS, Input::DeadlineReached);
+    let (_, request) = find(&asked, is_pull).unwrap();
+    let mut frames = DeltaFrames::opening(eleventh.bytes(), Since::Start, &[]);
+    frames.push(Response::End.encode());
+    for frame in frames {
+        outputs(&mut engine, Input::Received { request, frame });
+    }
+
+    let stored = Input::Stored {
+        publisher: eleventh.publisher,
+        outcome: StoreOutcome::Stored(eleventh),
+    };
+    let later = outputs(&mut engine, stored);
+    assert!(greeted(&later).contains(&LOERRACH), "{later:?}");
+}
+
+#[test]
+fn quota_applies_to_listed_heads() {
+    let coesfeld = County::new(COESFELD);
+    let mut engine = uelzen();
+    for seq in 1..=HEADS_BURST {
+        store(&mut engine, &coesfeld.head_at(seq.into()));
+    }
+
+    assert_eq!(
+        find(&list(&mut engine, COESFELD, &[item(11)]), is_pull),
+        None
+    );
+    let later = outputs_at(&mut engine, HEADS_REFILL_MS, Input::DeadlineReached);
+    assert!(find(&later, is_pull).is_some());
+}
+
+#[test]
+fn node_is_behind_only_on_verified_heads() {
+    let head = County::new(LOERRACH).head_at(1);
+    let mut engine = uelzen();
+    list(&mut engine, COESFELD, &[item(1)]);
+    gossip(&mut engine, LOERRACH, head.bytes());
+    assert_eq!(engine.behind(), None, "a pull takes a moment");
+
+    outputs_at(
+        &mut engine,
+        BEHIND_AFTER_MS,
+        Input::Disconnected { peer: LOERRACH },
+    );
+    let behind = engine.behind().unwrap();
+    assert_eq!(behind.publishers, [head.publisher].into());
+    assert_eq!(behind.since, START);
+
+    store(&mut engine, &head);
+    assert_eq!(engine.behind(), None);
+}
