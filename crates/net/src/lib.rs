@@ -28,6 +28,7 @@ pub mod exchange;
 pub mod frames;
 pub mod gossip;
 pub mod handle;
+mod happy_eyeballs;
 pub mod https;
 pub mod invitation;
 mod ip_block;

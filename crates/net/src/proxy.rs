@@ -2,6 +2,7 @@
 //! with `CONNECT` (RFC 9110 §9.3.6).
 
 use std::io;
+use std::net::SocketAddr;
 use std::sync::Arc;
 
 use http_body_util::Empty;
@@ -12,7 +13,9 @@ use hyper::{Method, Request, Response, StatusCode, Uri, client, upgrade};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::TokioIo;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use tokio::net::TcpStream;
+use tokio::net::{TcpStream, lookup_host};
+
+use super::happy_eyeballs::race;
 
 /// The `User-Agent` header. Some proxies and firewalls reject requests without one.
 pub(super) const AGENT: &str = concat!("kreisnetz/", env!("CARGO_PKG_VERSION"));
@@ -125,13 +128,17 @@ fn userinfo(credentials: &str) -> String {
     parts.join(":")
 }
 
-async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyError> {
+/// Connects to the proxy itself. Its address comes from the settings, so no dial rule applies.
+async fn connect(proxy: &Intercept) -> io::Result<TcpStream> {
     let host = proxy.uri().host().unwrap_or_default();
     let host = host.trim_start_matches('[').trim_end_matches(']');
     let port = proxy.uri().port_u16().unwrap_or(PORT);
-    let stream = TcpStream::connect((host, port))
-        .await
-        .map_err(ProxyError::Unreachable)?;
+    let sockets: Vec<SocketAddr> = lookup_host((host, port)).await?.collect();
+    race(sockets, TcpStream::connect).await
+}
+
+async fn open(proxy: &Intercept, destination: &str) -> Result<TcpStream, ProxyError> {
+    let stream = connect(proxy).await.map_err(ProxyError::Unreachable)?;
     let _ = stream.set_nodelay(true);
 
     let (mut sender, connection) = client::conn::http1::handshake(TokioIo::new(stream))

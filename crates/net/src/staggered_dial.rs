@@ -16,11 +16,9 @@ use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEve
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, Transport};
 
+use super::happy_eyeballs::ATTEMPT_DELAY;
 use super::translate::{Carrier, carrier};
 use super::web_address::PORT_HTTPS;
-
-/// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
-const ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
 /// Extra delay for all other carriers if the last successful dial used the proxy or HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);

@@ -28,6 +28,7 @@ use tokio_util::task::AbortOnDropHandle;
 use super::certificate::{Untrusted, issuer_of, tls_config};
 use super::{HELD, HTTP_BUFFER_BYTES, PATH, PIPE_BYTES, gather};
 use crate::dial_rules::DialRules;
+use crate::happy_eyeballs::race;
 use crate::limits::TCP_SILENCE_MAX;
 use crate::proxy::AGENT;
 use crate::web_address::{PORT_HTTPS, WebAddress};
@@ -192,13 +193,22 @@ impl Web {
     /// Connects to a named node through the proxy. The proxy is given a checked IP, and may resolve
     /// the name itself only if that is safe for a web address too.
     pub(super) async fn tunnel_to_host(&self, address: &WebAddress) -> io::Result<TcpStream> {
-        let sockets = self.resolve_checked(address).await?;
-        let host = match sockets.iter().min_by_key(|socket| socket.is_ipv6()) {
-            Some(socket) => socket.ip().to_string(),
-            None if address.is_public() => address.name.clone(),
-            None => return Err(io::Error::other(HttpsError::Name(address.name.clone()))),
+        let proxy = self.rules.proxy();
+        let mut sockets = self.resolve_checked(address).await?;
+        if sockets.is_empty() {
+            if !address.is_public() {
+                return Err(io::Error::other(HttpsError::Name(address.name.clone())));
+            }
+            return proxy.tunnel(&address.name, address.port).await;
+        }
+
+        // The resolver's order suits this machine, but many proxies have no IPv6.
+        sockets.sort_by_key(SocketAddr::is_ipv6);
+        let tunnel = move |socket: SocketAddr| async move {
+            let host = socket.ip().to_string();
+            proxy.tunnel(&host, socket.port()).await
         };
-        self.rules.proxy().tunnel(&host, address.port).await
+        race(sockets, tunnel).await
     }
 
     /// Opens an HTTPS connection.
@@ -242,18 +252,22 @@ impl Web {
     pub(super) async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
         let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
-        let mut last = unknown();
-        for socket in found.map_err(|_| unknown())? {
-            if let Err(refusal) = self.rules.check_socket(socket) {
-                last = io::Error::new(io::ErrorKind::AddrNotAvailable, refusal);
-                continue;
-            }
-            match TcpStream::connect(socket).await {
-                Ok(stream) => return stream.set_nodelay(true).map(|()| stream),
-                Err(error) => last = error,
-            }
+        let sockets: Vec<SocketAddr> = found.map_err(|_| unknown())?.collect();
+        self.connect_to_any(sockets).await
+    }
+
+    /// Connects to whichever of `sockets` answers first, among those that the rules allow.
+    async fn connect_to_any(&self, sockets: Vec<SocketAddr>) -> io::Result<TcpStream> {
+        race(sockets, |socket| self.connect_checked(socket)).await
+    }
+
+    async fn connect_checked(&self, socket: SocketAddr) -> io::Result<TcpStream> {
+        if let Err(refusal) = self.rules.check_socket(socket) {
+            return Err(io::Error::new(io::ErrorKind::AddrNotAvailable, refusal));
         }
-        Err(last)
+        let stream = TcpStream::connect(socket).await?;
+        stream.set_nodelay(true)?;
+        Ok(stream)
     }
 }
 
@@ -490,9 +504,11 @@ impl Link {
 #[cfg(test)]
 mod tests {
     use tokio::io::AsyncReadExt;
+    use tokio::net::{TcpListener, TcpSocket, TcpStream};
 
     use super::{Requests, Web, form, looks_like_boundary};
     use crate::dial_rules::DialRules;
+    use crate::limits::HANDSHAKE_OUT_MAX;
     use crate::proxy::Proxy;
     use crate::web_address::WebAddress;
 
@@ -517,6 +533,36 @@ mod tests {
             error.unwrap().unwrap_err().kind(),
             std::io::ErrorKind::AddrNotAvailable
         );
+    }
+
+    #[tokio::test]
+    async fn silent_address_does_not_hold_up_the_others() {
+        // Linux queues one connection more than the backlog, and then drops every SYN.
+        let socket = TcpSocket::new_v4().unwrap();
+        socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
+        let full = socket.listen(1).unwrap();
+        let silent = full.local_addr().unwrap();
+        let _first = TcpStream::connect(silent).await.unwrap();
+        let _second = TcpStream::connect(silent).await.unwrap();
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let working = listener.local_addr().unwrap();
+
+        let web = Web::new(DialRules::unrestricted());
+        let dial = web.connect_to_any(vec![silent, working]);
+        let dialled = tokio::time::timeout(HANDSHAKE_OUT_MAX, dial).await;
+        assert_eq!(dialled.unwrap().unwrap().peer_addr().unwrap(), working);
+    }
+
+    #[tokio::test]
+    async fn forbidden_address_of_a_name_is_skipped() {
+        let first = TcpListener::bind("127.0.0.2:0").await.unwrap();
+        let forbidden = first.local_addr().unwrap();
+        let second = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let allowed = second.local_addr().unwrap();
+
+        let web = Web::new(DialRules::new(&["127.0.0.1/32".parse().unwrap()], &[]));
+        let stream = web.connect_to_any(vec![forbidden, allowed]).await.unwrap();
+        assert_eq!(stream.peer_addr().unwrap(), allowed);
     }
 
     #[tokio::test]
