@@ -10,6 +10,7 @@ use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, Scratch, charter_file, io_failure, open_file, reader};
+use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::{DialRules, display_address};
 use kreisnetz_net::https::download;
 use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
@@ -75,8 +76,7 @@ impl Network {
     ) -> Result<Self, Failure> {
         let damaged = || Failure::new(ErrorCode::Usage).detail("invitation");
         let mut invitation = Invitation::parse(text).ok_or_else(damaged)?;
-        let mut shown: Vec<String> = invitation.addresses().iter().map(display_address).collect();
-        shown.dedup();
+        let complete = invitation.clone();
 
         let mut ranges = outbound::private_ranges(loaded);
         let configured = DialRules::new(&ranges, &[]);
@@ -86,18 +86,8 @@ impl Network {
         }
         let rules = DialRules::new(&ranges, &[]).with_proxy(outbound::proxy(loaded)?);
 
-        let fetched = invitation
-            .fetch(&rules)
-            .await
-            .map_err(|error| match error {
-                FetchError::OtherCharter => {
-                    Failure::new(ErrorCode::HashMismatch).detail("invitation")
-                }
-                FetchError::Unreachable(reason) => Failure::new(ErrorCode::Timeout)
-                    .detail("invitation")
-                    .with("reason", reason.as_str())
-                    .with("addresses", shown.join(", ")),
-            })?;
+        let fetched = invitation.fetch(&rules).await;
+        let fetched = fetched.map_err(|error| fetch_failure(&complete, error))?;
 
         let reached = fetched.contacts.iter().flat_map(Contact::addresses);
         let private_ranges = refused_ranges(&configured, reached);
@@ -240,6 +230,21 @@ impl Drop for NewHome {
             let _ = reader::remove(home, &self.created);
         }
     }
+}
+
+/// Converts `error`. If no node was reached, lists each address of `invitation` with its reason.
+fn fetch_failure(invitation: &Invitation, error: FetchError) -> Failure {
+    let FetchError::Unreachable(reasons) = error else {
+        return Failure::new(ErrorCode::HashMismatch).detail("invitation");
+    };
+
+    let mut failure = Failure::new(ErrorCode::Timeout).detail("invitation");
+    for address in invitation.addresses() {
+        // An address has no reason if it was not dialled.
+        let reason = reasons.get(address).unwrap_or(&DialFailure::NotAllowed);
+        failure = failure.with_unreached(&display_address(address), reason.as_str());
+    }
+    failure
 }
 
 fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure> {

@@ -23,6 +23,9 @@ const DETAIL: &str = "detail";
 const HINT: &str = "hint";
 /// Context key for suggested corrections of the command line, separated by newlines.
 const COMMANDS: &str = "commands";
+/// Context key for the addresses that were not reached. Each line has an address, a space and the
+/// reason.
+const UNREACHED: &str = "unreached";
 /// Key under which `context` keeps the original message when an error with an unknown code is
 /// deserialized.
 const MESSAGE: &str = "message";
@@ -74,6 +77,20 @@ impl Failure {
     /// Replaces the hints with up to three command lines that the user can run instead.
     pub fn with_commands(self, lines: impl Iterator<Item = String>) -> Self {
         self.with(COMMANDS, lines.take(3).collect::<Vec<_>>().join("\n"))
+    }
+
+    /// Adds a line to the message that says why `address` was not reached. `reason` selects the
+    /// localised message `unreached-<reason>`.
+    pub fn with_unreached(mut self, address: &str, reason: &str) -> Self {
+        let line = format!("{address} {reason}");
+        let lines = self.context.entry(UNREACHED.to_owned()).or_default();
+        if lines.is_empty() {
+            *lines = line;
+        } else if !lines.lines().any(|earlier| earlier == line) {
+            lines.push('\n');
+            lines.push_str(&line);
+        }
+        self
     }
 
     /// Attaches validation problems.

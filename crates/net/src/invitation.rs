@@ -4,6 +4,7 @@
 //!
 //! There are no peer IDs. The digest authenticates the charter, and the charter everything else.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::io;
 use std::net::IpAddr;
@@ -16,9 +17,9 @@ use kreisnetz_catalog::{Chain, Charter};
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::limits::CHARTER_DIGESTS_MAX;
 use kreisnetz_protocol::{Request, Response};
-use libp2p::Multiaddr;
 use libp2p::multiaddr::Protocol;
 use libp2p::swarm::DialError;
+use libp2p::{Multiaddr, PeerId};
 use tokio::time::timeout;
 
 use super::client::{Client, DIAL_TIMEOUT};
@@ -51,12 +52,34 @@ pub struct Fetched {
     pub contacts: Vec<Contact>,
 }
 
-/// Error fetching the charter. The variants are ordered from most to least informative.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+/// Error fetching the charter.
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub enum FetchError {
-    /// The node does not have the charter version named in the invitation.
+    /// A node answered, but does not have the charter version named in the invitation.
     OtherCharter,
-    Unreachable(DialFailure),
+    /// No node answered. Has the reason for each address that the rules allow.
+    Unreachable(BTreeMap<Multiaddr, DialFailure>),
+}
+
+/// Why one route did not lead to the charter.
+enum Miss {
+    OtherCharter,
+    Unreachable(Multiaddr, DialFailure),
+}
+
+impl FetchError {
+    fn of(misses: Vec<Miss>) -> Self {
+        let mut failures: BTreeMap<Multiaddr, DialFailure> = BTreeMap::new();
+        for miss in misses {
+            let Miss::Unreachable(address, failure) = miss else {
+                return Self::OtherCharter;
+            };
+            // An address may have been tried both directly and through the proxy.
+            let most_informative = failures.entry(address).or_insert(failure);
+            *most_informative = failure.min(*most_informative);
+        }
+        Self::Unreachable(failures)
+    }
 }
 
 impl Invitation {
@@ -149,12 +172,12 @@ impl Invitation {
             .map(|(address, route)| self.fetch_from(rules, address, route))
             .collect();
 
-        let mut error = FetchError::Unreachable(DialFailure::NotAllowed);
+        let mut misses = Vec::new();
         let (mut charter, contact) = loop {
             match attempts.next().await {
                 Some(Ok(first)) => break first,
-                Some(Err(other)) => error = error.min(other),
-                None => return Err(error),
+                Some(Err(miss)) => misses.push(miss),
+                None => return Err(FetchError::of(misses)),
             }
         };
 
@@ -180,14 +203,12 @@ impl Invitation {
         rules: &DialRules,
         address: &Multiaddr,
         route: Multiaddr,
-    ) -> Result<(Chain, Contact), FetchError> {
-        let timed_out = FetchError::Unreachable(DialFailure::TimedOut);
-        let dialled = timeout(DIAL_TIMEOUT, Client::dial(rules, route)).await;
-        let mut client = dialled.map_err(|_| timed_out)?.map_err(unreachable)?;
-        let versions = timeout(FETCH_TIMEOUT, read_versions(&mut client)).await;
-        let versions = versions.map_err(|_| timed_out)?.map_err(unreachable)?;
-        let charter = Chain::anchored(&self.charter, &versions).ok_or(FetchError::OtherCharter)?;
-        Ok((charter, Contact::new(client.peer(), vec![address.clone()])))
+    ) -> Result<(Chain, Contact), Miss> {
+        let (peer, versions) = ask(rules, route)
+            .await
+            .map_err(|failure| Miss::Unreachable(address.clone(), failure))?;
+        let charter = Chain::anchored(&self.charter, &versions).ok_or(Miss::OtherCharter)?;
+        Ok((charter, Contact::new(peer, vec![address.clone()])))
     }
 }
 
@@ -217,6 +238,19 @@ pub fn refused_ranges<'a>(
     ips.into_iter().map(IpNet::from).collect()
 }
 
+/// Dials `route`, and returns the node that answers and its charter versions.
+async fn ask(rules: &DialRules, route: Multiaddr) -> Result<(PeerId, Vec<Charter>), DialFailure> {
+    let dialled = timeout(DIAL_TIMEOUT, Client::dial(rules, route)).await;
+    let mut client = dialled
+        .map_err(|_| DialFailure::TimedOut)?
+        .map_err(reason)?;
+    let versions = timeout(FETCH_TIMEOUT, read_versions(&mut client)).await;
+    let versions = versions
+        .map_err(|_| DialFailure::TimedOut)?
+        .map_err(reason)?;
+    Ok((client.peer(), versions))
+}
+
 /// Reads a node's charter versions, oldest first. They are not verified.
 async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
     let mut versions: Vec<Charter> = Vec::new();
@@ -243,7 +277,7 @@ async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
     Ok(versions)
 }
 
-fn unreachable(error: io::Error) -> FetchError {
+fn reason(error: io::Error) -> DialFailure {
     let dial_error = error
         .get_ref()
         .and_then(|inner| inner.downcast_ref::<DialError>());
@@ -253,7 +287,7 @@ fn unreachable(error: io::Error) -> FetchError {
         }
         _ => None,
     };
-    FetchError::Unreachable(failure.unwrap_or_else(|| DialFailure::from(&error)))
+    failure.unwrap_or_else(|| DialFailure::from(&error))
 }
 
 fn trustee_contacts(charter: &Chain) -> impl Iterator<Item = Contact> {

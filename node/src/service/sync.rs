@@ -13,6 +13,7 @@ use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
 use kreisnetz_query::QueryView;
@@ -408,8 +409,15 @@ fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
         let failure = failure.detail("sync_incomplete");
         return failure.with("missing", progress.missing);
     }
+
+    let mut failure = failure.detail("sync");
+    for peer in &network.unreached {
+        if let Some(address) = &peer.address {
+            failure = failure.with_unreached(&display_address(address), peer.failure.as_str());
+        }
+    }
+
     let causes = || network.unreached.iter().map(|peer| peer.failure.as_str());
-    let failure = failure.detail("sync");
     if causes().any(|cause| cause.starts_with("proxy_")) {
         failure.hint("sync_proxy")
     } else if causes().any(|cause| cause == "not_allowed") {

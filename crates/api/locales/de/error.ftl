@@ -273,23 +273,7 @@ error-terminated = Vom System beendet
 
 error-timeout = Die Antwort kam nicht rechtzeitig
 error-timeout-held_by = Der Stand ist signiert und gespeichert; bisher haben ihn { $held_by } von { $wait } Knoten
-error-timeout-invitation =
-    Kein Knoten aus der Einladung war erreichbar ({ $reason ->
-        [proxy_password] { unreached-proxy_password }
-        [certificate] { unreached-certificate }
-        [certificate_date] { unreached-certificate_date }
-        [certificate_name] { unreached-certificate_name }
-        [no_node] { unreached-no_node }
-        [proxy_refused] { unreached-proxy_refused }
-        [proxy_unreachable] { unreached-proxy_unreachable }
-        [unknown_name] { unreached-unknown_name }
-        [refused] { unreached-refused }
-        [unreachable] { unreached-unreachable }
-        [timed_out] { unreached-timed_out }
-        [no_ipv6] { unreached-no_ipv6 }
-        [not_allowed] { unreached-not_allowed }
-       *[broken] { unreached-broken }
-    }); nichts wurde gespeichert. Adressen: { $addresses }
+error-timeout-invitation = Kein Knoten aus der Einladung war erreichbar; nichts wurde gespeichert
 error-timeout-leave = Kein anderes Mitglied hat bestätigt, dass ihm Ihr letzter Katalog samt Dateien vorliegt. Die Schlüssel wurden deshalb nicht vernichtet
 error-timeout-private = Kein anderer Knoten hat geantwortet. Private Adressen wie { $address } werden nur angewählt, wenn network.private_ranges sie erlaubt; nichts wurde geändert
 error-timeout-seconds = Keine Antwort nach { $seconds } s

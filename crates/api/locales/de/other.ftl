@@ -191,6 +191,7 @@ failure-suggestions =
         [one] meinten Sie { $refs }?
        *[other] meinten Sie einen dieser Einträge? { $refs }
     }
+failure-unreached = { $address }: { $reason }
 
 file-next = Weiter: kreisnetz nachnutzen { $ref }
 file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.

@@ -273,23 +273,7 @@ error-terminated = ended by the system
 
 error-timeout = the answer did not come in time
 error-timeout-held_by = it is published: the head is signed and kept; { $held_by } of { $wait } nodes hold it so far
-error-timeout-invitation =
-    no node of the invitation was reached ({ $reason ->
-        [proxy_password] { unreached-proxy_password }
-        [certificate] { unreached-certificate }
-        [certificate_date] { unreached-certificate_date }
-        [certificate_name] { unreached-certificate_name }
-        [no_node] { unreached-no_node }
-        [proxy_refused] { unreached-proxy_refused }
-        [proxy_unreachable] { unreached-proxy_unreachable }
-        [unknown_name] { unreached-unknown_name }
-        [refused] { unreached-refused }
-        [unreachable] { unreached-unreachable }
-        [timed_out] { unreached-timed_out }
-        [no_ipv6] { unreached-no_ipv6 }
-        [not_allowed] { unreached-not_allowed }
-       *[broken] { unreached-broken }
-    }); nothing was stored. Addresses: { $addresses }
+error-timeout-invitation = no node of the invitation was reached; nothing was stored
 error-timeout-leave = no other member has confirmed that it holds your last catalog and its files, so the keys were kept
 error-timeout-private = no other node answered, and private addresses such as { $address } are dialled only if network.private_ranges allows them; nothing was changed
 error-timeout-seconds = no answer within { $seconds } s

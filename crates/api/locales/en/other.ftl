@@ -172,6 +172,7 @@ failure-suggestions =
         [one] did you mean { $refs }?
        *[other] did you mean one of these? { $refs }
     }
+failure-unreached = { $address }: { $reason }
 
 file-next = Next: kreisnetz adopt { $ref }
 file-would-fetch = { $path }, { $size }, of which { $missing } to fetch from { $holders }.

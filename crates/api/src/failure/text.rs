@@ -1,6 +1,6 @@
 //! Message and hint lookup for failures.
 
-use super::{COMMANDS, DETAIL, ErrorCode, Failure, HINT, MESSAGE};
+use super::{COMMANDS, DETAIL, ErrorCode, Failure, HINT, MESSAGE, UNREACHED};
 use crate::i18n::{Args, Language, args};
 
 pub(super) fn message(failure: &Failure, language: Language) -> String {
@@ -10,7 +10,15 @@ pub(super) fn message(failure: &Failure, language: Language) -> String {
         return original.clone();
     }
     let base_key = format!("error-{}", failure.code);
-    most_specific(failure, language, &base_key, &[DETAIL])
+    let mut lines = vec![most_specific(failure, language, &base_key, &[DETAIL])];
+
+    let unreached = failure.context.get(UNREACHED).map_or("", String::as_str);
+    for (address, reason) in unreached.lines().filter_map(|line| line.rsplit_once(' ')) {
+        let reason = language.say(&format!("unreached-{reason}"));
+        let values = args!["address" => address, "reason" => reason];
+        lines.push(language.text("failure-unreached", &values));
+    }
+    lines.join("\n")
 }
 
 pub(super) fn hints(failure: &Failure, language: Language) -> Vec<String> {

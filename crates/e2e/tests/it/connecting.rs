@@ -124,8 +124,7 @@ fn failed_connect_leaves_nothing_behind() {
     );
     fails(&valid[..valid.len() - 1], 2, "usage");
     let at = |port: u16| with_address(&valid, &format!("/ip4/127.0.0.1/tcp/{port}"));
-    let closed = fails(&at(free_port()), 32, "timeout");
-    assert_eq!(closed["error"]["context"]["reason"], "refused");
+    fails(&at(free_port()), 32, "timeout");
 
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
@@ -134,6 +133,23 @@ fn failed_connect_leaves_nothing_behind() {
         let _ = std::io::copy(&mut std::io::repeat(0xff).take(1 << 20), &mut stream);
     });
     fails(&at(port), 32, "timeout");
+}
+
+#[test]
+fn connect_reports_each_address_with_its_reason() {
+    let town = Town::founded(1);
+    let closed = free_port();
+    let addresses = format!("/ip4/127.0.0.1/tcp/{closed},/dns/localhost/tcp/22");
+    let invitation = with_address(&invitation(&town.nodes[0]), &addresses);
+
+    let reader = town.visitor("reader");
+    let output = reader.run(&["connect", &invitation, "--json"]);
+    let failure = output.fails(32, "timeout");
+    let unreached = format!("127.0.0.1:{closed} refused\nlocalhost:22 not_allowed");
+    assert_eq!(failure["error"]["context"]["unreached"], unreached.as_str());
+    let message = failure["error"]["message"].as_str().unwrap();
+    let line = format!("\n127.0.0.1:{closed}: refused\n");
+    assert!(message.contains(&line), "{message}");
 }
 
 #[test]
