@@ -3,6 +3,7 @@
 use std::error::Error;
 use std::io::{self, ErrorKind};
 
+use hyper::StatusCode;
 use libp2p::core::transport::TransportError;
 use libp2p::swarm::DialError;
 use libp2p::{Multiaddr, PeerId};
@@ -71,6 +72,11 @@ impl DialFailure {
         Self::NotAllowed,
         Self::NoAddress,
     ];
+
+    /// Whether another dial may succeed soon. A busy node closes the connection without saying why.
+    pub const fn is_transient(self) -> bool {
+        matches!(self, Self::Broken)
+    }
 
     /// Returns the machine-readable name.
     pub const fn as_str(self) -> &'static str {
@@ -226,6 +232,10 @@ fn https_failure(error: &HttpsError) -> DialFailure {
             CertificateProblem::Name => DialFailure::CertificateName,
             CertificateProblem::Issuer | CertificateProblem::Other => DialFailure::Certificate,
         },
+        // This is how a busy node turns a connection away over HTTPS.
+        HttpsError::NoNode { status, .. } if *status == StatusCode::TOO_MANY_REQUESTS => {
+            DialFailure::Broken
+        }
         HttpsError::NoNode { .. } | HttpsError::Status(_) => DialFailure::NoNode,
     }
 }

@@ -20,11 +20,12 @@ use kreisnetz_protocol::{Request, Response};
 use libp2p::multiaddr::Protocol;
 use libp2p::swarm::DialError;
 use libp2p::{Multiaddr, PeerId};
-use tokio::time::timeout;
+use tokio::time::{Instant, sleep, timeout};
 
 use super::client::{Client, DIAL_TIMEOUT};
 use super::dial_failure::{DialFailure, DialOutcome};
 use super::dial_rules::{DialRules, Refusal, is_local};
+use super::limits::BUSY_RETRY_WITHIN;
 use super::peer_address::Contact;
 use super::web_address::WebAddress;
 
@@ -36,6 +37,8 @@ const DIGEST_CHARS: usize = 64;
 /// Maximum number of pages of charter versions to read from one node.
 const PAGES_MAX: usize = 32;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
+/// Pause before a busy node is dialled again. It doubles with each attempt.
+const FIRST_PAUSE: Duration = Duration::from_secs(1);
 /// How long to wait for further responses once one node has sent the charter.
 const GRACE: Duration = Duration::from_millis(300);
 
@@ -204,7 +207,7 @@ impl Invitation {
         address: &Multiaddr,
         route: Multiaddr,
     ) -> Result<(Chain, Contact), Miss> {
-        let (peer, versions) = ask(rules, route)
+        let (peer, versions) = ask_patiently(rules, route)
             .await
             .map_err(|failure| Miss::Unreachable(address.clone(), failure))?;
         let charter = Chain::anchored(&self.charter, &versions).ok_or(Miss::OtherCharter)?;
@@ -236,6 +239,23 @@ pub fn refused_ranges<'a>(
     ips.sort_unstable();
     ips.dedup();
     ips.into_iter().map(IpNet::from).collect()
+}
+
+/// Like [`ask`], but tries again for a while if the node seems busy.
+async fn ask_patiently(
+    rules: &DialRules,
+    route: Multiaddr,
+) -> Result<(PeerId, Vec<Charter>), DialFailure> {
+    let deadline = Instant::now() + BUSY_RETRY_WITHIN;
+    let mut pause = FIRST_PAUSE;
+    loop {
+        match ask(rules, route.clone()).await {
+            Err(failure) if failure.is_transient() && Instant::now() + pause < deadline => {}
+            outcome => return outcome,
+        }
+        sleep(pause).await;
+        pause *= 2;
+    }
 }
 
 /// Dials `route`, and returns the node that answers and its charter versions.

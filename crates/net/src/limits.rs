@@ -14,6 +14,10 @@ pub const HANDSHAKE_IN_MAX: Duration = Duration::from_secs(5);
 /// Timeout for outbound dials, allowing for slow links.
 pub const HANDSHAKE_OUT_MAX: Duration = Duration::from_secs(15);
 
+/// How long a command keeps dialling a node that seems busy. The user is waiting, and a firewall
+/// that resets every connection looks the same.
+pub const BUSY_RETRY_WITHIN: Duration = Duration::from_secs(20);
+
 /// Timeout for closing a yamux connection gracefully. After that, unsent data is discarded.
 pub const CLOSE_MAX: Duration = Duration::from_secs(5);
 
