@@ -417,6 +417,9 @@ impl Dialler {
         let is_rejected = held < REJECTED_WITHIN;
         if let Some(known) = self.contacts.get_mut(&peer) {
             known.held += held;
+            if is_rejected && let Some(address) = known.addresses.iter().next() {
+                known.failures = vec![(address.clone(), DialFailure::Broken)];
+            }
             known.avoid_until = if is_rejected {
                 now + FULL_PEER_BACKOFF
             } else {
@@ -808,6 +811,14 @@ mod tests {
         dialler.set_silent((1..=40).map(numbered).collect());
         let dialled = [(); 3].map(|()| dialler.next(at(0), |_| false).unwrap().peer);
         assert_eq!(dialled[..2], [numbered(42), numbered(41)]);
+    }
+
+    #[test]
+    fn peer_that_closes_at_once_counts_as_busy() {
+        let mut dialler = dialler(1);
+        dialler.connected(at(0), numbered(0), Some(&address(0)));
+        dialler.disconnected(at(1), numbered(0), 0);
+        assert!(dialler.unreached()[0].failure.is_transient());
     }
 
     fn contact(number: u64) -> Contact {

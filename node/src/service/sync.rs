@@ -15,6 +15,7 @@ use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
+use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView};
@@ -333,6 +334,11 @@ impl Node {
             return Ok(false);
         }
         let network = self.net.status().await.map_err(stopping)?;
+        // The dialler tries a busy node again after its backoff.
+        let mut unreached = network.unreached.iter();
+        if idle < BUSY_RETRY_WITHIN && unreached.any(|peer| peer.failure.is_transient()) {
+            return Ok(false);
+        }
         Ok(network.connected == 0)
     }
 

@@ -6,6 +6,7 @@ use std::net::TcpListener;
 use std::path::Path;
 
 use crate::assets::write_asset;
+use crate::forwarder::Forwarder;
 use crate::town::{CommandOutput, Node, Town, free_port};
 
 pub(crate) fn invitation(node: &Node) -> String {
@@ -133,6 +134,24 @@ fn failed_connect_leaves_nothing_behind() {
         let _ = std::io::copy(&mut std::io::repeat(0xff).take(1 << 20), &mut stream);
     });
     fails(&at(port), 32, "timeout");
+}
+
+/// `connect` dials twice: for the charter, and then for the catalogs. Both are turned away once.
+#[test]
+fn connect_waits_for_a_busy_node() {
+    let mut town = Town::unfounded(1);
+    let forwarder = Forwarder::start_busy(town.nodes[0].port);
+    let address = format!("/ip4/127.0.0.1/tcp/{}", forwarder.port);
+    town.found(|_, _| address.clone());
+    town.nodes[0].start();
+    let uelzen = &town.nodes[0];
+    uelzen.wait_ready();
+    uelzen.publish_service("lotse", "Lotse");
+
+    let reader = town.visitor("reader");
+    let invitation = with_address(&invitation(uelzen), &address);
+    reader.run(&["connect", &invitation]).ok();
+    assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);
 }
 
 #[test]

@@ -24,6 +24,15 @@ impl Forwarder {
     /// Starts forwarding connections to the loopback port `node`. Forwarding continues until the
     /// process exits.
     pub(crate) fn start(node: u16) -> Self {
+        Self::start_with(node, |_| true)
+    }
+
+    /// Like [`Self::start`], but closes every other connection at once, beginning with the first.
+    pub(crate) fn start_busy(node: u16) -> Self {
+        Self::start_with(node, |index| index % 2 == 1)
+    }
+
+    fn start_with(node: u16, has_room: fn(usize) -> bool) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let (port, state) = (
             listener.local_addr().unwrap().port(),
@@ -31,7 +40,10 @@ impl Forwarder {
         );
         let shared = Arc::clone(&state);
         thread::spawn(move || {
-            for client in listener.incoming().map_while(Result::ok) {
+            for (index, client) in listener.incoming().map_while(Result::ok).enumerate() {
+                if !has_room(index) {
+                    continue;
+                }
                 match TcpStream::connect(("127.0.0.1", node)) {
                     Ok(upstream) if !shared.is_blocked.load(Ordering::SeqCst) => {
                         shared.splice(client, upstream)
