@@ -27,6 +27,9 @@ pub struct Timing {
     pub isolation_delay: Duration,
     /// A fetch fails if its rounds over all holders yield no verified byte for this long.
     pub fetch_timeout: Duration,
+    /// How long after a publication its files may need to reach a steward. Until then, a command
+    /// waits for files that nobody offers.
+    pub spread_time: Duration,
     /// Timeout for dialling a holder and opening a stream.
     pub dial_timeout: Duration,
     /// Interval for asking members to dial this node, while it has no inbound connection.
@@ -43,6 +46,7 @@ impl Timing {
         audit_delay: Duration::from_secs(15),
         isolation_delay: Duration::from_secs(30),
         fetch_timeout: Duration::from_secs(20),
+        spread_time: Duration::from_mins(3),
         dial_timeout: Duration::from_secs(8),
         reach_interval: Duration::from_mins(2),
     };

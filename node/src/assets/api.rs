@@ -5,7 +5,7 @@ use std::fs::File;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FetchProgress, Publisher};
-use kreisnetz_blobs::{Blob, Purpose, ReadError};
+use kreisnetz_blobs::{Blob, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
@@ -58,8 +58,7 @@ impl Assets {
         } = if dry_run {
             self.predict_fetch(&files, &selection).await?
         } else {
-            self.fetch(&files, &selection, Purpose::REQUESTED, progress)
-                .await?
+            self.fetch_patiently(&files, &selection, progress).await?
         };
 
         let mut listed = self.describe_files(files.id(), &manifest).await?;

@@ -20,6 +20,7 @@ use super::download::{Download, Missing};
 use super::holders::first_answer;
 use super::session::PeerError;
 use super::{Assets, session};
+use kreisnetz_replica::derived::KnownPublisher;
 use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
@@ -27,6 +28,8 @@ use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 const STALLED_ROUNDS_MIN: u32 = 3;
 /// Pause after a round that yielded nothing.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+/// Longest pause between two attempts to fetch files that have just been published.
+const RETRY_INTERVAL_MAX: Duration = Duration::from_secs(10);
 /// Interval for checking whether the publisher has been blocked during a fetch.
 const BLOCKED_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -121,6 +124,45 @@ impl Assets {
             manifest,
             holders: holders.into_iter().map(|holder| holder.publisher).collect(),
         })
+    }
+
+    /// Like [`Self::fetch`], but keeps asking while the files may be on their way to a steward. If
+    /// their publisher accepts no connections, they cannot be had before they arrive there.
+    pub(super) async fn fetch_patiently(
+        &self,
+        asset: &AssetFiles,
+        selection: &FileSelection,
+        progress: &watch::Sender<FetchProgress>,
+    ) -> Result<FetchOutcome, Failure> {
+        let deadline = Instant::now() + self.spread_time_left(&asset.subject.0);
+        let mut pause = RETRY_INTERVAL;
+        loop {
+            let result = self
+                .fetch(asset, selection, Purpose::REQUESTED, progress)
+                .await;
+            let has_no_holder = result
+                .as_ref()
+                .is_err_and(|failure| failure.code() == ErrorCode::NoHolder);
+            if !has_no_holder || Instant::now() >= deadline {
+                return result;
+            }
+
+            let slug = &asset.subject.1;
+            tracing::info!(event = "files_awaited", %slug, "no steward has the new files yet; will ask again");
+            sleep(pause).await;
+            pause = RETRY_INTERVAL_MAX.min(pause * 2);
+        }
+    }
+
+    /// Returns how much longer the files of a publisher's latest change may need to reach a steward.
+    fn spread_time_left(&self, publisher: &PublisherId) -> Duration {
+        let derived = self.store_view.derived();
+        let known = derived.publisher(publisher);
+        let Some(signed) = known.and_then(KnownPublisher::last_signed) else {
+            return Duration::ZERO;
+        };
+        let age = Duration::from_secs(self.clock.now().since(signed));
+        self.timing.spread_time.saturating_sub(age)
     }
 
     /// Downloads and verifies the missing parts of an asset. A retry resumes the download.

@@ -94,7 +94,7 @@ fn publish(network: &Network, county: usize, bytes: u64) -> Result<String, Failu
 fn adopt(network: &Network, county: usize, reference: &str) -> Result<Option<Duration>, Failure> {
     let node = network.node(&network.testnet.nodes[county]);
     let started = Instant::now();
-    // Retry, since the files are unavailable until a steward has fetched them.
+    // Retry, since the entry may not have arrived yet, and the proxy may be restarting.
     let adopt = [
         "adopt",
         reference,

@@ -1,10 +1,14 @@
 //! Counties whose firewalls block all inbound connections are still full members.
 
+use std::thread;
+
 use rustix::process::Signal;
 use serde_json::Value;
 
 use crate::assets::{adopt, wait_known, write_asset};
-use crate::town::{Node, Town, wait_for};
+use crate::town::{Node, STALL_TIMEOUT, Town, wait_for};
+
+const NO_STEWARD: [(&str, &str); 1] = [("KREISNETZ_ASSETS__STEWARD", "false")];
 
 /// Creates a test network in which only the nodes in `open` accept connections.
 fn town(count: usize, open: &[usize]) -> Town {
@@ -66,4 +70,35 @@ fn firewalled_nodes_exchange_files_through_another_node() {
         .map(|holder| &holder["slug"])
         .collect();
     assert_eq!(holders, ["loerrach"], "{adopted}");
+}
+
+#[test]
+fn adopt_waits_for_new_files_to_reach_a_steward() {
+    let mut town = town(3, &[1]);
+    let [publisher, hub, adopter] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    adopter.timing.spread_time = STALL_TIMEOUT;
+    hub.start_with(&NO_STEWARD);
+    adopter.start_with(&NO_STEWARD);
+    publisher.start();
+    for node in [&*publisher, &*hub, &*adopter] {
+        node.wait_ready();
+    }
+    write_asset(publisher, 5, 300_000);
+    publisher.publish();
+    let adopter = &*adopter;
+    wait_known(&[adopter]);
+
+    thread::scope(|scope| {
+        let adopting = scope.spawn(|| adopt(adopter, &[]));
+        wait_for("the first attempt", || {
+            adopting.is_finished() || adopter.log().contains("no steward has the new files yet")
+        });
+
+        // Only now does the hub become a steward.
+        hub.stop();
+        hub.start();
+        adopting.join().unwrap().ok();
+    });
 }

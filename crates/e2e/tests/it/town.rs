@@ -41,6 +41,7 @@ const QUICK: Timing = Timing {
     round_pause: Duration::from_millis(200),
     audit_delay: Duration::from_millis(500),
     isolation_delay: Duration::from_secs(2),
+    spread_time: Duration::ZERO,
     ..Timing::DEFAULT
 };
 /// The uid of `nobody`.
