@@ -25,7 +25,8 @@ pub struct Timing {
     pub audit_delay: Duration,
     /// How long a node must be without peers before it asks them whether its catalog has forked.
     pub isolation_delay: Duration,
-    /// A fetch fails if its rounds over all holders yield no verified byte for this long.
+    /// A fetch fails if its rounds over all holders yield no verified byte for this long, and no
+    /// holder is still receiving the files.
     pub fetch_timeout: Duration,
     /// How long after a publication its files may need to reach a steward. Until then, a command
     /// waits for files that nobody offers.

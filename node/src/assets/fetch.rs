@@ -26,6 +26,9 @@ use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
 /// beyond the `fetch_timeout`.
 const STALLED_ROUNDS_MIN: u32 = 3;
+/// How much more a holder must report to count as still receiving the files. A false report thus
+/// keeps a fetch waiting no longer than a slow holder could.
+const REPORTED_STEP_BYTES: u64 = 256 * 1024;
 /// Pause after a round that yielded nothing.
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
 /// Longest pause between two attempts to fetch files that have just been published.
@@ -82,6 +85,8 @@ struct Senders {
     valid: BTreeSet<PublisherId>,
     /// The nodes that sent corrupt data. They are not asked again.
     corrupt: BTreeSet<PeerId>,
+    /// The most bytes that a holder of an incomplete copy has reported.
+    reported_bytes: u64,
 }
 
 impl Senders {
@@ -298,6 +303,7 @@ impl Assets {
         let mut missing = download.missing_bytes();
         let mut last_progress = Instant::now();
         let mut stalled_rounds = 0;
+        let mut reported_before = 0;
 
         while missing > 0 {
             let before = missing;
@@ -307,6 +313,12 @@ impl Assets {
                 last_progress = Instant::now();
                 stalled_rounds = 0;
                 continue;
+            }
+
+            // A steward serves only complete files, so a large one takes a while to appear there.
+            if senders.reported_bytes >= reported_before + REPORTED_STEP_BYTES {
+                reported_before = senders.reported_bytes;
+                last_progress = Instant::now();
             }
 
             stalled_rounds += 1;
@@ -330,7 +342,7 @@ impl Assets {
         let ask = |contact: Contact| async move {
             let mut stream = session::open(self, &contact).await?;
             let have = session::have(&mut stream, asset.id()).await?;
-            (have.files > 0).then_some(stream)
+            (have.files > 0 || have.bytes > 0).then_some((stream, have))
         };
 
         let mut holders = self.all_holders(asset).await;
@@ -338,8 +350,15 @@ impl Assets {
 
         let mut missing = download.missing_bytes();
         while missing > 0
-            && let Some((holder, mut stream)) = first_answer(&mut holders, ask).await
+            && let Some((holder, (mut stream, have))) = first_answer(&mut holders, ask).await
         {
+            if have.bytes < asset.summary.bytes {
+                senders.reported_bytes = senders.reported_bytes.max(have.bytes);
+            }
+            if have.files == 0 {
+                continue;
+            }
+
             let peer = holder.contact.peer();
             let error = download.receive_from(&mut stream).await?.err();
             if error == Some(PeerError::Corrupt) {

@@ -1,6 +1,7 @@
 //! Counties whose firewalls block all inbound connections are still full members.
 
 use std::thread;
+use std::time::Duration;
 
 use rustix::process::Signal;
 use serde_json::Value;
@@ -101,4 +102,30 @@ fn adopt_waits_for_new_files_to_reach_a_steward() {
         hub.start();
         adopting.join().unwrap().ok();
     });
+}
+
+#[test]
+fn adopt_waits_for_a_steward_that_is_still_fetching() {
+    let mut town = town(3, &[1]);
+    let [publisher, hub, adopter] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    // The hub needs twice as long for the files as the adopter waits without progress.
+    adopter.timing.fetch_timeout = Duration::from_secs(8);
+    publisher
+        .run(&["config", "set", "assets.upload_rate", "1MiB"])
+        .ok();
+    hub.start();
+    adopter.start_with(&NO_STEWARD);
+    publisher.start();
+    for node in [&*publisher, &*hub, &*adopter] {
+        node.wait_ready();
+    }
+    write_asset(publisher, 4, 16 * 1024 * 1024);
+    publisher.publish();
+
+    wait_for("the list of files at the hub", || {
+        adopt(adopter, &["--dry-run"]).code == 0
+    });
+    adopt(adopter, &[]).ok();
 }
