@@ -110,7 +110,8 @@ checks! {
     SiteOutdated "site_outdated" Warning;
     /// Adopted files are hidden because their entry was erased or blocked, and await deletion.
     FilesToDelete "files_to_delete" Warning;
-    /// Fewer than three members are confirmed to store the files of a local or adopted asset.
+    /// The files of a local or adopted asset are known to have fewer than three copies, or no other
+    /// member has confirmed one.
     FewCopies "few_copies" Warning;
     /// Support for an adopted entry is ending, and the notice about it is still unread.
     SupportEnding "support_ending" Warning;

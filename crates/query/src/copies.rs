@@ -95,17 +95,26 @@ impl QueryView {
             .collect()
     }
 
-    /// Whether the files have had too few copies for longer than the grace period.
+    /// Whether the files are known to have had too few copies for longer than the grace period.
     fn is_low(&self, audit: &Audit) -> bool {
+        let Some(confirmed) = audit.copies(&self.derived, &self.membership, self.now) else {
+            return false;
+        };
+        // Members that this node cannot ask may have fetched the files from another holder.
+        let own = self.membership.own;
+        let has_other_holder = audit.holders.iter().any(|id| *id != own);
+        let copies = if has_other_holder {
+            audit.copies_at_most(&self.derived, &self.membership)
+        } else {
+            confirmed
+        };
+
         let live = self
             .searched()
             .filter(|(_, known)| !known.is_silent(self.now));
         let voices: BTreeSet<_> = live.map(|(_, known)| known.voice()).collect();
         let possible = voices.len().clamp(1, COPIES_MIN);
         let is_past_grace = |since| self.now.since(since) >= LOW_COPIES_GRACE_SECONDS;
-        audit.low_since.is_none_or(is_past_grace)
-            && audit
-                .copies(&self.derived, &self.membership, self.now)
-                .is_some_and(|copies| copies < possible)
+        audit.low_since.is_none_or(is_past_grace) && copies < possible
     }
 }

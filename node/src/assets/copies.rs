@@ -190,8 +190,12 @@ impl Auditor {
             let passed = results.iter().filter(|(_, has_passed)| **has_passed);
             let mut holders = self.schedule.holders(&due.key);
             holders.extend(passed.map(|(id, _)| *id));
+            // The schedule knows only the assets that this node watches.
+            let mut unknown = self.schedule.unknown(&due.key);
+            unknown.extend(due.members.iter().filter(|id| !results.contains_key(*id)));
 
             let mut audit = Audit::new(previous, holders, assets.clock.now());
+            audit.unknown = unknown;
             // A retry must not make the earlier confirmations look fresh.
             if !due.is_full
                 && let Some(previous) = previous

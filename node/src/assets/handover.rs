@@ -213,7 +213,9 @@ impl Assets {
         for upload in uploads.iter().filter(|upload| !upload.holders.is_empty()) {
             let digest = upload.asset.summary.digest;
             let holders = upload.holders.iter().copied().chain([own]).collect();
-            let audit = Audit::new(audits.get(&digest), holders, self.clock.now());
+            let mut audit = Audit::new(audits.get(&digest), holders, self.clock.now());
+            // The other stewards can fetch from these holders after this node has gone.
+            audit.unknown.extend(self.lacking_stewards(upload));
             audits.insert(digest, audit);
         }
 

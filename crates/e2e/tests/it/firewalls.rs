@@ -129,3 +129,31 @@ fn adopt_waits_for_a_steward_that_is_still_fetching() {
     });
     adopt(adopter, &[]).ok();
 }
+
+#[test]
+fn firewalled_node_does_not_warn_about_copies_it_cannot_check() {
+    let mut town = town(3, &[1]);
+    town.nodes.iter_mut().for_each(Node::start);
+    for node in &town.nodes {
+        node.wait_ready();
+        node.publish_service("bus", "Rufbus");
+    }
+    let publisher = &town.nodes[0];
+    publisher.wait_title("luechow-dannenberg/bus", "Rufbus");
+    publisher.wait_title("coesfeld/bus", "Rufbus");
+
+    write_asset(publisher, 5, 300_000);
+    publisher.publish();
+    wait_for("the copy at the hub", || {
+        let shown = publisher.run(&["show", "uelzen/kuubu", "--json"]);
+        shown.ok().json()["data"]["copies"]["confirmed"] == 2
+    });
+    wait_known(&[&town.nodes[2]]);
+    adopt(&town.nodes[2], &[]).ok();
+
+    // New files cause no warning in any case.
+    town.nodes[0].stop();
+    town.advance_days(1);
+    let failing = town.nodes[0].failing_checks();
+    assert!(!failing.contains(&"few_copies".to_owned()), "{failing:?}");
+}

@@ -167,6 +167,37 @@ fn warns_when_an_asset_has_too_few_copies() {
 }
 
 #[test]
+fn copies_that_cannot_be_checked_cause_no_warning() {
+    use kreisnetz_replica::derived::copies::{self, Audit};
+    use kreisnetz_testworld::entries::dataset;
+    use kreisnetz_testworld::world::LUECHOW;
+
+    let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW]);
+    world.publish(UELZEN, vec![dataset("haushalt")]);
+    world.publish(COESFELD, Vec::new());
+    world.publish(LUECHOW, Vec::new());
+    let mut is_warned = |holders: &[&str], unknown: &[&str]| {
+        let holders = holders.iter().map(|ags| world.id(ags)).collect();
+        let mut audit = Audit::new(None, holders, START);
+        audit.unknown = unknown.iter().map(|ags| world.id(ags)).collect();
+        let manifest = kreisnetz_identity::Digest::from_bytes([7; 32]);
+        let audits = [(manifest, audit)].into();
+        let key = copies::key(&world.id(UELZEN));
+        world
+            .store
+            .put_peer_state(&key, &copies::encode(&audits))
+            .unwrap();
+        warnings(&status(&world, &world.view(1), Some(&running()))).contains(&"few_copies")
+    };
+    assert!(!is_warned(&[UELZEN, COESFELD], &[LUECHOW]));
+    assert!(is_warned(&[UELZEN, COESFELD], &[]), "all have answered");
+    assert!(
+        is_warned(&[UELZEN], &[COESFELD, LUECHOW]),
+        "nobody can have passed the files on"
+    );
+}
+
+#[test]
 fn warns_of_sync_lag_and_inactivity() {
     let mut world = World::with_kuubu();
     let late = status(&world, &world.view(2), Some(&running()));

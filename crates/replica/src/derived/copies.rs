@@ -20,6 +20,10 @@ pub struct Audit {
     pub at: Timestamp,
     /// The members that proved that they store the files.
     pub holders: BTreeSet<PublisherId>,
+    /// The members that should store the files, but have not answered. Two nodes that accept no
+    /// connections can never ask each other.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub unknown: BTreeSet<PublisherId>,
     /// When the number of copies fell below [`COPIES_MIN`]. `None` if there are enough.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub low_since: Option<Timestamp>,
@@ -32,6 +36,7 @@ impl Audit {
         Self {
             at,
             holders,
+            unknown: BTreeSet::new(),
             low_since,
         }
     }
@@ -49,15 +54,27 @@ impl Audit {
         membership: &MembershipView,
         now: Timestamp,
     ) -> Option<usize> {
-        let members = self
-            .holders
-            .iter()
-            .filter(|id| membership.is_member_or_own(id));
-        let distinct: BTreeSet<_> = members
-            .map(|id| derived.publisher(id).map(KnownPublisher::voice).ok_or(*id))
-            .collect();
-        (self.age(now) <= VALID_SECONDS).then_some(distinct.len())
+        let confirmed = count_voices(self.holders.iter(), derived, membership);
+        (self.age(now) <= VALID_SECONDS).then_some(confirmed)
     }
+
+    /// Returns the number of copies if all members that have not answered hold one.
+    pub fn copies_at_most(&self, derived: &Derived, membership: &MembershipView) -> usize {
+        count_voices(self.holders.union(&self.unknown), derived, membership)
+    }
+}
+
+/// Counts the members among `publishers`. A county and its municipalities count once.
+fn count_voices<'a>(
+    publishers: impl Iterator<Item = &'a PublisherId>,
+    derived: &Derived,
+    membership: &MembershipView,
+) -> usize {
+    let members = publishers.filter(|id| membership.is_member_or_own(id));
+    let distinct: BTreeSet<_> = members
+        .map(|id| derived.publisher(id).map(KnownPublisher::voice).ok_or(*id))
+        .collect();
+    distinct.len()
 }
 
 /// The audit results for one publisher's assets, by manifest digest.

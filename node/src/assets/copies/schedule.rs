@@ -384,6 +384,15 @@ impl Schedule {
         self.members(key, |replica| replica.is_confirmed)
     }
 
+    /// Returns the members that should have a copy of the asset, but have not answered.
+    pub(super) fn unknown(&self, key: &AssetKey) -> Members {
+        let lacking = self.members(key, |replica| replica.missing_since.is_some());
+        let mut unconfirmed = self.members(key, |replica| !replica.is_confirmed);
+        // A member that lacked the files may have fetched them since it was last reached.
+        unconfirmed.retain(|id| !lacking.contains(id) || self.is_unreachable(id));
+        unconfirmed
+    }
+
     /// Returns the members that are excluded from storing an asset because they have failed its
     /// audits for too long.
     pub(super) fn excluded(&self, key: &AssetKey) -> Members {
@@ -646,6 +655,18 @@ mod tests {
         auditor.responses.insert(LACKING, true);
         auditor.run(RETRY_MIN);
         assert_eq!(auditor.schedule.holders(&key), [GOOD, LACKING].into());
+    }
+
+    #[test]
+    fn copy_is_unknown_only_while_its_holder_does_not_answer() {
+        let mut auditor = Auditor::with_assets(0);
+        let key = auditor.publish();
+        auditor.run(MINUTE);
+        assert_eq!(auditor.schedule.unknown(&key), [DEAD].into());
+
+        auditor.responses = [(GOOD, true), (DEAD, false)].into();
+        auditor.run(HOUR);
+        assert_eq!(auditor.schedule.unknown(&key), [LACKING].into());
     }
 
     #[test]
