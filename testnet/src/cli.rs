@@ -8,8 +8,8 @@ mod sim;
 use clap::{Args, Parser, Subcommand};
 
 pub use self::sim::Sim;
-use crate::firewalls;
 use crate::measure::Measure;
+use crate::{firewalls, pilot};
 
 /// Start, inspect and stop a local network of real kreisnetz nodes.
 #[derive(Debug, Parser)]
@@ -59,6 +59,9 @@ pub(crate) enum Command {
     Attack(Attack),
     /// Run seven counties behind realistic data centre firewalls and proxies. Requires root.
     Firewalls(firewalls::Arguments),
+    /// Run 20 counties over delayed links with restarts and outages, and check that every change
+    /// arrives within a minute.
+    Pilot(pilot::Arguments),
     /// Measure a running network: convergence time, propagation latency, and each node's memory and
     /// traffic.
     Measure(Measure),
@@ -228,6 +231,8 @@ mod tests {
             "attack idle-guests --seconds 10",
             "firewalls --cut-answers --web-firewall",
             "firewalls --all",
+            "pilot",
+            "pilot --minutes 3 --seed 7 --idle 30",
             "down",
         ] {
             parse(line).expect(line);
@@ -256,6 +261,7 @@ mod tests {
             "attack",
             "attack idle-guests --seconds 0",
             "firewalls --all --cut-answers",
+            "pilot --minutes 0",
         ] {
             let error = parse(line).expect_err(line);
             assert_ne!(error.kind(), ErrorKind::DisplayHelp, "{line}");

@@ -51,6 +51,8 @@ pub enum Failure {
     UnknownAttack(String),
     #[error("failed to set up the attacker: {0}")]
     AttackerSetup(io::Error),
+    #[error("failed to set up the relays: {0}")]
+    Relays(io::Error),
     #[error("failed to install signal handlers: {0}")]
     Signals(io::Error),
     #[error("failed to run {program}: {source}")]

@@ -25,6 +25,7 @@ pub mod measurement;
 pub mod network;
 pub mod node;
 mod parallel;
+mod pilot;
 pub mod ports;
 mod process;
 pub mod progress;
@@ -76,6 +77,7 @@ fn run(cli: &Cli, terminal: Terminal) -> Result<(), Failure> {
         Command::Down => commands::down(terminal),
         Command::Measure(options) => measure::run(terminal, options),
         Command::Firewalls(arguments) => firewalls::run(terminal, arguments),
+        Command::Pilot(arguments) => pilot::run(terminal, arguments),
         // Handled above.
         Command::Exec(_) | Command::Sim(_) | Command::Attack(_) => Ok(()),
     }

@@ -6,7 +6,7 @@
 pub mod memory;
 pub mod propagation;
 mod report;
-mod samples;
+pub(crate) mod samples;
 mod traffic;
 
 use std::time::Duration;

@@ -341,7 +341,7 @@ pub(crate) fn wait_until_ready(member: &Member, node: &Node) -> Result<(), Failu
 }
 
 /// Returns the last five lines of a log.
-fn log_tail(log: &Path) -> String {
+pub(crate) fn log_tail(log: &Path) -> String {
     let text = std::fs::read(log).unwrap_or_default();
     let text = String::from_utf8_lossy(&text);
     let lines: Vec<&str> = text.lines().collect();

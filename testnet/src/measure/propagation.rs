@@ -46,7 +46,7 @@ pub(crate) struct Propagation {
 /// A published change, identified by county and sequence number.
 pub struct Change {
     county: String,
-    seq: u64,
+    pub(crate) seq: u64,
 }
 
 impl Propagation {
@@ -233,7 +233,8 @@ pub(crate) fn sleep_with_progress(
     Ok(())
 }
 
-fn sleep(duration: Duration) -> Result<(), Failure> {
+/// Sleeps, but fails as soon as Ctrl-C is pressed.
+pub(crate) fn sleep(duration: Duration) -> Result<(), Failure> {
     let end = Instant::now() + duration;
     while Instant::now() < end {
         if interrupt::is_pending() {

@@ -1,0 +1,259 @@
+//! The running pilot: performs the actions of the schedule, and keeps the ledger up to date.
+
+use std::time::{Duration, Instant};
+
+use jiff::Timestamp;
+use serde_json::Value;
+
+use super::ledger::{Ledger, StoredHead};
+use super::links::Links;
+use super::roles::NODES;
+use super::schedule::{Action, Fault};
+use super::setup;
+use crate::failure::Failure;
+use crate::measure::propagation;
+use crate::network::{Network, PUBLISH_TIMEOUT, log_tail};
+use crate::state::{Folder, Testnet};
+use crate::terminal::Terminal;
+use crate::wait::STALL_MAX;
+use crate::{binary, counties, logs, parallel, up};
+
+/// Seed for the keys and the network id.
+const SEED: u64 = 78;
+const QUERY_TIMEOUT: Duration = Duration::from_secs(60);
+/// Pause between queries while the last changes are on their way.
+const QUERY_PAUSE: Duration = Duration::from_secs(5);
+/// Number of open changes of one author at which the nodes are queried. A node remembers the times
+/// of only 64 heads, and more frequent queries would slow down what is being measured.
+const OPEN_CHANGES_MAX: usize = 24;
+
+/// A running scenario. Dropping it stops the nodes and removes their homes.
+#[derive(Debug)]
+pub(super) struct Scenario {
+    pub(super) links: Links,
+    pub(super) ledger: Ledger,
+    network: Network,
+    terminal: Terminal,
+    /// When each node was last restarted, in Unix milliseconds.
+    restarted_ms: [Option<u64>; NODES],
+    keep_logs: bool,
+}
+
+impl Scenario {
+    /// Starts the nodes, and waits until each has the catalogs of all others.
+    pub(super) fn start(terminal: Terminal) -> Result<Self, Failure> {
+        let testnet = Testnet::new(SEED, binary::find_or_build(terminal)?);
+        let links = Links::new().map_err(Failure::Relays)?;
+        let counties = counties::first(NODES);
+
+        // The usual folder lets `status` and `logs` watch the run, and `down` clean up after a
+        // launcher that was killed.
+        let folder = Folder::locate();
+        folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
+        let mut scenario = Self {
+            links,
+            ledger: Ledger::default(),
+            network: Network { folder, testnet },
+            terminal,
+            restarted_ms: [None; NODES],
+            keep_logs: true,
+        };
+
+        scenario.log("creating the homes");
+        let network = &mut scenario.network;
+        for county in &counties {
+            let member = up::placeholder_member(&network.folder, county);
+            network.testnet.nodes.push(member);
+        }
+        network.folder.save(&network.testnet)?;
+        setup::found_network(network, &counties)?;
+        setup::connect(network, &scenario.links)?;
+
+        scenario.log("starting the nodes");
+        let all = scenario.network.all();
+        for group in all.chunks(parallel::WORKERS) {
+            scenario.start_nodes(group)?;
+        }
+
+        scenario.log("waiting for the first catalogs");
+        let counts = scenario.network.publish(&all, |_| false)?;
+        scenario.network.wait_for_entries(&counts)?;
+        Ok(scenario)
+    }
+
+    /// Tears down a successful scenario without saving its logs.
+    pub(super) fn finish(mut self) {
+        self.keep_logs = false;
+    }
+
+    pub(super) fn slug(&self, node: usize) -> &str {
+        &self.network.testnet.nodes[node].slug
+    }
+
+    pub(super) fn perform(&mut self, action: Action) -> Result<(), Failure> {
+        match action {
+            Action::Publish { author, changes } => self.publish(author, changes),
+            Action::Cause { fault, node } => self.cause(fault, node),
+            Action::Repair { fault, node } => self.repair(fault, node),
+        }
+    }
+
+    /// Waits until every node has every change, but no longer than [`STALL_MAX`]. That is far more
+    /// than a change may take, so that the report can show how late it was.
+    pub(super) fn wait_for_arrivals(&mut self) -> Result<(), Failure> {
+        self.log("waiting for the last changes");
+        let deadline = Instant::now() + STALL_MAX;
+        loop {
+            propagation::sleep(QUERY_PAUSE)?;
+            self.check_running()?;
+            for node in 0..NODES {
+                self.query_awaited(node)?;
+            }
+
+            let is_complete = (0..NODES).all(|author| self.ledger.open_changes(author) == 0);
+            if is_complete || Instant::now() >= deadline {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Fails if any node has exited.
+    pub(super) fn check_running(&self) -> Result<(), Failure> {
+        for member in &self.network.testnet.nodes {
+            if member.running().is_none() {
+                let log = log_tail(&member.log());
+                return Err(Failure::NodeExited { log }.at_node(&member.slug));
+            }
+        }
+        Ok(())
+    }
+
+    fn publish(&mut self, author: usize, changes: usize) -> Result<(), Failure> {
+        if self.ledger.open_changes(author) >= OPEN_CHANGES_MAX {
+            for node in self.network.running() {
+                self.query(node, author)?;
+            }
+        }
+
+        if changes > 1 {
+            self.log(&format!("{} makes {changes} changes", self.slug(author)));
+        }
+        for _ in 0..changes {
+            let member = &self.network.testnet.nodes[author];
+            let round = self.ledger.change_count();
+            let change = propagation::publish(&self.network, member, round, PUBLISH_TIMEOUT)?;
+            self.ledger.add_change(author, change.seq);
+        }
+        Ok(())
+    }
+
+    fn cause(&mut self, fault: Fault, node: usize) -> Result<(), Failure> {
+        // The previous fault has been repaired, so a node that is not running has crashed.
+        self.check_running()?;
+        if matches!(fault, Fault::Stop | Fault::Kill) {
+            // The node keeps its arrival times only in memory.
+            self.query_awaited(node)?;
+        }
+
+        self.ledger.interrupt(node, now_ms());
+        let event = match fault {
+            Fault::Stop => "stops",
+            Fault::Kill => "is killed",
+            Fault::Outage => "loses its line",
+            Fault::Drop => "loses its connections",
+        };
+        self.log(&format!("{} {event}", self.slug(node)));
+
+        match fault {
+            Fault::Stop => self.network.stop(&[node])?,
+            Fault::Kill => {
+                if let Some(process) = self.network.testnet.nodes[node].running() {
+                    process.kill()?;
+                }
+            }
+            Fault::Outage => self.links.line(node).fail(),
+            Fault::Drop => self.links.line(node).drop_connections(),
+        }
+        Ok(())
+    }
+
+    fn repair(&mut self, fault: Fault, node: usize) -> Result<(), Failure> {
+        // Starting and reconnecting are the node's job, so they count towards the latency.
+        self.ledger.resume(now_ms());
+        self.log(&format!("{} is back", self.slug(node)));
+
+        match fault {
+            Fault::Stop | Fault::Kill => {
+                self.restarted_ms[node] = Some(now_ms());
+                self.start_nodes(&[node])?;
+            }
+            Fault::Outage | Fault::Drop => self.links.line(node).restore(),
+        }
+        Ok(())
+    }
+
+    fn start_nodes(&mut self, nodes: &[usize]) -> Result<(), Failure> {
+        let authority = setup::authority_file(&self.network).display().to_string();
+        let variables = [("SSL_CERT_FILE", authority.as_str())];
+        self.network.start_with_env(nodes, &variables)
+    }
+
+    /// Asks `node` about all changes that have not been observed there.
+    fn query_awaited(&mut self, node: usize) -> Result<(), Failure> {
+        for author in self.ledger.awaited_authors(node) {
+            self.query(node, author)?;
+        }
+        Ok(())
+    }
+
+    /// Asks `node` when it stored the heads of `author`.
+    fn query(&mut self, node: usize, author: usize) -> Result<(), Failure> {
+        let member = &self.network.testnet.nodes[node];
+        let catalog = format!("{}/", self.slug(author));
+        let response = self
+            .network
+            .node(member)
+            .json_retrying(&["show", "--versions", &catalog], QUERY_TIMEOUT)
+            .map_err(|error| Failure::from(error).at_node(&member.slug))?;
+
+        // A head has no time if it arrived between the last query and the node's restart.
+        let latest_ms = self.restarted_ms[node].unwrap_or_else(now_ms);
+        let heads = stored_heads(&response, latest_ms);
+        self.ledger.observe(node, author, &heads);
+        Ok(())
+    }
+
+    /// Reports an event with the time in UTC, as in the nodes' logs.
+    fn log(&self, event: &str) {
+        let now = Timestamp::now();
+        self.terminal.stderr_line(&format!("{now:.0} {event}"));
+    }
+}
+
+impl Drop for Scenario {
+    fn drop(&mut self) {
+        if self.keep_logs {
+            logs::preserve(self.terminal, self.network.folder.path());
+        }
+        if let Err(failure) = self.network.down() {
+            self.terminal.stderr_line(&format!("note: {failure}"));
+        }
+    }
+}
+
+/// Parses the output of `show --versions`. A head without a time counts as stored at `latest_ms`.
+fn stored_heads(response: &Value, latest_ms: u64) -> Vec<StoredHead> {
+    let heads = response["heads"].as_array().into_iter().flatten();
+    heads
+        .filter_map(|head| {
+            Some(StoredHead {
+                seq: head["seq"].as_u64()?,
+                stored_ms: head["received_unix_ms"].as_u64().unwrap_or(latest_ms),
+            })
+        })
+        .collect()
+}
+
+fn now_ms() -> u64 {
+    u64::try_from(Timestamp::now().as_millisecond()).unwrap_or_default()
+}
