@@ -29,7 +29,7 @@ long:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel:
     matrix:
-      - PART: [attacks, seeds, fuzz, package]
+      - PART: [attacks, seeds, pilot, fuzz, package]
   script:
     - .ci/prepare debootstrap systemd-container
     - .ci/long $PART

@@ -55,7 +55,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [attacks, seeds, fuzz, package]
+        part: [attacks, seeds, pilot, fuzz, package]
     container:
       # The package is built on Debian 12.
       image: rust:1.95-bookworm
