@@ -166,6 +166,8 @@ impl std::fmt::Debug for Driver {
 #[derive(Debug)]
 struct Clocks {
     start: Instant,
+    /// When the engine was last told that its deadline is reached.
+    last_deadline: Instant,
     waiting: Clock,
     signed: Clock,
     wall: Clock,
@@ -184,15 +186,15 @@ impl Clocks {
         Timestamp::from_seconds(self.signed.now().as_secs())
     }
 
-    /// Converts a deadline in milliseconds to an `Instant` at least 1 ms ahead. The minimum
-    /// prevents a busy loop.
+    /// Converts a deadline in milliseconds to an `Instant`.
+    ///
+    /// It is at least 1 ms after the last deadline, which prevents a busy loop. Counting that
+    /// millisecond from now would let a stream of events put off every deadline.
     fn instant(&self, millis: u64) -> Instant {
-        let now = Instant::now();
-        let due = self
-            .start
-            .checked_add(Duration::from_millis(millis))
-            .unwrap_or(now + SLEEP_MAX);
-        due.clamp(now + Duration::from_millis(1), now + SLEEP_MAX)
+        let latest = Instant::now() + SLEEP_MAX;
+        let due = self.start.checked_add(Duration::from_millis(millis));
+        let earliest = self.last_deadline + Duration::from_millis(1);
+        due.unwrap_or(latest).clamp(earliest, latest)
     }
 }
 
@@ -216,6 +218,7 @@ enum Step {
 pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartError> {
     let clocks = Clocks {
         start: Instant::now(),
+        last_deadline: Instant::now(),
         waiting: Clock::monotonic(),
         signed: settings.wall,
         wall: Clock::wall(),
@@ -362,7 +365,10 @@ impl Driver {
             Step::Stored(stored) => self.feed(*stored),
             Step::StoreReady => self.fill_store(),
             Step::Command(command) => self.command(command),
-            Step::Deadline => self.feed(Input::DeadlineReached),
+            Step::Deadline => {
+                self.feed(Input::DeadlineReached);
+                self.clocks.last_deadline = Instant::now();
+            }
             Step::Tick => self.tick(),
             Step::Task(event) => self.task_event(event),
             Step::TaskEnded(Err(error)) if error.is_panic() => {
