@@ -42,6 +42,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
 
         let sources = self.free_sources(is_urgent);
+        let mut yielded = None;
         for source in &sources {
             let due = self.neighbours[&source.peer].retries.due(lane, now);
             let publishers = due.filter_map(|(_, need)| need.publisher());
@@ -59,8 +60,21 @@ impl<P: Clone + Ord> Engine<P> {
             if has_set_aside {
                 return true;
             }
+            yielded = yielded.or(candidates.first().copied());
         }
-        false
+
+        // Each source may have yielded its candidates to one that has not looked that far.
+        let Some(publisher) = yielded else {
+            return false;
+        };
+        let is_first = |source: &&Source<P>| self.is_first(source, &sources, publisher);
+        let Some(source) = sources.iter().find(is_first) else {
+            return false;
+        };
+        if !self.set_aside(&source.peer, publisher) {
+            self.start_pull(source, vec![publisher]);
+        }
+        true
     }
 
     /// Takes a catalog out of the queue of `peer` if it is on its way already, or has to wait for a
@@ -227,6 +241,7 @@ impl<P: Clone + Ord> Engine<P> {
             (Some(pull), response) => match (*pull).take(response) {
                 (Some(pull), Progress::More) => pull,
                 (_, Progress::Complete(delta)) => {
+                    self.demote_if_slow(sent);
                     self.pulls.arrived(peer, &delta, false);
                     self.out(Output::Store { delta });
                     return Ok(Flow::Ended);

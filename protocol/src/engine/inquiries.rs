@@ -40,7 +40,10 @@ impl<P: Clone + Ord> Engine<P> {
         };
 
         // All neighbours would give the same answer, so a prompt one saves the other requests.
+        // Guests could take turns for ever, so a known node does not wait for them.
+        let is_known = self.is_known_node(peer);
         let others = self.requests.sent_for(need);
+        let others = others.filter(|sent| !is_known || self.is_known_node(&sent.peer));
         let next_turn = others.map(|sent| sent.at + GUEST_PULL_MS).max();
         let next_turn = next_turn.filter(|at| need.publisher().is_some() && *at > now);
 

@@ -51,6 +51,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn set_listed(&mut self, peer: &P, mut offers: BTreeMap<PublisherId, Offer>) {
         let now = self.now.millis;
+        let limit = self.offers_max(peer);
         let Some(neighbour) = self.neighbours.get_mut(peer) else {
             return;
         };
@@ -59,7 +60,8 @@ impl<P: Clone + Ord> Engine<P> {
         // A peer relays a head before it has the catalog, so its list cannot show that yet.
         for (publisher, offer) in &before {
             let recent = offer.announced.filter(|head| now < head.at + LATE_MS);
-            if recent.is_some() {
+            let has_room = offers.len() < limit || offers.contains_key(publisher);
+            if recent.is_some() && has_room {
                 offers.entry(*publisher).or_default().announced = recent;
             }
         }

@@ -167,6 +167,7 @@ impl<P: Clone + Ord> Engine<P> {
             Purpose::Greeting => self.greeting_failed(peer, not_before),
             Purpose::List(_) => self.list_failed(peer, not_before),
             Purpose::Delta(delta) => {
+                self.demote_if_slow(sent);
                 self.end_pull(delta.publisher);
                 self.pull_failed(peer, delta.publisher, self.pace_of(peer), not_before);
             }

@@ -16,7 +16,7 @@ use crate::limits::{
     DELTAS_PER_PEER, GUESSES_MAX, GUEST_PULL_MS, PULL_BYTES_PER_PEER, TIMED_OUT_MS,
 };
 use crate::need::Need;
-use crate::requests::{Load, Pool};
+use crate::requests::{Load, Pool, Sent};
 
 /// How much a source is relied on, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -57,6 +57,15 @@ impl<P: Clone + Ord> Engine<P> {
             (true, true) => Standing::TimedOutMember,
             (false, false) => Standing::Guest,
             (false, true) => Standing::TimedOutGuest,
+        }
+    }
+
+    /// Counts a pull that ends after a silent one would have timed out as a timeout. Otherwise a
+    /// source could drip each catalog, and stop just in time.
+    pub(super) fn demote_if_slow(&mut self, sent: &Sent<P>) {
+        let now = self.now.millis;
+        if now >= sent.first_frame_deadline() {
+            self.sessions.timed_out(&sent.peer, now);
         }
     }
 

@@ -15,6 +15,8 @@ impl<P: Clone + Ord> Engine<P> {
         let now = self.now.millis;
         let before = self.hello();
         let lapsed = self.admission.lapsed_in(&view.admission);
+        let admitted = view.admission.lapsed_in(&self.admission);
+        let has_readmitted = admitted.iter().any(|id| self.knowledge.head(id).is_some());
 
         let stored = view.knowledge.clone();
         let added = self.adopt_identities(&stored);
@@ -36,10 +38,11 @@ impl<P: Clone + Ord> Engine<P> {
             self.plan_news(now + GOSSIP_LEAD_MS);
         }
 
+        let has_regrouped = !lapsed.is_empty() || has_readmitted || has_deleted;
         for neighbour in self.neighbours.values_mut() {
             // We keep only a part of each list, and the rest may matter now.
             let comparison = &mut neighbour.comparison;
-            if !lapsed.is_empty() || has_deleted || comparison.is_truncated {
+            if has_regrouped || comparison.is_truncated {
                 comparison.listed = None;
                 comparison.list.plan(now);
             }

@@ -10,7 +10,7 @@ use kreisnetz_testkit::{County, START};
 
 use crate::behaviour::{
     COESFELD, LOERRACH, UELZEN, admission, connect, engine_of, find, gossip, greet, greeted,
-    hello_of, list, outputs, outputs_at, requests, store, update,
+    hello_of, import, list, outputs, outputs_at, requests, store, update,
 };
 use crate::forks::{answer, offence};
 
@@ -148,6 +148,46 @@ fn offers_of_a_guest_are_limited() {
     connect(&mut engine, 9);
     list(&mut engine, 9, &items);
     assert_eq!(engine.lag(), GUEST_OFFERS_MAX);
+}
+
+#[test]
+fn announcements_do_not_raise_the_limit_of_a_guest() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    let members = 0..2 * GUEST_OFFERS_MAX;
+    update(&mut engine, |view| {
+        view.admission = admission(members.clone()).into()
+    });
+    connect(&mut engine, 9);
+    let unverifiable = County::new(GUEST_OFFERS_MAX - 1).head_at(1);
+    gossip(&mut engine, 9, unverifiable.bytes());
+
+    let claim = |number| FrontierItem {
+        publisher: County::new(number).publisher(),
+        ..item(1)
+    };
+    let mut items: Vec<FrontierItem> = members.skip(GUEST_OFFERS_MAX).map(claim).collect();
+    items.sort_unstable();
+    list(&mut engine, 9, &items);
+    assert_eq!(engine.lag(), GUEST_OFFERS_MAX);
+}
+
+#[test]
+fn readmission_fetches_the_list_again() {
+    let mut engine = uelzen();
+    import(&mut engine, &County::new(COESFELD).head_at(1));
+    update(&mut engine, |view| {
+        view.admission = admission([UELZEN, LOERRACH]).into()
+    });
+    let forked = FrontierItem {
+        conflict: Some(County::new(COESFELD).head_at(2).digest()),
+        ..item(1)
+    };
+    list(&mut engine, LOERRACH, &[forked]);
+
+    let readmitted = update(&mut engine, |view| {
+        view.admission = admission([UELZEN, COESFELD, LOERRACH]).into()
+    });
+    assert!(requests(&readmitted).contains(&(LOERRACH, Request::Frontier)));
 }
 
 #[test]

@@ -13,7 +13,7 @@ use kreisnetz_protocol::{
 use kreisnetz_testkit::{County, network, put};
 
 use crate::behaviour::{
-    admission, connect, greet, list, moment, outputs, outputs_at, requests, update,
+    admission, connect, greet, import, list, moment, outputs, outputs_at, requests, update,
 };
 
 const MEMBER: usize = 50;
@@ -212,6 +212,81 @@ fn abandons_download_from_slow_peer() {
     assert!(dripped.is_empty());
     let later = outputs_at(&mut engine, IDLE_MS_MAX + 1_000, Input::DeadlineReached);
     assert_eq!(pull(&later).unwrap().0, OTHER_MEMBER);
+}
+
+#[test]
+fn source_that_gives_up_late_ranks_last() {
+    let (mut engine, head) = engine();
+    let (_, request) = pull(&announce(&mut engine, MEMBER, &head)).unwrap();
+    let first = Response::Head {
+        head: head.bytes().to_vec(),
+        since: 0,
+    };
+    answer(&mut engine, IDLE_MS_MAX - 1, request, &first);
+    let late = IDLE_MS_MAX + 1_000;
+    answer(&mut engine, late, request, &Response::Absent);
+
+    connect(&mut engine, OTHER_MEMBER);
+    announce(&mut engine, MEMBER, &County::new(1).head_at(1));
+    let later = outputs_at(&mut engine, late + GUEST_PULL_MS, Input::DeadlineReached);
+    assert_eq!(pull(&later).unwrap().0, OTHER_MEMBER);
+}
+
+/// Each member outbids the other on the catalogs that the other has offered first.
+#[test]
+fn sources_cannot_yield_to_each_other_for_ever() {
+    let (mut engine, head) = engine();
+    let publishers = 0..600;
+    let set_intake = |engine: &mut Engine<usize>, is_open| {
+        let owner = County::new(1).publisher();
+        update(engine, |view| {
+            view.admission = Arc::new(admission(publishers.clone()));
+            view.owners = [(MEMBER, owner), (OTHER_MEMBER, owner)]
+                .into_iter()
+                .collect();
+            view.is_intake_open = is_open;
+        })
+    };
+    set_intake(&mut engine, false);
+    connect(&mut engine, OTHER_MEMBER);
+
+    let claim = |number: usize, is_higher: bool| {
+        let mut item = FrontierItem::from_head(&head);
+        item.publisher = County::new(number).publisher();
+        item.rank.seq += u64::from(is_higher);
+        item
+    };
+    for (millis, has_bids) in [(0, false), (LATE_MS, true)] {
+        outputs_at(&mut engine, millis, Input::DeadlineReached);
+        for (parity, peer) in [(0, MEMBER), (1, OTHER_MEMBER)] {
+            let listed = publishers.clone().filter(|n| has_bids || n % 2 == parity);
+            let mut items: Vec<_> = listed.map(|n| claim(n, n % 2 != parity)).collect();
+            items.sort_unstable();
+            list(&mut engine, peer, &items);
+        }
+    }
+
+    assert!(!requests(&set_intake(&mut engine, true)).is_empty());
+}
+
+#[test]
+fn guests_cannot_hold_back_a_question_to_a_member() {
+    let (mut engine, head) = engine();
+    import(&mut engine, &head);
+    let mut item = FrontierItem::from_head(&head);
+    item.conflict = Some(head.digest());
+    let question = Request::Conflict {
+        publisher: head.publisher,
+    };
+
+    for peer in [GUEST, MEMBER] {
+        let owners = [(MEMBER, County::new(1).publisher())];
+        update(&mut engine, |view| {
+            view.owners = owners.into_iter().collect()
+        });
+        let asked = requests(&list(&mut engine, peer, &[item]));
+        assert!(asked.contains(&(peer, question.clone())), "{asked:?}");
+    }
 }
 
 #[test]
