@@ -8,7 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AnswerSource, Moment};
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_identity::Timestamp;
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_search::{Index, Searcher};
 use kreisnetz_store::StoreReader;
 
@@ -59,17 +59,12 @@ pub fn open_stopped(
         Arc::clone(&membership),
         now,
     );
-    let as_of = if membership.is_reader() {
-        // A failed sync also writes to the store. Before the first sync, the newest head is all
-        // that dates the data.
-        last_sync(home)
-            .or_else(|| newest_head(&derived, now))
-            .map(moment_of)
-    } else {
-        // Every commit updates the file's mtime, including the final one at shutdown.
-        modified_time(&home.store())
-    };
-    let as_of = as_of.unwrap_or(moment_of(now));
+    // The age of the store's file says nothing, because a failed sync also writes to it.
+    let own = membership.own;
+    let as_of = last_sync(home)
+        .max(newest_head(&derived, now, |id| *id != own))
+        .or_else(|| newest_head(&derived, now, |id| *id == own));
+    let as_of = moment_of(as_of.unwrap_or(now));
 
     Ok(QueryView {
         reader,
@@ -109,12 +104,18 @@ fn index_on_demand(
     })
 }
 
-/// Returns when the newest head was issued, ignoring those dated after `now`.
-fn newest_head(derived: &Derived, now: Timestamp) -> Option<Timestamp> {
+/// Returns when the newest head of the chosen publishers was issued, ignoring those dated after
+/// `now`.
+fn newest_head(
+    derived: &Derived,
+    now: Timestamp,
+    is_chosen: impl Fn(&PublisherId) -> bool,
+) -> Option<Timestamp> {
     derived
         .publishers
-        .values()
-        .filter_map(|known| Some(known.head.as_ref()?.issued))
+        .iter()
+        .filter(|(id, _)| is_chosen(id))
+        .filter_map(|(_, known)| Some(known.head.as_ref()?.issued))
         .filter(|issued| *issued <= now)
         .max()
 }

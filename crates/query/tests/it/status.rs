@@ -11,6 +11,7 @@ use kreisnetz_net::handle::NetworkStatus;
 use libp2p::PeerId;
 
 use kreisnetz_home::config::Config;
+use kreisnetz_home::reader::record_sync;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::{ChangedSettings, RuntimeStatus, open_stopped};
@@ -265,11 +266,9 @@ fn queries_use_the_store_when_node_is_stopped() {
         (references(&answer), answer.source),
         (vec!["uelzen/kuubu"], AnswerSource::Store)
     );
-    assert_eq!(
-        answer.as_of,
-        at(1),
-        "as_of is the store's modification time"
-    );
+    assert_eq!(answer.as_of, at(0), "writing to the file brings no news");
+    record_sync(&killed, START.plus(DAY)).unwrap();
+    assert_eq!(open(&killed).unwrap().as_of(), at(1));
 
     let stopped = status(&world, &catalogs, None);
     assert_eq!(
