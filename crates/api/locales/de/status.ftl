@@ -10,12 +10,12 @@ status-charter-advice =
     }
 status-charter-version = Fassung { $version }, Treuhänder: { $trustees }
 status-county = Kreis
-status-current = Aktuell
+status-current = Zugestellt
 status-current-on =
     { $count ->
         [0] noch von keinem anderen Knoten bestätigt
-        [one] auf 1 anderen Knoten
-       *[other] auf { $count } anderen Knoten
+        [one] an 1 anderen Knoten
+       *[other] an { $count } andere Knoten
     }
 status-explained = Erläuterung: { $commands }
 status-fine =

@@ -10,12 +10,12 @@ status-charter-advice =
     }
 status-charter-version = version { $version }, trustees: { $trustees }
 status-county = County
-status-current = Current
+status-current = Delivered
 status-current-on =
     { $count ->
         [0] not confirmed by another node yet
-        [one] on 1 other node
-       *[other] on { $count } other nodes
+        [one] to 1 other node
+       *[other] to { $count } other nodes
     }
 status-explained = Explanation: { $commands }
 status-fine =
