@@ -19,6 +19,8 @@ impl Handler for CharterOperation {
         let (response, update) = node.read(move |catalogs| catalogs.charter(&self)).await?;
         if let Some(update) = update {
             node.storage.update_charter(update).await?;
+            // Whoever connects next must be offered the new charter.
+            node.forward().await?;
         }
         Ok(response)
     }
