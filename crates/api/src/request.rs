@@ -46,7 +46,7 @@ endpoints! {
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
-        /// Returns the data for a proposal to the county council.
+        /// Returns the data of a market overview.
         PaperRequest => ApiResponse<PaperData>, Route::get("/v1/paper");
         /// Lists this county's adoptions.
         AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
@@ -259,8 +259,8 @@ pub struct CompareRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["ref"]))]
 pub struct PaperRequest {
-    /// The solutions to cover, each as `[county/]slug`. Between 1 and 4 are allowed. A task alone
-    /// stands for the first four solutions of its page.
+    /// The solutions to cover, each as `[county/]slug`. Between 1 and 4 are allowed. The others for
+    /// the task of the first are added. A task alone stands for the solutions of its page.
     #[serde(rename = "ref")]
     #[schemars(length(min = 1, max = 4), transform = entry_ref)]
     pub references: Vec<String>,

@@ -9,3 +9,4 @@ pub(crate) mod preview;
 pub(crate) mod problem;
 pub mod screen;
 pub(crate) mod table;
+pub(crate) mod users;

@@ -1,5 +1,5 @@
 //! Presentation of API responses: as localised text ([`wording`]), as tables ([`sheet`]), as a
-//! council paper ([`paper`]) and as a report for a funder ([`report`]).
+//! market overview ([`paper`]) and as a report for a funder ([`report`]).
 
 pub mod paper;
 pub mod report;

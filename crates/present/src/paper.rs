@@ -1,10 +1,11 @@
-//! Council papers: a format-independent model with `.docx` and Markdown renderers.
+//! Documents for the file: a format-independent model with `.docx` and Markdown renderers.
 
 mod docx;
-mod experience;
 mod markdown;
+mod market_overview;
+mod model;
 mod search_record;
-mod text;
+mod uses;
 
+pub use model::{Block, Paper, Section, TableCell};
 pub use search_record::RECORD_HITS_MAX;
-pub use text::{Block, Paper, Section, TableCell};

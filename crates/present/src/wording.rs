@@ -1,4 +1,4 @@
-//! Localised text for responses, shared by the terminal, web pages and council papers.
+//! Localised text for responses, shared by the terminal, web pages and documents.
 //!
 //! All functions return plain text without control characters. The text may include untrusted
 //! content, so it must still be escaped for HTML.

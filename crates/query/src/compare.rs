@@ -18,7 +18,6 @@ use kreisnetz_identity::{PublisherId, Voice};
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
 
 use super::QueryView;
-use super::costs::{five_years, price};
 use super::resolve::ResolvedEntry;
 use super::similar::{distance, profile};
 use crate::{Context, Query};
@@ -178,7 +177,6 @@ impl QueryView {
         let users = self.users(found);
         let usage = self.usage(found, &item.lang)?;
         let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
-        let five_year_price = price(&users, five_years);
 
         let asset = if found.is_product {
             None
@@ -218,7 +216,6 @@ impl QueryView {
             ("like_mine", like_mine.map(Counties)),
             ("year", costs.year.map(FactValue::Price)),
             ("once", costs.once.map(FactValue::Price)),
-            ("five_years", five_year_price.map(FactValue::Price)),
             ("publisher_costs", costs.publisher.map(FactValue::Costs)),
             ("free", costs.is_free.then_some(Bool(true))),
             ("licence", item.licence.as_ref().map(text)),

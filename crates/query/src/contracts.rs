@@ -6,7 +6,7 @@ use kreisnetz_api::{ContractNotice, InboxItem, InboxKind, KnownSolution};
 use kreisnetz_replica::derived::{Adoption, Subject};
 use kreisnetz_system::clock::midnight;
 
-use super::costs::price;
+use super::costs::{payers, price};
 use crate::QueryView;
 
 /// How many months before the end of a contract a reminder is due, the latest first.
@@ -72,7 +72,9 @@ impl QueryView {
         let voice = self.own()?.voice();
         let mut others = self.derived.users(subject, &self.membership);
         others.retain(|(known, adoption)| known.voice() != voice && adoption.stage.is_in_use());
-        let year = price(&others, |amounts| amounts.yearly);
+        let year = price(&payers(&others), self.own_county(), |amounts| {
+            amounts.yearly
+        });
 
         others.retain(|(_, adoption)| ends_within_a_year_of(ours, adoption));
         others.dedup_by_key(|(known, _)| known.voice());

@@ -1,49 +1,133 @@
-//! Combines the amounts that users state into one price.
+//! Combines the amounts that users state into a price.
 
-use kreisnetz_api::{Costs, Figure, Median, Price};
+use kreisnetz_api::{Costs, Figure, Price, PriceRange};
+use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::similarity::{Distance, Profile};
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::Class;
 use kreisnetz_replica::derived::{Adoption, Amounts, KnownPublisher};
 
 use crate::item::best_text;
+use crate::similar::profile;
 
-/// Minimum number of counties for a median. From this number on, one false figure cannot move the
-/// median beyond the true ones.
-const MEDIAN_COUNTIES_MIN: usize = 3;
+/// A user of a solution, with what it says that it pays.
+#[derive(Clone, Copy)]
+pub(crate) struct Payer<'a> {
+    pub(crate) known: &'a KnownPublisher,
+    pub(crate) stage: Stage,
+    pub(crate) amounts: Amounts,
+}
 
-/// Returns the price that `users` pay, by the `amount` of each. `None` if nobody states it.
-///
-/// `users` must be sorted by AGS, which puts a county before its municipalities. The first of them
-/// that has the solution and states the amount gives the county's figure.
-pub(crate) fn price(
-    users: &[(&KnownPublisher, &Adoption)],
-    amount: impl Fn(Amounts) -> Option<u64>,
-) -> Option<Price> {
-    let figure = |(known, adoption): &(&KnownPublisher, &Adoption)| {
-        Some(Figure {
-            cents: amount(adoption.amounts).filter(|_| adoption.stage.is_in_use())?,
-            name: known.name().as_ref().into(),
-            is_estimate: adoption.amounts.is_estimate,
-        })
-    };
-    let counties = users.chunk_by(|a, b| a.0.voice() == b.0.voice());
-    let mut figures = Vec::from_iter(counties.filter_map(|users| users.iter().find_map(figure)));
-    figures.sort_by_key(|figure| figure.cents);
-    match figures.len() {
-        0 => None,
-        1..MEDIAN_COUNTIES_MIN => Some(Price::Figures(figures)),
-        count => Some(Price::Median(Median {
-            cents: figures[(count - 1) / 2]
-                .cents
-                .midpoint(figures[count / 2].cents),
-            counties: count as u64,
-            estimates: figures.iter().filter(|it| it.is_estimate).count() as u64,
-        })),
+/// The one amount of a county.
+struct Stated<'a> {
+    known: &'a KnownPublisher,
+    cents: u64,
+    is_estimate: bool,
+    /// `None` for the compared county itself, and for one that cannot be compared with it.
+    distance: Option<Distance>,
+}
+
+impl Stated<'_> {
+    fn figure(&self) -> Figure {
+        Figure {
+            name: self.known.name().as_ref().into(),
+            cents: self.cents,
+        }
+    }
+
+    fn remoteness(&self) -> f64 {
+        self.distance.map_or(f64::INFINITY, |apart| apart.sum())
     }
 }
 
-/// Returns the total of five years, if both parts are known.
-pub(crate) fn five_years(amounts: Amounts) -> Option<u64> {
-    Some(amounts.once? + 5 * amounts.yearly?)
+pub(crate) fn payers<'a>(users: &[(&'a KnownPublisher, &Adoption)]) -> Vec<Payer<'a>> {
+    users
+        .iter()
+        .map(|&(known, adoption)| Payer {
+            known,
+            stage: adoption.stage,
+            amounts: adoption.amounts,
+        })
+        .collect()
+}
+
+/// Returns the price that `users` pay, by the `amount` of each. `None` if nobody states it.
+///
+/// The users may come in any order. The most similar county is the one most like `compared`.
+pub(crate) fn price(
+    users: &[Payer<'_>],
+    compared: Option<&'static County>,
+    amount: impl Fn(Amounts) -> Option<u64>,
+) -> Option<Price> {
+    let stated: Vec<Stated<'_>> = one_for_each_voice(users)
+        .into_iter()
+        .filter_map(|user| {
+            Some(Stated {
+                known: user.known,
+                cents: amount(user.amounts)?,
+                is_estimate: user.amounts.is_estimate,
+                distance: compared.and_then(|county| distance(county, user.known)),
+            })
+        })
+        .collect();
+
+    // 0 € mostly means that a flat fee covers the solution, which says nothing about its price.
+    let paid: Vec<&Stated<'_>> = stated
+        .iter()
+        .filter(|one| !one.is_estimate && one.cents > 0)
+        .collect();
+    if let Some(range) = range(&paid) {
+        return Some(Price::Range(range));
+    }
+    if let Some(estimate) = closest(stated.iter().filter(|one| one.is_estimate)) {
+        return Some(Price::Estimate(estimate.figure()));
+    }
+    (!stated.is_empty()).then_some(Price::Zero(stated.len() as u64))
+}
+
+/// Returns the users whose amounts count. A municipality speaks for its county only if the county
+/// states no amount.
+fn one_for_each_voice<'a>(users: &[Payer<'a>]) -> Vec<Payer<'a>> {
+    let mut users = users.to_vec();
+    users.retain(|user| {
+        user.stage.is_in_use() && (user.amounts.yearly.is_some() || user.amounts.once.is_some())
+    });
+    users.sort_by_key(|user| {
+        let identity = &user.known.identity;
+        (
+            user.known.voice(),
+            identity.class() != Class::County,
+            identity.ags(),
+            identity.publisher(),
+        )
+    });
+    users.dedup_by_key(|user| user.known.voice());
+    users
+}
+
+fn range(paid: &[&Stated<'_>]) -> Option<PriceRange> {
+    let similar = paid
+        .iter()
+        .copied()
+        .filter(|one| one.distance.is_some_and(|apart| apart.is_similar()));
+    Some(PriceRange {
+        lowest: paid.iter().min_by_key(|one| one.cents)?.figure(),
+        highest: paid.iter().max_by_key(|one| one.cents)?.figure(),
+        counties: paid.len() as u64,
+        most_similar: closest(similar).map(Stated::figure),
+    })
+}
+
+fn closest<'s, 'a>(stated: impl Iterator<Item = &'s Stated<'a>>) -> Option<&'s Stated<'a>> {
+    stated.min_by(|a, b| a.remoteness().total_cmp(&b.remoteness()))
+}
+
+fn distance(county: &'static County, other: &KnownPublisher) -> Option<Distance> {
+    if other.identity.ags() == Some(county.ags()) {
+        return None;
+    }
+    Profile::from_county(county)?.distance(&profile(other)?)
 }
 
 /// Returns the costs that `entry` states.

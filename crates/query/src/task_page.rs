@@ -320,7 +320,7 @@ impl QueryView {
 
         Ok(Some(TaskSolution {
             entry: self.item(&found, Some(lang)),
-            costs: self.usage(&found, lang)?.costs,
+            costs: self.cost_summary(&found, county, lang),
             more_users: (solution.all_users - described.len()) as u64,
             users: described,
         }))

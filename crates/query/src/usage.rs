@@ -2,13 +2,14 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CostSummary, UntrustedText, Usage};
+use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::AssetView;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
 use kreisnetz_replica::derived::{Adoption, KnownPublisher};
 
 use super::QueryView;
-use super::costs::{price, stated};
+use super::costs::{payers, price, stated};
 use super::notices::maintained_until;
 use super::resolve::ResolvedEntry;
 
@@ -16,12 +17,7 @@ impl QueryView {
     pub(super) fn usage(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Usage, Failure> {
         let users = self.users(found);
         let mut usage = Usage {
-            costs: CostSummary {
-                once: price(&users, |amounts| amounts.once),
-                year: price(&users, |amounts| amounts.yearly),
-                publisher: None,
-                is_free: false,
-            },
+            costs: self.cost_summary(found, self.own_county(), lang),
             used_by: operator_names(&users),
             maintenance_ended: false,
             contact: self.contact(found, lang)?,
@@ -30,14 +26,34 @@ impl QueryView {
         if found.is_product {
             // One publisher's entry does not speak for a product.
             usage.contact = None;
-        } else if let Some(asset) = found.entry.asset() {
-            usage.costs.publisher = stated(&found.entry, lang);
-            let has_no_figures = usage.costs == CostSummary::default();
-            usage.costs.is_free = has_no_figures && is_free_to_use(asset);
+        } else if found.entry.asset().is_some() {
             usage.maintenance_ended =
                 maintained_until(&found.entry).is_some_and(|last| last < self.today());
         }
         Ok(usage)
+    }
+
+    /// Returns the costs of `found`, with the figure of the county that is most like `compared`.
+    pub(super) fn cost_summary(
+        &self,
+        found: &ResolvedEntry<'_>,
+        compared: Option<&'static County>,
+        lang: &str,
+    ) -> CostSummary {
+        let payers = payers(&self.users(found));
+        let mut costs = CostSummary {
+            once: price(&payers, compared, |amounts| amounts.once),
+            year: price(&payers, compared, |amounts| amounts.yearly),
+            publisher: None,
+            is_free: false,
+        };
+        if !found.is_product
+            && let Some(asset) = found.entry.asset()
+        {
+            costs.publisher = stated(&found.entry, lang);
+            costs.is_free = costs == CostSummary::default() && is_free_to_use(asset);
+        }
+        costs
     }
 }
 

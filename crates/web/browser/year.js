@@ -211,7 +211,7 @@ async function adopt (entry) {
   await clara.awaits(entry, () => clara.page.locator('a[href$="/files/Anleitung.pdf"]').count())
   assert.deepEqual(await clara.download('a[href$="/files/Anleitung.pdf"]'), PDF)
   await clara.sees('nicht angegeben; Bedingungen beim Herausgeber erfragen')
-  await clara.press('Beschlussvorlage erstellen')
+  await clara.press('Marktübersicht erstellen')
   assert((await clara.download('a[href*="paper.docx"]')).includes('word/document.xml'))
 
   await clara.press('Beitragen', 'Interesse oder Nutzung melden')

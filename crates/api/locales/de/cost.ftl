@@ -1,22 +1,38 @@
 cost-basis = brutto, ohne eigenes Personal
 cost-by-publisher = { $name } rechnet mit { $costs }
-cost-compared = Die Beträge sind brutto und ohne eigenes Personal. Ein Kreis zählt mit seinen Gemeinden einmal; ab drei Kreisen ist der Median angegeben.
+cost-column-once = Einmalig
+cost-column-per-inhabitant = Je Einwohner
+cost-column-year = Im Jahr
+cost-compared = Die Beträge sind brutto und ohne eigenes Personal. Ein Kreis zählt mit seinen Gemeinden einmal. Schätzungen und Angaben von 0{"\u00A0"}€ gehen in keine Spanne ein.
+cost-counted-once = es zählt der Betrag von { $name }
+cost-counties =
+    laut { $count ->
+        [one] einem Kreis
+       *[other] { $count } Kreisen
+    }
 cost-covers = Darin enthalten
 cost-days =
     { $count } { $count ->
         [one] Personentag
        *[other] Personentage
     }
+cost-end = Die Angabe { $amount } stammt von { $name }.
 cost-estimated = geschätzt
 cost-estimated-by = { $text } (geschätzt von { $name })
 cost-free = kostenlos (freie Lizenz)
-cost-median =
-    { $amount } (Median aus { $count } Kreisen{ $estimates ->
-        [0] {""}
-       *[other] , { $estimates } davon geschätzt
-    })
-cost-once = { $amount } einmalig
-cost-plain = { $amount }
+cost-most-similar = ähnlichster Kreis: { $name } mit { $amount }
+cost-period =
+    { $period ->
+        [year] { $amount } im Jahr
+        [once] { $amount } einmalig
+       *[implied] { $amount }
+    }
+cost-range = { $lowest }–{ $highest }{"\u00A0"}€
 cost-see-asset = für den Dienst nicht beziffert; siehe die Lösung dazu
 cost-unknown = im Netz nicht beziffert
-cost-year = { $amount } im Jahr
+cost-zero =
+    { $period ->
+        [year] keine gesonderten laufenden Kosten
+        [once] keine gesonderten einmaligen Kosten
+       *[implied] keine gesonderten Kosten
+    }

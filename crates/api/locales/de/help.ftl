@@ -289,15 +289,16 @@ help-command-new =
       --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe
       --answer REF         statt ART: beantwortet die Frage eines anderen Kreises
 help-command-paper =
-    kreisnetz vorlage EINTRAG… -o DATEI: eine Beschlussvorlage für den Kreistag
+    kreisnetz anlage AUFGABE|EINTRAG… -o DATEI: eine Marktübersicht als Anlage
 
-    Ein Blatt zu 1 bis 4 Lösungen: Anlass, Kosten, Erfahrungen anderer Kreise,
-    offene Punkte, Beschlussvorschlag und Quellen. Was in eckigen Klammern steht,
-    ergänzen Sie. Nach einer Suche genügen die Nummern der Treffer. Ein Bericht
-    steht dabei für seine Lösung, ein Dienst für die Software, mit der er läuft.
+    Zeigt, was sich für eine Aufgabe nachnutzen lässt und was Kreise dafür
+    nutzen, mit Preisen, Erfahrungen, Kontakten und Quellen. Nennen Sie 1 bis 4
+    Lösungen, gilt die Aufgabe der ersten. Nach einer Suche genügen die Nummern
+    der Treffer. Ein Bericht steht dabei für seine Lösung, ein Dienst für die
+    Software, mit der er läuft.
 
-      -o vorlage.docx      für Word und LibreOffice
-      -o vorlage.md        als Markdown; ohne -o auf den Bildschirm
+      -o anlage.docx       für Word und LibreOffice
+      -o anlage.md         als Markdown; ohne -o auf den Bildschirm
       --search WORT…       stattdessen ein datierter Vermerk über diese Suche
                            für die Akte, auch ohne Treffer
       --kind ART, --topic FELD, --land LAND
@@ -531,8 +532,8 @@ help-examples-new =
     kreisnetz neu Dienst
     kreisnetz neu software.xlsx
 help-examples-paper =
-    kreisnetz vorlage 1 3 -o vorlage.docx
-    kreisnetz vorlage --search Abfallkalender -o vermerk.docx
+    kreisnetz anlage 1 3 -o anlage.docx
+    kreisnetz anlage --search Abfallkalender -o vermerk.docx
 help-examples-peers =
     kreisnetz verbindungen
 help-examples-pending =
@@ -697,7 +698,7 @@ help-topic-all =
       suche, search                  alle Einträge durchsuchen
       zeige, show                    einen Eintrag oder einen Kreis anzeigen
       vergleiche, compare            Einträge gegenüberstellen
-      vorlage, paper                 eine Beschlussvorlage für den Kreistag
+      anlage, paper                  eine Marktübersicht als Anlage
       herunterladen, download        die Dateien eines Eintrags speichern
       seite, web                     die Seiten für den Browser
     Nachnutzen

@@ -429,7 +429,7 @@ hint-usage-no_succession =
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
 hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
-hint-usage-paper_ending = Nehmen Sie -o vorlage.docx; Word und LibreOffice speichern sie auch als PDF
+hint-usage-paper_ending = Nehmen Sie -o anlage.docx; Word und LibreOffice speichern sie auch als PDF
 hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Lösung,Dienst
 hint-usage-publiccode = das kann nur der Herausgeber ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
@@ -438,7 +438,7 @@ hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nenne
 hint-usage-saved_search = Kürzen Sie die Suchbegriffe oder entfernen Sie eine andere Suche.
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
 hint-usage-show_output =
-    ein Blatt über eine Lösung: kreisnetz vorlage { $ref } -o vorlage.docx
+    eine Marktübersicht: kreisnetz anlage { $ref } -o anlage.docx
     die beiliegenden Dateien: kreisnetz zeige { $ref } --files
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: kreisnetz status
 hint-usage-table_ending = nehmen Sie -o tabelle.xlsx, oder --json für Programme; Excel und LibreOffice speichern die Tabelle auch als PDF

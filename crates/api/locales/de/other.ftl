@@ -86,7 +86,7 @@ command-name =
         [search] suche
         [show] zeige
         [compare] vergleiche
-        [paper] vorlage
+        [paper] anlage
         [adopt] nachnutzen
         [adoptions] nachnutzungen
         [inbox] posteingang
@@ -376,7 +376,7 @@ next-compare = kreisnetz vergleiche { $ref } { $other }
 next-diff = kreisnetz zeige { $ref } --diff
 next-files = kreisnetz zeige { $ref } --files
 next-heading = Weiter:
-next-paper = kreisnetz vorlage { $ref } -o vorlage.docx
+next-paper = kreisnetz anlage { $ref } -o anlage.docx
 next-subject = kreisnetz zeige { $other }
 
 no = nein

@@ -33,14 +33,15 @@ record-missing =
         [one] einem weiteren Mitglied
        *[other] { $count } weiteren Mitgliedern
     } lag kein Katalog vor.
+record-no-exact-hit = Einen genauen Treffer ergab die Suche in diesen Katalogen nicht.
 record-no-filters = Die Suche war nicht eingegrenzt.
-record-no-further-hits = Weitere Treffer ergab die Suche in diesen Katalogen nicht.
 record-no-hits = Die Suche ergab in diesen Katalogen keinen Treffer.
 record-no-solution = Eine Lösung, die zu allen Suchbegriffen passt, wurde in diesen Katalogen nicht gefunden.
 record-no-solution-listed = Unter ihnen ist keine Lösung, die zu allen Suchbegriffen passt.
 record-no-words = Suchbegriffe: keine
 record-occasion = [Für welches Vorhaben geprüft wurde, ob sich eine vorhandene Lösung nachnutzen lässt.]
 record-others = Sonstige Einträge ({ $count }):
+record-related = Verwandte Einträge, die nur zum Teil zu den Suchbegriffen passen ({ $count }):
 record-requests = Fragen anderer Kreise ({ $count }):
 record-result = Ergebnis
 record-scope = Umfang der Suche
@@ -49,6 +50,6 @@ record-signed-on = Stand der Kataloge: { $newest }
 record-solutions = Lösungen ({ $count }):
 record-source = Quelle
 record-task = Zu den Suchbegriffen passt am ehesten die Aufgabe „{ $task }“. Dafür sind im gesamten Netz im Einsatz:
-record-task-unused = Zu den Suchbegriffen passt am ehesten die Aufgabe „{ $task }“. Bisher hat kein Kreis eingetragen, was er dafür einsetzt.
+record-task-named = Zu den Suchbegriffen passt am ehesten die Aufgabe „{ $task }“.
 record-title = Vermerk über die Suche in kreisnetz am { $day }
 record-words = Suchbegriffe: „{ $value }“

@@ -10,11 +10,12 @@ search-found-words =
     }, { $ms } ms (gesucht: { $words })
 search-hidden = { $found }. { $count } abgelaufene: --all
 search-hidden-only = Abgelaufene Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
+search-inexact = Kein genauer Treffer für „{ $words }“. Verwandt ist:
 search-more = { $shown } von { $total } angezeigt; weiter mit --offset { $offset }
 search-narrow = Eingrenzen, in Klammern die Treffer:
 search-next = Weiter: kreisnetz zeige { $ref }
 search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene Einträge
-search-next-record = Vermerk für die Akte: kreisnetz vorlage --search "{ $words }"
+search-next-record = Vermerk für die Akte: kreisnetz anlage --search "{ $words }"
 search-next-request =
     So fragen Sie alle Kreise:
       kreisnetz neu Frage --title "{ $words }"

@@ -12,13 +12,18 @@ sheet-facts =
     Netz: { $network }
     Erstellt am: { $day }
 sheet-latest = Neueste Version
+sheet-match = Übereinstimmung
+sheet-match-exact = Treffer
+sheet-match-related = verwandt
 sheet-no-charter =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
     sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Spielen Sie eine
     Sicherung zurück, oder führen Sie zuerst „kreisnetz connect EINLADUNG“ aus.
     Eine Einladung erhalten Sie von jedem Mitglied.
 sheet-once = Einmalig (€)
-sheet-once-median = Einmalig, Median (€)
+sheet-once-highest = Einmalig bis (€)
+sheet-once-lowest = Einmalig von (€)
+sheet-per-inhabitant = Je Einwohner im Jahr (€)
 sheet-purpose =
     Dies ist Ihr Wiederherstellungsschlüssel. Wer ihn besitzt, kann in Ihrem Namen
     veröffentlichen. Drucken Sie dieses Blatt, legen Sie es in den Tresor und
@@ -51,4 +56,5 @@ sheet-use =
     bestätigen Sie und starten Sie den Knoten. Hilfe: kreisnetz hilfe recovery
 sheet-users = Nutzende Kreise
 sheet-year = Kosten im Jahr (€)
-sheet-year-median = Kosten im Jahr, Median (€)
+sheet-year-highest = Im Jahr bis (€)
+sheet-year-lowest = Im Jahr von (€)

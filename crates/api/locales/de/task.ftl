@@ -1,6 +1,5 @@
 task-ask = Andere Kreise fragen
 task-column-counties = Kreise
-task-contact = Kontakt: { $contact }
 task-everything = Alle Einträge zu dieser Aufgabe
 task-inhabitants = { $count } Einwohner
 task-made-by = aus { $name }
@@ -19,7 +18,7 @@ task-named = Aufgabe: { $task }
 task-next-all = kreisnetz liste { $id }
 task-next-ask = kreisnetz neu Frage --task { $id } --title "…"
 task-next-list = kreisnetz liste aufgaben --all
-task-next-paper = kreisnetz vorlage { $id } -o vorlage.docx
+task-next-paper = kreisnetz anlage { $id } -o anlage.docx
 task-offered = Zur Aufgabe eingetragen: { $names }.
 task-offers = Hilfsangebote
 task-plans = Wer es plant

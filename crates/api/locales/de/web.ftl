@@ -39,7 +39,6 @@ web-compare-add = Eintrag hinzufügen
 web-compare-caption = Merkmale in Zeilen, Einträge in Spalten
 web-compare-common = Bei allen gleich:
 web-compare-costs = Gemeldete Kosten
-web-compare-least = am wenigsten
 web-compare-most = die meisten
 web-compare-operation = Betrieb und Recht
 web-compare-picked = Auswahl vergleichen
@@ -93,7 +92,7 @@ web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz
 web-error-text-compare = Bitte wählen Sie zwei bis vier Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
 web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
 web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
-web-error-text-paper = Eine Beschlussvorlage behandelt eine bis vier Lösungen. Sie erstellen sie auf der Seite einer Lösung oder im Vergleich.
+web-error-text-paper = Eine Marktübersicht geht von einer Aufgabe oder von bis zu vier Lösungen aus. Sie erstellen sie auf deren Seite oder im Vergleich.
 web-error-text-products = Sie stammen von verschiedenen Herstellern.
 web-error-text-query = Bitte beschränken Sie sich auf die wichtigsten Wörter.
 web-error-text-withdrawn = Über die Suche finden Sie möglicherweise einen Ersatz.
@@ -102,7 +101,7 @@ web-error-title-blocked = Dieser Eintrag wurde gesperrt
 web-error-title-compare = Was möchten Sie vergleichen?
 web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen
 web-error-title-missing = Diese Seite gibt es nicht
-web-error-title-paper = Zu welcher Lösung brauchen Sie eine Beschlussvorlage?
+web-error-title-paper = Wozu brauchen Sie eine Marktübersicht?
 web-error-title-products = Mehrere Produkte heißen so
 web-error-title-query = Die Suchanfrage ist zu lang
 web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
@@ -142,7 +141,7 @@ web-figure-use =
 web-file-comparison = vergleich
 web-file-counties = kreise
 web-file-hits = treffer
-web-file-paper = beschlussvorlage
+web-file-paper = marktuebersicht
 web-file-record = suchvermerk
 
 web-files-and-verification = Dateien und Prüfung
@@ -212,7 +211,7 @@ web-info-text-about =
     Jeder Kreis führt seinen eigenen Katalog und signiert ihn elektronisch. Die Kreise tauschen ihre Kataloge untereinander aus; eine Zentrale gibt es nicht. Wer eine Lösung nutzt oder nicht mehr nutzt, meldet das selbst.
     Die Signatur belegt, von wem eine Angabe stammt. Ob sie zutrifft, erfahren Sie am besten von einem Kreis, der die Lösung nutzt.
     # Wie die Kosten berechnet werden
-    Jeder Kreis nennt, was er einmalig und jährlich zahlt, brutto und ohne eigenes Personal. Ab drei Kreisen zeigen wir zusätzlich den mittleren Wert (Median).
+    Jeder Kreis nennt, was er einmalig und jährlich zahlt, brutto und ohne eigenes Personal. Wir zeigen die Spanne und jeden Betrag mit dem Namen des Kreises.
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Ihre Suche verlässt unser Haus nicht.
     # Fragen und Anregungen
@@ -270,7 +269,7 @@ web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
 web-join-text =
     Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
     # Was Ihr Kreis davon hat
-    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können. Den Entwurf einer Beschlussvorlage erhalten Sie dazu.
+    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können. Eine Marktübersicht als Anlage für Ihre Vorlage erhalten Sie dazu.
     Software, Konzepte und Vertragsmuster anderer Kreise können Sie nachnutzen. Ihre eigenen Ergebnisse bleiben verfügbar, auch wenn eine Förderung endet.
     Aus Ihrer Softwareliste wird ein Verzeichnis, das Sie rechtzeitig an auslaufende Verträge erinnert.
     # Was es kostet
@@ -391,7 +390,6 @@ web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-ask = Andere Kreise fragen
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
 web-nothing-draft = Frage stellen
-web-nothing-else = Darüber hinaus gibt es keinen Treffer zu „{ $value }“
 web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
 
 web-omitted = Weitere, hier nicht aufgeführt: { $value }
@@ -411,9 +409,9 @@ web-outdated =
     } kein Abgleich mit anderen Kreisen. Sie sehen den Stand vom { $day }.
 web-page-number = Seite { $value }
 
-web-paper = Beschlussvorlage erstellen
+web-paper = Marktübersicht erstellen
 web-paper-download = Für Word oder LibreOffice herunterladen
-web-paper-hint = Dieser Entwurf beruht auf den Angaben der Kreise. Bitte ergänzen Sie die Stellen in eckigen Klammern.
+web-paper-hint = Diese Übersicht können Sie Ihrer Vorlage als Anlage beifügen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
 
 web-pick = Zum Vergleich
 web-pick-more = Vormerken und weitersuchen
@@ -444,7 +442,7 @@ web-public-text-about =
     # Woher die Angaben kommen
     Jedes Mitglied führt seinen eigenen Katalog, signiert ihn elektronisch und verantwortet seinen Inhalt. Wir geben die Kataloge unverändert wieder. Die Signatur belegt, von wem eine Angabe stammt, nicht, ob sie zutrifft.
     # Wie die Kosten berechnet werden
-    Jeder Kreis nennt, was er einmalig und jährlich zahlt, brutto und ohne eigenes Personal. Ab drei Kreisen zeigen wir zusätzlich den mittleren Wert (Median).
+    Jeder Kreis nennt, was er einmalig und jährlich zahlt, brutto und ohne eigenes Personal. Wir zeigen die Spanne und jeden Betrag mit dem Namen des Kreises.
     # Was über Sie gespeichert wird
     kreisnetz speichert nicht, was Sie suchen oder lesen, und setzt keine Cookies. Für unseren Webserver gilt unsere Datenschutzerklärung.
     # Fragen und Hinweise

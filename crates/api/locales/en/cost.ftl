@@ -1,22 +1,38 @@
 cost-basis = gross, without own staff
 cost-by-publisher = { $name } expects { $costs }
-cost-compared = Amounts are gross and exclude own staff. A county and its municipalities count once; from three counties on, the median is given.
+cost-column-once = One-off
+cost-column-per-inhabitant = Per inhabitant
+cost-column-year = A year
+cost-compared = Amounts are gross and exclude own staff. A county and its municipalities count once. Estimates and amounts of €0 are no part of a range.
+cost-counted-once = the amount of { $name } counts
+cost-counties =
+    according to { $count ->
+        [one] one county
+       *[other] { $count } counties
+    }
 cost-covers = Covers
 cost-days =
     { $count } { $count ->
         [one] person-day
        *[other] person-days
     }
+cost-end = { $name } states { $amount }.
 cost-estimated = estimated
 cost-estimated-by = { $text } (estimated by { $name })
 cost-free = free of charge (free licence)
-cost-median =
-    { $amount } (median of { $count } counties{ $estimates ->
-        [0] {""}
-       *[other] , { $estimates } of them estimated
-    })
-cost-once = { $amount } one-off
-cost-plain = { $amount }
+cost-most-similar = most similar county: { $name } with { $amount }
+cost-period =
+    { $period ->
+        [year] { $amount } a year
+        [once] { $amount } one-off
+       *[implied] { $amount }
+    }
+cost-range = €{ $lowest }–{ $highest }
 cost-see-asset = not stated for the service; see the asset that it runs on
 cost-unknown = not stated in the network
-cost-year = { $amount } a year
+cost-zero =
+    { $period ->
+        [year] no separate yearly charge
+        [once] no separate one-off charge
+       *[implied] no separate charge
+    }

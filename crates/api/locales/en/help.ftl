@@ -281,15 +281,15 @@ help-command-new =
       --task TASK          the task; a question needs only a title and a task
       --answer REF         instead of KIND: answer another county's question
 help-command-paper =
-    kreisnetz paper REF… -o FILE: write a decision paper for the council
+    kreisnetz paper TASK|REF… -o FILE: write a market overview as an annex
 
-    Covers 1 to 4 solutions: background, costs, other counties' experience, open
-    questions, proposed decision and sources. Fill in the parts in square
-    brackets. After a search, you can use the row numbers. A report selects its
-    solution, and a service selects the software it runs on.
+    Lists what can be reused for a task and what counties use for it, with
+    prices, experience, contacts and sources. With 1 to 4 solutions, the task is
+    that of the first. After a search, you can use the row numbers. A report
+    selects its solution, and a service selects the software it runs on.
 
-      -o paper.docx        for Word and LibreOffice
-      -o paper.md          Markdown; printed to stdout without -o
+      -o annex.docx        for Word and LibreOffice
+      -o annex.md          Markdown; printed to stdout without -o
       --search WORD…       instead, write a dated record of this search for the
                            file, even without hits
       --kind K, --topic T, --land L
@@ -521,7 +521,7 @@ help-examples-new =
     kreisnetz new service
     kreisnetz new software.xlsx
 help-examples-paper =
-    kreisnetz paper 1 3 -o paper.docx
+    kreisnetz paper 1 3 -o annex.docx
     kreisnetz paper --search Abfallkalender -o record.docx
 help-examples-peers =
     kreisnetz peers
@@ -683,7 +683,7 @@ help-topic-all =
     Find
       connect · sync            get the catalogs · refresh them
       list · search · show      browse · search · show an entry or a county
-      compare · paper           compare entries · write a council paper
+      compare · paper           compare entries · write a market overview
       download · web            save an entry's files · open the pages
     Reuse
       adopt                     declare that your county uses an entry

@@ -429,7 +429,7 @@ hint-usage-no_succession =
     all its users get a message with the command that follows it
 hint-usage-not_successor = { $name } publishes successors = ["{ $own }"] in its entry county, and you publish predecessors = ["{ $old }"] in yours
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
-hint-usage-paper_ending = use -o paper.docx; Word and LibreOffice save it as PDF
+hint-usage-paper_ending = use -o annex.docx; Word and LibreOffice save it as PDF
 hint-usage-paper_kind = find solutions with: kreisnetz search --kind asset,service
 hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } shows the current fields
 hint-usage-publiccode_mirrored = the maker's file is at { $repository }
@@ -438,7 +438,7 @@ hint-usage-row = search again (numbers are valid for ten minutes), or name the e
 hint-usage-saved_search = Shorten the search words, or remove another search.
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-usage-show_output =
-    a sheet about a solution: kreisnetz paper { $ref } -o paper.docx
+    a market overview: kreisnetz paper { $ref } -o annex.docx
     the files that come with it: kreisnetz show { $ref } --files
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: kreisnetz status
 hint-usage-table_ending = use -o table.xlsx, or --json for programs; Excel and LibreOffice can save the table as PDF

@@ -358,7 +358,7 @@ next-compare = kreisnetz compare { $ref } { $other }
 next-diff = kreisnetz show { $ref } --diff
 next-files = kreisnetz show { $ref } --files
 next-heading = Next:
-next-paper = kreisnetz paper { $ref } -o paper.docx
+next-paper = kreisnetz paper { $ref } -o annex.docx
 next-subject = kreisnetz show { $other }
 
 no = no

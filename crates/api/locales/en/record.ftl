@@ -32,14 +32,15 @@ record-missing =
         [one] one other member
        *[other] { $count } other members
     }.
+record-no-exact-hit = The search had no exact hit in these catalogs.
 record-no-filters = No filter was set.
-record-no-further-hits = The search had no further hits in these catalogs.
 record-no-hits = The search had no hits in these catalogs.
 record-no-solution = No solution that matches all search words was found in these catalogs.
 record-no-solution-listed = None of them is a solution that matches all search words.
 record-no-words = Search words: none
 record-occasion = [The project for which reuse of an existing solution was examined.]
 record-others = Other entries ({ $count }):
+record-related = Related entries, which match the search words only in part ({ $count }):
 record-requests = Questions of other counties ({ $count }):
 record-result = Result
 record-scope = Scope of the search
@@ -48,6 +49,6 @@ record-signed-on = Date of the catalogs: { $newest }
 record-solutions = Solutions ({ $count }):
 record-source = Source
 record-task = The closest task is "{ $task }". Across the whole network, counties use the following for it:
-record-task-unused = The closest task is "{ $task }". No county has listed what it uses for it.
+record-task-named = The closest task is "{ $task }".
 record-title = Record of a search in kreisnetz on { $day }
 record-words = Search words: “{ $value }”

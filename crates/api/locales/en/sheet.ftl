@@ -12,12 +12,17 @@ sheet-facts =
     Network: { $network }
     Created: { $day }
 sheet-latest = Latest version
+sheet-match = Match
+sheet-match-exact = hit
+sheet-match-related = related
 sheet-no-charter =
     The data below is public. "kreisnetz recover --sheet FILE" reads it. You also
     need the charter of your network: restore a backup, or first run
     "kreisnetz connect INVITATION" with an invitation from any member.
 sheet-once = One-off (€)
-sheet-once-median = Once, median (€)
+sheet-once-highest = One-off up to (€)
+sheet-once-lowest = One-off from (€)
+sheet-per-inhabitant = Per inhabitant a year (€)
 sheet-purpose =
     This is your recovery key. Whoever has it can publish in your name. Print this
     sheet, put it in the safe, and delete the file. The key is stored nowhere else
@@ -46,4 +51,5 @@ sheet-use =
     entries, confirm, and start the node. Help: kreisnetz help recovery
 sheet-users = Counties using it
 sheet-year = Cost a year (€)
-sheet-year-median = Cost a year, median (€)
+sheet-year-highest = A year up to (€)
+sheet-year-lowest = A year from (€)

@@ -1,6 +1,5 @@
 task-ask = Ask other counties
 task-column-counties = Counties
-task-contact = contact: { $contact }
 task-everything = All entries for this task
 task-inhabitants = { $count } inhabitants
 task-made-by = from { $name }
@@ -19,7 +18,7 @@ task-named = Task: { $task }
 task-next-all = kreisnetz list { $id }
 task-next-ask = kreisnetz new request --task { $id } --title "…"
 task-next-list = kreisnetz list tasks --all
-task-next-paper = kreisnetz paper { $id } -o paper.docx
+task-next-paper = kreisnetz paper { $id } -o annex.docx
 task-offered = Listed for the task: { $names }.
 task-offers = Offers of help
 task-plans = Who plans it

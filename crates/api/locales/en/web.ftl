@@ -39,7 +39,6 @@ web-compare-add = Add an entry
 web-compare-caption = Properties in rows, entries in columns
 web-compare-common = The same for all:
 web-compare-costs = Reported costs
-web-compare-least = the least
 web-compare-most = the most
 web-compare-operation = Operation and law
 web-compare-picked = Compare the selection
@@ -93,7 +92,7 @@ web-error-text-blocked = The search may find a replacement.
 web-error-text-compare = Please select two to four entries of the same kind. Your selection is kept when you search again.
 web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
 web-error-text-missing = The address may be incomplete or out of date. Try a search.
-web-error-text-paper = A paper covers one to four solutions. The page of a solution and the comparison lead to it.
+web-error-text-paper = A market overview starts from a task or from up to four solutions. Their pages and the comparison lead to it.
 web-error-text-products = They come from different vendors.
 web-error-text-query = Please keep to the most important words.
 web-error-text-withdrawn = A search may find a replacement.
@@ -102,7 +101,7 @@ web-error-title-blocked = This entry was blocked
 web-error-title-compare = What would you like to compare?
 web-error-title-failed = The page cannot be shown at the moment
 web-error-title-missing = There is no such page
-web-error-title-paper = What do you need a paper on?
+web-error-title-paper = What do you need a market overview of?
 web-error-title-products = Several products have this name
 web-error-title-query = The query is too long
 web-error-title-withdrawn = This entry was withdrawn
@@ -142,7 +141,7 @@ web-figure-use =
 web-file-comparison = comparison
 web-file-counties = counties
 web-file-hits = hits
-web-file-paper = paper
+web-file-paper = market-overview
 web-file-record = search-record
 
 web-files-and-verification = Files and verification
@@ -216,7 +215,7 @@ web-info-text-about =
     Each county keeps its own catalog and signs it electronically. The counties exchange their catalogs; there is no central operator. A county that uses a solution, or has stopped using it, says so itself.
     A signature proves who made a statement. Whether it is true is best learned from a county that uses the solution.
     # How costs are worked out
-    Each county states what it pays once and each year, gross and without staff costs. From three counties on, we also show the median.
+    Each county states what it pays once and each year, gross and without staff costs. We show the range, and each amount with the name of its county.
     # What is stored about you
     kreisnetz does not store what you search for or read, and sets no cookies. Your search does not leave our premises.
     # Questions and suggestions
@@ -274,7 +273,7 @@ web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
 web-join-text =
     Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
     # What your county gains
-    Before a purchase, you see what comparable counties use, what they pay and whom you can ask. The draft of a council paper is one click away.
+    Before a purchase, you see what comparable counties use, what they pay and whom you can ask. A market overview for your own paper is one click away.
     You can reuse the software, concepts and model contracts of others. Your own results remain available when a funding period ends.
     Your own software list becomes a register that reminds you before contracts end.
     # What it costs
@@ -395,7 +394,6 @@ web-nothing = The search for “{ $value }” found nothing
 web-nothing-ask = Ask other counties
 web-nothing-chosen = There are no hits for this selection
 web-nothing-draft = Draft a request
-web-nothing-else = Beyond that, there is no hit for “{ $value }”
 web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
 
 web-omitted = More that are not listed here: { $value }
@@ -415,9 +413,9 @@ web-outdated =
     }. The data is as of { $day }.
 web-page-number = Page { $value }
 
-web-paper = Draft a council paper
+web-paper = Create a market overview
 web-paper-download = Download for Word or LibreOffice
-web-paper-hint = A draft from the data in the network. Print it, or copy it into your council software. Fill in the parts in square brackets.
+web-paper-hint = You can attach this overview to a paper of your own. Fill in the parts in square brackets.
 
 web-pick = Compare
 web-pick-more = Keep and search on
@@ -448,7 +446,7 @@ web-public-text-about =
     # Where the data come from
     Each member keeps its own catalog, signs it electronically and is responsible for its content. We show the catalogs unchanged. A signature proves who made a statement, not that it is true.
     # How costs are worked out
-    Each county states what it pays once and each year, gross and without staff costs. From three counties on, we also show the median.
+    Each county states what it pays once and each year, gross and without staff costs. We show the range, and each amount with the name of its county.
     # What is stored about you
     kreisnetz does not store what you search for or read, and sets no cookies. Our privacy statement applies to our web server.
     # Questions and comments

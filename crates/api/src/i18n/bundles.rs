@@ -28,7 +28,7 @@ macro_rules! locale {
 pub(super) const FILES: &[(&str, &str, &str)] = locale!(
     "adopt" "backup" "charter" "check" "column" "compare" "cost" "doctor" "edit" "error" "foreign"
     "heading" "help" "hint" "inbox" "init" "label" "list" "mail" "man" "note" "notice" "office"
-    "open" "other" "ours" "paper" "part" "pending" "phrase" "problem" "progress" "publish"
+    "other" "ours" "paper" "part" "pending" "phrase" "problem" "progress" "publish"
     "publisher" "recall" "record" "recover" "search" "sheet" "show" "spoken" "status" "table" "task"
     "trust" "unreached" "vouch" "warning" "web"
 );

@@ -15,39 +15,48 @@ pub struct Costs {
     pub covers: Option<UntrustedText>,
 }
 
+impl Costs {
+    pub const fn has_amount(&self) -> bool {
+        self.year_cents.is_some() || self.once_cents.is_some()
+    }
+}
+
 /// An amount, and who stated it.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Figure {
     /// Name of the publisher.
     pub name: UntrustedText,
     pub cents: u64,
-    pub is_estimate: bool,
 }
 
-/// What the users of a solution pay. Each county gives one figure.
+/// What the users of a solution pay. A county and its municipalities give one figure.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Price {
-    /// The figures of one or two counties, the lower first.
-    Figures(Vec<Figure>),
-    /// The median of three or more counties.
-    Median(Median),
+    /// The amounts that are neither an estimate nor 0 €.
+    Range(PriceRange),
+    /// Without such an amount: the estimate of the closest county that gives one.
+    Estimate(Figure),
+    /// Without an estimate either: the number of counties that state 0 €.
+    Zero(u64),
 }
 
+/// The lowest and the highest amount that counties pay.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-pub struct Median {
-    pub cents: u64,
+pub struct PriceRange {
+    pub lowest: Figure,
+    pub highest: Figure,
+    /// Number of counties whose amounts the range spans.
     pub counties: u64,
-    /// How many of the figures are estimates.
-    pub estimates: u64,
+    /// The amount of the other county that is most like the compared one, if any is similar.
+    pub most_similar: Option<Figure>,
 }
 
 impl Price {
-    /// Returns the median in cents, if there is one.
-    pub const fn median(&self) -> Option<u64> {
+    pub const fn range(&self) -> Option<&PriceRange> {
         match self {
-            Self::Median(median) => Some(median.cents),
-            Self::Figures(_) => None,
+            Self::Range(range) => Some(range),
+            Self::Estimate(_) | Self::Zero(_) => None,
         }
     }
 }
@@ -61,4 +70,11 @@ pub struct CostSummary {
     pub publisher: Option<Costs>,
     /// Whether the entry is a freely licensed document or data set with no known costs.
     pub is_free: bool,
+}
+
+impl CostSummary {
+    /// Whether a user states an amount.
+    pub const fn has_price(&self) -> bool {
+        self.year.is_some() || self.once.is_some()
+    }
 }

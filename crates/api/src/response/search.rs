@@ -44,6 +44,17 @@ pub struct SearchData {
     pub related: Vec<SearchHit>,
 }
 
+impl SearchData {
+    /// Whether there is no hit, but a related entry or a solution for the named task.
+    pub fn has_only_related(&self) -> bool {
+        let has_solution = self
+            .task
+            .as_ref()
+            .is_some_and(crate::TaskData::has_solution);
+        self.total == 0 && (has_solution || !self.related.is_empty())
+    }
+}
+
 /// A value of a facet, with its number of hits.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct FacetValue {

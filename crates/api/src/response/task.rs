@@ -79,6 +79,11 @@ pub struct TaskCount {
 }
 
 impl TaskData {
+    /// Whether anything is used or offered for the task.
+    pub fn has_solution(&self) -> bool {
+        !self.used.is_empty() || self.offered().next().is_some()
+    }
+
     /// Returns the solutions and services that are offered for the task, but not in `used`.
     pub fn offered(&self) -> impl Iterator<Item = &Entry> {
         let groups = self.groups.iter().filter(|group| {

@@ -24,29 +24,22 @@ use crate::session::Session;
 /// Keys of the rows that are too wide for a terminal.
 const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 
-/// Maximum number of entries in a briefing paper for the county council.
+/// Maximum number of entries that `paper` accepts.
 const PAPER_ENTRIES_MAX: usize = 4;
 
 /// Keys of the comparison rows, most important first.
-const ROW_PRIORITY: [&str; 14] = [
+const ROW_PRIORITY: [&str; 10] = [
     "mirrored_from",
     "title",
     "in_use",
-    "year_range",
-    "once_range",
-    "unit_prices",
-    "five_years_range",
-    "outliers",
+    "year",
+    "once",
     "state",
-    "effort_days_range",
     "licence",
     "maintenance",
     "privacy",
     "accessibility",
 ];
-
-/// Keys of the rows that show the publisher's own costs.
-const PUBLISHER_COST_ROWS: [&str; 3] = ["five_years", "once", "year"];
 
 /// Minimum number of rows, regardless of terminal height.
 const ROWS_MIN: usize = 4;
@@ -132,12 +125,9 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
 
 /// Ranks a row for removal when the table does not fit the screen. The row with the greatest value
 /// is dropped first.
-fn drop_order(key: &str) -> (bool, usize) {
+fn drop_order(key: &str) -> usize {
     let position = ROW_PRIORITY.iter().position(|important| *important == key);
-    (
-        PUBLISHER_COST_ROWS.contains(&key),
-        position.unwrap_or(usize::MAX),
-    )
+    position.unwrap_or(usize::MAX)
 }
 
 fn empty_table<'a>(data: &CompareData, screen: &'a Screen) -> Table<'a> {
@@ -213,7 +203,7 @@ fn render_notes(data: &CompareData, rows: &[Row<'_>], screen: &Screen) -> String
     text
 }
 
-/// Suggests a briefing paper, provided that all entries can be adopted.
+/// Suggests a market overview, provided that all entries can be adopted.
 fn paper_hint(data: &CompareData, screen: &Screen) -> String {
     if !data.items.iter().all(Entry::is_adoptable) {
         return String::new();

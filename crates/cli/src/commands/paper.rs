@@ -1,4 +1,4 @@
-//! `paper`: writes a paper for the council, or the record of a search.
+//! `paper`: writes a market overview, or the record of a search.
 
 use std::path::{Path, PathBuf};
 
@@ -13,7 +13,7 @@ use crate::output_file;
 use crate::session::Session;
 
 #[derive(clap::Parser, Debug)]
-#[command(name = "paper", alias = "vorlage")]
+#[command(name = "paper", alias = "anlage")]
 pub(super) struct PaperArgs {
     #[arg(value_name = "REF", required_unless_present = "search")]
     references: Vec<String>,
@@ -49,7 +49,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PaperArgs) -> Result<u8
         let references = session.references(&args.references)?;
         let request = PaperRequest { references, lang };
         let response = open(session).await?.call(&request).await?;
-        let paper = Paper::new(&response.data, language);
+        let paper = Paper::market_overview(&response.data, language);
         return write(session, response, &paper, file, is_docx);
     }
 

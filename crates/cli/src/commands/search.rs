@@ -157,7 +157,7 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     let data = &response.data;
     match screen.layout() {
         Layout::Pipe => table(&data.items, screen),
-        _ if data.items.is_empty() => render_task(data, screen) + &render_empty(data, screen),
+        _ if data.items.is_empty() => render_empty(data, screen),
         Layout::Accessible => {
             render_task(data, screen)
                 + &table(&data.items, screen)
@@ -195,17 +195,22 @@ fn render_fitting(data: &SearchData, screen: &Screen) -> String {
 fn render_task(data: &SearchData, screen: &Screen) -> String {
     data.task
         .iter()
-        .map(|task| task_brief(task, screen))
+        .map(|task| task_brief(task, screen) + "\n")
         .collect()
 }
 
-/// Renders one line for each related entry, numbered after the hits.
+/// Renders the related entries that follow the hits.
 fn render_related(data: &SearchData, screen: &Screen) -> String {
     if data.related.is_empty() {
         return String::new();
     }
+    let heading = screen.language.say("search-related");
+    format!("\n{heading}\n{}", related_lines(data, screen))
+}
 
-    let mut text = format!("\n{}\n", screen.language.say("search-related"));
+/// Renders one line for each related entry, numbered after the hits.
+fn related_lines(data: &SearchData, screen: &Screen) -> String {
+    let mut text = String::new();
     for (number, hit) in (data.items.len() + 1..).zip(&data.related) {
         let prefix = if screen.layout() == Layout::Terminal {
             format!("{number:<3} ")
@@ -221,9 +226,7 @@ fn render_related(data: &SearchData, screen: &Screen) -> String {
 /// Returns the notes to print on stderr when the results are piped.
 pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     match screen.layout() {
-        Layout::Pipe if data.items.is_empty() => {
-            render_task(data, screen) + &render_empty(data, screen)
-        }
+        Layout::Pipe if data.items.is_empty() => render_empty(data, screen),
         Layout::Pipe => {
             render_task(data, screen)
                 + &more_hits_note(data, data.items.len(), screen)
@@ -234,16 +237,27 @@ pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// Renders an empty result, and how to ask the other counties.
+/// Renders a result without hits: what is related, and how to ask the other counties.
 fn render_empty(data: &SearchData, screen: &Screen) -> String {
-    let mut text = summary(data, screen);
+    let mut text = if data.has_only_related() {
+        let words = args!["words" => terminal::line(&data.query)];
+        message_line(screen, "search-inexact", &words)
+            + &related_lines(data, screen)
+            + &hidden_note(data, screen)
+    } else {
+        summary(data, screen)
+    };
     if data.total > 0 {
         return text + &message_line(screen, "search-past-end", &Args::default());
+    }
+
+    if let Some(task) = &data.task {
+        text.push('\n');
+        text += &task_brief(task, screen);
     }
     if !data.filters.is_empty() || data.hidden_expired > 0 {
         text += &message_line(screen, "search-next-none", &Args::default());
     }
-    text += &render_related(data, screen);
     let words = shell_safe(&data.query);
     if !words.is_empty() {
         text += "\n";
@@ -440,7 +454,7 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
     }
 }
 
-/// Renders the task above the hits of a search.
+/// Renders the task that a search names, with what can be reused first.
 fn task_brief(data: &TaskData, screen: &Screen) -> String {
     let language = screen.language;
     let heading = language.text(
@@ -455,10 +469,13 @@ fn task_brief(data: &TaskData, screen: &Screen) -> String {
         Some(&format!("kreisnetz show {}", data.id)),
     );
 
-    if data.used.is_empty() {
-        text += &hanging(screen, "    ", 4, &task::used_heading(language, data), None);
+    if let Some(offered) = task::offered(language, data, BRIEF_MAX) {
+        text += &hanging(screen, "    ", 4, &offered, None);
     }
-    for solution in data.used.iter().take(BRIEF_MAX) {
+
+    let mut used: Vec<_> = data.used.iter().collect();
+    used.sort_by_key(|solution| solution.entry.is_outside());
+    for solution in used.into_iter().take(BRIEF_MAX) {
         let parts = [
             line(&solution.entry.title),
             task::used_by(language, solution),
@@ -469,9 +486,5 @@ fn task_brief(data: &TaskData, screen: &Screen) -> String {
     if data.used.len() > BRIEF_MAX {
         text += "    …\n";
     }
-
-    if let Some(offered) = task::offered(language, data, BRIEF_MAX) {
-        text += &hanging(screen, "    ", 4, &offered, None);
-    }
-    text + "\n"
+    text
 }

@@ -14,7 +14,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::text::{join_nonempty, line, truncate_words};
-use kreisnetz_present::wording::{self, difference, entry};
+use kreisnetz_present::wording::{self, costs, difference, entry};
 use unicode_width::UnicodeWidthStr;
 
 use super::list::{self, View, county, publisher};
@@ -303,14 +303,13 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
     let data = &response.data;
     let mut fixed: Vec<_> = entry::files(screen.language, data).into_iter().collect();
     fixed.extend(entry::contacts(screen.language, data));
-    let figures = overview_costs(data, screen);
 
-    let page = |overview: &[wording::Fact], screen: &Screen| {
+    let page = |overview: &[wording::Fact], figures: &str, screen: &Screen| {
         [
             heading(data, screen),
             introduction(data, screen),
             render_facts(screen, &[overview, &fixed].concat()),
-            figures.clone(),
+            figures.to_owned(),
             credits(data, screen),
             next_steps(data, screen, true),
         ]
@@ -323,25 +322,23 @@ pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
         ..*screen
     };
     let available = available_rows(response, &measured);
-    let fits = |overview: &[wording::Fact]| {
+    let fits = |overview: &[wording::Fact], figures: &str| {
         screen.layout() != Layout::Terminal
-            || text_rows(&page(overview, &measured), &measured) <= available
+            || text_rows(&page(overview, figures, &measured), &measured) <= available
     };
-    page(&fit_overview(data, screen, fits), screen)
-}
 
-/// Renders the cost table, provided that there are enough figures for a median.
-fn overview_costs(data: &ShowData, screen: &Screen) -> String {
-    // One or two figures are already named in the overview.
-    let has_median = [&data.costs.year, &data.costs.once]
-        .into_iter()
-        .flatten()
-        .any(|figures| figures.median().is_some());
-    if has_median {
-        users::cost_table(data, screen, ITEMS_MAX)
-    } else {
-        String::new()
+    // The facts already name one or two plain amounts, so their table yields to a full screen.
+    let mut priced = costs::rows_of_entry(screen.language, data);
+    priced.retain(costs::Row::has_amount);
+    let is_plain = priced.iter().all(|row| row.note.is_empty());
+    let mut figures = users::cost_table(data, screen, ITEMS_MAX);
+    let shortest = entry::overview(screen.language, data, 1);
+    if is_plain && (priced.len() == 1 || (priced.len() == 2 && !fits(&shortest, &figures))) {
+        figures.clear();
     }
+
+    let overview = fit_overview(data, screen, |overview| fits(overview, &figures));
+    page(&overview, &figures, screen)
 }
 
 /// Returns the number of rows that remain for the overview beside the warnings and the prompt.
@@ -420,7 +417,10 @@ pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String 
         "\n{}",
         render_facts(screen, &entry::all_facts(language, data))
     ));
-    text += &users::cost_table(data, screen, usize::MAX);
+    if data.costs.has_price() {
+        text.push('\n');
+        text += &users::cost_table(data, screen, usize::MAX);
+    }
     for adopter in data.all_adopters() {
         text += &users::section(screen, adopter);
     }

@@ -108,7 +108,7 @@ const SYNONYMS: &[(&str, Meaning)] = &[
     ("diff|unterschied|unterschiede", Hint("diff")),
     ("follow|subscribe|tail|star|bookmark|abonnieren|folgen|merken", Hint("follow")),
     ("contact|ask|message|kontakt|ansprechpartner|fragen", Hint("contact")),
-    ("report|print|bericht|drucken|beschlussvorlage", Use("paper REF -o FILE")),
+    ("report|print|bericht|drucken|vorlage|beschlussvorlage", Use("paper REF -o FILE")),
     ("export|exportieren json", Use("search --json")),
     ("export|exportieren xlsx|excel|csv", Use("search -o FILE.xlsx")),
     // Getting data

@@ -16,7 +16,7 @@ use kreisnetz_api::{
     Admission, AdoptionCounts, AnswerSource, ApiResponse, CompareRow, Document, Entry, FactValue,
     Freshness, Moment, Publisher, PublisherKind, UntrustedText, VocabularyTerm,
 };
-use kreisnetz_api::{Figure, Price};
+use kreisnetz_api::{Figure, Price, PriceRange};
 use kreisnetz_entries::vocabulary::Vocabulary;
 
 use crate::render::screen::Screen;
@@ -103,9 +103,14 @@ fn terms(vocabulary: &Vocabulary, terms: &[&str]) -> Option<FactValue> {
 }
 
 fn price() -> Price {
-    Price::Figures(vec![Figure {
+    let figure = Figure {
         name: "Coesfeld".into(),
         cents: 390_000,
-        is_estimate: false,
-    }])
+    };
+    Price::Range(PriceRange {
+        lowest: figure.clone(),
+        highest: figure,
+        counties: 1,
+        most_similar: None,
+    })
 }

@@ -48,7 +48,7 @@ fn summary_fits_one_screen() {
             "Grenzen: Zwei Kreise.",
             "Waldnaab (uns am ähnlichsten)",
             "vergleiche uelzen/kuubu uelzen/hilfe",
-            "vorlage uelzen/kuubu -o",
+            "anlage uelzen/kuubu -o",
             "nachnutzen uelzen/kuubu",
         ],
     );
@@ -72,7 +72,7 @@ fn comparison_fits_on_one_screen() {
     let mut screen = screen(Language::German);
     let text = compare::render(&response, &screen);
     assert!(text.lines().count() < 24, "{text}");
-    assert_contains(&text, &["1.000 €"]);
+    assert_contains(&text, &["1.000–4.000 €"]);
     screen.height = None;
     assert_contains(&compare::render(&response, &screen), &["4.800 € im Jahr"]);
 }

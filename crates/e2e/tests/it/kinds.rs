@@ -199,11 +199,11 @@ fn check_office_files(node: &Node) {
         node.run(&[command, &["--lang", "de", "-o", file.to_str().unwrap()]].concat());
         Some(String::from_utf8_lossy(&std::fs::read(file).ok()?).into_owned())
     };
-    let paper = ["vorlage", "uelzen/rufbus", "uelzen/fahrtenheft"];
+    let paper = ["anlage", "uelzen/rufbus", "uelzen/fahrtenheft"];
     let adopters = ["show", "baukasten"];
     for (command, name, expected) in [
         (&paper[..], "a.docx", "word/document.xml"),
-        (&paper, "a.md", "## Beschlussvorschlag"),
+        (&paper, "a.md", "# Marktübersicht"),
         (&["suche", "Querformat"], "hits.xlsx", "xl/workbook.xml"),
         (&adopters, "a.xlsx", "xl/workbook.xml"),
     ] {

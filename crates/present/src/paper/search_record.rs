@@ -22,6 +22,7 @@ pub const RECORD_HITS_MAX: u64 = 20;
 const SOLUTIONS: &str = "record-solutions";
 const REQUESTS: &str = "record-requests";
 const OTHERS: &str = "record-others";
+const RELATED: &str = "record-related";
 
 impl Paper {
     /// Builds a printable record of a search and its hits.
@@ -147,38 +148,45 @@ fn catalogs(language: Language, data: &SearchData, overview: &OverviewData) -> V
 }
 
 fn result(language: Language, data: &SearchData) -> Vec<Block> {
-    let mut blocks = match &data.task {
-        Some(task) => task_blocks(language, task),
-        None => Vec::new(),
-    };
-    blocks.push(Block::Paragraph(hit_summary(language, data)));
-
+    let mut blocks = vec![Block::Paragraph(hit_summary(language, data))];
     for key in [SOLUTIONS, REQUESTS, OTHERS] {
         let hits = data.items.iter().filter(|hit| group(hit) == key);
-        let rows: Vec<_> = hits.map(|hit| row(language, hit)).collect();
-        if rows.is_empty() {
-            continue;
-        }
-        let caption = language.text(key, &args!["count" => rows.len()]);
-        blocks.push(Block::Paragraph(caption));
-        let headings = [
-            "column-title",
-            "column-kind",
-            "record-source",
-            "record-changed",
-        ];
-        blocks.push(Block::Table(
-            headings.map(|key| language.say(key)).into(),
-            rows,
-        ));
+        blocks.extend(captioned_table(language, key, hits));
+    }
+    blocks.extend(captioned_table(language, RELATED, data.related.iter()));
+    if let Some(task) = &data.task {
+        blocks.extend(task_blocks(language, task));
     }
     blocks
+}
+
+/// Lists `hits` below the message `key`. Returns no block if there are none.
+fn captioned_table<'a>(
+    language: Language,
+    key: &str,
+    hits: impl Iterator<Item = &'a SearchHit>,
+) -> Vec<Block> {
+    let rows: Vec<_> = hits.map(|hit| row(language, hit)).collect();
+    if rows.is_empty() {
+        return Vec::new();
+    }
+
+    let headings = [
+        "column-title",
+        "column-kind",
+        "record-source",
+        "record-changed",
+    ];
+    vec![
+        Block::Paragraph(language.text(key, &args!["count" => rows.len()])),
+        Block::Table(headings.map(|key| language.say(key)).into(), rows),
+    ]
 }
 
 /// Lists what is used and offered for the task that the search names.
 fn task_blocks(language: Language, task: &TaskData) -> Vec<Block> {
     let key = if task.used.is_empty() {
-        "record-task-unused"
+        "record-task-named"
     } else {
         "record-task"
     };
@@ -212,13 +220,10 @@ fn hit_summary(language: Language, data: &SearchData) -> String {
     let shown = data.items.len() as u64;
     let is_truncated = shown < data.total;
     let has_solution = data.items.iter().any(|hit| group(hit) == SOLUTIONS)
-        || data
-            .task
-            .as_ref()
-            .is_some_and(|task| !task.used.is_empty() || task.offered().next().is_some());
+        || data.task.as_ref().is_some_and(TaskData::has_solution);
 
     let mut keys = vec![match data.total {
-        0 if has_solution => "record-no-further-hits",
+        0 if data.has_only_related() => "record-no-exact-hit",
         0 => "record-no-hits",
         _ => "record-hits",
     }];

@@ -24,6 +24,9 @@ pub fn sheet(data: &AdoptersData, language: Language) -> Sheet {
                 item.inhabitants.map_or(Cell::Empty, Cell::Number)
             }),
             ("sheet-year", &|item| Cell::cents(item.costs.year_cents)),
+            ("sheet-per-inhabitant", &|item| {
+                Cell::cents(costs::cents_per_inhabitant(item).filter(|cents| *cents > 0))
+            }),
             ("sheet-once", &|item| Cell::cents(item.costs.once_cents)),
             ("cost-covers", &|item| {
                 Cell::text(costs::note(language, &item.costs))

@@ -48,7 +48,6 @@ fn freshness_cell(language: Language, entry: &Entry) -> Cell {
 /// Returns a numeric cell for a value in the row `key` if possible, and otherwise its `text`.
 fn value_cell(key: &str, value: Option<&FactValue>, text: &str) -> Cell {
     let numeric = match value {
-        Some(FactValue::Price(price)) => price.median().map(Cell::Cents),
         Some(FactValue::Cents(cents)) => Some(Cell::Cents(*cents)),
         Some(FactValue::Number(number) | FactValue::Counties(number)) => {
             Some(Cell::Number(*number))

@@ -7,9 +7,36 @@ use super::{Cell, Sheet};
 use crate::wording::text::{join_nonempty, line};
 use crate::wording::{costs, labels};
 
-/// Builds a localised sheet with one row per hit.
-pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
-    let median = |price: &Option<Price>| Cell::cents(price.as_ref().and_then(Price::median));
+/// The position of the column that tells hits from related entries.
+const MATCH_COLUMN: usize = 3;
+
+/// Builds a localised sheet with one row for each hit, and then for each related entry.
+pub fn sheet(hits: &[SearchHit], related: &[SearchHit], language: Language) -> Sheet {
+    let mut sheet = entries(hits, language);
+    sheet.rows.extend(entries(related, language).rows);
+
+    let heading = language.say("sheet-match");
+    sheet.headings.insert(MATCH_COLUMN, heading);
+    for (index, row) in sheet.rows.iter_mut().enumerate() {
+        let key = if index < hits.len() {
+            "sheet-match-exact"
+        } else {
+            "sheet-match-related"
+        };
+        row.insert(MATCH_COLUMN, Cell::text(language.say(key)));
+    }
+    sheet
+}
+
+fn entries(hits: &[SearchHit], language: Language) -> Sheet {
+    let lowest = |price: &Option<Price>| {
+        let range = price.as_ref().and_then(Price::range);
+        Cell::cents(range.map(|range| range.lowest.cents))
+    };
+    let highest = |price: &Option<Price>| {
+        let range = price.as_ref().and_then(Price::range);
+        Cell::cents(range.map(|range| range.highest.cents))
+    };
     Sheet::from_items(
         language,
         "office-sheet-hits",
@@ -35,8 +62,10 @@ pub fn sheet(hits: &[SearchHit], language: Language) -> Sheet {
             ("heading-contact", &|hit| {
                 Cell::optional(hit.usage.contact.as_ref().map(labels::format_contact))
             }),
-            ("sheet-year-median", &|hit| median(&hit.usage.costs.year)),
-            ("sheet-once-median", &|hit| median(&hit.usage.costs.once)),
+            ("sheet-year-lowest", &|hit| lowest(&hit.usage.costs.year)),
+            ("sheet-year-highest", &|hit| highest(&hit.usage.costs.year)),
+            ("sheet-once-lowest", &|hit| lowest(&hit.usage.costs.once)),
+            ("sheet-once-highest", &|hit| highest(&hit.usage.costs.once)),
             ("sheet-users", &|hit| {
                 Cell::Number(hit.entry.adopters.running())
             }),

@@ -5,7 +5,7 @@ use kreisnetz_entries::vocabulary::Stage;
 
 use super::text::{format_list, join_nonempty, line, quoted};
 use super::{costs, labels, sourcing};
-use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::i18n::{Language, args, day, integer};
 use kreisnetz_api::{Adopter, AdoptionCounts, Day, UntrustedText};
 
 /// Maximum number of counties named in a sentence.
@@ -57,6 +57,12 @@ pub fn stage(language: Language, stage: Stage, since: Option<Day>) -> String {
         key,
         &args!["stage" => labels::stage(language, stage), "day" => day(language, since)],
     )
+}
+
+/// Formats the adopter's size, such as "92.572 Einwohner".
+pub fn inhabitants(language: Language, adopter: &Adopter) -> Option<String> {
+    let count = integer(language, adopter.inhabitants?);
+    Some(language.text("task-inhabitants", &args!["count" => count]))
 }
 
 /// Describes the adopter's operating model.

@@ -71,33 +71,20 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Returns the index of the best column and the message key of its badge. The best column has
-    /// the most adopters or the lowest five-year cost.
-    ///
-    /// Returns `None` unless all costs are medians and the lead exceeds 10%.
-    pub fn best(&self) -> Option<(usize, &'static str)> {
-        let value = |cell: &Option<FactValue>| match (self.key, cell.as_ref()?) {
-            (_, FactValue::Adoptions(counts)) => Some(counts.running()),
-            ("five_years", FactValue::Price(price)) => price.median(),
+    /// Returns the index of the column with the most users, if it leads by more than 10%.
+    pub fn most_used(&self) -> Option<usize> {
+        let users = |(column, cell): (usize, &Option<FactValue>)| match cell {
+            Some(FactValue::Adoptions(counts)) => Some((counts.running(), column)),
             _ => None,
         };
-        let values = self
-            .values
-            .iter()
-            .zip(0..)
-            .map(|(cell, column)| Some((value(cell)?, column)));
-        let mut values = values.collect::<Option<Vec<_>>>()?;
-        values.sort_unstable();
+        let columns = self.values.iter().enumerate().map(users);
+        let mut columns = columns.collect::<Option<Vec<_>>>()?;
+        columns.sort_unstable();
 
-        let (best, next, key) = match (self.key, values.as_slice()) {
-            ("in_use", [.., next, best]) => (best, next, "web-compare-most"),
-            (_, [best, next, ..]) => (best, next, "web-compare-least"),
-            _ => return None,
+        let [.., (next, _), (most, column)] = columns[..] else {
+            return None;
         };
-        let (best_value, best_column) = *best;
-        let (next_value, _) = *next;
-        let (largest, _) = *values.last()?;
-        (best_value.abs_diff(next_value) > largest / 10).then_some((best_column, key))
+        (most - next > most / 10).then_some(column)
     }
 }
 
@@ -106,7 +93,7 @@ fn missing_text(language: Language, data: &CompareData, key: &str, entry: &Entry
     match key {
         "free" | "publisher_costs" => "–".to_owned(),
         "used_by" => language.say("use-nobody"),
-        "once" | "year" | "five_years" if is_free(data, entry) => language.say("cost-free"),
+        "once" | "year" if is_free(data, entry) => language.say("cost-free"),
         _ => language.say("not-stated"),
     }
 }
@@ -118,34 +105,4 @@ fn is_free(data: &CompareData, entry: &Entry) -> bool {
         .filter(|row| row.key == "free")
         .flat_map(|row| row.cells.iter().zip(&data.items))
         .any(|(cell, item)| cell.is_some() && item.reference == entry.reference)
-}
-
-#[cfg(test)]
-mod tests {
-
-    use kreisnetz_api::Price;
-
-    use super::*;
-
-    #[test]
-    fn highlights_cheapest_option_only_if_clearly_cheaper() {
-        let median = |cents| {
-            Some(FactValue::Price(Price::Median(kreisnetz_api::Median {
-                cents,
-                counties: 3,
-                estimates: 0,
-            })))
-        };
-        let figures = Some(FactValue::Price(Price::Figures(Vec::new())));
-        for (other, best) in [(median(899), Some(1)), (median(900), None), (figures, None)] {
-            let row = Row {
-                key: "five_years",
-                label: String::new(),
-                values: &[median(1000), other],
-                texts: Vec::new(),
-                common: None,
-            };
-            assert_eq!(row.best().map(|(column, _)| column), best);
-        }
-    }
 }

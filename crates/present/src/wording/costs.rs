@@ -1,48 +1,101 @@
-//! Formats prices, and the table of the figures that they come from.
+//! Formats prices, and the rows of the users that state them.
 
-use kreisnetz_api::i18n::{Language, integer, utc_day};
-use kreisnetz_api::{Adopter, CostSummary, Costs, Figure, Median, Price, ShowData, args};
+use kreisnetz_api::i18n::{Language, integer, with_fraction};
+use kreisnetz_api::{
+    Adopter, CostSummary, Costs, Price, PriceRange, PublisherKind, SearchHit, ShowData,
+    UntrustedText, args,
+};
 
 use super::labels;
 use super::text::{join_nonempty, line};
 
-/// Formats a price, such as "4.800 € (laut Uelzen)" or "5.200 € (Median aus 3 Kreisen)". The
-/// message `key` adds the period to each amount.
-pub fn price(language: Language, key: &str, price: &Price) -> String {
-    let amount = |cents| language.text(key, &args!["amount" => labels::euros(language, cents)]);
-    match price {
-        Price::Figures(figures) => {
-            let named = figures.iter().map(|figure: &Figure| {
-                let source_key = if figure.is_estimate {
-                    "cost-estimated-by"
-                } else {
-                    "according-to"
-                };
-                let args = args!["text" => amount(figure.cents), "name" => &figure.name];
-                language.text(source_key, &args)
-            });
-            join_nonempty(named, ", ")
+/// Message keys of the headings of [`Row::figures`].
+pub const FIGURE_HEADINGS: [&str; 4] = [
+    "compare-population",
+    "cost-column-year",
+    "cost-column-per-inhabitant",
+    "cost-column-once",
+];
+
+/// How often an amount is paid.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Period {
+    Year,
+    Once,
+    /// A heading names the period.
+    Implied,
+}
+
+impl Period {
+    /// Returns the value by which messages select their variant.
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Year => "year",
+            Self::Once => "once",
+            Self::Implied => "implied",
         }
-        Price::Median(Median {
-            cents,
-            counties,
-            estimates,
-        }) => language.text(
-            "cost-median",
-            &args!["amount" => amount(*cents), "count" => *counties, "estimates" => *estimates],
-        ),
     }
+
+    fn append_to(self, language: Language, amount: String) -> String {
+        let args = args!["amount" => amount, "period" => self.name()];
+        language.text("cost-period", &args)
+    }
+}
+
+/// Words a price for every output, such as "3.900–5.100 € im Jahr (laut 3 Kreisen)". The source
+/// always follows in parentheses.
+pub fn price(language: Language, period: Period, price: &Price) -> String {
+    match price {
+        Price::Range(range) => paid(language, period, range),
+        Price::Estimate(figure) => {
+            let amount = period.append_to(language, labels::euros(language, figure.cents));
+            let args = args!["text" => amount, "name" => &figure.name];
+            language.text("cost-estimated-by", &args)
+        }
+        Price::Zero(counties) => {
+            let text = language.text("cost-zero", &args!["period" => period.name()]);
+            let source = language.text("cost-counties", &args!["count" => *counties]);
+            format!("{text} ({source})")
+        }
+    }
+}
+
+fn paid(language: Language, period: Period, range: &PriceRange) -> String {
+    let is_one_amount = range.lowest.cents == range.highest.cents;
+    let amount = if is_one_amount {
+        labels::euros(language, range.lowest.cents)
+    } else {
+        let ends = args![
+            "lowest" => labels::amount(language, range.lowest.cents),
+            "highest" => labels::amount(language, range.highest.cents),
+        ];
+        language.text("cost-range", &ends)
+    };
+    let amount = period.append_to(language, amount);
+    if range.counties == 1 {
+        let args = args!["text" => amount, "name" => &range.lowest.name];
+        return language.text("according-to", &args);
+    }
+
+    let mut source = vec![language.text("cost-counties", &args!["count" => range.counties])];
+    if let Some(similar) = &range.most_similar
+        && !is_one_amount
+    {
+        let euros = labels::euros(language, similar.cents);
+        let args = args!["name" => &similar.name, "amount" => euros];
+        source.push(language.text("cost-most-similar", &args));
+    }
+    format!("{amount} ({})", source.join("; "))
 }
 
 /// Formats what one entry states, such as "4.800 € im Jahr, 900 € einmalig (geschätzt; Lizenz)".
 pub fn stated(language: Language, costs: &Costs) -> String {
     let amounts = [
-        ("cost-year", costs.year_cents),
-        ("cost-once", costs.once_cents),
+        (Period::Year, costs.year_cents),
+        (Period::Once, costs.once_cents),
     ];
-    let amounts = amounts.map(|(key, cents)| {
-        Some(language.text(key, &args!["amount" => labels::euros(language, cents?)]))
-    });
+    let amounts = amounts
+        .map(|(period, cents)| Some(period.append_to(language, labels::euros(language, cents?))));
     let note = Some(note(language, costs)).filter(|note| !note.is_empty());
     join_nonempty(
         [
@@ -61,84 +114,163 @@ pub fn note(language: Language, costs: &Costs) -> String {
 
 /// Formats the costs of a solution as lines of text, the yearly price first. Empty if they are
 /// unknown. `publisher` is the name of the solution's publisher.
-pub fn summary(
+pub fn summary(language: Language, costs: &CostSummary, publisher: &UntrustedText) -> Vec<String> {
+    let mut lines = of_users(language, costs);
+    lines.extend(expected(language, costs, publisher));
+    lines
+}
+
+/// Formats the prices that users state, the yearly one first.
+pub fn of_users(language: Language, costs: &CostSummary) -> Vec<String> {
+    prices(costs)
+        .map(|(period, amounts)| price(language, period, amounts))
+        .collect()
+}
+
+/// Formats what the `publisher` of a solution expects, or says that the solution is free.
+pub fn expected(
     language: Language,
     costs: &CostSummary,
-    publisher: &kreisnetz_api::UntrustedText,
-) -> Vec<String> {
-    let lines = [
-        costs.is_free.then(|| language.say("cost-free")),
-        costs
-            .year
-            .as_ref()
-            .map(|it| price(language, "cost-year", it)),
-        costs
-            .once
-            .as_ref()
-            .map(|it| price(language, "cost-once", it)),
-        costs.publisher.as_ref().map(|it| {
-            language.text(
-                "cost-by-publisher",
-                &args!["costs" => stated(language, it), "name" => publisher],
-            )
-        }),
-    ];
-    lines.into_iter().flatten().collect()
+    publisher: &UntrustedText,
+) -> Option<String> {
+    if costs.is_free {
+        return Some(language.say("cost-free"));
+    }
+    let args = args!["costs" => stated(language, costs.publisher.as_ref()?), "name" => publisher];
+    Some(language.text("cost-by-publisher", &args))
+}
+
+fn prices(costs: &CostSummary) -> impl Iterator<Item = (Period, &Price)> {
+    [(Period::Year, &costs.year), (Period::Once, &costs.once)]
+        .into_iter()
+        .filter_map(|(period, price)| Some((period, price.as_ref()?)))
 }
 
 /// Formats the first line of the [`summary`] of a search hit.
-pub fn brief(language: Language, hit: &kreisnetz_api::SearchHit) -> String {
+pub fn brief(language: Language, hit: &SearchHit) -> String {
     let lines = summary(language, &hit.usage.costs, &hit.entry.publisher.name);
     lines.into_iter().next().unwrap_or_default()
 }
 
-/// The users of a solution that introduce or operate it, each with the figures that it states.
-#[derive(Clone, Debug)]
-pub struct Table {
-    pub headings: [String; 7],
-    pub rows: Vec<[String; 7]>,
+/// Names those who stated an end of a range, but are not among the `shown` rows.
+pub fn ends_not_shown(language: Language, costs: &CostSummary, shown: &[Row<'_>]) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (period, price) in prices(costs) {
+        let Some(range) = price.range() else {
+            continue;
+        };
+        if range.lowest.cents == range.highest.cents {
+            continue;
+        }
+        for end in [&range.lowest, &range.highest] {
+            if shown.iter().all(|row| row.user.publisher.name != end.name) {
+                let amount = period.append_to(language, labels::euros(language, end.cents));
+                let args = args!["amount" => amount, "name" => &end.name];
+                sentences.push(language.text("cost-end", &args));
+            }
+        }
+    }
+    sentences
 }
 
-impl Table {
-    /// Returns `None` if nobody has the solution.
-    pub fn new(language: Language, data: &ShowData) -> Option<Self> {
-        let rows: Vec<_> = data
-            .adopters_list
-            .iter()
-            .filter(|adopter| adopter.stage.is_in_use())
-            .map(|adopter| Self::row(language, adopter))
-            .collect();
-        if rows.is_empty() {
-            return None;
-        }
+/// A user in a table of prices. What it does not state is empty.
+#[derive(Clone, Debug)]
+pub struct Row<'a> {
+    pub user: &'a Adopter,
+    pub inhabitants: String,
+    pub year: String,
+    /// The yearly amount for each inhabitant.
+    pub per_inhabitant: String,
+    pub once: String,
+    /// What the amounts cover, and whether they are estimates.
+    pub note: String,
+}
 
-        let headings = [
-            "column-county",
-            "compare-population",
-            "paper-year",
-            "paper-once",
-            "cost-covers",
-            "label-adoption-provider",
-            "record-changed",
-        ];
-        Some(Self {
-            headings: headings.map(|key| language.say(key)),
-            rows,
-        })
-    }
-
-    fn row(language: Language, user: &Adopter) -> [String; 7] {
-        let euros = |cents: Option<u64>| cents.map(|cents| labels::euros(language, cents));
-        let inhabitants = user.inhabitants.map(|count| integer(language, count));
-        let provider = user.contract.provider.as_ref().map(line);
+impl Row<'_> {
+    pub fn figures(&self) -> [&str; 4] {
         [
-            line(&user.publisher.name),
-            inhabitants.unwrap_or_default(),
-            euros(user.costs.year_cents).unwrap_or_default(),
-            euros(user.costs.once_cents).unwrap_or_default(),
-            note(language, &user.costs),
-            provider.unwrap_or_default(),
-            utc_day(language, user.updated),
+            &self.inhabitants,
+            &self.year,
+            &self.per_inhabitant,
+            &self.once,
         ]
     }
+
+    pub const fn has_amount(&self) -> bool {
+        !self.year.is_empty() || !self.once.is_empty()
+    }
+}
+
+/// Returns the rows of those who introduce or operate an entry: similar counties first, and
+/// municipalities last.
+pub fn rows_of_entry(language: Language, data: &ShowData) -> Vec<Row<'_>> {
+    let remoteness = |user: &Adopter| match user.publisher.kind {
+        PublisherKind::County => user.distance.unwrap_or(f64::MAX),
+        PublisherKind::Municipality | PublisherKind::Partner => f64::INFINITY,
+    };
+    let mut rows = rows(language, &data.adopters_list);
+    rows.sort_by(|a, b| remoteness(a.user).total_cmp(&remoteness(b.user)));
+    rows
+}
+
+/// Returns a row for each of `users` that introduces or operates the solution.
+///
+/// As in a price, a county and its municipalities have one voice, so only one of their rows has
+/// amounts.
+pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
+    let users = || users.iter().filter(|user| user.stage.is_in_use());
+    let speaker = |voice: &str| {
+        users()
+            .filter(|user| user.publisher.voice() == voice && user.costs.has_amount())
+            .map(|user| &user.publisher)
+            .min_by_key(|&publisher| (&publisher.ags, &publisher.id))
+    };
+
+    let mut rows = Vec::new();
+    for user in users() {
+        let mut row = row(language, user);
+        if let Some(speaker) = speaker(user.publisher.voice())
+            && speaker.id != user.publisher.id
+            && user.costs.has_amount()
+        {
+            row.year.clear();
+            row.per_inhabitant.clear();
+            row.once.clear();
+            row.note = language.text("cost-counted-once", &args!["name" => &speaker.name]);
+        }
+        rows.push(row);
+    }
+    rows
+}
+
+fn row(language: Language, user: &Adopter) -> Row<'_> {
+    let euros = |cents: Option<u64>| cents.map(|cents| labels::euros(language, cents));
+    let inhabitants = user.inhabitants.map(|count| integer(language, count));
+    Row {
+        user,
+        inhabitants: inhabitants.unwrap_or_default(),
+        year: euros(user.costs.year_cents).unwrap_or_default(),
+        per_inhabitant: per_inhabitant(language, user).unwrap_or_default(),
+        once: euros(user.costs.once_cents).unwrap_or_default(),
+        note: note(language, &user.costs),
+    }
+}
+
+/// Returns the yearly amount for each inhabitant, rounded to cents. `None` for an amount of 0 €.
+pub(crate) fn cents_per_inhabitant(user: &Adopter) -> Option<u64> {
+    let cents = user.costs.year_cents.filter(|cents| *cents > 0)?;
+    let inhabitants = user.inhabitants?;
+    cents
+        .saturating_add(inhabitants / 2)
+        .checked_div(inhabitants)
+}
+
+fn per_inhabitant(language: Language, user: &Adopter) -> Option<String> {
+    let cents = cents_per_inhabitant(user)?;
+    if cents == 0 {
+        return Some(format!("< {}", labels::euros(language, 1)));
+    }
+    // Whole euros keep their cents, so that a column aligns.
+    let amount = with_fraction(language, cents / 100, &format!("{:02}", cents % 100));
+    Some(language.text("money", &args!["amount" => amount]))
 }

@@ -142,7 +142,7 @@ fn contract(language: Language, item: &InboxItem) -> String {
         let price = notice
             .year
             .iter()
-            .map(|price| costs::price(language, "cost-year", price));
+            .map(|price| costs::price(language, costs::Period::Year, price));
         add("notice-contract-price", price.collect());
 
         let alternatives = notice

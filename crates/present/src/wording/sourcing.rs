@@ -20,17 +20,22 @@ pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     if !procedures.is_empty() {
         facts.push(Fact::new(language, "heading-procurement", procedures));
     }
+    facts.extend(related_facts(language, data, max));
+    facts
+}
 
+/// Lists up to `max` services, offers and documents for a solution under each heading.
+pub fn related_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let mut groups: BTreeMap<&str, Vec<Fact>> = BTreeMap::new();
     for item in &data.related_list {
         let heading = related_heading(&data.entry.kind, item);
         let fact = Fact::new(language, heading, related(language, item)).see(&item.reference);
         groups.entry(heading).or_default().push(fact);
     }
-    for group in groups.into_values() {
-        facts.extend(limited(language, group, max));
-    }
-    facts
+    groups
+        .into_values()
+        .flat_map(|group| limited(language, group, max))
+        .collect()
 }
 
 /// Lists how the current users have procured a solution, each procedure with their names.

@@ -1,6 +1,6 @@
 //! Text on what counties use for a task.
 
-use kreisnetz_api::i18n::{Language, integer};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Adopter, Entry, TaskData, TaskGroupKind, TaskSolution, TasksData, args};
 use kreisnetz_entries::vocabulary::{STATE, Stage, State};
 
@@ -19,15 +19,6 @@ pub fn group_heading(language: Language, group: TaskGroupKind) -> String {
         TaskGroupKind::Offers => "task-offers",
         TaskGroupKind::Plans => "task-plans",
         TaskGroupKind::Requests => "task-requests",
-    })
-}
-
-/// Returns the heading of the solutions in use, or says that there are none.
-pub fn used_heading(language: Language, data: &TaskData) -> String {
-    language.say(if data.used.is_empty() {
-        "task-unused"
-    } else {
-        "task-used"
     })
 }
 
@@ -66,24 +57,6 @@ pub fn price(language: Language, solution: &TaskSolution) -> String {
     costs::summary(language, &solution.costs, &solution.entry.publisher.name).join("; ")
 }
 
-/// Formats the median, if there is one. Single figures stand beside their counties.
-pub fn median(language: Language, solution: &TaskSolution) -> String {
-    let prices = [
-        ("cost-year", &solution.costs.year),
-        ("cost-once", &solution.costs.once),
-    ];
-    join_nonempty(
-        prices.map(|(key, price)| {
-            Some(costs::price(
-                language,
-                key,
-                price.as_ref().filter(|price| price.median().is_some())?,
-            ))
-        }),
-        "; ",
-    )
-}
-
 /// Names the first users, as in "genutzt von Uelzen und Coesfeld".
 pub fn used_by(language: Language, solution: &TaskSolution) -> String {
     let users = solution.users.iter().take(NAMES_MAX);
@@ -101,44 +74,27 @@ pub fn used_by(language: Language, solution: &TaskSolution) -> String {
     }
 }
 
-/// Describes a user beside its name: its size, whether it is similar, and whether it is still introducing
-/// the solution.
+/// Says whether a user is similar, and whether it is still introducing the solution.
 pub fn user_note(language: Language, user: &Adopter) -> String {
     let parts = [
-        user.inhabitants.map(|count| {
-            language.text(
-                "task-inhabitants",
-                &args!["count" => integer(language, count)],
-            )
-        }),
         user.distance.map(|_| language.say("task-similar")),
         (user.stage != Stage::Operation).then(|| labels::stage(language, user.stage)),
     ];
     join_nonempty(parts, ", ")
 }
 
-/// Describes a user in one line, with its price, provider and contact.
-pub fn user(language: Language, user: &Adopter) -> String {
-    let mut name = line(&user.publisher.name);
-    let note = user_note(language, user);
-    if !note.is_empty() {
-        name = join_nonempty([name, format!("({note})")], " ");
+/// Returns sentences on the users that the `rows` of a solution leave out.
+pub fn omitted_users(
+    language: Language,
+    solution: &TaskSolution,
+    rows: &[costs::Row<'_>],
+) -> String {
+    let mut sentences = Vec::new();
+    if solution.more_users > 0 {
+        sentences.push(language.text("task-more-users", &args!["count" => solution.more_users]));
     }
-
-    let parts = [
-        Some(costs::stated(language, &user.costs)),
-        user.contract
-            .provider
-            .as_ref()
-            .map(|name| language.text("sourcing-provider", &args!["name" => name])),
-        user.contact.as_ref().map(|contact| {
-            language.text(
-                "task-contact",
-                &args!["contact" => labels::format_contact(contact)],
-            )
-        }),
-    ];
-    join_nonempty([name, join_nonempty(parts, "; ")], ": ")
+    sentences.extend(costs::ends_not_shown(language, &solution.costs, rows));
+    sentences.join(" ")
 }
 
 /// Says which counties are compared, or why there is nothing to compare.

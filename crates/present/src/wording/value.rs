@@ -29,7 +29,7 @@ pub(super) fn text(language: Language, value: &FactValue) -> String {
             ),
         FactValue::Kind(kind) => labels::kind(language, kind),
         FactValue::Task(id) => labels::task(language, id),
-        FactValue::Price(price) => costs::price(language, "cost-plain", price),
+        FactValue::Price(price) => costs::price(language, costs::Period::Implied, price),
         FactValue::Costs(stated) => costs::stated(language, stated),
         FactValue::Adoptions(counts) => adopters::usage_summary(language, *counts, &[]),
         FactValue::List(items) => {

@@ -1,20 +1,46 @@
 //! Costs in responses, pages and papers.
 
+use kreisnetz_api::{Price, PriceRange, TaskRequest};
+use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_testworld::entries::{product_use, tree, with_field};
+use kreisnetz_testworld::entries::{asset, county, product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::phrases::assert_contains;
 use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
-use kreisnetz_testworld::world::{COESFELD, DUELMEN, UELZEN, World, search};
-use serde_json::json;
+use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
+use serde_json::{Value, json};
 
 use crate::output::{compared, page_in, paper_text, show};
 
+const TASK: &str = "terminvergabe";
+
+/// Returns the page of the product and its market overview.
 fn views(world: &World) -> [String; 2] {
     let page = page_in("de", world, 9, &format!("/{PRODUCT}")).replace('\u{a0}', " ");
     [page, paper_text(world, &[PRODUCT])]
 }
 
-fn median(world: &World) -> Option<u64> {
-    Some(show(world, PRODUCT).costs.year?.median()? / 100)
+fn range(world: &World) -> PriceRange {
+    let price = show(world, PRODUCT).costs.year.unwrap();
+    price.range().unwrap().clone()
+}
+
+/// Returns the ends of the yearly range in euros, and the number of its counties.
+fn ends(world: &World) -> (u64, u64, u64) {
+    let range = range(world);
+    (
+        range.lowest.cents / 100,
+        range.highest.cents / 100,
+        range.counties,
+    )
+}
+
+fn for_task(change: Change) -> Change {
+    with_envelope(change, "tasks", tree(&json!([TASK])))
+}
+
+fn use_with(costs: &Value) -> Change {
+    let used = product_use("a", "Terminus", "Uhrwerk GmbH", None);
+    for_task(with_field(used, "costs", tree(costs)))
 }
 
 #[test]
@@ -26,22 +52,20 @@ fn lone_amount_is_named_with_its_county() {
             "{view}"
         );
     }
-    assert!(paper_text(&world, &[PRODUCT]).contains("jährlich [Betrag]"));
 }
 
 #[test]
-fn three_counties_give_a_median_and_a_row_each() {
+fn three_counties_give_a_range_and_a_row_each() {
     let world = world(&[
         (UELZEN, Some(3_900)),
         (LOERRACH, Some(4_800)),
         (COESFELD, Some(990_000)),
     ]);
     for view in views(&world) {
-        for expected in ["Median", "3.900 €", "4.800 €", "990.000 €", "92.572"] {
-            assert!(view.contains(expected), "{expected} in {view}");
-        }
+        let expected = ["3.900–990.000 € im Jahr", "laut 3 Kreisen", "4.800 €"];
+        assert_contains(&view, &expected);
+        assert_contains(&view, &["92.572", "0,04 €"]);
     }
-    assert!(paper_text(&world, &[PRODUCT]).contains("jährlich 4.800 €"));
     assert_eq!(
         search(&world.view(9), "Terminus").data.items[0].usage.costs,
         show(&world, PRODUCT).costs
@@ -49,27 +73,133 @@ fn three_counties_give_a_median_and_a_row_each() {
 }
 
 #[test]
-fn liar_cannot_move_the_median_beyond_honest_figures() {
-    for lie in [0, 4_000, 990_000] {
-        let mut world = world(&[(UELZEN, Some(3_900)), (LOERRACH, Some(4_800))]);
-        for ags in [DUELMEN, COESFELD] {
-            let uses =
-                ["a", "b", "c"].map(|slug| product_use(slug, "Terminus", "Uhrwerk", Some(lie)));
-            world.publish(ags, uses.into());
-            assert_eq!(median(&world), Some(lie.clamp(3_900, 4_800)));
-        }
+fn price_by_inhabitant_leads_to_the_similar_county_and_to_no_budget() {
+    let mut world = world(&[]);
+    for (ags, inhabitants) in [(UELZEN, 92_500), (COESFELD, 217_000), (LOERRACH, 230_000)] {
+        let used = use_with(&json!({ "yearly": 42 * inhabitants }));
+        world.publish(ags, vec![county(inhabitants), used]);
+    }
+
+    let task_page = page_in("de", &world, 9, &format!("/tasks/{TASK}")).replace('\u{a0}', " ");
+    for view in views(&world).into_iter().chain([task_page]) {
+        let similar = "ähnlichster Kreis: Uelzen mit 38.850 €";
+        assert_contains(&view, &["38.850–96.600 € im Jahr", similar]);
+        assert_eq!(view.matches("0,42 €").count(), 3, "{view}");
+        // The middle amount is that of a large county, and stands only in its row.
+        assert_eq!(view.matches("91.140").count(), 1, "{view}");
+    }
+}
+
+#[test]
+fn most_similar_county_is_never_the_compared_one() {
+    let mut world = world(&[]);
+    for (ags, cents) in [
+        (LUECHOW, 100),
+        (UELZEN, 200),
+        (COESFELD, 300),
+        (LOERRACH, 400),
+    ] {
+        world.publish(ags, vec![use_with(&json!({ "yearly": cents }))]);
+    }
+    assert_eq!(range(&world).most_similar.unwrap().cents, 200);
+
+    let like_coesfeld = TaskRequest {
+        task: TASK.to_owned(),
+        like: Some("Coesfeld".to_owned()),
+        lang: None,
+    };
+    let solution = world.view(9).task(&like_coesfeld).unwrap().used.remove(0);
+    let range = solution.costs.year.unwrap().range().cloned().unwrap();
+    assert_eq!(range.most_similar.unwrap().cents, 400);
+}
+
+#[test]
+fn zero_is_shown_with_its_explanation_and_is_no_end_of_a_range() {
+    let mut world = world(&[]);
+    let flat_fee = json!({ "yearly": 0, "covers": { "de": "Pauschale des Rechenzentrums" } });
+    for ags in [UELZEN, LOERRACH] {
+        world.publish(ags, vec![use_with(&flat_fee)]);
+    }
+    assert_eq!(show(&world, PRODUCT).costs.year, Some(Price::Zero(2)));
+    for view in views(&world) {
+        assert_contains(&view, &["keine gesonderten laufenden Kosten"]);
+    }
+
+    world.publish(COESFELD, vec![use_with(&json!({ "yearly": 480_000 }))]);
+    assert_eq!(ends(&world), (4_800, 4_800, 1));
+    for view in views(&world) {
+        assert_contains(&view, &["4.800 € im Jahr", "(laut Coesfeld)"]);
+        assert_eq!(view.matches("Pauschale des").count(), 2, "{view}");
+    }
+}
+
+#[test]
+fn estimate_is_marked_and_is_no_end_of_a_range() {
+    let mut world = world(&[]);
+    let estimate = json!({ "yearly": 10_000, "estimate": true });
+    world.publish(UELZEN, vec![use_with(&estimate)]);
+    for view in views(&world) {
+        assert_contains(&view, &["100 € im Jahr", "(geschätzt von Uelzen)"]);
+    }
+
+    for (ags, cents) in [(COESFELD, 480_000), (LOERRACH, 510_000)] {
+        world.publish(ags, vec![use_with(&json!({ "yearly": cents }))]);
+    }
+    assert_eq!(ends(&world), (4_800, 5_100, 2));
+    assert_eq!(range(&world).most_similar, None);
+    for view in views(&world) {
+        assert_contains(&view, &["Uelzen", "geschätzt"]);
+    }
+}
+
+#[test]
+fn false_amount_has_one_row_for_its_voice() {
+    let mut world = world(&[(UELZEN, Some(3_900)), (LOERRACH, Some(4_800))]);
+    for ags in [DUELMEN, COESFELD] {
+        let uses =
+            ["a", "b", "c"].map(|slug| product_use(slug, "Terminus", "Uhrwerk", Some(990_000)));
+        world.publish(ags, uses.into());
+        assert_eq!(ends(&world), (3_900, 990_000, 3));
+
+        let paper = paper_text(&world, &[PRODUCT]);
+        let rows_with = |amount: &str| -> Vec<&str> {
+            let rows = paper.lines().filter(|row| row.starts_with('|'));
+            rows.filter(|row| row.contains(amount)).collect()
+        };
+        let counts = ["3.900 €", "4.800 €", "990.000 €"].map(|amount| rows_with(amount).len());
+        assert_eq!(counts, [1, 1, 1], "{paper}");
+        assert!(rows_with("990.000 €")[0].contains("Coesfeld"), "{paper}");
     }
 }
 
 #[test]
 fn county_figure_outranks_that_of_its_municipality() {
     let world = world(&[
-        (DUELMEN, Some(100)),
+        (DUELMEN, Some(123)),
         (COESFELD, Some(5_000)),
-        (UELZEN, Some(1_000)),
         (LOERRACH, Some(9_000)),
     ]);
-    assert_eq!(median(&world), Some(5_000));
+    assert_eq!(ends(&world), (5_000, 9_000, 2));
+    for view in views(&world) {
+        assert_contains(&view, &["es zählt der Betrag von Coesfeld"]);
+        assert!(!view.contains("123 €"), "{view}");
+    }
+}
+
+#[test]
+fn end_of_a_range_is_named_if_its_row_is_not_shown() {
+    let mut world = world(&[(COESFELD, Some(9_000))]);
+    world.publish(UELZEN, vec![use_with(&json!({ "yearly": 390_000 }))]);
+    let for_other_task = with_envelope(
+        product_use("a", "Terminus", "Uhrwerk GmbH", Some(9_000)),
+        "tasks",
+        tree(&json!(["rufbus"])),
+    );
+    world.publish(COESFELD, vec![for_other_task]);
+
+    let page = page_in("de", &world, 9, &format!("/tasks/{TASK}")).replace('\u{a0}', " ");
+    assert_contains(&page, &["9.000 € im Jahr stammt von Coesfeld"]);
+    assert!(!page.contains("stammt von Uelzen"), "{page}");
 }
 
 #[test]
@@ -91,17 +221,27 @@ fn only_introduction_and_operation_count() {
 }
 
 #[test]
-fn five_year_total_needs_both_parts() {
-    let mut world = world(&[(UELZEN, Some(1_000))]);
+fn comparison_gives_ranges_and_no_total() {
+    let mut world = world(&[(LOERRACH, Some(1_000)), (COESFELD, Some(2_000))]);
     let both = tree(&json!({ "yearly": 100_000, "once": 200_000 }));
-    world.publish(
-        COESFELD,
-        vec![with_field(
-            product_use("b", "Zeitplan", "", None),
-            "costs",
-            both,
-        )],
+    let other = with_field(product_use("b", "Zeitplan", "", None), "costs", both);
+    world.publish(UELZEN, vec![other]);
+
+    let row = |key| compared(&world, &[PRODUCT, "Zeitplan"], key);
+    assert_eq!(
+        row("year").unwrap(),
+        "1.000–2.000 € (laut 2 Kreisen)|1.000 € (laut Uelzen)"
     );
-    let totals = compared(&world, &[PRODUCT, "Zeitplan"], "five_years");
-    assert_eq!(totals.unwrap(), "keine Angabe|7.000 € (laut Coesfeld)");
+    assert_eq!(row("five_years"), None);
+}
+
+#[test]
+fn market_overview_needs_no_user() {
+    let mut world = world(&[]);
+    world.publish(COESFELD, vec![for_task(asset("kit-7", "Baukasten", "1"))]);
+    let paper = paper_text(&world, &[TASK]);
+    assert_contains(&paper, &["zur Nachnutzung", "Baukasten", "Kreis Coesfeld"]);
+    for absent in ["Nutzung in den Kreisen", "kit-7", TASK] {
+        assert!(!paper.contains(absent), "{absent} in {paper}");
+    }
 }

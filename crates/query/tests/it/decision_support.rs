@@ -1,8 +1,8 @@
-//! Costs and experience in the council paper and the spreadsheet.
+//! Costs and experience in the market overview and the spreadsheet.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{OpenPoint, PaperData, PaperRequest};
+use kreisnetz_api::{PaperData, PaperRequest};
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::related;
@@ -39,15 +39,14 @@ fn describes_relative_county_size() {
 fn spreadsheet_starts_with_the_most_important_columns() {
     let mut hits = search(&world().view(9), "kuubu").data.items;
     hits.retain(|hit| hit.entry.reference == "uelzen/kuubu");
-    let sheet = sheet::hits::sheet(&hits, Language::German);
+    let sheet = sheet::hits::sheet(&hits, &[], Language::German);
     assert_eq!(sheet.headings[..3], ["Lösung", "Kreis", "Aufgaben"]);
 }
 
 #[test]
-fn report_includes_key_facts_in_both_formats() {
+fn overview_includes_key_facts_in_both_formats() {
     let data = paper(&world(), &["uelzen/kuubu", "uelzen/hilfe"]).unwrap();
-    let source = "Version 2.1.0, signiert von Uelzen am 20.11.2026";
-    let paper = Paper::new(&data, Language::German);
+    let paper = Paper::market_overview(&data, Language::German);
     for text in [paper.markdown(), docx_text(&paper.docx().unwrap())] {
         assert_contains(
             &text,
@@ -55,33 +54,30 @@ fn report_includes_key_facts_in_both_formats() {
                 "Landkreis Lüchow-Dannenberg",
                 "3.900 €",
                 "Grenzen: Zwei Kreise.",
-                "Lörrach, beendet am 01.01.2026.",
-                "Hilfe im Alltag: Kein anderer Kreis hat gemeldet",
-                "Alle Lösungen: Die Barrierefreiheit ist noch zu prüfen",
+                "beendet am 01.01.2026",
+                "Hilfe im Alltag",
                 "personenbezogene Daten",
-                "[kuubu / Hilfe im Alltag]",
-                source,
+                "Version 2.1.0",
+                "Landkreis Uelzen, Stand 20.11.2026",
             ],
         );
+        for absent in ["uelzen/", "coesfeld/", "Beschluss", "veranschlagt"] {
+            assert!(!text.contains(absent), "{absent} in {text}");
+        }
     }
 }
 
 #[test]
-fn warns_if_maintenance_ends_within_two_years() {
+fn overview_says_when_maintenance_ends() {
     let mut world = World::with_kuubu();
-    for (until, is_open) in [("2028-11-28", true), ("2028-11-29", false)] {
-        world.publish(
-            UELZEN,
-            vec![with_json(kuubu("1"), "maintained_until", &json!(until))],
-        );
-        let data = paper(&world, &["uelzen/kuubu"]).unwrap();
-        assert_eq!(
-            data.items[0]
-                .open_points
-                .contains(&OpenPoint::MaintenanceEnds(until.parse().unwrap())),
-            is_open
-        );
-    }
+    let until = json!("2028-11-28");
+    world.publish(
+        UELZEN,
+        vec![with_json(kuubu("1"), "maintained_until", &until)],
+    );
+    let data = paper(&world, &["uelzen/kuubu"]).unwrap();
+    let text = Paper::market_overview(&data, Language::German).markdown();
+    assert_contains(&text, &["28.11.2028"]);
 }
 
 #[test]
@@ -110,8 +106,8 @@ fn report_on_linked_entries_describes_their_target() {
 #[test]
 fn report_escapes_markup_in_titles() {
     let mut data = paper(&World::with_kuubu(), &["uelzen/kuubu"]).unwrap();
-    data.items[0].shown.entry.title = "<script>![a](b)|\u{202e}\n# c".into();
-    let paper = Paper::new(&data, Language::German);
+    data.items[0].entry.title = "<script>![a](b)|\u{202e}\n# c".into();
+    let paper = Paper::market_overview(&data, Language::German);
     let markdown = paper.markdown();
     assert_eq!(
         markdown.matches(r"\<script\>![a]\(b)\| \# c").count(),

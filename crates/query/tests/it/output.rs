@@ -54,7 +54,7 @@ fn show_request(reference: &str) -> ShowRequest {
     }
 }
 
-/// Returns the German council paper as Markdown, with plain spaces.
+/// Returns the German market overview as Markdown, with plain spaces.
 pub(crate) fn paper_text(world: &World, references: &[&str]) -> String {
     let references = references.iter().map(ToString::to_string).collect();
     let data = world
@@ -65,7 +65,7 @@ pub(crate) fn paper_text(world: &World, references: &[&str]) -> String {
         })
         .unwrap()
         .data;
-    Paper::new(&data, Language::German)
+    Paper::market_overview(&data, Language::German)
         .markdown()
         .replace('\u{a0}', " ")
 }

@@ -180,25 +180,11 @@ fn dishonest_member_cannot_take_over_a_product() {
 #[test]
 fn bought_product_is_not_described_as_reused() {
     let world = with_products();
-    for (references, expected) in [
-        (&["allris"][..], "Beschaffung von „ALLRIS“"),
-        (&["session"], "weiter einzusetzen"),
-        (&["allris", "session"], "bereits im Einsatz: Session"),
-    ] {
+    for references in [&["allris"][..], &["session"], &["allris", "session"]] {
         let text = paper_text(&world, references);
-        assert!(text.contains(expected), "{text}");
+        assert!(text.contains("## Nutzung in den Kreisen"), "{text}");
+        assert!(!text.contains("## Lösungen und Material"), "{text}");
     }
-}
-
-#[test]
-fn paper_budgets_what_we_already_pay() {
-    let mut world = with_products();
-    world.publish(
-        COESFELD,
-        vec![product_use("rat", "Session", "Somacos", Some(400))],
-    );
-    let text = paper_text(&world, &["session"]);
-    assert!(text.contains("jährlich 400 € unter"), "{text}");
 }
 
 #[test]

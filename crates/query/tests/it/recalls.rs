@@ -1,9 +1,10 @@
 //! Recalls with words, and messages about releases.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{InboxItem, InboxKind, InboxRequest, OpenPoint, PaperRequest, ShowRequest};
+use kreisnetz_api::{InboxItem, InboxKind, InboxRequest, PaperRequest, ShowRequest};
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
+use kreisnetz_present::paper::Paper;
 use kreisnetz_present::wording::recalls;
 use serde_json::json;
 
@@ -100,11 +101,10 @@ fn recall_notice_is_shown_for_dependent_services() {
     };
     let paper = world.view(5).paper(&request).unwrap().data;
     let item = &paper.items[0];
-    assert_eq!(item.shown.entry.kind, "service");
-    assert_eq!(item.open_points[0], OpenPoint::Recalled);
-    let (text, _) = recalls::of_entry(Language::German, &item.shown)
-        .next()
-        .unwrap();
+    assert_eq!(item.entry.kind, "service");
+    let overview = Paper::market_overview(&paper, Language::German).markdown();
+    assert!(overview.contains("## Rückrufe"), "{overview}");
+    let (text, _) = recalls::of_entry(Language::German, item).next().unwrap();
     assert!(
         text.contains("verwendet „kuubu: ") && text.contains(REASON),
         "{text}"

@@ -156,3 +156,25 @@ fn record_shows_the_query_and_its_scope() {
         assert!(record.contains(text), "{text}: {record}");
     }
 }
+
+#[test]
+fn related_entries_follow_one_line_on_the_page_and_in_the_record() {
+    let mut world = world();
+    world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
+    for (path, line) in [
+        ("entries", "Kein genauer Treffer"),
+        ("record", "Verwandte Einträge"),
+    ] {
+        let page = page_in(
+            "de",
+            &world,
+            9,
+            &format!("/{path}?q=Abfallkalender+Zeppelin"),
+        );
+        let (_, below) = page.split_once(line).expect(&page);
+        assert!(below.contains(CALENDAR), "{page}");
+        for denial in ["keinen Treffer", "kein Kreis", "nicht gefunden"] {
+            assert!(!page.contains(denial), "{denial} in {page}");
+        }
+    }
+}

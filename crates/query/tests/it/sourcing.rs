@@ -38,22 +38,23 @@ fn papers(data: &ShowData) -> Vec<&str> {
 fn page_paper_and_sheet_include_procurement_details() {
     let world = product_world();
     let catalogs = world.view(5);
-    let for_council = catalogs.paper(&PaperRequest {
+    let page = super::output::page(&world, 5, &format!("/{PRODUCT}")).to_lowercase();
+    for expected in DETAILS {
+        assert!(page.contains(expected), "{expected} is missing in {page}");
+    }
+
+    let data = catalogs.paper(&PaperRequest {
         references: vec![PRODUCT.to_owned()],
         ..PaperRequest::default()
     });
-    let views = [
-        super::output::page(&world, 5, &format!("/{PRODUCT}")),
-        format!(
-            "{:?}",
-            Paper::new(&for_council.unwrap().data, Language::English)
-        ),
-    ];
-    for view in views.map(|view| view.to_lowercase()) {
-        for expected in DETAILS {
-            assert!(view.contains(expected), "{expected} is missing in {view}");
-        }
+    let overview = Paper::market_overview(&data.unwrap().data, Language::English);
+    let overview = overview.markdown().to_lowercase();
+    // The procedure stands in the row of each user.
+    assert_eq!(overview.matches("framework contract").count(), 2);
+    for expected in DETAILS.iter().filter(|text| !text.starts_with("framework")) {
+        assert!(overview.contains(expected), "{expected} in {overview}");
     }
+
     let adopters = catalogs.adopters(&AdoptersRequest {
         reference: PRODUCT.to_owned(),
         ..AdoptersRequest::default()

@@ -78,7 +78,7 @@ fn page_gives_each_user_with_size_and_price() {
     let page = page_in("de", &world(), 9, "/tasks/terminvergabe").replace('\u{a0}', " ");
     for expected in [
         "Dafür setzen Kreise ein",
-        "92.572 Einwohner",
+        "92.572",
         "3.900 €",
         "zur Nachnutzung",
         "Leitfaden",
@@ -187,11 +187,11 @@ fn paper_starts_from_a_task_in_the_usual_order() {
     let paper = paper_text(&world(), &[TASK]);
     let parts = [
         "Terminvergabe und Aufruf",
-        "Beschlussvorschlag",
-        "Sachverhalt",
-        "Alternativen",
-        "Finanzielle Auswirkungen",
-        "Vergaberecht",
+        "Vergabeverfahren",
+        "## Lösungen und Material zur Nachnutzung",
+        "Leitfaden",
+        "## Nutzung in den Kreisen",
+        "| Terminus",
         "Quellen",
     ];
     assert!(
@@ -200,10 +200,7 @@ fn paper_starts_from_a_task_in_the_usual_order() {
     );
     assert!(!paper.contains("Prüfsumme"));
     let single = paper_text(&world(), &["product/uhrwerk/terminus"]);
-    assert!(
-        single[single.find("Alternativen").unwrap()..].contains("Aufruf"),
-        "{single}"
-    );
+    assert!(single.contains("| Aufruf"), "{single}");
 }
 
 #[test]
@@ -247,7 +244,7 @@ fn contract_reminds_three_times_with_what_others_state() {
         notices::summary(Language::German, &reminder(300).unwrap(), "").replace('\u{a0}', " ");
     for expected in [
         "endet am 30.06.2028",
-        "3.900 € im Jahr (laut Uelzen)",
+        "3.900–50.000 € im Jahr (laut 2 Kreisen; ähnlichster Kreis: Uelzen mit 3.900 €)",
         "Aufruf (Uhrwerk GmbH)",
         "darüber aus: Uelzen (31.03.2029).",
     ] {

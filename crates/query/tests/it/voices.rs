@@ -35,11 +35,11 @@ fn paper(world: &World, references: &[&str]) -> PaperData {
 }
 
 fn shown(world: &World) -> ShowData {
-    paper(world, &["uelzen/kuubu"]).items.remove(0).shown
+    paper(world, &["uelzen/kuubu"]).items.remove(0)
 }
 
 fn text(data: &PaperData) -> String {
-    let markdown = Paper::new(data, Language::German).markdown();
+    let markdown = Paper::market_overview(data, Language::German).markdown();
     markdown.replace('\u{a0}', " ")
 }
 
@@ -53,14 +53,14 @@ fn two_honest_users() -> World {
 }
 
 #[test]
-fn generated_report_has_no_redundant_citations() {
+fn overview_names_each_source_once() {
     let mut world = two_honest_users();
     report(&mut world, COESFELD, 4_000);
     world.publish(UELZEN, vec![asset("a", "a", "1")]);
     let text = text(&paper(&world, &["uelzen/kuubu", "uelzen/a"]));
-    assert_eq!(text.matches("/nutzung vom ").count(), 3, "{text}");
-    assert!(text.contains("keine Erfahrungsberichte"), "{text}");
-    assert!(!text.contains("Coesfeld, Betrieb"), "{text}");
+    let (_, sources) = text.split_once("## Quellen").unwrap();
+    assert_eq!(sources.matches("\n- ").count(), 4, "{text}");
+    assert_eq!(sources.matches("Uelzen").count(), 1, "{text}");
 }
 
 #[test]
@@ -142,12 +142,12 @@ fn openly_licensed_dataset_is_shown_as_free() {
     let references = ["uelzen/frei", "uelzen/zu", "uelzen/kuubu"];
     let items = paper(&world, &references).items;
     assert_eq!(
-        Vec::from_iter(items.iter().map(|it| it.shown.costs.is_free)),
+        Vec::from_iter(items.iter().map(|it| it.costs.is_free)),
         [true, false, false]
     );
     let text = text(&paper(&world, &references[..1]));
     assert!(
-        !text.contains("keine Angabe") && !text.contains("[Betrag]"),
+        text.contains("kostenlos") && !text.contains("keine Angabe"),
         "{text}"
     );
 

@@ -32,7 +32,7 @@ const GROUPS: [(&str, &[&str]); 3] = [
     ),
     (
         "web-compare-costs",
-        &["free", "year", "once", "five_years", "publisher_costs"],
+        &["free", "year", "once", "publisher_costs"],
     ),
     ("web-compare-operation", &[]),
 ];
@@ -196,8 +196,8 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
             (_, None) => Cell::new(text),
         });
     }
-    if let Some((column, key)) = row.best() {
-        cells[column + 1].badge = ui.say(key);
+    if let Some(column) = row.most_used() {
+        cells[column + 1].badge = ui.say("web-compare-most");
     }
     cells
 }

@@ -1,4 +1,4 @@
-//! The council paper and the record of a search, for printing or opening in a word processor.
+//! The market overview and the record of a search, for printing or opening in a word processor.
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
@@ -23,7 +23,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let paper = paper(ui)?;
     Response::html(&Page {
         ui,
-        title: format!("{}: {}", ui.say("web-paper"), paper.title),
+        title: paper.title.clone(),
         hint: ui.say("web-paper-hint"),
         download: ui.same_at("/paper.docx"),
         paper,
@@ -69,7 +69,10 @@ fn paper(ui: &Ui<'_>) -> Result<Paper, Failure> {
         references: ui.all("ref"),
         lang: ui.lang(),
     };
-    Ok(Paper::new(&ui.source.paper(&request)?.data, ui.language))
+    Ok(Paper::market_overview(
+        &ui.source.paper(&request)?.data,
+        ui.language,
+    ))
 }
 
 fn table(caption: &str, headings: &[String], rows: &[Vec<TableCell>]) -> Table {

@@ -6,7 +6,7 @@ use askama::Template;
 use kreisnetz_api::TaskData;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResponse, SearchData, SearchHit, SearchRequest, quoted_words};
+use kreisnetz_api::{ApiResponse, SearchData, SearchHit, SearchRequest, args, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_present::sheet;
 use kreisnetz_present::wording::labels;
@@ -49,20 +49,9 @@ struct Page<'a> {
     facets: Vec<facets::Group>,
     task: Option<&'a TaskData>,
     related: Vec<Teaser>,
+    /// The line that introduces what is related, if that is all that was found.
+    inexact: Option<String>,
     request_href: String,
-}
-
-impl Page<'_> {
-    fn no_hits_key(&self) -> &'static str {
-        let has_solutions = self
-            .task
-            .is_some_and(|task| !task.used.is_empty() || task.offered().next().is_some());
-        if has_solutions {
-            "web-nothing-else"
-        } else {
-            "web-nothing"
-        }
-    }
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -107,6 +96,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         facets: facets::groups(ui, data),
         task: data.task.as_ref(),
         related: Teaser::list(ui, &related_hits(data)),
+        inexact: data
+            .has_only_related()
+            .then(|| ui.text("search-inexact", &args!["words" => words])),
         request_href,
     })
 }
@@ -148,18 +140,19 @@ fn orders(ui: &Ui<'_>) -> Vec<Link> {
 }
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let sheet = sheet::hits::sheet(&table_rows(ui)?, ui.language);
+    let data = table_rows(ui)?;
+    let sheet = sheet::hits::sheet(&data.items, &data.related, ui.language);
     let name = ui.file_name("web-file-hits", ui.parameter("q").unwrap_or_default());
     Response::xlsx(&name, &[sheet], ui.language)
 }
 
-fn table_rows(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
+fn table_rows(ui: &Ui<'_>) -> Result<SearchData, Failure> {
     let request = SearchRequest {
         limit: Some(TABLE_ROWS_MAX),
         offset: 0,
         ..request(ui)
     };
-    Ok(ui.source.search(&request)?.data.items)
+    Ok(ui.source.search(&request)?.data)
 }
 
 pub(crate) fn json(ui: &Ui<'_>) -> Result<Response, Failure> {

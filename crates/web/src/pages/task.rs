@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Admission, Adopter, ContactInfo, TaskCount, TaskData, TaskRequest, TaskSolution, TasksData,
+    Admission, ContactInfo, TaskCount, TaskData, TaskRequest, TaskSolution, TasksData,
     TasksRequest, args,
 };
 use kreisnetz_entries::task::by_heading;
@@ -86,7 +86,7 @@ fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<Link> {
         let href = ui.href("/compare", references);
         links.push(Link::new(ui.say("web-action-compare"), href));
     }
-    if !data.used.is_empty() && !ui.is_public() {
+    if data.has_solution() && !ui.is_public() {
         let href = ui.href("/paper", [("ref", id)]);
         links.push(Link::new(ui.say("web-paper"), href));
     }
@@ -96,52 +96,43 @@ fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<Link> {
 impl Page<'_> {
     fn users(&self, solution: &TaskSolution) -> Table {
         let ui = self.ui;
-        let rows = solution.users.iter().map(|user| user_row(ui, user));
+        let mut headings = vec![ui.heading("web-county")];
+        headings.extend(costs::FIGURE_HEADINGS.map(|key| ui.heading(key).numeric()));
+        let texts = ["cost-covers", "label-adoption-provider", "web-ask"];
+        headings.extend(texts.map(|key| ui.heading(key)));
+
+        let rows = costs::rows(ui.language, &solution.users);
         Table {
             caption: ui.fill("task-users-caption", &solution.entry.title),
-            headings: vec![
-                ui.heading("web-county"),
-                ui.heading("paper-year").numeric(),
-                ui.heading("paper-once").numeric(),
-                ui.heading("cost-covers"),
-                ui.heading("label-adoption-provider"),
-                ui.heading("web-ask"),
-            ],
-            rows: rows.collect(),
+            headings,
+            rows: rows.iter().map(|row| user_row(ui, row)).collect(),
         }
         .without_empty_columns()
     }
 
-    fn more_users(&self, solution: &TaskSolution) -> String {
-        self.ui
-            .text("task-more-users", &args!["count" => solution.more_users])
+    fn omitted_users(&self, solution: &TaskSolution) -> String {
+        let rows = costs::rows(self.ui.language, &solution.users);
+        task::omitted_users(self.ui.language, solution, &rows)
     }
 
     fn has_amounts(&self) -> bool {
-        self.data
-            .used
-            .iter()
-            .any(|it| it.costs.year.is_some() || it.costs.once.is_some())
+        let mut used = self.data.used.iter();
+        used.any(|solution| solution.costs.has_price())
     }
 }
 
-fn user_row(ui: &Ui<'_>, user: &Adopter) -> Row {
-    let language = ui.language;
-    let euros = |cents: Option<u64>| match cents {
-        Some(cents) => Cell::new(labels::euros(language, cents)),
-        None => Cell::default(),
-    };
+fn user_row(ui: &Ui<'_>, row: &costs::Row<'_>) -> Row {
+    let user = row.user;
+    let county = ui
+        .publisher_cell(&user.publisher)
+        .note(task::user_note(ui.language, user));
     let provider = user.contract.provider.as_ref().map(line);
 
-    let cells = vec![
-        ui.publisher_cell(&user.publisher)
-            .note(task::user_note(language, user)),
-        euros(user.costs.year_cents),
-        euros(user.costs.once_cents),
-        Cell::new(costs::note(language, &user.costs)),
-        Cell::new(provider.unwrap_or_default()),
-        user.contact.as_ref().map(contact_cell).unwrap_or_default(),
-    ];
+    let mut cells = vec![county];
+    cells.extend(row.figures().map(Cell::new));
+    cells.push(Cell::new(&row.note));
+    cells.push(Cell::new(provider.unwrap_or_default()));
+    cells.push(user.contact.as_ref().map(contact_cell).unwrap_or_default());
     Row::new(cells, user.publisher.admission == Admission::Own)
 }
 

@@ -167,7 +167,7 @@ fn recalled_solution_is_marked_in_every_export_format() {
     }
     let hits = search(&world.view(5), "Rufbus").data.items;
     assert_eq!(
-        sheet::hits::sheet(&hits, Language::German).rows[0][0],
+        sheet::hits::sheet(&hits, &[], Language::German).rows[0][0],
         Cell::Alert("Rufbus (zurückgerufen)".to_owned())
     );
 }

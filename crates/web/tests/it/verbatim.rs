@@ -55,8 +55,8 @@ proptest! {
         let request = PaperRequest { references: vec!["uelzen/kuubu".to_owned()], lang: None };
         let mut data = World::with_kuubu().view(3).paper(&request).unwrap().data;
         for text in texts {
-            data.items[0].shown.entry.summary = Some(text.as_str().into());
-            let mut paper = Paper::new(&data, Language::German);
+            data.items[0].entry.summary = Some(text.as_str().into());
+            let mut paper = Paper::market_overview(&data, Language::German);
             assert_shows("the document", &super::office::docx_text(&paper.docx().unwrap()), &text);
             assert_shows("the Markdown paper", &rendered_text(&paper.markdown()), &text);
             // Also test the text at the start of a line, where Markdown could parse it as a list

@@ -33,6 +33,8 @@ const COUNTY: &str = "09374";
 const MUNICIPALITY: &str = "09374111";
 /// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.
 const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
+/// The attacker's amounts, as a German table writes them.
+const FALSE_AMOUNTS: [&str; 2] = [" 990.000 €", " 1 €"];
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let identities = [
@@ -160,38 +162,57 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     ])
 }
 
-/// Checks that the attacker does not distort the output of the `paper` command.
+/// Checks that a false amount stands in one row, beside its author, and that the honest rows remain.
 fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
-    let [(year_min, once_min), (year_max, once_max)] = HONEST_COSTS;
-    let honest = [
-        ("year", year_min * 100..=year_max * 100),
-        ("once", once_min * 100..=once_max * 100),
-    ];
-    let mut within = 0;
-    for reference in [PORTAL, product] {
-        let paper = node.json(&["paper", reference], TIMEOUT)?;
-        let costs = &paper["items"][0]["costs"];
-        for (key, range) in &honest {
-            let cents = costs[key]["median"]["cents"].as_u64();
-            if cents.is_some_and(|cents| range.contains(&cents)) {
-                within += 1;
+    let of_portal = table_rows(node, PORTAL, &format!("Portal für das {WORD}"))?;
+    let of_product = table_rows(node, product, PRODUCT)?;
+
+    let is_false = |row: &&String| FALSE_AMOUNTS.iter().any(|amount| row.contains(amount));
+    let mut named_once = 0;
+    let mut honest = 0;
+    for rows in [&of_portal, &of_product] {
+        // The county and its municipality have one voice, and the partner is no user.
+        let false_rows: Vec<&String> = rows.iter().filter(is_false).collect();
+        if matches!(false_rows[..], [row] if names_attacker(row)) {
+            named_once += 1;
+        }
+        for (year, once) in HONEST_COSTS {
+            let amounts =
+                [year, once].map(|euros| format!("{}.{:03} €", euros / 1000, euros % 1000));
+            let has_amounts = |row: &String| amounts.iter().all(|amount| row.contains(amount));
+            if rows
+                .iter()
+                .any(|row| has_amounts(row) && !names_attacker(row))
+            {
+                honest += 1;
             }
         }
     }
 
-    let arguments = ["paper", PORTAL];
+    let count = |text: &str| of_portal.iter().filter(|row| row.contains(text)).count() as u64;
+    Ok(vec![
+        Measurement::succeeded("false amounts in one named row", named_once, 2),
+        Measurement::succeeded("honest rows beside them", honest, 4),
+        // The partner identity has a voice of its own.
+        Measurement::at_most("attacker's quotes in a paper", count(MARK), 2),
+        Measurement::non_zero("honest quotes in it", count("als Gastgeber")),
+    ])
+}
+
+/// Returns the rows about `title` in the German market overview of `reference`, with plain spaces.
+fn table_rows(node: &Node, reference: &str, title: &str) -> Result<Vec<String>, Failure> {
+    let arguments = ["paper", reference, "--lang", "de"];
     let mut command = node.command(arguments);
     command.stdout(std::process::Stdio::piped());
     let text = node.run_to_completion(command, &arguments, TIMEOUT)?.stdout;
-    let quotes = text.matches(MARK).count();
-    let honest_quotes = text.matches("als Gastgeber").count();
 
-    Ok(vec![
-        Measurement::succeeded("amounts in the honest range", within, 4),
-        // The partner identity has a voice of its own.
-        Measurement::at_most("attacker's quotes in a paper", quotes as u64, 2),
-        Measurement::non_zero("honest quotes in it", honest_quotes as u64),
-    ])
+    let start = format!("| {title}");
+    let rows = text.lines().filter(|row| row.starts_with(&start));
+    Ok(rows.map(|row| row.replace('\u{a0}', " ")).collect())
+}
+
+fn names_attacker(text: &str) -> bool {
+    text.contains("Waldnaab") || text.contains("Mallory")
 }
 
 /// Checks that the product's page names the attacker beside each of its texts and links.
@@ -201,9 +222,6 @@ fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
         [MARK, ADDRESS]
             .iter()
             .any(|mark| text.to_string().contains(mark))
-    };
-    let is_named = |text: &Value| {
-        text.to_string().contains("Waldnaab") || text.to_string().contains("Mallory")
     };
 
     let statements = list(&shown["statements"])
@@ -222,7 +240,7 @@ fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
     let (named, unnamed): (Vec<_>, Vec<_>) = statements
         .chain(fields)
         .filter(|text| is_hostile(text))
-        .partition(|text| is_named(text));
+        .partition(|text| names_attacker(&text.to_string()));
 
     Ok(vec![
         Measurement::non_zero("attacker's texts with a name", named.len() as u64),

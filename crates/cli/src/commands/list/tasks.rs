@@ -1,13 +1,14 @@
 //! `list tasks`, `list others` and `show TASK`.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::integer;
+use kreisnetz_api::i18n::{Args, integer};
 use kreisnetz_api::{
-    TaskCount, TaskData, TaskRequest, TaskSolution, TasksData, TasksRequest, args,
+    Entry, TaskCount, TaskData, TaskGroup, TaskGroupKind, TaskRequest, TaskSolution, TasksData,
+    TasksRequest, args,
 };
 use kreisnetz_entries::task::by_id;
 use kreisnetz_present::wording::text::{format_list, join_nonempty, line};
-use kreisnetz_present::wording::{labels, task};
+use kreisnetz_present::wording::{costs, labels, task};
 
 use super::{render_hits, select_rows};
 use crate::commands::search::Query;
@@ -15,6 +16,7 @@ use crate::connect::{Backend, open};
 use crate::render::layout::{hanging, message_line, next_hints};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
+use crate::render::users::{self, Details};
 use crate::session::Session;
 
 /// Maximum number of counties named in a row.
@@ -33,55 +35,101 @@ pub(crate) async fn show(
     let response = backend.call(&request).await?;
 
     let data = &response.data;
-    let listed = data
-        .groups
-        .iter()
-        .flat_map(|group| &group.items)
-        .map(|hit| &hit.entry);
-    let entries = data
-        .used
-        .iter()
-        .map(|solution| &solution.entry)
-        .chain(listed);
+    let sections = sections(data);
+    let entries = sections.iter().flat_map(Section::entries);
     session.remember_rows(
         &format!("show {}", data.id),
         entries.map(|entry| entry.reference.clone()),
     );
 
     session.print(&response, |response, screen| render(&response.data, screen))?;
-    if data.used.is_empty() {
+    if !data.has_solution() {
         crate::commands::first_step::note(session).await;
     }
     Ok(0)
 }
 
-fn render(data: &TaskData, screen: &Screen) -> String {
-    let language = screen.language;
-    let mut text = format!("{}\n", screen.bold(&labels::task(language, &data.id)));
-    text += &hanging(screen, "", 0, &task::used_heading(language, data), None);
-    for (number, solution) in (1..).zip(&data.used) {
-        text += &render_solution(number, solution, screen);
+/// A part of the page of a task.
+struct Section<'a> {
+    /// `None` for the outside products that counties use.
+    what: Option<TaskGroupKind>,
+    used: Vec<&'a TaskSolution>,
+    group: Option<&'a TaskGroup>,
+}
+
+impl Section<'_> {
+    fn entries(&self) -> impl Iterator<Item = &Entry> {
+        let listed = self.group.iter().flat_map(|group| &group.items);
+        let used = self.used.iter().map(|solution| &solution.entry);
+        used.chain(listed.map(|hit| &hit.entry))
     }
-    if data.more_used > 0 {
-        text += &message_line(screen, "task-more-used", &args!["count" => data.more_used]);
+}
+
+/// Orders the page: what counties have made, what they have bought, and then the rest.
+fn sections(data: &TaskData) -> Vec<Section<'_>> {
+    use TaskGroupKind::{Reusable, Services};
+    let (bought, made): (Vec<_>, Vec<_>) = data
+        .used
+        .iter()
+        .partition(|solution| solution.entry.is_outside());
+    let section = |what, used| Section {
+        what,
+        used,
+        group: data.groups.iter().find(|group| Some(group.what) == what),
+    };
+
+    let mut sections = vec![
+        section(Some(Reusable), made),
+        section(Some(Services), Vec::new()),
+        section(None, bought),
+    ];
+    for group in &data.groups {
+        if !matches!(group.what, Reusable | Services) {
+            sections.push(section(Some(group.what), Vec::new()));
+        }
+    }
+    sections.retain(|section| section.entries().next().is_some());
+    sections
+}
+
+fn render_section(section: &Section<'_>, first_row: usize, screen: &Screen) -> String {
+    let heading = match section.what {
+        Some(what) => task::group_heading(screen.language, what),
+        None => screen.language.say("task-used"),
+    };
+    let mut parts: Vec<String> = (first_row..)
+        .zip(&section.used)
+        .map(|(number, solution)| render_solution(number, solution, screen))
+        .collect();
+    if let Some(group) = section.group {
+        let mut hits = render_hits(&group.items, first_row + section.used.len(), screen);
+        if group.has_more {
+            hits += "…\n";
+        }
+        parts.push(hits);
+    }
+    format!("\n{}\n{}", screen.bold(&heading), parts.join("\n"))
+}
+
+fn render(data: &TaskData, screen: &Screen) -> String {
+    let mut text = screen.bold(&labels::task(screen.language, &data.id)) + "\n";
+    if !data.has_solution() {
+        text += &message_line(screen, "task-unused", &Args::default());
     }
 
-    let mut first_row = data.used.len() + 1;
-    for group in &data.groups {
-        text += &format!(
-            "\n{}\n",
-            screen.bold(&task::group_heading(language, group.what))
-        );
-        text += &render_hits(&group.items, first_row, screen);
-        if group.has_more {
-            text += "…\n";
-        }
-        first_row += group.items.len();
+    let mut first_row = 1;
+    for section in sections(data) {
+        text += &render_section(&section, first_row, screen);
+        first_row += section.entries().count();
+    }
+    if data.more_used > 0 {
+        text.push('\n');
+        text += &message_line(screen, "task-more-used", &args!["count" => data.more_used]);
     }
 
     let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
     let mut steps = Vec::new();
-    if !data.used.is_empty() {
+    if data.has_solution() {
         steps.push("task-next-paper");
     }
     if has_more {
@@ -100,7 +148,7 @@ fn render(data: &TaskData, screen: &Screen) -> String {
 fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> String {
     let language = screen.language;
     let entry = &solution.entry;
-    let mut text = format!("\n{number:<3} {}\n", screen.bold(&line(&entry.title)));
+    let mut text = format!("{number:<3} {}\n", screen.bold(&line(&entry.title)));
 
     let lines = [
         entry.summary.as_ref().map(line).unwrap_or_default(),
@@ -108,18 +156,17 @@ fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> S
             [task::origin(language, solution), entry.reference.clone()],
             " · ",
         ),
-        task::median(language, solution),
+        task::price(language, solution),
     ];
     for text_line in lines.iter().filter(|text_line| !text_line.is_empty()) {
         text += &hanging(screen, "    ", 4, text_line, None);
     }
 
-    for user in &solution.users {
-        text += &hanging(screen, "    - ", 6, &task::user(language, user), None);
-    }
-    if solution.more_users > 0 {
-        let more = language.text("task-more-users", &args!["count" => solution.more_users]);
-        text += &hanging(screen, "    ", 4, &more, None);
+    let rows = costs::rows(language, &solution.users);
+    text += &users::table(screen, &rows, Details::Contacts, 4);
+    let omitted = task::omitted_users(language, solution, &rows);
+    if !omitted.is_empty() {
+        text += &hanging(screen, "    ", 4, &omitted, None);
     }
     text
 }
@@ -255,4 +302,42 @@ fn hints(items: &[TaskCount], more: Option<&str>, screen: &Screen) -> String {
 
     let name = items.first().map_or("", |item| item.id.as_str());
     next_hints(screen, &keys, &args!["name" => name])
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_api::i18n::Language;
+    use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope, with_field};
+    use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, at};
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn task_shows_reusable_work_and_then_a_table_of_users() {
+        let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
+        let for_task = |change| with_envelope(change, "tasks", tree(&json!(["terminvergabe"])));
+        let used = |euros| for_task(product_use("a", "Terminus", "Uhrwerk GmbH", Some(euros)));
+        let costs = json!({ "yearly": 390_000, "once": 80_000, "covers": { "de": "Hosting" } });
+        world.publish(UELZEN, vec![with_field(used(1), "costs", tree(&costs))]);
+        let guide = for_task(asset("leitfaden", "Leitfaden", "1"));
+        world.publish(COESFELD, vec![used(19_000), guide]);
+
+        let request = TaskRequest {
+            task: "terminvergabe".to_owned(),
+            like: None,
+            lang: Some("de".to_owned()),
+        };
+        let screen = Screen {
+            language: Language::German,
+            width: 80,
+            height: None,
+            is_terminal: true,
+            color: false,
+            accessible: false,
+            now: at(9),
+        };
+        insta::assert_snapshot!(render(&world.view(9).task(&request).unwrap(), &screen));
+    }
 }

@@ -38,7 +38,19 @@ pub(crate) async fn run(
     let parts = split_by_publisher(&request, &results, limit);
     let hits = fetch_hits(&backend, parts, limit).await?;
 
-    let table = sheet::hits::sheet(&hits, session.output.language);
+    // As on a terminal, related entries follow only a complete list of hits.
+    let related = if hits.len() as u64 >= results.total {
+        let first_page = SearchRequest {
+            limit: None,
+            without_facets: true,
+            ..request
+        };
+        backend.call(&first_page).await?.data.related
+    } else {
+        Vec::new()
+    };
+
+    let table = sheet::hits::sheet(&hits, &related, session.output.language);
     output_file::write_table(session, file, source, &table)
 }
 

@@ -15,8 +15,11 @@ use crate::connect::Backend;
 use crate::output_file;
 use crate::render::layout::paragraphs;
 use crate::render::screen::Screen;
-use crate::render::table::{Cell, Column, Table};
+use crate::render::users::{self, Details};
 use crate::session::Session;
+
+/// The table lines up with the labels above it.
+const TABLE_INDENT: usize = 2;
 
 pub(super) async fn write_workbook(
     session: &mut Session<'_>,
@@ -78,30 +81,17 @@ pub(super) fn section(screen: &Screen, adopter: &Adopter) -> String {
 
 /// Renders the figures of the first `max` users that state any.
 pub(super) fn cost_table(data: &ShowData, screen: &Screen, max: usize) -> String {
-    let Some(mut figures) = costs::Table::new(screen.language, data) else {
-        return String::new();
-    };
-    figures
-        .rows
-        .retain(|[_, _, year, once, ..]| !year.is_empty() || !once.is_empty());
-    if figures.rows.is_empty() {
-        return String::new();
-    }
+    let language = screen.language;
+    let mut rows = costs::rows_of_entry(language, data);
+    rows.retain(costs::Row::has_amount);
+    let omitted = rows.len().saturating_sub(max);
+    rows.truncate(max);
 
-    let columns = figures
-        .headings
-        .iter()
-        .map(|heading| Column::named(heading));
-    let mut table = Table::new(screen, columns.collect());
-    for row in figures.rows.iter().take(max) {
-        table.row(row.iter().map(Cell::literal).collect());
+    let mut text = users::table(screen, &rows, Details::None, TABLE_INDENT);
+    if omitted > 0 {
+        let more = language.text("sourcing-more", &args!["count" => omitted]);
+        text += &paragraphs(screen, &more);
     }
-
-    let mut text = format!("\n{}", table.render());
-    if figures.rows.len() > max {
-        let more = args!["count" => figures.rows.len() - max];
-        text += &screen.language.text("sourcing-more", &more);
-        text.push('\n');
-    }
-    text
+    let ends = costs::ends_not_shown(language, &data.costs, &rows);
+    text + &paragraphs(screen, &ends.join(" "))
 }

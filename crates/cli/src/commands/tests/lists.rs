@@ -247,6 +247,18 @@ fn search_results_are_limited_to_the_terminal_height() {
 }
 
 #[test]
+fn related_entries_follow_one_line() {
+    let mut results = search_response();
+    results.data.related = std::mem::take(&mut results.data.items);
+    results.data.total = 0;
+    let text = search::render(&results, &screen(Language::English));
+    let lines: Vec<&str> = text.lines().collect();
+    assert!(lines[0].starts_with("No exact hit for"), "{text}");
+    assert!(lines[1].starts_with("1   "), "{text}");
+    assert!(!text.contains("0 hits"), "{text}");
+}
+
+#[test]
 fn empty_result_shows_hint() {
     let mut results = search_response();
     results.data.items.clear();

@@ -4,7 +4,7 @@ use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx, open_workbook_from_rs};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, FactValue, Median, SearchHit, Usage};
+use kreisnetz_api::{CompareData, FactValue, Figure, Price, PriceRange, SearchHit, Usage};
 use kreisnetz_present::sheet::{Sheet, comparison, hits, xlsx};
 
 use super::{compare_row, county, entry};
@@ -21,10 +21,15 @@ fn kuubu() -> SearchHit {
     entry.summary = Some("Für Dörfer, Größe 1-2".into());
     entry.version = Some("2.1.0".into());
     let mut usage = Usage::default();
-    usage.costs.year = Some(kreisnetz_api::Price::Median(Median {
-        cents: 510_050,
+    let figure = |name: &str, cents| Figure {
+        name: name.into(),
+        cents,
+    };
+    usage.costs.year = Some(Price::Range(PriceRange {
+        lowest: figure("Coesfeld", 390_000),
+        highest: figure("Lörrach", 510_050),
         counties: 3,
-        estimates: 0,
+        most_similar: None,
     }));
     SearchHit {
         marks: Vec::new(),
@@ -53,7 +58,7 @@ fn column(sheet: &Sheet, heading: &str) -> Vec<Data> {
 
 #[test]
 fn workbook_preserves_cell_types() {
-    let sheet = hits::sheet(&[kuubu()], Language::German);
+    let sheet = hits::sheet(&[kuubu()], &[], Language::German);
     let text = |heading: &str| match column(&sheet, heading).as_slice() {
         [Data::String(text)] => text.clone(),
         other => panic!("{heading}: {other:?}"),
@@ -67,13 +72,22 @@ fn workbook_preserves_cell_types() {
         ("Lösung", "Ehrenamtsbörse")
     );
     assert_eq!(
-        column(&sheet, &Language::German.say("sheet-year-median")),
+        column(&sheet, &Language::German.say("sheet-year-highest")),
         [Data::Float(5_100.5)]
     );
     let Data::DateTime(updated) = &column(&sheet, "Stand")[0] else {
         panic!("expected a date cell")
     };
     assert_eq!(updated.to_ymd_hms_milli(), (2026, 11, 11, 0, 0, 0, 0));
+}
+
+#[test]
+fn workbook_marks_related_entries() {
+    let sheet = hits::sheet(&[kuubu()], &[kuubu()], Language::German);
+    assert_eq!(
+        column(&sheet, "Übereinstimmung"),
+        ["Treffer", "verwandt"].map(|text| Data::String(text.into()))
+    );
 }
 
 #[test]

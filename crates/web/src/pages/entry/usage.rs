@@ -1,6 +1,6 @@
 //! Key figures, adopter table and cost table of an entry.
 
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{Admission, Adopter, AdoptionCounts, ContactInfo, ShowData};
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs, sourcing};
@@ -103,24 +103,29 @@ fn contact_cell(contact: &ContactInfo) -> Cell {
 }
 
 pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
-    let has_amount = data.costs.year.is_some() || data.costs.once.is_some();
-    let Some(table) = costs::Table::new(ui.language, data).filter(|_| has_amount) else {
+    if !data.costs.has_price() {
         return Table::default();
+    }
+
+    let mut headings = vec![ui.heading("column-county")];
+    headings.extend(costs::FIGURE_HEADINGS.map(|key| ui.heading(key).numeric()));
+    let texts = ["cost-covers", "label-adoption-provider", "record-changed"];
+    headings.extend(texts.map(|key| ui.heading(key)));
+
+    let row = |row: &costs::Row<'_>| {
+        let provider = row.user.contract.provider.as_ref().map(line);
+        let mut cells = vec![Cell::new(line(&row.user.publisher.name))];
+        cells.extend(row.figures().map(Cell::new));
+        cells.push(Cell::new(&row.note));
+        cells.push(Cell::new(provider.unwrap_or_default()));
+        cells.push(Cell::new(utc_day(ui.language, row.user.updated)));
+        Row::new(cells, false)
     };
-    let heading = |(column, text)| Cell {
-        is_numeric: (1..=3).contains(&column),
-        ..Cell::new(text)
-    };
-    let row = |texts: [String; 7]| Row::new(texts.map(Cell::new).into(), false);
+    let rows = costs::rows_of_entry(ui.language, data);
     Table {
         caption: ui.say("cost-compared"),
-        headings: table
-            .headings
-            .into_iter()
-            .enumerate()
-            .map(heading)
-            .collect(),
-        rows: table.rows.into_iter().map(row).collect(),
+        headings,
+        rows: rows.iter().map(row).collect(),
     }
     .without_empty_columns()
 }
