@@ -451,10 +451,13 @@ fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
 
     let data = response.data;
     let oldest = data.items.iter().map(|hit| hit.entry.updated).min();
-    let entries = data
-        .items
-        .into_iter()
-        .filter(|hit| hit.entry.publisher.admission != Admission::Own);
+    let mut publishers = view.publishers().into_iter();
+    let own = publishers.find(|publisher| publisher.admission == Admission::Own);
+    let only_we = own.map(|own| vec![own.name]);
+    let entries = data.items.into_iter().filter(|hit| {
+        let is_our_product = hit.entry.is_product() && only_we.as_ref() == Some(&hit.usage.used_by);
+        !hit.entry.is_own() && !is_our_product
+    });
     let is_truncated = data.total > HITS_MAX;
     Some(Hits {
         horizon: if is_truncated { oldest } else { None },

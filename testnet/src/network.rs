@@ -177,7 +177,7 @@ impl Network {
                     &self.all(),
                     |_, node| Ok(node.json(&["status"], STALL_MAX)?),
                 )?;
-            let own = |status: &Value| status["catalog"]["entries"].as_u64();
+            let own = |status: &Value| status["catalog"]["records"].as_u64();
             let total = statuses.iter().filter_map(own).sum();
             statuses
                 .iter()
@@ -348,13 +348,13 @@ pub(crate) fn log_tail(log: &Path) -> String {
     lines[lines.len().saturating_sub(5)..].join("\n  ")
 }
 
-/// Checks that a node's `status` reports `total` entries, including its own.
+/// Checks that a node's `status` reports `total` records, including its own.
 fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
-    let replica = status["replica"]["entries"].as_u64().unwrap_or_default();
+    let replica = status["replica"]["records"].as_u64().unwrap_or_default();
     if replica == total {
         return Ok(());
     }
-    Err(format!("expected {total} entries, found {replica}"))
+    Err(format!("expected {total} records, found {replica}"))
 }
 
 #[cfg(test)]
@@ -365,9 +365,9 @@ mod tests {
     #[test]
     fn entry_count_must_match_expected_total() {
         let status =
-            |replica: u64| json!({"catalog": {"entries": 3}, "replica": {"entries": replica}});
+            |replica: u64| json!({"catalog": {"records": 3}, "replica": {"records": replica}});
         assert_eq!(check_entry_count(&status(10), 10), Ok(()));
         assert!(check_entry_count(&status(7), 10).is_err());
-        assert!(check_entry_count(&status(9), 10).is_err_and(|error| error.contains("10 entries")));
+        assert!(check_entry_count(&status(9), 10).is_err_and(|error| error.contains("10 records")));
     }
 }

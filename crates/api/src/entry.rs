@@ -142,7 +142,7 @@ pub struct Copies {
 /// Summary of an entry or of an outside product, as used in lists.
 ///
 /// A product has the kind `product` and the reference `product/VENDOR/NAME`. Its summary names its
-/// author. Its publisher, dates and digest are those of one of the entries that name it.
+/// author. It has no `publisher`, `seq` or `digest`.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Entry {
     /// Reference of the entry, `county/slug`.
@@ -160,10 +160,10 @@ pub struct Entry {
     pub version: Option<UntrustedText>,
     /// Sequence number of the catalog version in which the entry last changed. It restarts at 1
     /// when the publisher replaces its signing key.
-    pub seq: u64,
+    pub seq: Option<u64>,
     /// SHA-256 of the entry's bytes, 64 hex digits.
-    pub digest: String,
-    pub publisher: Publisher,
+    pub digest: Option<String>,
+    pub publisher: Option<Publisher>,
     /// The state of an asset, a service or a request.
     pub state: Option<State>,
     /// The stage of an adoption.
@@ -183,7 +183,7 @@ pub struct Entry {
     /// The outside product that this item is, or that this adoption or mirror names.
     #[serde(default)]
     pub product: Option<Product>,
-    /// Time of the last signed change.
+    /// Time of the last signed change. For a product, that of the entry whose spelling is shown.
     pub updated: Moment,
     /// Licence as an SPDX expression.
     pub licence: Option<UntrustedText>,
@@ -202,6 +202,30 @@ impl Entry {
         self.kind == crate::facets::PRODUCTS
     }
 
+    /// Whether this node's publisher has signed the entry.
+    pub fn is_own(&self) -> bool {
+        let publisher = self.publisher.as_ref();
+        publisher.is_some_and(|publisher| publisher.admission == Admission::Own)
+    }
+
+    /// Whether another member claims the code of the entry's publisher.
+    pub fn is_disputed(&self) -> bool {
+        let publisher = self.publisher.as_ref();
+        publisher.is_some_and(|publisher| publisher.disputed)
+    }
+
+    pub fn publisher_name(&self) -> Option<&UntrustedText> {
+        Some(&self.publisher.as_ref()?.name)
+    }
+
+    /// Returns the publisher, unless the entry is a product or a mirror.
+    pub fn author(&self) -> Option<&Publisher> {
+        match self.mirror {
+            Some(_) => None,
+            None => self.publisher.as_ref(),
+        }
+    }
+
     /// Whether a county can adopt this entry.
     pub fn is_adoptable(&self) -> bool {
         self.is_product() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
@@ -217,14 +241,14 @@ impl Entry {
         if self.is_outside() {
             self.product.as_ref()?.vendor.as_ref()
         } else {
-            Some(&self.publisher.name)
+            self.publisher_name()
         }
     }
 
     /// Whether the entry is somebody else's work and can currently be adopted.
     pub fn is_offered(&self) -> bool {
         self.is_adoptable()
-            && (self.is_outside() || self.publisher.admission != Admission::Own)
+            && (self.is_outside() || !self.is_own())
             && self.freshness != Freshness::Withdrawn
             && !self.recalled
             && self.state != Some(State::Discontinued)

@@ -24,6 +24,7 @@ mod problem;
 mod request;
 mod response;
 mod schema;
+pub mod search_limits;
 pub mod terminal;
 mod time;
 mod untrusted;

@@ -459,7 +459,7 @@ fn existing_adoption(
     values: &Values,
 ) -> Result<Option<Entry>, Failure> {
     let view = &planner.view;
-    let mut adoptions = view.derived.adoptions.by_adopter(view.own());
+    let mut adoptions = view.derived.adoptions_by(view.own());
     if let Some((_, adoption)) = adoptions.find(|(about, _)| *about == subject)
         && let Some(entry) = planner.sources.published(&adoption.slug)?
     {
@@ -480,9 +480,9 @@ fn adoption_of_predecessor(
 ) -> Result<Option<Entry>, Failure> {
     let derived = &planner.view.derived;
     let wanted = values.get("stage").and_then(|label| parse_stage(label));
-    for (subject, adoption) in derived.adoptions.by_adopter(planner.view.own()) {
+    for (subject, adoption) in derived.adoptions_by(planner.view.own()) {
         let has_other_stage = wanted.is_some_and(|stage| stage != adoption.stage);
-        if adoption.is_product() || adoption.stage == Stage::Ended || has_other_stage {
+        if adoption.names_product() || adoption.stage == Stage::Ended || has_other_stage {
             continue;
         }
         let reader = &planner.sources.store_view.reader;
@@ -534,8 +534,7 @@ fn resolve_provider<'v>(
     let is_ending = stage(request) == Some(Stage::Ended)
         && view
             .derived
-            .adoptions
-            .by_adopter(view.own())
+            .adoptions_by(view.own())
             .any(|(about, _)| *about == subject);
     if view.membership.is_member_or_own(&id) || is_ending {
         Ok((subject, known))
@@ -550,7 +549,7 @@ fn existing_version(
     view: &View,
     before: &Entry,
 ) -> Result<Option<AdoptedVersion>, Failure> {
-    let mut own = view.derived.adoptions.by_adopter(view.own());
+    let mut own = view.derived.adoptions_by(view.own());
     let adoption = own.find(|(_, adoption)| adoption.slug == *before.slug());
     let about = before.adoption().and_then(|view| view.about().cloned());
     let Some(((_, adoption), about)) = adoption.zip(about) else {

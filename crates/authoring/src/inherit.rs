@@ -283,9 +283,9 @@ impl Copier<'_> {
             // Another successor has already copied this entry.
             _ if derived.is_continued(&subject) && !is_named => false,
             Some(Kind::Adoption) => {
-                Adoption::from_entry(subject.0, 0, entry).is_some_and(|(about, _)| {
-                    let about = derived.resolve_subject(&about);
-                    let mut adoptions = derived.adoptions.for_subject(&about).into_iter();
+                Adoption::from_entry(subject.0, 0, entry).is_some_and(|adoption| {
+                    let about = derived.resolve_subject(&adoption.target);
+                    let mut adoptions = derived.adoptions_of(&about).into_iter();
                     about.0 != self.view.own()
                         && adoptions.all(|adoption| adoption.adopter != self.view.own())
                 })

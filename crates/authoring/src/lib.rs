@@ -146,7 +146,7 @@ impl<N: Announce> Authoring<N> {
         });
 
         let signed = signing.await.map_err(Failure::internal)??;
-        self.sources.store_view.index().wait_own_indexed().await;
+        self.sources.store_view.index().hurry();
         Ok(signed)
     }
 }

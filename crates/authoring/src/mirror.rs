@@ -17,7 +17,7 @@ use kreisnetz_entries::{ProductKey, Slug};
 use kreisnetz_interop::publiccode::{
     BYTES_MAX, Context, DEPTH_MAX, Origin, ParseError, ParseErrorKind, import,
 };
-use kreisnetz_replica::derived::links;
+use kreisnetz_replica::derived::source_address;
 use toml::{Table, Value};
 
 use crate::planner::{Checked, Planner, is_error, stem};
@@ -155,7 +155,7 @@ fn is_delisted(entry: &Entry) -> bool {
 }
 
 fn repository(url: &str) -> Option<String> {
-    links::source_key(&url.to_lowercase())
+    source_address(&url.to_lowercase())
 }
 
 /// Finds the repository in the text of a file that could not be converted.

@@ -25,8 +25,9 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::config::{Assets, Config};
 use kreisnetz_home::{Home, own_identity};
 use kreisnetz_protocol::StoreOutcome;
+use kreisnetz_replica::derived::Solutions;
 use kreisnetz_replica::storage;
-use kreisnetz_search::Query;
+use kreisnetz_search::{DocumentId, Query, Tier};
 use kreisnetz_testworld::home::test_home;
 use tempfile::TempDir;
 
@@ -226,18 +227,23 @@ impl TestNode {
             .collect();
         let query = Query {
             text: text.to_owned(),
-            limit: 10,
             allowed_publishers: Some(allowed),
             ..Query::default()
         };
-        self.store_view
-            .index()
-            .search(&query)
-            .unwrap()
-            .hits
-            .into_iter()
-            .map(|hit| hit.reference)
-            .collect()
+        let index = self.store_view.index();
+        index.catch_up();
+        let matches = index.search(&query).unwrap().matches;
+
+        let mut hits = Vec::new();
+        for (id, known) in &self.store_view.derived().publishers {
+            for leaf in self.store_view.reader.leaves(id).unwrap() {
+                let found = matches.get(&DocumentId::new(id.as_bytes(), leaf.slug().as_str()));
+                if found.is_some_and(|found| found.tier >= Tier::Hit) {
+                    hits.push(format!("{}/{}", known.slug(), leaf.slug()));
+                }
+            }
+        }
+        hits
     }
 
     /// Waits until a search returns `number` hits.
@@ -663,12 +669,19 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
     ));
     let view = uelzen.authoring.sources.view();
     let subject = (view.own(), "buergerbus".parse().unwrap());
-    let counted = view
-        .derived
-        .counted_adoptions(&subject, &view.membership, clock().today());
+    let counted = Solutions::new(&view.derived, &view.membership)
+        .of_entry(&subject)
+        .counties(clock().today());
     let counted: Vec<_> = counted
         .iter()
-        .map(|(known, adoption, class)| (known.slug(), adoption.stage.value(), *class))
+        .filter(|one| one.adoption().is_some())
+        .map(|one| {
+            (
+                one.known.slug(),
+                one.stage().value(),
+                one.class(clock().today()),
+            )
+        })
         .collect();
     assert_eq!(
         counted,

@@ -1,7 +1,7 @@
-//! The `adopters` query: the counties that use an entry, according to their signed adoptions.
+//! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Adopter, Contract};
+use kreisnetz_api::{Adopter, AdoptionCounts, Contract};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::AdoptionView;
@@ -12,11 +12,11 @@ use kreisnetz_system::clock::moment_of;
 
 use super::costs;
 use super::item::best_text;
-use super::resolve::ResolvedEntry;
+use super::resolve::Resolved;
 use super::similar::distance;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
+use kreisnetz_replica::derived::{RECALL, Solution, SolutionId, Subject, Use};
 
 impl QueryView {
     /// Lists the adopters of an entry.
@@ -25,12 +25,9 @@ impl QueryView {
         request: &AdoptersRequest,
     ) -> Result<ApiResponse<AdoptersData>, Failure> {
         let lang = request.lang.as_deref().unwrap_or("de");
-        let found = self
-            .find(&request.reference)
-            .map(|found| self.as_solution(found));
-        let (subject, reference, costs) = match found {
+        let (solution, reference, costs) = match self.find_solution(&request.reference) {
             Ok(found) => (
-                found.subject(),
+                self.solution_of(&found),
                 found.reference(),
                 self.usage(&found, lang)?.costs,
             ),
@@ -38,26 +35,33 @@ impl QueryView {
             Err(failure) if failure.code() == ErrorCode::Withdrawn => {
                 let subject = self.subject(&request.reference)?;
                 let reference = self.qualified_name(&subject.0, &subject.1);
-                (subject, reference, CostSummary::default())
+                let solution = self.solutions().of_entry(&subject);
+                (Some(solution), reference, CostSummary::default())
             }
             Err(failure) => return Err(failure),
         };
 
-        let mut items = self.describe_users(&subject, lang)?;
-        items.retain(|item| request.all || item.stage != Stage::Ended);
-        let counts = self.adoption_counts(&subject);
-
-        let response = self.respond(AdoptersData {
+        let mut data = AdoptersData {
             reference: reference.clone(),
-            items,
-            counts,
+            items: Vec::new(),
+            counts: AdoptionCounts::default(),
             costs,
-        });
-        Ok(if self.is_withdrawn_by_recall(&subject)? {
-            response.warn("recalled", Some(reference))
-        } else {
-            response
-        })
+        };
+        let Some(solution) = solution else {
+            return Ok(self.respond(data));
+        };
+        data.items = self.describe_users(&solution, lang)?;
+        data.items
+            .retain(|item| request.all || item.stage != Stage::Ended);
+        data.counts = self.adoption_counts(&solution);
+
+        let response = self.respond(data);
+        if let SolutionId::Entry(subject) = &solution.id
+            && self.is_withdrawn_by_recall(subject)?
+        {
+            return Ok(response.warn("recalled", Some(reference)));
+        }
+        Ok(response)
     }
 
     fn is_withdrawn_by_recall(&self, (publisher, slug): &Subject) -> Result<bool, Failure> {
@@ -67,73 +71,77 @@ impl QueryView {
         ))
     }
 
-    /// Returns the users of `found`. An adoption has none: they belong to what it adopts.
-    pub(super) fn users(&self, found: &ResolvedEntry<'_>) -> Vec<(&KnownPublisher, &Adoption)> {
-        if found.is_adoption() {
-            return Vec::new();
-        }
-        self.derived.users(&found.subject(), &self.membership)
+    pub(super) fn users<'a>(&'a self, found: &Resolved<'a>) -> Vec<Use<'a>> {
+        let solution = self.solution_of(found);
+        solution
+            .map(|solution| solution.users())
+            .unwrap_or_default()
     }
 
-    /// Describes the users of `subject`, from "in operation" to "ended" and counties first.
+    /// Describes the users of `solution`, from "in operation" to "ended" and counties first.
     pub(super) fn describe_users(
         &self,
-        subject: &Subject,
+        solution: &Solution<'_>,
         lang: &str,
     ) -> Result<Vec<Adopter>, Failure> {
-        let mut users = self.derived.users(subject, &self.membership);
-        users.sort_by_cached_key(|(known, adoption)| {
+        let mut users = solution.users();
+        users.sort_by_cached_key(|one| {
             (
-                adoption.class(self.today()),
-                known.identity.class() != Class::County,
-                known.slug(),
+                one.class(self.today()),
+                one.known.identity.class() != Class::County,
+                one.known.slug(),
             )
         });
 
-        let users = users
-            .into_iter()
-            .map(|(known, adoption)| self.adopter(subject, known, adoption, lang));
+        let users = users.into_iter().map(|one| self.adopter(one, lang));
         users.filter_map(Result::transpose).collect()
     }
 
-    /// Returns `None` if the adoption has just been withdrawn.
-    pub(super) fn adopter(
-        &self,
-        subject: &Subject,
-        known: &KnownPublisher,
-        adoption: &Adoption,
-        lang: &str,
-    ) -> Result<Option<Adopter>, Failure> {
-        let Some(found) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
-            return Ok(None);
-        };
-        let Some(view) = found.entry.adoption() else {
+    /// Returns `None` if the adoption or the service has just been withdrawn.
+    pub(super) fn adopter(&self, one: Use<'_>, lang: &str) -> Result<Option<Adopter>, Failure> {
+        let Some(found) = self.live_entry(&one.row.subject)? else {
             return Ok(None);
         };
 
-        let version = self.version_in_use(adoption)?;
+        let known = one.known;
         let distance = self.own().ok().and_then(|own| distance(own, known));
-        Ok(Some(Adopter {
+        let mut adopter = Adopter {
             publisher: self.membership.publisher(known),
             inhabitants: self.inhabitants(known)?,
             distance: distance
                 .filter(Distance::is_similar)
                 .map(|distance| distance.sum()),
             adoption_ref: found.reference(),
-            updated: moment_of(known.updated_at(adoption.rev, Some(&found.entry))),
-            stage: adoption.stage,
-            since: adoption.since.map(Day::from),
-            confirmed: adoption.confirmed_on.map(Day::from),
-            recalled: self.is_version_recalled(subject, version.as_ref())?,
-            version,
-            operating_model: view.operating_model().map(str::to_owned),
-            contract: contract(&view),
+            updated: moment_of(known.row_updated_at(one.row)),
+            stage: one.stage(),
+            since: None,
+            confirmed: one.confirmed_on().map(Day::from),
+            recalled: false,
+            version: None,
+            operating_model: None,
+            contract: Contract::default(),
             costs: costs::stated(&found.entry, lang).unwrap_or_default(),
-            effort_days: view.effort_days(),
-            note: best_text(found.entry.description(), lang),
-            experience: best_text(view.experience(), lang),
+            effort_days: None,
+            note: None,
+            experience: None,
             contact: self.contact(&found, lang)?,
-        }))
+        };
+
+        // A service says no more than that it is in operation.
+        let (Some(adoption), Some(view)) = (one.adoption(), found.entry.adoption()) else {
+            return Ok(Some(adopter));
+        };
+        adopter.since = adoption.since.map(Day::from);
+        adopter.version = self.version_in_use(adoption)?;
+        if let Some(adopted) = self.derived.adopted_by(one.row) {
+            adopter.recalled = self.is_version_recalled(adopted, adopter.version.as_ref())?;
+        }
+        adopter.operating_model = view.operating_model().map(str::to_owned);
+        adopter.contract = contract(&view);
+        adopter.effort_days = view.effort_days();
+        adopter.note = best_text(found.entry.description(), lang);
+        adopter.experience = best_text(view.experience(), lang);
+        Ok(Some(adopter))
     }
 }
 

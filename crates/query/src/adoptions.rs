@@ -49,7 +49,7 @@ impl QueryView {
         let own = self.own()?.identity.publisher();
 
         let mut items = Vec::new();
-        for (subject, adoption) in self.derived.adoptions.by_adopter(own) {
+        for (subject, adoption) in self.derived.adoptions_by(own) {
             let item = self.adoption_item(subject, adoption)?;
             let matches_stage = stage.is_none_or(|stage| stage == item.stage.value());
             if matches_stage && (item.newer || !request.newer) {
@@ -68,7 +68,7 @@ impl QueryView {
         adoption: &Adoption,
     ) -> Result<AdoptionItem, Failure> {
         let live = self.live_entry(subject)?;
-        let upstream = if adoption.is_product() {
+        let upstream = if adoption.names_product() {
             None
         } else {
             live.as_ref()
@@ -122,7 +122,7 @@ impl QueryView {
         upstream: Option<&ResolvedEntry<'_>>,
         is_recalled: bool,
     ) -> Result<Option<String>, Failure> {
-        if adoption.is_product() {
+        if adoption.names_product() {
             return Ok(None);
         }
         if self.membership.blocks(subject) {

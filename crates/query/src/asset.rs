@@ -23,6 +23,7 @@ impl QueryView {
     /// `blocked`, `not_admitted` or `encoding_invalid` if access is denied;
     /// `not_found`, `withdrawn`, `ambiguous`, `usage`, `store_damaged`.
     pub fn asset(&self, text: &str, digest: Option<Digest>) -> Result<NamedAsset, Failure> {
+        let text = &self.qualify(text);
         let (current, reference) = self.current_reference(text)?;
         let requested = (current.identity.publisher(), reference.slug().clone());
         let adoption = in_use(&self.derived, self.membership.own, &requested);

@@ -15,10 +15,10 @@ use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
 use kreisnetz_identity::{PublisherId, Voice};
-use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
+use kreisnetz_replica::derived::{AdoptionClass, Use};
 
 use super::QueryView;
-use super::resolve::ResolvedEntry;
+use super::resolve::{Resolved, ResolvedEntry};
 use super::similar::{distance, profile};
 use crate::{Context, Query};
 
@@ -54,14 +54,13 @@ impl QueryView {
         let found = self.distinct_solutions(&request.references)?;
         check_comparable(&found)?;
 
-        let has_mirror = found
-            .iter()
-            .any(|one| !one.is_product && one.entry.mirror().is_some());
+        let entries = || found.iter().filter_map(Resolved::as_entry);
+        let has_mirror = entries().any(|one| one.entry.mirror().is_some());
         let lang = request.lang.as_deref();
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
         for one in &found {
-            let item = self.item(one, lang);
+            let item = self.summary(one, lang);
             let mut cells = self.cells(one, &item)?;
             if has_mirror {
                 let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
@@ -73,18 +72,18 @@ impl QueryView {
 
         let (rows, equal) = rows(&columns, request.only_diff);
         let mut response = self.respond(CompareData { items, rows, equal });
-        for one in found.iter().filter(|one| self.is_recalled(one)) {
+        for one in entries().filter(|one| self.is_recalled(one)) {
             response = response.warn("recalled", Some(one.reference()));
         }
-        let is_silent = found.iter().any(|one| one.known.is_silent(self.now));
+        let is_silent = entries().any(|one| one.known.is_silent(self.now));
         Ok(self.warn_if_out_of_touch(response, is_silent))
     }
 
     /// Resolves `references` and drops those that name the same solution as an earlier one.
-    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
-        let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
+    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<Resolved<'_>>, Failure> {
+        let mut found: Vec<Resolved<'_>> = Vec::new();
         for name in references {
-            let one = self.as_solution(self.find(name)?);
+            let one = self.find_solution(name)?;
             let is_repeated = found
                 .iter()
                 .any(|other| other.reference() == one.reference());
@@ -95,25 +94,20 @@ impl QueryView {
         Ok(found)
     }
 
-    fn cells(
-        &self,
-        found: &ResolvedEntry<'_>,
-        item: &kreisnetz_api::Entry,
-    ) -> Result<Cells, Failure> {
-        match compared_kind(found) {
-            Some(Kind::County) => self.county_cells(found),
-            Some(Kind::Asset) => self.solution_cells(found, item),
-            _ => Ok(self.field_cells(&found.entry)),
+    fn cells(&self, found: &Resolved<'_>, item: &kreisnetz_api::Entry) -> Result<Cells, Failure> {
+        match (compared_kind(found), found.as_entry()) {
+            (Some(Kind::Asset), _) | (_, None) => self.solution_cells(found, item),
+            (Some(Kind::County), Some(found)) => self.county_cells(found),
+            (_, Some(found)) => Ok(self.field_cells(&found.entry)),
         }
     }
 
     fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
-        let work = self.own_work(id)?;
+        let work = self.own_work(id);
         let adopted = self
             .derived
-            .adoptions
-            .by_adopter(id)
+            .adoptions_by(id)
             .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
             .count();
         let density = profile(found.known).map(|profile| format!("{:.1}", profile.density()));
@@ -135,70 +129,54 @@ impl QueryView {
         ])
     }
 
-    fn own_work(&self, id: PublisherId) -> Result<OwnWork, Failure> {
-        let leaves = self
-            .reader
-            .leaves(&id)
-            .map_err(kreisnetz_home::store::read_failure)?;
-
+    fn own_work(&self, id: PublisherId) -> OwnWork {
+        let solutions = self.solutions();
         let mut work = OwnWork::default();
-        for leaf in leaves {
-            let Ok(kind @ (Kind::Service | Kind::Asset)) = leaf.kind().parse::<Kind>() else {
-                continue;
-            };
-            let subject = (id, leaf.slug().clone());
-            let live = self.live_entry(&subject)?;
-            if live.is_none_or(|live| live.entry.mirror().is_some()) {
-                continue;
+        for row in self.derived.model.catalog(id) {
+            match row.kind {
+                _ if row.mirror.is_some() || !solutions.is_visible(row) => continue,
+                Some(Kind::Service) => work.services += 1,
+                Some(Kind::Asset) => work.assets += 1,
+                _ => continue,
             }
 
-            if kind == Kind::Service {
-                work.services += 1;
-            } else {
-                work.assets += 1;
-            }
-            let adoptions = self
-                .derived
-                .direct_adoptions(&subject, &self.membership, self.today());
-            for (known, _, class) in adoptions {
-                if class != AdoptionClass::Ended {
-                    work.adopters.insert(known.voice());
+            let solution = solutions.of_row(row);
+            for one in solution.users() {
+                if one.stage() != Stage::Ended && !solution.is_made_by(one.known) {
+                    work.adopters.insert(one.known.voice());
                 }
             }
         }
-        Ok(work)
+        work
     }
 
     fn solution_cells(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &Resolved<'_>,
         item: &kreisnetz_api::Entry,
     ) -> Result<Cells, Failure> {
         let users = self.users(found);
         let usage = self.usage(found, &item.lang)?;
         let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
 
-        let asset = if found.is_product {
-            None
-        } else {
-            found.entry.asset()
-        };
+        let entry = found.as_entry().map(|found| &found.entry);
+        let asset = entry.and_then(Entry::asset);
         let asset_type = asset.and_then(|asset| asset.asset_type());
         let asset_type = asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value()));
         let mut body = asset
-            .and(found.entry.body())
+            .and(entry.and_then(Entry::body))
             .map(|body| self.body(body))
             .unwrap_or_default();
         let mut field = |name| (name, body.remove(name).map(Json));
 
-        let publisher = (!item.is_outside()).then_some(&item.publisher.name);
+        let publisher = item.author().map(|author| &author.name);
         let vendor = item
             .product
             .as_ref()
             .and_then(|product| product.vendor.as_ref());
         let tasks = item.tasks.iter().cloned().map(FactValue::Task);
         let email = usage.contact.as_ref().map(|contact| &contact.email);
-        let updated = (!found.is_product).then_some(item.updated);
+        let updated = entry.map(|_| item.updated);
         let costs = usage.costs;
 
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
@@ -229,14 +207,14 @@ impl QueryView {
     }
 
     /// Counts the other `users` that are similar to our county and have the solution in operation.
-    fn count_similar_operators(&self, users: &[(&KnownPublisher, &Adoption)]) -> u64 {
+    fn count_similar_operators(&self, users: &[Use<'_>]) -> u64 {
         let Ok(own) = self.own() else {
             return 0;
         };
-        let operators = users.iter().filter(|(known, adoption)| {
-            adoption.stage == Stage::Operation
-                && adoption.adopter != self.membership.own
-                && distance(own, known).is_some_and(|distance| distance.is_similar())
+        let operators = users.iter().filter(|one| {
+            one.stage() == Stage::Operation
+                && *one.row.publisher() != self.membership.own
+                && distance(own, one.known).is_some_and(|distance| distance.is_similar())
         });
         operators.count() as u64
     }
@@ -260,16 +238,15 @@ impl Query for CompareRequest {
 
 /// Returns the kind that an entry is treated as in a comparison. Services and products count as
 /// assets.
-fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
-    match found.entry.kind() {
-        Some(Kind::Service) => Some(Kind::Asset),
-        _ if found.is_product => Some(Kind::Asset),
-        kind => kind,
+fn compared_kind(found: &Resolved<'_>) -> Option<Kind> {
+    match found.as_entry().map(|found| found.entry.kind()) {
+        None | Some(Some(Kind::Service)) => Some(Kind::Asset),
+        Some(kind) => kind,
     }
 }
 
 /// Checks that there are at least two entries and that their kinds are comparable.
-fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
+fn check_comparable(found: &[Resolved<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {
         return Err(usage("compare_same").with("ref", only.reference()));
@@ -283,13 +260,13 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
         return Ok(());
     }
 
-    let names = |entries: &[&ResolvedEntry<'_>]| {
+    let names = |entries: &[&Resolved<'_>]| {
         entries
             .iter()
             .map(|one| one.reference())
             .collect::<Vec<_>>()
     };
-    let kinds: Vec<&str> = found.iter().map(|one| one.entry.kind_name()).collect();
+    let kinds: Vec<&str> = found.iter().map(Resolved::kind_name).collect();
     let failure = usage("compare_kinds")
         .with("kinds", kinds.join(", "))
         .with("odd", names(&odd).join(", "));
@@ -297,7 +274,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
         [] => failure,
         [one] => failure
             .hint("compare_replace")
-            .with("kind", one.entry.kind_name()),
+            .with("kind", one.kind_name()),
         _ => failure
             .hint("compare_drop")
             .with("refs", names(&comparable).join(" ")),
@@ -305,7 +282,7 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
 }
 
 /// Returns the kind that most entries are compared as. Assets win a tie, or else the first kind.
-fn most_common_kind(found: &[ResolvedEntry<'_>]) -> Option<Kind> {
+fn most_common_kind(found: &[Resolved<'_>]) -> Option<Kind> {
     let kinds = || found.iter().filter_map(compared_kind);
     let frequency = |kind: Kind| kinds().filter(|other| *other == kind).count();
     // Reversed because `max_by_key` returns the last element on a tie.

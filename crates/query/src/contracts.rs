@@ -3,10 +3,11 @@
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ContractNotice, InboxItem, InboxKind, KnownSolution};
-use kreisnetz_replica::derived::{Adoption, Subject};
+use kreisnetz_replica::derived::{Adoption, Key, Subject};
 use kreisnetz_system::clock::midnight;
 
-use super::costs::{payers, price};
+use super::costs::price;
+use super::tasks::is_in_use;
 use crate::QueryView;
 
 /// How many months before the end of a contract a reminder is due, the latest first.
@@ -64,50 +65,56 @@ impl QueryView {
         own: &Subject,
         lang: &str,
     ) -> Result<Option<ContractNotice>, Failure> {
-        let mut adoptions = self.derived.adoptions.by_adopter(own.0);
+        let mut adoptions = self.derived.adoptions_by(own.0);
         let Some((subject, ours)) = adoptions.find(|(_, adoption)| adoption.slug == own.1) else {
             return Ok(None);
         };
 
         let voice = self.own()?.voice();
-        let mut others = self.derived.users(subject, &self.membership);
-        others.retain(|(known, adoption)| known.voice() != voice && adoption.stage.is_in_use());
-        let year = price(&payers(&others), self.own_county(), |amounts| {
-            amounts.yearly
-        });
+        let mut others = self.solutions().of_entry(subject).users();
+        others.retain(|one| one.known.voice() != voice && one.stage().is_in_use());
+        let year = price(&others, self.own_county(), |amounts| amounts.yearly);
 
-        others.retain(|(_, adoption)| ends_within_a_year_of(ours, adoption));
-        others.dedup_by_key(|(known, _)| known.voice());
-        let also_ending = others.iter().filter_map(|(known, adoption)| {
+        others.retain(|one| {
+            one.adoption()
+                .is_some_and(|other| ends_within_a_year_of(ours, other))
+        });
+        others.dedup_by_key(|one| one.known.voice());
+        let also_ending = others.iter().filter_map(|one| {
             Some((
-                known.name().as_ref().into(),
-                adoption.contract_until?.into(),
+                one.known.name().as_ref().into(),
+                one.adoption()?.contract_until?.into(),
             ))
         });
 
         Ok(Some(ContractNotice {
             year,
-            alternatives: self.contract_alternatives(subject, ours, lang)?,
+            alternatives: self.contract_alternatives(own, lang)?,
             also_ending: also_ending.take(LISTED_MAX).collect(),
         }))
     }
 
-    /// Returns the solutions besides `subject` that other members use for a task of `ours`.
+    /// Returns the other solutions that members use for a task of our adoption `own`.
     fn contract_alternatives(
         &self,
-        subject: &Subject,
-        ours: &Adoption,
+        own: &Subject,
         lang: &str,
     ) -> Result<Vec<KnownSolution>, Failure> {
-        let lead = self.derived.products.lead(subject);
-        let rivals = self.derived.adoptions.all().filter(|(other, adoption)| {
-            shares_specific_task(ours, adoption)
-                && adoption.stage.is_in_use()
-                && adoption.adopter != ours.adopter
-                && self.membership.is_member_or_own(&adoption.adopter)
-                && self.derived.products.lead(other) != lead
-        });
-        let mut alternatives = self.known_solutions(rivals.map(|(other, _)| other), lang)?;
+        let Some(ours) = self.derived.model.row(own) else {
+            return Ok(Vec::new());
+        };
+        let solutions = self.solutions();
+        let current = solutions.subject_of(ours);
+        let rivals = ours
+            .tasks
+            .iter()
+            .filter(|task| !task.is_general())
+            .flat_map(|task| solutions.rows_with(&Key::Task(task.id())))
+            .filter(|row| is_in_use(row) && row.publisher() != ours.publisher())
+            .map(|row| solutions.subject_of(row))
+            .filter(|rival| rival.id != current.id);
+
+        let mut alternatives = self.known_solutions(rivals, lang)?;
         alternatives.truncate(LISTED_MAX);
         Ok(alternatives)
     }
@@ -120,10 +127,4 @@ fn ends_within_a_year_of(ours: &Adoption, other: &Adoption) -> bool {
     };
     let near = our_end.saturating_sub(1.year())..=our_end.saturating_add(1.year());
     near.contains(&other_end)
-}
-
-fn shares_specific_task(ours: &Adoption, other: &Adoption) -> bool {
-    other
-        .tasks()
-        .any(|task| !task.is_general() && ours.tasks().any(|own| own.id() == task.id()))
 }

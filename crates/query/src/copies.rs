@@ -36,8 +36,7 @@ impl QueryView {
         let own = self.membership.own;
         let mut subjects: Vec<Subject> = self
             .derived
-            .adoptions
-            .by_adopter(own)
+            .adoptions_by(own)
             .map(|(subject, _)| subject)
             .filter(|subject| in_use(&self.derived, own, subject).is_some())
             .cloned()

@@ -4,20 +4,11 @@ use kreisnetz_api::{Costs, Figure, Price, PriceRange};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::similarity::{Distance, Profile};
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Class;
-use kreisnetz_replica::derived::{Adoption, Amounts, KnownPublisher};
+use kreisnetz_replica::derived::{Amounts, KnownPublisher, Use};
 
 use crate::item::best_text;
 use crate::similar::profile;
-
-/// A user of a solution, with what it says that it pays.
-#[derive(Clone, Copy)]
-pub(crate) struct Payer<'a> {
-    pub(crate) known: &'a KnownPublisher,
-    pub(crate) stage: Stage,
-    pub(crate) amounts: Amounts,
-}
 
 /// The one amount of a county.
 struct Stated<'a> {
@@ -41,22 +32,11 @@ impl Stated<'_> {
     }
 }
 
-pub(crate) fn payers<'a>(users: &[(&'a KnownPublisher, &Adoption)]) -> Vec<Payer<'a>> {
-    users
-        .iter()
-        .map(|&(known, adoption)| Payer {
-            known,
-            stage: adoption.stage,
-            amounts: adoption.amounts,
-        })
-        .collect()
-}
-
 /// Returns the price that `users` pay, by the `amount` of each. `None` if nobody states it.
 ///
 /// The users may come in any order. The most similar county is the one most like `compared`.
 pub(crate) fn price(
-    users: &[Payer<'_>],
+    users: &[Use<'_>],
     compared: Option<&'static County>,
     amount: impl Fn(Amounts) -> Option<u64>,
 ) -> Option<Price> {
@@ -65,8 +45,8 @@ pub(crate) fn price(
         .filter_map(|user| {
             Some(Stated {
                 known: user.known,
-                cents: amount(user.amounts)?,
-                is_estimate: user.amounts.is_estimate,
+                cents: amount(user.amounts())?,
+                is_estimate: user.amounts().is_estimate,
                 distance: compared.and_then(|county| distance(county, user.known)),
             })
         })
@@ -88,10 +68,11 @@ pub(crate) fn price(
 
 /// Returns the users whose amounts count. A municipality speaks for its county only if the county
 /// states no amount.
-fn one_for_each_voice<'a>(users: &[Payer<'a>]) -> Vec<Payer<'a>> {
+fn one_for_each_voice<'a>(users: &[Use<'a>]) -> Vec<Use<'a>> {
     let mut users = users.to_vec();
     users.retain(|user| {
-        user.stage.is_in_use() && (user.amounts.yearly.is_some() || user.amounts.once.is_some())
+        user.stage().is_in_use()
+            && (user.amounts().yearly.is_some() || user.amounts().once.is_some())
     });
     users.sort_by_key(|user| {
         let identity = &user.known.identity;

@@ -83,7 +83,7 @@ impl QueryView {
         let programme = request
             .programme
             .as_deref()
-            .map(|name| self.subject(name))
+            .map(|name| self.subject(&self.qualify(name)))
             .transpose()?;
 
         let mut selections = Vec::new();

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use kreisnetz_api::InboxItem;
 use kreisnetz_identity::Class;
 use kreisnetz_identity::Voice;
-use kreisnetz_replica::derived::{KnownPublisher, Referrer};
+use kreisnetz_replica::derived::{KnownPublisher, Row};
 
 /// Maximum number of reports per county for one solution.
 const REFERRERS_MAX: usize = 5;
@@ -39,8 +39,8 @@ impl Shares {
 ///
 /// The `u64` is the number omitted from that county. It is zero for all but the county's first.
 pub(super) fn referrers<'a>(
-    all: Vec<(&'a KnownPublisher, &'a Referrer)>,
-) -> Vec<(&'a KnownPublisher, &'a Referrer, u64)> {
+    all: Vec<(&'a KnownPublisher, &'a Row)>,
+) -> Vec<(&'a KnownPublisher, &'a Row, u64)> {
     let mut by_voice: BTreeMap<Voice, Vec<_>> = BTreeMap::new();
     for (known, referrer) in all {
         by_voice

@@ -1,42 +1,62 @@
-//! Validates search filters and translates them into index facets.
+//! Validates the filters of a search.
 
 use std::collections::BTreeMap;
 
 use jiff::Span;
 use jiff::civil::Date;
-use jiff::tz::TimeZone;
 use kreisnetz_api::SearchRequest;
-use kreisnetz_api::facets::{FACETS, FAMILIES, Facet, MIN_ADOPTERS};
+use kreisnetz_api::facets::{FACETS, FAMILIES, Facet};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::search_limits::FILTER_VALUES_MAX;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{lenient, vocabulary};
-use kreisnetz_search::{Query, Sort};
 use serde_json::Value;
 
 use super::QueryView;
-use kreisnetz_replica::index::{MIN_ADOPTERS_MAX, hidden};
+use super::index::limit_failure;
 
-/// Name of the sort order that favours entries used by similar counties.
-pub(super) const SIMILAR: &str = "similar";
-const LICENCE: &str = "licence";
-/// Maximum number of licence expressions that one filter value expands to.
-const LICENCES_MAX: usize = 16;
+pub(super) const LICENCE: &str = "licence";
+
+/// Maximum value of the filter for the minimum number of users.
+pub(super) const MIN_ADOPTERS_MAX: usize = 100;
 
 /// Validated search filters.
 #[derive(Debug, Default)]
 pub(super) struct Filters {
+    /// For each facet, an entry must have one of the values.
     pub(super) facets: BTreeMap<String, Vec<String>>,
-    pub(super) updated_since: Option<i64>,
+    /// The parsed values of the facet [`LICENCE`].
+    pub(super) licences: Vec<LicenceFilter>,
+    pub(super) updated_since: Option<Date>,
+    /// The slug of a publisher that must use the solution.
+    pub(super) adopted_by: Option<String>,
+    /// How many counties must have confirmed their use.
+    pub(super) min_adopters: usize,
+    pub(super) has: Vec<Has>,
+    /// The filters as the response repeats them, by flag.
     pub(super) echoed: BTreeMap<String, Value>,
 }
 
+/// Something that a hit must have.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum Has {
+    Files,
+    Cost,
+    Evaluation,
+}
+
+impl Has {
+    const ALL: [(&str, Self); 3] = [
+        ("files", Self::Files),
+        ("cost", Self::Cost),
+        ("evaluation", Self::Evaluation),
+    ];
+}
+
 impl Filters {
-    fn add(&mut self, flag: &str, facet: &str, values: Vec<String>, input: impl Into<Value>) {
-        if !values.is_empty() {
-            self.facets.insert(facet.to_owned(), values);
-            self.echoed.insert(flag.to_owned(), input.into());
-        }
+    fn echo(&mut self, flag: &str, input: impl Into<Value>) {
+        self.echoed.insert(flag.to_owned(), input.into());
     }
 }
 
@@ -51,23 +71,27 @@ impl QueryView {
             ("publisher", &request.publisher),
         ];
         for (name, input) in by_flag {
-            let resolved = self.resolve_values(&format!("--{name}"), name, input)?;
-            // Echo the requested licence, not every expression it expands to.
-            let echoed = if name == LICENCE {
-                input.clone()
-            } else {
-                resolved.clone()
-            };
-            filters.add(name, name, resolved, echoed);
+            let values = self.resolve_values(&format!("--{name}"), name, input)?;
+            if !values.is_empty() {
+                filters.echo(name, values.clone());
+                filters.facets.insert(name.to_owned(), values);
+            }
+        }
+        self.add_facets(&request.facet, &mut filters)?;
+
+        let values = filters.facets.values().map(Vec::len).sum();
+        if values > FILTER_VALUES_MAX {
+            return Err(limit_failure("query_filters", values, FILTER_VALUES_MAX));
+        }
+        for text in filters.facets.get(LICENCE).into_iter().flatten() {
+            let licence = LicenceFilter::parse("--licence", text.trim())?;
+            filters.licences.push(licence);
         }
 
         self.add_adoption_filters(request, &mut filters)?;
-        self.add_facets(&request.facet, &mut filters)?;
         if let Some(since) = &request.since {
             filters.updated_since = Some(parse_since(since, self.today())?);
-            filters
-                .echoed
-                .insert("since".to_owned(), since.as_str().into());
+            filters.echo("since", since.as_str());
         }
         Ok(filters)
     }
@@ -91,9 +115,7 @@ impl QueryView {
         }
 
         if !input.is_empty() {
-            filters
-                .echoed
-                .insert("where".to_owned(), input.to_vec().into());
+            filters.echo("where", input.to_vec());
         }
         Ok(())
     }
@@ -106,10 +128,10 @@ impl QueryView {
         input: &[String],
     ) -> Result<Vec<String>, Failure> {
         match (name, Facet::by_name(name)) {
-            (LICENCE, _) => self.licences(flag, input),
+            (LICENCE, _) => Ok(input.to_vec()),
             ("publisher", _) => input
                 .iter()
-                .map(|name| self.indexed_slug(name.trim()))
+                .map(|name| self.facet_slug(name.trim()))
                 .collect(),
             (_, Some(facet)) => facet
                 .rejoin(input)
@@ -120,8 +142,8 @@ impl QueryView {
         }
     }
 
-    /// Returns the slug under which the publisher `name` is indexed.
-    fn indexed_slug(&self, name: &str) -> Result<String, Failure> {
+    /// Returns the value of the facet `publisher` for the publisher `name`.
+    fn facet_slug(&self, name: &str) -> Result<String, Failure> {
         if self
             .searched()
             .any(|(_, known)| known.is_disputed && known.stable_slug() == name)
@@ -137,75 +159,33 @@ impl QueryView {
         filters: &mut Filters,
     ) -> Result<(), Failure> {
         if let Some(name) = &request.adopted_by {
-            let slug = self.indexed_slug(name)?;
-            filters.add("adopted_by", hidden::ADOPTED_BY, vec![slug.clone()], slug);
+            let slug = self.facet_slug(name)?;
+            filters.echo("adopted_by", slug.as_str());
+            filters.adopted_by = Some(slug);
         }
 
-        match request.min_adopters {
-            None | Some(0) => {}
-            Some(number) if number <= MIN_ADOPTERS_MAX => {
-                filters.add(
-                    "min_adopters",
-                    MIN_ADOPTERS,
-                    vec![number.to_string()],
-                    number,
-                );
-            }
-            Some(number) => {
-                return Err(invalid_value(
-                    "--min-adopters",
-                    &number.to_string(),
-                    &format!("0..{MIN_ADOPTERS_MAX}"),
-                ));
-            }
+        if let Some(number) = request.min_adopters.filter(|number| *number > 0) {
+            filters.min_adopters = bounded("--min-adopters", number, MIN_ADOPTERS_MAX)?;
+            filters.echo("min_adopters", number);
         }
 
         for wanted in &request.has {
-            require_one_of("--has", wanted, hidden::HAS.iter().map(|(name, _)| *name))?;
-            let facets = hidden::HAS.iter().filter(|(name, _)| name == wanted);
-            for (_, facet) in facets {
-                filters.add(
-                    "has",
-                    facet,
-                    vec![hidden::YES.to_owned()],
-                    request.has.clone(),
-                );
-            }
+            require_one_of("--has", wanted, Has::ALL.iter().map(|(name, _)| *name))?;
+            let named = Has::ALL.iter().filter(|(name, _)| name == wanted);
+            filters.has.extend(named.map(|(_, has)| *has));
+        }
+        if !request.has.is_empty() {
+            filters.echo("has", request.has.clone());
         }
         Ok(())
     }
+}
 
-    /// Expands each licence or licence family in `input` to the indexed licence expressions that
-    /// match it.
-    fn licences(&self, flag: &str, input: &[String]) -> Result<Vec<String>, Failure> {
-        if input.is_empty() {
-            return Ok(Vec::new());
-        }
-
-        let everything = self.search_index(&Query::default())?;
-        let indexed = everything
-            .facets
-            .get(LICENCE)
-            .map(Vec::as_slice)
-            .unwrap_or_default();
-
-        let mut resolved = Vec::new();
-        for text in input {
-            let wanted = LicenceFilter::parse(flag, text.trim())?;
-            let found = indexed
-                .iter()
-                .map(|(expression, _)| expression)
-                .filter(|expression| wanted.matches(expression));
-            resolved.extend(found.take(LICENCES_MAX).cloned());
-            // Also add the value as typed. This keeps the filter non-empty even if no entry uses
-            // the licence, so the search correctly yields no hits.
-            resolved.push(text.clone());
-        }
-
-        resolved.sort();
-        resolved.dedup();
-        Ok(resolved)
-    }
+pub(super) fn bounded(flag: &str, number: u64, limit: usize) -> Result<usize, Failure> {
+    let valid = usize::try_from(number)
+        .ok()
+        .filter(|number| *number <= limit);
+    valid.ok_or_else(|| invalid_value(flag, &number.to_string(), &format!("0..{limit}")))
 }
 
 fn resolve_value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failure> {
@@ -219,7 +199,8 @@ fn resolve_value(flag: &str, facet: &Facet, word: &str) -> Result<String, Failur
     Ok(word.to_owned())
 }
 
-enum LicenceFilter {
+#[derive(Debug)]
+pub(super) enum LicenceFilter {
     Family(Family),
     Expression(String),
 }
@@ -244,7 +225,7 @@ impl LicenceFilter {
             })
     }
 
-    fn matches(&self, expression: &str) -> bool {
+    pub(super) fn matches(&self, expression: &str) -> bool {
         match self {
             Self::Family(family) => {
                 licence::is_known(expression) && licence::family(expression) == *family
@@ -257,7 +238,7 @@ impl LicenceFilter {
     }
 }
 
-fn require_one_of<'a>(
+pub(super) fn require_one_of<'a>(
     flag: &str,
     value: &str,
     allowed: impl Iterator<Item = &'a str>,
@@ -288,37 +269,14 @@ fn with_nearest(failure: Failure, nearest: Option<&str>) -> Failure {
     }
 }
 
-pub(super) fn parse_sort(text: Option<&str>) -> Result<Sort, Failure> {
-    match text {
-        None | Some("relevance") => Ok(Sort::Relevance),
-        // Sort by adopters first, which puts entries with confirmed adopters at the top. The hits
-        // are re-sorted by similarity afterwards.
-        Some(SIMILAR) => Ok(Sort::Adopters),
-        Some("fresh") => Ok(Sort::Fresh),
-        Some("adopters") => Ok(Sort::Adopters),
-        Some(other) => {
-            require_one_of(
-                "--sort",
-                other,
-                ["relevance", "fresh", "adopters", SIMILAR].into_iter(),
-            )?;
-            Ok(Sort::Relevance)
-        }
-    }
-}
-
-/// Parses a date or an age such as `7d`. Returns the start of that day in Unix seconds.
-fn parse_since(text: &str, today: Date) -> Result<i64, Failure> {
+/// Parses a date or an age such as `7d`.
+fn parse_since(text: &str, today: Date) -> Result<Date, Failure> {
     let invalid = || invalid_value("--since", text, "30d, 6w, 3m, 1y, 31.01.2026, 2026-01-31");
-    let day = match lenient::date(text).or_else(|| text.parse().ok()) {
-        Some(day) => day,
-        None => today
-            .checked_sub(parse_age(text).ok_or_else(invalid)?)
-            .map_err(|_| invalid())?,
-    };
-    day.to_zoned(TimeZone::UTC)
-        .map(|midnight| midnight.timestamp().as_second())
-        .map_err(|_| invalid())
+    if let Some(day) = lenient::date(text).or_else(|| text.parse().ok()) {
+        return Ok(day);
+    }
+    let age = parse_age(text).ok_or_else(invalid)?;
+    today.checked_sub(age).map_err(|_| invalid())
 }
 
 /// Parses an age such as `3m`, `3 months ago` or `gestern`.
@@ -353,15 +311,11 @@ mod tests {
     #[test]
     fn parses_ages_and_dates() {
         let today = date(2026, 11, 23);
-        let day = |day: Date| day.to_zoned(TimeZone::UTC).unwrap().timestamp().as_second();
-        assert_eq!(parse_since("1y", today).unwrap(), day(date(2025, 11, 23)));
-        assert_eq!(parse_since("7d", today).unwrap(), day(date(2026, 11, 16)));
-        assert_eq!(
-            parse_since("2026-02-01", today).unwrap(),
-            day(date(2026, 2, 1))
-        );
+        assert_eq!(parse_since("1y", today).unwrap(), date(2025, 11, 23));
+        assert_eq!(parse_since("7d", today).unwrap(), date(2026, 11, 16));
+        assert_eq!(parse_since("2026-02-01", today).unwrap(), date(2026, 2, 1));
         for shown in ["23.08.2026", "vor 3 Monaten", "3 months ago"] {
-            assert_eq!(parse_since(shown, today).unwrap(), day(date(2026, 8, 23)));
+            assert_eq!(parse_since(shown, today).unwrap(), date(2026, 8, 23));
         }
         for invalid in [
             "",
@@ -407,6 +361,5 @@ mod tests {
         let failure =
             resolve_value("--topic", Facet::by_name("topic").unwrap(), "mobilty").unwrap_err();
         assert_eq!(failure.context()["nearest"], "mobility");
-        assert!(parse_sort(Some("simlar")).is_err());
     }
 }

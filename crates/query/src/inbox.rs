@@ -20,10 +20,10 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 
 use super::item::{best_text, title};
-use super::resolve::ResolvedEntry;
+use super::resolve::{Resolved, ResolvedEntry};
 use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject, Use};
 use kreisnetz_system::clock::{midnight, moment_of};
 
 /// Store key for the ids of read messages.
@@ -121,7 +121,7 @@ impl QueryView {
     /// Returns all messages, read and unread, sorted by urgency.
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
-        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
+        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
             items.extend(self.contract_message(subject, adoption, lang)?);
             if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
                 items.extend(self.upstream_message(subject, adoption, lang)?);
@@ -132,9 +132,8 @@ impl QueryView {
 
         let products = self
             .derived
-            .adoptions
-            .by_adopter(self.membership.own)
-            .filter(|(_, adoption)| adoption.is_product())
+            .adoptions_by(self.membership.own)
+            .filter(|(_, adoption)| adoption.names_product())
             .filter_map(|(subject, adoption)| self.confirmation_message(subject, adoption));
         items.extend(products.take(PRODUCT_REMINDERS_MAX));
         items.extend(self.recall_messages(lang)?);
@@ -162,9 +161,11 @@ impl QueryView {
                 .about
                 .as_deref()
                 .and_then(|reference| self.find(reference).ok());
-            item.about_title = about.as_ref().map(|found| self.title(found, lang));
+            item.about_title = about.as_ref().map(|found| self.name(found, lang));
             if item.what == InboxKind::ContractEnding {
                 item.contract = about
+                    .as_ref()
+                    .and_then(Resolved::as_entry)
                     .map(|found| self.contract_notice(&found.subject(), lang))
                     .transpose()?
                     .flatten();
@@ -271,10 +272,7 @@ impl QueryView {
         for leaf in self.reader.leaves(&id).map_err(read_failure)? {
             let subject = (id, leaf.slug().clone());
             let name = self.qualified_name(&id, leaf.slug());
-            let adoptions = self
-                .derived
-                .direct_adoptions(&subject, &self.membership, self.today());
-            for (known, adoption, _) in adoptions {
+            for (known, adoption) in self.adopters_of(&subject) {
                 items.extend(self.new_adoption_message(known, adoption, &leaf, &name, lang)?);
             }
 
@@ -289,6 +287,26 @@ impl QueryView {
 
         items.extend(self.task_messages(&tasks, lang)?);
         Ok(())
+    }
+
+    /// Returns the counties that have adopted the entry `subject` itself, and not just its product.
+    fn adopters_of(&self, subject: &Subject) -> Vec<(&KnownPublisher, &Adoption)> {
+        if self
+            .derived
+            .adoptions_of(subject)
+            .iter()
+            .all(|adoption| adoption.names_product())
+        {
+            return Vec::new();
+        }
+        let mut uses = self.solutions().of_entry(subject).uses();
+        uses.retain(|one| {
+            self.derived.adopted_by(one.row) == Some(subject) && one.row.product.is_none()
+        });
+        let counties = Use::one_per_county(&uses, self.today()).into_iter();
+        counties
+            .filter_map(|one| Some((one.known, one.adoption()?)))
+            .collect()
     }
 
     /// Returns the message that our entry `live`, whose reference is `name`, is invalid.
@@ -329,9 +347,6 @@ impl QueryView {
         name: &str,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        if adoption.is_product() {
-            return Ok(None);
-        }
         let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
             return Ok(None);
         };
@@ -392,22 +407,21 @@ impl QueryView {
         let own = self.membership.own;
         let used = self
             .derived
-            .adoptions
-            .by_adopter(own)
+            .adoptions_by(own)
             .filter(|(_, adoption)| adoption.stage != Stage::Ended);
         let published = self
             .derived
-            .referrers
-            .subjects()
+            .model
+            .targets()
             .filter(|(publisher, _)| *publisher == own);
         let subjects: BTreeSet<_> = used.map(|(subject, _)| subject).chain(published).collect();
 
         for subject in subjects {
-            let mut referrers = self.derived.referrers_of(subject, &self.membership);
-            referrers.retain(|(_, referrer)| referrer.entry.0 != own);
+            let mut referrers = self.solutions().of_entry(subject).referrers();
+            referrers.retain(|(_, referrer)| *referrer.publisher() != own);
 
             for (_, referrer, _) in fair_share::referrers(referrers) {
-                items.extend(self.referrer_message(&referrer.entry, subject, lang)?);
+                items.extend(self.referrer_message(&referrer.subject, subject, lang)?);
             }
         }
         Ok(())

@@ -1,45 +1,75 @@
-//! Runs index searches and converts their errors into API errors.
+//! Looks words up in the search index. No other query waits for it.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_search::limits::{FILTER_VALUES_MAX, OFFSET_MAX, QUERY_BYTES_MAX, QUERY_WORDS_MAX};
-use kreisnetz_search::{Query, SearchError, SearchResults as Found};
+use kreisnetz_replica::derived::Row;
+use kreisnetz_replica::index::{IndexState, IndexView};
+use kreisnetz_search::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
+use kreisnetz_search::{DocumentId, Query, SearchError, SearchResults, Snippet};
 
 use super::QueryView;
 
-impl QueryView {
-    /// Runs `query`, excluding blocked entries.
-    ///
-    /// # Errors
-    ///
-    /// `usage` if the query exceeds the index limits, `node_busy` if the index is unreadable.
-    pub(super) fn search_index(&self, query: &Query) -> Result<Found, Failure> {
-        let index = self.index.ensure_open()?;
-        let blocked = self.membership.charter.blocked_entries.iter();
-        let query = Query {
-            excluded: blocked
-                .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
-                .collect(),
-            ..query.clone()
-        };
-        index.search(&query).map_err(|error| search_failure(&error))
+/// What the index has found for the words of a search.
+pub(super) struct WordMatches<'a> {
+    pub(super) results: SearchResults,
+    /// Whether the index had all stored entries.
+    pub(super) is_complete: bool,
+    index: &'a IndexView,
+}
+
+impl WordMatches<'_> {
+    /// Returns the excerpt of an entry that shows the words, if it has any text.
+    pub(super) fn snippet(
+        &self,
+        row: &Row,
+        lang: Option<&str>,
+    ) -> Result<Option<Snippet>, Failure> {
+        let snippet = self.index.snippet(row.document, &self.results, lang);
+        let snippet = snippet.map_err(|error| search_failure(&error))?;
+        Ok(Some(snippet).filter(|snippet| !snippet.text.is_empty()))
     }
 }
 
-/// Converts a search error into an API error.
-pub(super) fn search_failure(error: &SearchError) -> Failure {
-    let limit_error = |detail, number: usize, limit| {
-        Failure::new(ErrorCode::Usage)
-            .detail(detail)
-            .with("number", number)
-            .with("limit", limit)
-    };
+impl QueryView {
+    /// Matches `text` against the entries of the members, except blocked ones.
+    ///
+    /// # Errors
+    ///
+    /// `usage` if the text exceeds the index limits, `node_busy` if the index is unreadable.
+    pub(super) fn match_words(&self, text: &str) -> Result<WordMatches<'_>, Failure> {
+        let index = self.index.ensure_open()?;
+        let has_caught_up = index.catch_up();
+
+        let blocked = self.membership.charter.blocked_entries.iter();
+        let query = Query {
+            text: text.to_owned(),
+            allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
+            excluded: blocked
+                .map(|(publisher, slug)| DocumentId::new(publisher.as_bytes(), slug.as_str()))
+                .collect(),
+        };
+        Ok(WordMatches {
+            results: index
+                .search(&query)
+                .map_err(|error| search_failure(&error))?,
+            is_complete: has_caught_up && index.state() != IndexState::Failed,
+            index,
+        })
+    }
+}
+
+fn search_failure(error: &SearchError) -> Failure {
     match error {
-        SearchError::TooLong { bytes } => limit_error("query_bytes", *bytes, QUERY_BYTES_MAX),
-        SearchError::TooManyWords { words } => limit_error("query_words", *words, QUERY_WORDS_MAX),
-        SearchError::TooManyFilters { values } => {
-            limit_error("query_filters", *values, FILTER_VALUES_MAX)
+        SearchError::TooLong { bytes } => limit_failure("query_bytes", *bytes, QUERY_BYTES_MAX),
+        SearchError::TooManyWords { words } => {
+            limit_failure("query_words", *words, QUERY_WORDS_MAX)
         }
-        SearchError::OffsetTooLarge { offset } => limit_error("query_offset", *offset, OFFSET_MAX),
         SearchError::Unreadable(_) => Failure::new(ErrorCode::NodeBusy).detail("index"),
     }
+}
+
+pub(super) fn limit_failure(detail: &str, number: usize, limit: usize) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail(detail)
+        .with("number", number)
+        .with("limit", limit)
 }

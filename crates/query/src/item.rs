@@ -4,17 +4,15 @@ use jiff::ToSpan;
 use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{
-    AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, Product, UntrustedText,
-};
+use kreisnetz_api::{AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_identity::Timestamp;
 
 use super::QueryView;
-use super::resolve::ResolvedEntry;
+use super::resolve::{Product, Resolved, ResolvedEntry};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, Solution};
 use kreisnetz_system::clock::{day_of, moment_of};
 
 /// Default language for titles.
@@ -71,13 +69,33 @@ fn display_language<'a>(entry: &'a Entry, requested: &str) -> &'a str {
 }
 
 impl QueryView {
+    /// Returns the title of an entry, or the name of a product.
+    pub(super) fn name(&self, found: &Resolved<'_>, language: &str) -> UntrustedText {
+        match found {
+            Resolved::Entry(found) => self.title(found, language),
+            Resolved::Product(product) => product.name.clone(),
+        }
+    }
+
+    /// Returns the summary of an entry or a product.
+    pub(super) fn summary(
+        &self,
+        found: &Resolved<'_>,
+        language: Option<&str>,
+    ) -> kreisnetz_api::Entry {
+        match found {
+            Resolved::Entry(found) => self.item(found, language),
+            Resolved::Product(product) => self.product_item(product, language.unwrap_or(LANGUAGE)),
+        }
+    }
+
     pub(super) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
             // unverified.
             return found.known.full_name().into();
         }
-        if (found.is_product || found.is_adoption())
+        if found.is_adoption()
             && let Some(product) = found.entry.product()
         {
             return product.name.into();
@@ -125,31 +143,31 @@ impl QueryView {
         let summary = best_text(entry.summary(), lang)
             .or_else(|| self.adoption_text(found, "adoption-summary", lang));
 
-        let subject = found.subject();
+        let solution = self.solutions().of_entry(&found.subject());
         let adopters = if found.is_adoption() {
             AdoptionCounts::default()
         } else {
-            self.adoption_counts(&subject)
+            self.adoption_counts(&solution)
         };
 
         let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
-        let item = kreisnetz_api::Entry {
+        kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
             title: self.title(found, lang),
             summary,
             lang: lang.to_owned(),
             version: entry.content_version().map(UntrustedText::from),
-            seq: found.leaf.rev(),
-            digest: entry.digest().to_string(),
-            publisher: self.membership.publisher(found.known),
+            seq: Some(found.leaf.rev()),
+            digest: Some(entry.digest().to_string()),
+            publisher: Some(self.membership.publisher(found.known)),
             state: entry.state(),
             stage: entry.adoption().map(|adoption| adoption.stage()),
             freshness: self.freshness(found, updated),
             silent_since: self.silent_since(found).map(moment_of),
             recalled: self.is_recalled(found),
             mirror: super::mirrors::mirror(entry),
-            product: entry.product().map(|product| Product {
+            product: entry.product().map(|product| kreisnetz_api::Product {
                 reference: product.key().to_string(),
                 name: product.name.into(),
                 vendor: product.vendor.map(Into::into),
@@ -161,63 +179,55 @@ impl QueryView {
                 .map(UntrustedText::from),
             tasks: entry.tasks().map(str::to_owned).collect(),
             adopters,
-            evaluations: self.derived.evaluators(&subject, &self.membership) as u64,
+            evaluations: solution.evaluators() as u64,
             files: entry.manifest().map(|manifest| FileCounts {
                 count: manifest.files(),
                 bytes: manifest.bytes(),
                 held_bytes: 0,
             }),
-        };
-
-        if found.is_product {
-            self.as_product(item, &subject, language)
-        } else {
-            item
         }
     }
 
-    /// Turns the item of an adoption or a mirror into that of its product, which keeps nothing that
-    /// one publisher says without naming that publisher.
-    fn as_product(
-        &self,
-        item: kreisnetz_api::Entry,
-        subject: &Subject,
-        language: &str,
-    ) -> kreisnetz_api::Entry {
-        let mut statements = self.statements(subject, language).flatten();
+    /// Summarises a product. It says nothing that one publisher says without naming that publisher.
+    fn product_item(&self, product: &Product<'_>, language: &str) -> kreisnetz_api::Entry {
+        let language = text_language(language);
+        let mut statements = self.statements(product, language.tag()).flatten();
         let summary = statements.find_map(|statement| {
             let args = args!["text" => statement.summary.as_ref()?, "name" => statement.author()];
-            Some(text_language(language).text("according-to", &args).into())
+            Some(language.text("according-to", &args).into())
         });
 
+        let solution = &product.solution;
+        let tasks = solution.agreed_tasks().into_iter();
         kreisnetz_api::Entry {
+            reference: product.key.to_string(),
             kind: PRODUCTS.to_owned(),
+            title: product.name.clone(),
             summary,
-            // Nobody is named with these tasks, so they are only those that most counties agree on.
-            tasks: self.agreed_tasks(subject),
+            lang: language.tag().to_owned(),
             version: None,
+            seq: None,
+            digest: None,
+            publisher: None,
             state: None,
             stage: None,
             freshness: Freshness::Current,
             silent_since: None,
             recalled: false,
             mirror: None,
+            product: Some(kreisnetz_api::Product {
+                reference: product.key.to_string(),
+                name: product.name.clone(),
+                vendor: product.vendor.clone(),
+            }),
+            updated: moment_of(product.updated),
             licence: None,
+            // Nobody is named with these tasks, so they are only those that most counties agree on.
+            tasks: tasks.map(|task| task.id().to_owned()).collect(),
+            adopters: self.adoption_counts(solution),
+            evaluations: solution.evaluators() as u64,
             files: None,
-            ..item
         }
-    }
-
-    /// Returns the ids of a product's tasks that more than half as many counties name as its most
-    /// common one.
-    fn agreed_tasks(&self, subject: &Subject) -> Vec<String> {
-        let tasks = self.product_tasks(subject);
-        let most_counties = tasks.first().map_or(0, |(_, counties)| counties.len());
-        tasks
-            .iter()
-            .take_while(|(_, counties)| 2 * counties.len() > most_counties)
-            .map(|(task, _)| task.id().to_owned())
-            .collect()
     }
 
     pub(super) fn is_expired(&self, found: &ResolvedEntry<'_>) -> bool {
@@ -274,11 +284,9 @@ impl QueryView {
         }
     }
 
-    pub(super) fn adoption_counts(&self, subject: &Subject) -> AdoptionCounts {
-        let counted = self
-            .derived
-            .counted_adoptions(subject, &self.membership, self.today());
-        count_classes(counted.into_iter().map(|(.., class)| class))
+    pub(super) fn adoption_counts(&self, solution: &Solution<'_>) -> AdoptionCounts {
+        let today = self.today();
+        count_classes(solution.counties(today).iter().map(|one| one.class(today)))
     }
 
     /// Returns the version that the adopter uses, or `None` if `adoption` does not reveal it.

@@ -6,7 +6,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_replica::derived::{Subject, links};
+use kreisnetz_replica::derived::{Key, Solution, SolutionId, Subject};
 
 use super::tasks::suggest_task;
 use super::{Context, Query, QueryView};
@@ -17,20 +17,24 @@ const SUGGESTIONS_MAX: usize = 3;
 impl QueryView {
     pub fn known(&self, request: &KnownRequest) -> Result<KnownData, Failure> {
         let key = ProductKey::new(&request.name, request.vendor.as_deref());
-        let entries = self.derived.products.by_key(&key).unwrap_or_default();
-        let mut candidates = self.resembling(&key);
-        candidates.extend(self.linked(request.url.as_deref().and_then(links::source_key))?);
+        let all = self.solutions();
+        let mut candidates: Vec<_> = self.resembling(&key).collect();
+        if let Some(source) = request.url.as_deref().and_then(Key::source) {
+            let foreign = self.linked(&source, |row| *row.publisher() != self.membership.own);
+            candidates.extend(foreign.into_iter().map(|row| all.of_row(row)));
+        }
         candidates.extend(self.assets_named(&request.name)?);
-        candidates.retain(|subject| subject.0 != self.membership.own && !entries.contains(subject));
-        let mut solutions = self.known_solutions(candidates.iter(), "de")?;
+        candidates.retain(|candidate| candidate.id != SolutionId::Product(&key));
+
+        let mut solutions = self.known_solutions(candidates, "de")?;
         if self.is_shared(&key) {
             solutions.clear();
         }
         solutions.truncate(SUGGESTIONS_MAX);
 
-        let chosen = entries
-            .first()
-            .and_then(|lead| Some(self.product_tasks(lead).first()?.0));
+        let chosen = all
+            .product(&key)
+            .and_then(|product| Some(product.tasks().first()?.task));
         let by_words = || suggest_task(request.purpose.as_deref()?);
 
         Ok(KnownData {
@@ -50,42 +54,42 @@ impl QueryView {
     ) -> Result<Option<KnownSolution>, Failure> {
         let Some(key) = self
             .derived
-            .products
-            .key(ours)
+            .model
+            .product_of(ours)
             .filter(|key| !self.is_shared(key))
         else {
             return Ok(None);
         };
         Ok(self
-            .known_solutions(self.resembling(key).iter(), lang)?
+            .known_solutions(self.resembling(key), lang)?
             .into_iter()
             .next())
     }
 
     /// Whether another publisher names exactly this product.
     fn is_shared(&self, key: &ProductKey) -> bool {
-        let entries = self.derived.products.by_key(key).unwrap_or_default();
-        entries.iter().any(|entry| entry.0 != self.membership.own)
+        let product = self.solutions().product(key);
+        let mut rows = product
+            .into_iter()
+            .flat_map(|product| product.descriptions());
+        rows.any(|row| *row.publisher() != self.membership.own)
     }
 
-    /// Returns an entry of each similar product that we do not list ourselves.
-    fn resembling(&self, key: &ProductKey) -> Vec<Subject> {
-        let products = &self.derived.products;
-        let similar = products.all().filter(|(other, lead)| {
-            key.resembles(other)
-                && products
-                    .entries(lead)
-                    .iter()
-                    .all(|entry| entry.0 != self.membership.own)
-        });
-        similar.map(|(_, lead)| lead.clone()).collect()
+    /// Returns the similar products that we do not list ourselves.
+    fn resembling<'a>(&'a self, key: &ProductKey) -> impl Iterator<Item = Solution<'a>> {
+        let similar = self.solutions().products(|other| key.resembles(other));
+        similar.filter(|product| {
+            let mut rows = product.descriptions();
+            rows.all(|row| *row.publisher() != self.membership.own)
+        })
     }
 
-    /// Returns the assets whose title is `name`, or begins with it and a colon.
-    fn assets_named(&self, name: &str) -> Result<Vec<Subject>, Failure> {
+    /// Returns the others' assets whose title is `name`, or begins with it and a colon.
+    fn assets_named(&self, name: &str) -> Result<Vec<Solution<'_>>, Failure> {
         let request = SearchRequest {
             q: name.to_owned(),
             kind: vec![Kind::Asset.to_string()],
+            without_facets: true,
             ..SearchRequest::default()
         };
         let mut found = Vec::new();
@@ -98,9 +102,13 @@ impl QueryView {
                 .next()
                 .unwrap_or_default();
             if ProductKey::new(title, None) == ProductKey::new(name, None) {
-                found.push(self.find(&hit.entry.reference)?.subject());
+                found.extend(self.solution_of(&self.find(&hit.entry.reference)?));
             }
         }
+        found.retain(|solution| {
+            let mut rows = solution.descriptions();
+            rows.any(|row| *row.publisher() != self.membership.own)
+        });
         Ok(found)
     }
 }

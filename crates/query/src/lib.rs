@@ -84,7 +84,7 @@ use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
-use kreisnetz_replica::derived::{Derived, MembershipView};
+use kreisnetz_replica::derived::{Derived, MembershipView, Solutions};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
 use kreisnetz_system::clock::{day_of, moment_of};
@@ -158,6 +158,11 @@ impl QueryView {
     /// Returns the time at which the data was current.
     pub const fn as_of(&self) -> Moment {
         self.as_of
+    }
+
+    /// Returns the read model as this view's reader may see it.
+    fn solutions(&self) -> Solutions<'_> {
+        Solutions::new(&self.derived, &self.membership)
     }
 
     /// Returns the date of the query, in UTC.

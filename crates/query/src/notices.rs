@@ -16,9 +16,7 @@ use kreisnetz_replica::derived::Silence;
 use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{
-    Adoption, AdoptionClass, KnownPublisher, Subject, in_use, successor_chain,
-};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, in_use, successor_chain};
 use kreisnetz_system::clock::{day_of, midnight, moment_of};
 
 /// Adopters are warned this many days before maintenance ends.
@@ -96,7 +94,10 @@ impl QueryView {
         let Some(target) = self.successor(used.subject)? else {
             return Ok(None);
         };
-        let Some(successor) = self.known_solutions([&target].into_iter(), lang)?.pop() else {
+        let Some(successor) = self
+            .known_solutions([self.solutions().of_entry(&target)], lang)?
+            .pop()
+        else {
             return Ok(None);
         };
 
@@ -136,7 +137,11 @@ impl QueryView {
         let (former_id, former_slug) = &used.adoption.target;
         let former_ags = match self.derived.publisher(former_id) {
             Some(known) => known.identity.ags(),
-            None => used.adoption.target_ags,
+            None => {
+                let own = (used.adoption.adopter, used.adoption.slug.clone());
+                let row = self.derived.model.row(&own);
+                row.and_then(|row| row.about.first()?.ags())
+            }
         };
         let (kind, reason) = if former_ags == used.live.known.identity.ags() {
             (InboxKind::NewIdentity, None)
@@ -354,19 +359,21 @@ impl QueryView {
 
     /// Returns the email addresses of the other adopters, confirmed ones first.
     fn other_adopter_emails(&self, subject: &Subject) -> Result<Vec<UntrustedText>, Failure> {
-        let mut counted = self
-            .derived
-            .counted_adoptions(subject, &self.membership, self.today());
-        counted.retain(|(_, adoption, class)| {
-            *class != AdoptionClass::Ended
-                && adoption.adopter != self.membership.own
-                && self.derived.successors(adoption.adopter).next().is_none()
+        let today = self.today();
+        let solution = self.solutions().of_entry(subject);
+        let mut counted = solution.counties(today);
+        counted.retain(|one| {
+            let adopter = *one.row.publisher();
+            one.stage() != Stage::Ended
+                && adopter != self.membership.own
+                && !solution.is_made_by(one.known)
+                && self.derived.successors(adopter).next().is_none()
         });
-        counted.sort_by_key(|(_, _, class)| *class);
+        counted.sort_by_key(|one| one.class(today));
 
         let mut mailboxes = Vec::new();
-        for (_, adoption, _) in counted {
-            if let Some(found) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?
+        for one in counted {
+            if let Some(found) = self.live_entry(&one.row.subject)?
                 && let Some(contact) = self.contact(&found, "de")?
                 && !mailboxes.contains(&contact.email)
             {
@@ -380,7 +387,7 @@ impl QueryView {
     fn unread_notices(&self) -> Result<Vec<InboxItem>, Failure> {
         let read = self.stored_read_ids()?;
         let mut unread = Vec::new();
-        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
+        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
             let mut items = self.notices(subject, adoption, "en")?;
             items.retain(|item| !read.contains(&item.id));
             unread.extend(items);

@@ -7,7 +7,6 @@ use kreisnetz_catalog::charter::TESTNET_NAME;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
 use kreisnetz_home::reader::last_sync;
-use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_system::clock::moment_of;
 
@@ -24,27 +23,14 @@ impl QueryView {
         self.membership.charter.terms().name == TESTNET_NAME
     }
 
-    /// Counts the stored entries of a kind of which each publisher has at most one.
-    fn count_singletons(&self, kind: Kind) -> Result<u64, Failure> {
-        let slug = kind.name().parse().map_err(Failure::internal)?;
-        let mut count = 0;
-        for id in self.derived.publishers.keys() {
-            let leaf = self.reader.leaf(id, &slug).map_err(read_failure)?;
-            if leaf.is_some_and(|leaf| leaf.entry().is_some()) {
-                count += 1;
-            }
-        }
-        Ok(count)
-    }
-
-    /// Counts the stored entries, excluding `node` and `vouch` entries.
-    pub fn listed_entries(&self) -> Result<u64, Failure> {
-        let mut hidden = self.count_singletons(Kind::Node)?;
-        for id in self.derived.publishers.keys() {
-            hidden += self.derived.vouches.by_author(id).count() as u64;
-        }
-        let stored = self.reader.entry_count().map_err(read_failure)?;
-        Ok(stored.saturating_sub(hidden))
+    /// Whether any member has published more than its profile.
+    fn has_content(&self) -> bool {
+        let mut rows = self.derived.model.rows();
+        rows.any(|row| {
+            row.has_listed_kind()
+                && row.kind != Some(Kind::County)
+                && self.solutions().is_visible(row)
+        })
     }
 
     /// Returns when our data was last compared with a peer's, or else when another member last signed.
@@ -116,17 +102,13 @@ impl Query for OverviewRequest {
         };
 
         let news = view.news(self.lang.as_deref().unwrap_or("en"))?;
-        let entries = view.listed_entries()?;
-        let needs_first_entry = own.is_some()
-            && entries <= catalogs
-            && entries <= view.count_singletons(Kind::County)?;
+        let needs_first_entry = own.is_some() && !view.has_content();
         Ok(view.respond(OverviewData {
             own: own.map(|own| view.membership.publisher(own)),
             members,
             catalogs,
             expected_catalogs,
             is_starting: is_recent_start && accounted_for < expected_catalogs,
-            entries,
             compared_at: compared_at.map(moment_of),
             news,
             needs_first_entry,

@@ -36,19 +36,19 @@ impl QueryView {
             };
             let subject = found.subject();
 
-            let mut counted =
-                self.derived
-                    .counted_adoptions(&subject, &self.membership, self.today());
-            counted.retain(|(adopter, ..)| adopter.voice() != known.voice());
+            let solution = self.solutions().of_entry(&subject);
+            let today = self.today();
+            let mut counted = solution.counties(today);
+            counted.retain(|one| one.known.voice() != known.voice());
 
             let mut item = OwnEntry {
                 entry: self.item(&found, Some(lang)),
                 is_stale: stale.contains(leaf.slug().as_str()),
                 adopters: Vec::new(),
-                reports: self.reports(&subject, lang)?,
+                reports: self.reports(&solution, lang)?,
             };
             item.reports.retain(|report| is_other(&report.publisher));
-            item.entry.adopters = count_classes(counted.iter().map(|(.., class)| *class));
+            item.entry.adopters = count_classes(counted.iter().map(|one| one.class(today)));
             if item.entry.recalled && !self.has_recall_of_all_versions(&subject) {
                 all.partly_recalled.insert(item.entry.reference.clone());
             }
@@ -58,11 +58,13 @@ impl QueryView {
                 all.others.push(item);
                 continue;
             }
-            for (adopter, _, class) in counted {
-                let best = counties.entry(adopter.voice()).or_insert(class);
+            for one in counted {
+                let class = one.class(today);
+                let best = counties.entry(one.known.voice()).or_insert(class);
                 *best = class.min(*best);
             }
-            item.adopters = self.describe_users(&subject, lang)?;
+            item.adopters = self.describe_users(&solution, lang)?;
+            item.adopters.retain(|adopter| is_other(&adopter.publisher));
             all.offers.push(item);
         }
 
@@ -89,7 +91,7 @@ impl QueryView {
 
     fn own_uses(&self, lang: &str) -> Result<Vec<OwnUse>, Failure> {
         let mut uses = Vec::new();
-        for (subject, adoption) in self.derived.adoptions.by_adopter(self.membership.own) {
+        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
             uses.push(self.own_use(subject, adoption, lang)?);
         }
         uses.sort_by_cached_key(|own| {
@@ -121,7 +123,7 @@ impl QueryView {
         } else {
             item.reference.as_str().into()
         };
-        let suggestion = if adoption.is_product() {
+        let suggestion = if adoption.names_product() {
             self.suggestion(subject, lang)?
         } else {
             None
@@ -133,7 +135,7 @@ impl QueryView {
             adoption: item,
             contract_until: adoption.contract_until.map(Into::into),
             is_due: self.confirmation_message(subject, adoption).is_some(),
-            lacks_task: adoption.is_product() && names_no_task,
+            lacks_task: adoption.names_product() && names_no_task,
             suggestion,
         })
     }

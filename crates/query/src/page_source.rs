@@ -164,7 +164,7 @@ impl QueryView {
         language: Language,
     ) -> Option<UntrustedText> {
         if let Some(key) = ProductKey::from_address(reference) {
-            return Some(self.title(&self.product(&key).ok()?, language.tag()));
+            return Some(self.name(&self.product(&key).ok()?, language.tag()));
         }
         let (publisher, slug) = reference.split_once('/')?;
         let (id, _) = self

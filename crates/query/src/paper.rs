@@ -9,7 +9,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::AssetType;
 
-use super::resolve::ResolvedEntry;
+use super::resolve::Resolved;
 use super::{Context, Query, QueryView};
 
 /// Allowed number of references in a request.
@@ -19,7 +19,7 @@ impl QueryView {
     /// Collects the solutions for a task, or 1 to 4 solutions and the others for their task.
     ///
     /// A reference to an adoption or a review resolves to the solution that it is about. A
-    /// reference to a service without adopters resolves to the underlying software.
+    /// reference to a service that no other county uses resolves to the underlying software.
     ///
     /// # Errors
     ///
@@ -95,7 +95,7 @@ impl QueryView {
     /// Shows the solution that `name` stands for.
     fn requested_solution(&self, name: &str, lang: Option<&str>) -> ApiResult<ShowData> {
         let underlying = self.underlying_solution(&self.find(name)?);
-        let found = self.as_solution(self.find(underlying.as_deref().unwrap_or(name))?);
+        let found = self.find_solution(underlying.as_deref().unwrap_or(name))?;
         let response = self.show(&show_request(&found.reference(), lang))?;
 
         let entry = &response.data.entry;
@@ -109,19 +109,26 @@ impl QueryView {
         Ok(response)
     }
 
-    /// Returns what an adoption or a report is about, or the software of a service without adopters.
-    fn underlying_solution(&self, found: &ResolvedEntry<'_>) -> Option<String> {
-        let entry = &found.entry;
+    /// Returns what an adoption or a report is about, or the software of a service that no other county uses.
+    fn underlying_solution(&self, found: &Resolved<'_>) -> Option<String> {
+        let entry = &found.as_entry()?.entry;
         let about = match (entry.kind()?, &entry.about()[..]) {
             (Kind::Adoption, _) => entry.adoption()?.about()?.clone(),
             (Kind::Report, [first, ..]) => first.clone(),
-            (Kind::Service, [used]) if self.users(found).is_empty() => used.clone(),
+            (Kind::Service, [used])
+                if self
+                    .users(found)
+                    .iter()
+                    .all(|one| one.row.adoption.is_none()) =>
+            {
+                used.clone()
+            }
             _ => return None,
         };
         let target = self.find(&self.target_name(&about)).ok()?;
         let is_document = target
-            .entry
-            .asset()
+            .as_entry()
+            .and_then(|target| target.entry.asset())
             .is_some_and(|asset| asset.asset_type() != Some(AssetType::Software));
         (entry.kind() != Some(Kind::Service) || !is_document).then(|| target.reference())
     }

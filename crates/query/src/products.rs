@@ -1,16 +1,17 @@
 //! Outside products: finding them by name, and what the counties say about them.
 
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{KnownSolution, Statement};
 use kreisnetz_entries::ProductKey;
-use kreisnetz_replica::derived::{KnownPublisher, Subject};
+use kreisnetz_replica::derived::{KnownPublisher, Row, Solution, SolutionId, Subject};
 
 use super::QueryView;
 use super::fair_share::Shares;
 use super::item::best_text;
-use super::resolve::ResolvedEntry;
+use super::resolve::{Product, Resolved, ResolvedEntry};
 
 /// Maximum number of solutions in a list beside an entry.
 const LISTED_MAX: usize = 12;
@@ -19,160 +20,200 @@ const LONE_MAX: usize = 3;
 
 impl QueryView {
     /// Looks up a product by its address.
-    pub(super) fn product(&self, key: &ProductKey) -> Result<ResolvedEntry<'_>, Failure> {
-        let lead = self
-            .derived
-            .products
-            .by_key(key)
-            .map(|entries| self.live_entry(&entries[0]));
-        let lead = lead.transpose()?.flatten();
-        let lead = lead.ok_or_else(|| {
+    pub(super) fn product(&self, key: &ProductKey) -> Result<Resolved<'_>, Failure> {
+        let found = match self.solutions().product(key) {
+            Some(product) => self.shown_as(&product)?,
+            None => None,
+        };
+        found.ok_or_else(|| {
             Failure::new(ErrorCode::NotFound)
                 .detail("ref")
                 .with("ref", key.to_string())
-        })?;
-        Ok(self.as_solution(lead))
+        })
     }
 
     /// Returns the products called `name`, whoever their vendor is.
     pub(super) fn products_named(&self, name: &str) -> Vec<&ProductKey> {
         let wanted = ProductKey::new(name, None);
-        let keys = self.derived.products.all().map(|(key, _)| key);
-        keys.filter(|key| key.name() == wanted.name()).collect()
+        let products = self.solutions().products(|key| key.name() == wanted.name());
+        products
+            .filter_map(|product| match product.id {
+                SolutionId::Product(key) => Some(key),
+                SolutionId::Entry(_) => None,
+            })
+            .collect()
     }
 
-    /// Returns the product that `found` names, unless only copies of one mirror name it. Otherwise
-    /// returns `found`.
-    pub(super) fn as_solution<'a>(&'a self, found: ResolvedEntry<'a>) -> ResolvedEntry<'a> {
-        let products = &self.derived.products;
-        let subject = found.subject();
-        ResolvedEntry {
-            is_product: products.key(&subject).is_some() && !products.has_only_copies(&subject),
-            ..found
+    /// Returns what stands for `solution` in a list, or `None` if nothing describes it.
+    pub(super) fn shown_as<'a>(
+        &'a self,
+        solution: &Solution<'a>,
+    ) -> Result<Option<Resolved<'a>>, Failure> {
+        match solution.lead() {
+            Some(lead) => self.shown_for(solution, lead),
+            None => Ok(None),
+        }
+    }
+
+    /// Returns the product that `row` names, unless only copies of one mirror name it. Otherwise
+    /// returns the entry of `row`.
+    pub(super) fn shown_for<'a>(
+        &'a self,
+        solution: &Solution<'a>,
+        row: &Row,
+    ) -> Result<Option<Resolved<'a>>, Failure> {
+        if row.product.is_none() || solution.is_only_copied_by(row) {
+            return Ok(self.live_entry(&row.subject)?.map(Resolved::from));
+        }
+        let Some(lead) = solution.lead() else {
+            return Ok(None);
+        };
+        let found = self.live_entry(&lead.subject)?;
+        Ok(found.and_then(|found| {
+            let spelled = found.entry.product()?;
+            Some(Resolved::Product(Product {
+                solution: solution.clone(),
+                key: spelled.key(),
+                name: spelled.name.into(),
+                vendor: spelled.vendor.map(Into::into),
+                updated: found.known.row_updated_at(lead),
+            }))
+        }))
+    }
+
+    /// Like [`Self::find`], but an entry that names a product stands for that product.
+    pub(super) fn find_solution(&self, text: &str) -> Result<Resolved<'_>, Failure> {
+        let found = self.find(text)?;
+        let subject = found.as_entry().map(ResolvedEntry::subject);
+        let row = subject.and_then(|subject| self.derived.model.row(&subject));
+        let Some(row) = row.filter(|row| row.product.is_some()) else {
+            return Ok(found);
+        };
+        let product = self.shown_for(&self.solutions().of_row(row), row)?;
+        Ok(product.unwrap_or(found))
+    }
+
+    /// Returns the solution that `found` is. An adoption is none: its users belong to what it adopts.
+    pub(super) fn solution_of<'a>(&'a self, found: &Resolved<'a>) -> Option<Solution<'a>> {
+        match found {
+            Resolved::Product(product) => Some(product.solution.clone()),
+            Resolved::Entry(found) if found.is_adoption() => None,
+            Resolved::Entry(found) => Some(self.solutions().of_entry(&found.subject())),
         }
     }
 
     /// Returns the address of the product if `subject` is an adoption of one, or else `county/slug`.
     pub(super) fn solution_name(&self, subject: &Subject) -> String {
-        match self.derived.products.key(subject) {
-            Some(key) if self.derived.is_product_use(subject) => key.to_string(),
-            _ => self.qualified_name(&subject.0, &subject.1),
+        let row = self.derived.model.row(subject);
+        let adoption = row.filter(|row| row.adoption.is_some());
+        match adoption.and_then(|row| row.product.as_ref()) {
+            Some(product) => product.key.to_string(),
+            None => self.qualified_name(&subject.0, &subject.1),
         }
     }
 
-    /// Lazily reads what is said about the product of `subject`: for each county, the first entry
-    /// that has a summary or an address. Of equal mirrors, only the first is returned.
+    /// Lazily reads what is said about a product: for each county, the first entry that has a summary
+    /// or an address. Of equal mirrors, only the first is returned.
     pub(super) fn statements<'a>(
         &'a self,
-        subject: &'a Subject,
+        product: &Product<'a>,
         lang: &'a str,
-    ) -> impl Iterator<Item = Result<Statement, Failure>> {
+    ) -> impl Iterator<Item = Result<Statement, Failure>> + use<'a> {
         let mut reads = Shares::new(LONE_MAX);
         let mut quoted = BTreeSet::new();
         let mut mirrored = BTreeSet::new();
-        self.derived
-            .products
-            .entries(subject)
-            .iter()
-            .filter_map(move |entry| {
-                let voice = self.derived.publisher(&entry.0)?.voice();
-                // A county is quoted once as a user and once as the publisher of a mirror.
-                let source = (voice, self.derived.is_product_use(entry));
-                if quoted.contains(&source) || !reads.take(voice) {
-                    return None;
-                }
+        let rows = product.solution.ranked_descriptions();
+        rows.into_iter().filter_map(move |row| {
+            let voice = self.derived.publisher(row.publisher())?.voice();
+            // A county is quoted once as a user and once as the publisher of a mirror.
+            let source = (voice, row.adoption.is_some());
+            if quoted.contains(&source) || !reads.take(voice) {
+                return None;
+            }
+            if let Some(mirror) = &row.mirror
+                && !mirrored.insert(mirror.content)
+            {
+                return None;
+            }
 
-                let found = match self.live_entry(entry) {
-                    Ok(found) => found?,
-                    Err(failure) => return Some(Err(failure)),
-                };
-                if let Some(content) = found.entry.mirrored_content()
-                    && !mirrored.insert(content)
-                {
-                    return None;
-                }
-
-                let statement = statement_of(&found, lang)?;
-                quoted.insert(source);
-                Some(Ok(statement))
-            })
+            let found = match self.live_entry(&row.subject) {
+                Ok(found) => found?,
+                Err(failure) => return Some(Err(failure)),
+            };
+            let statement = statement_of(&found, lang)?;
+            quoted.insert(source);
+            Some(Ok(statement))
+        })
     }
 
-    /// Returns the other products of the vendor of `found`.
+    /// Returns the other products of the vendor of `product`.
     pub(super) fn same_vendor(
         &self,
-        found: &ResolvedEntry<'_>,
+        product: &Product<'_>,
         lang: &str,
     ) -> Result<Vec<KnownSolution>, Failure> {
-        let Some(own) = found.product_key().filter(|key| !key.vendor().is_empty()) else {
+        let own = &product.key;
+        if own.vendor().is_empty() {
             return Ok(Vec::new());
-        };
-        let others = self
-            .derived
-            .products
-            .all()
-            .filter(|(key, _)| key.vendor() == own.vendor() && **key != own);
-        self.known_solutions(others.map(|(_, lead)| lead), lang)
+        }
+        let is_sibling = |key: &ProductKey| key.vendor() == own.vendor() && key != own;
+        self.known_solutions(self.solutions().products(is_sibling), lang)
     }
 
-    /// Describes the most widely used of `subjects`. The entries of one product count as one.
+    /// Describes the most widely used of `solutions`, each of them once.
     pub(super) fn known_solutions<'a>(
         &'a self,
-        subjects: impl Iterator<Item = &'a Subject>,
+        solutions: impl IntoIterator<Item = Solution<'a>>,
         lang: &str,
     ) -> Result<Vec<KnownSolution>, Failure> {
-        let leads: BTreeSet<_> = subjects
-            .map(|subject| self.derived.products.lead(subject))
-            .collect();
-        let mut ranked: Vec<_> = leads
+        let distinct: BTreeMap<_, _> = solutions
             .into_iter()
-            .map(|lead| (lead, self.one_user_per_county(lead)))
+            .map(|solution| (solution.id.clone(), solution))
             .collect();
-        ranked.sort_by_key(|(_, users)| std::cmp::Reverse(users.len()));
+        let mut ranked: Vec<_> = distinct
+            .values()
+            .map(|solution| (solution, one_user_per_county(solution)))
+            .collect();
+        ranked.sort_by_key(|(_, users)| Reverse(users.len()));
 
         let mut lone = Shares::new(LONE_MAX);
         let mut listed = Vec::new();
-        for (lead, users) in ranked {
+        for (solution, users) in ranked {
             if listed.len() == LISTED_MAX {
                 break;
             }
-            if users.len() <= 1 {
-                let Some(publisher) = self.derived.publisher(&lead.0) else {
-                    continue;
-                };
-                if !lone.take(publisher.voice()) {
-                    continue;
-                }
+            let Some(lead) = solution.lead() else {
+                continue;
+            };
+            let Some(publisher) = self.derived.publisher(lead.publisher()) else {
+                continue;
+            };
+            if users.len() <= 1 && !lone.take(publisher.voice()) {
+                continue;
             }
-            if let Some(found) = self.valid_entry(lead)? {
-                listed.push(self.known_solution(&self.as_solution(found), &users, lang));
+            if let Some(found) = self.shown_for(solution, lead)? {
+                listed.push(self.known_solution(&found, &users, lang));
             }
         }
         Ok(listed)
     }
 
-    /// Returns one publisher for each county that has `subject` in use.
-    fn one_user_per_county(&self, subject: &Subject) -> Vec<&KnownPublisher> {
-        let mut users = self.derived.users(subject, &self.membership);
-        users.retain(|(_, adoption)| adoption.stage.is_in_use());
-        users.dedup_by_key(|(known, _)| known.voice());
-        users.into_iter().map(|(known, _)| known).collect()
-    }
-
     fn known_solution(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &Resolved<'_>,
         users: &[&KnownPublisher],
         lang: &str,
     ) -> KnownSolution {
-        let maker = match found.entry.product() {
-            Some(product) => product.vendor.map(Into::into),
-            None if found.entry.mirror().is_some() => None,
-            None => Some(found.known.name().as_ref().into()),
+        let maker = match found {
+            Resolved::Product(product) => product.vendor.clone(),
+            Resolved::Entry(found) => match found.entry.mirror() {
+                Some(mirror) => mirror.vendor().map(Into::into),
+                None => Some(found.known.name().as_ref().into()),
+            },
         };
         KnownSolution {
             reference: found.reference(),
-            title: self.title(found, lang),
+            title: self.name(found, lang),
             maker,
             used_by: users
                 .iter()
@@ -180,6 +221,14 @@ impl QueryView {
                 .collect(),
         }
     }
+}
+
+/// Returns one publisher for each county that has `solution` in use.
+fn one_user_per_county<'a>(solution: &Solution<'a>) -> Vec<&'a KnownPublisher> {
+    let mut users = solution.users();
+    users.retain(|one| one.stage().is_in_use());
+    users.dedup_by_key(|one| one.known.voice());
+    users.into_iter().map(|one| one.known).collect()
 }
 
 /// Returns the statement of `found` about its product, or `None` if it only names the product.

@@ -56,9 +56,8 @@ pub trait Offer: fmt::Debug + Send + Sync {
 pub struct PublicViews {
     /// `None` offers no files.
     offer: Option<Arc<dyn Offer>>,
-    /// Cache of the last call: the local state, the public state derived from it, and the number of
-    /// listed entries.
-    latest: Mutex<Option<(State, State, u64)>>,
+    /// Cache of the last call: the local state, and the public state derived from it.
+    latest: Mutex<Option<(State, State)>>,
 }
 
 /// A snapshot of the catalogs that is safe to show to the public.
@@ -67,8 +66,6 @@ pub struct PublicView {
     view: QueryView,
     /// The publisher that operates the page.
     operator: PublisherId,
-    /// Number of listed entries.
-    entries: u64,
     offer: Option<Arc<dyn Offer>>,
 }
 
@@ -83,25 +80,21 @@ impl PublicViews {
     /// Creates a public view from `local` by removing private data. May block.
     pub fn of(&self, local: QueryView) -> Result<PublicView, Failure> {
         let mut latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner);
-        latest.take_if(|(state, ..)| !is_current(state, &local));
-        let state = state_of(&local);
-        let ((derived, membership), entries) = match &*latest {
-            Some((_, public, entries)) => (public.clone(), Some(*entries)),
-            None => (public_state(&local.derived, &local.membership), None),
-        };
+        latest.take_if(|(state, _)| !is_current(state, &local));
+        let (_, (derived, membership)) = latest.get_or_insert_with(|| {
+            let public = public_state(&local.derived, &local.membership);
+            (state_of(&local), public)
+        });
 
         let operator = local.membership.own;
         let view = QueryView {
-            derived: Arc::clone(&derived),
-            membership: Arc::clone(&membership),
+            derived: Arc::clone(derived),
+            membership: Arc::clone(membership),
             ..local
         };
-        let entries = entries.map_or_else(|| count_entries(&view), Ok)?;
-        *latest = Some((state, (derived, membership), entries));
         Ok(PublicView {
             view,
             operator,
-            entries,
             offer: self.offer.clone(),
         })
     }
@@ -113,13 +106,6 @@ fn state_of(view: &QueryView) -> State {
 
 fn is_current((derived, membership): &State, view: &QueryView) -> bool {
     Arc::ptr_eq(derived, &view.derived) && Arc::ptr_eq(membership, &view.membership)
-}
-
-fn count_entries(view: &QueryView) -> Result<u64, Failure> {
-    let counts = view
-        .searched()
-        .map(|(id, _)| Ok(listed_leaves(view, *id)?.len() as u64));
-    counts.sum()
 }
 
 fn listed_leaves(view: &QueryView, publisher: PublisherId) -> Result<Vec<Leaf>, Failure> {
@@ -151,7 +137,6 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
         known.is_disputed = !membership.admission.disputes(id).is_empty();
         membership.is_member_or_own(id)
     });
-    derived.regroup(&membership);
     (Arc::new(derived), Arc::new(membership))
 }
 
@@ -180,7 +165,7 @@ impl PublicView {
     /// `not_found` for any other entry, or the errors of [`QueryView::asset`].
     pub fn asset(&self, reference: &str) -> Result<NamedAsset, Failure> {
         let found = self.view.find(reference).map_err(redact_failure)?;
-        require_listed(found.entry.kind_name())?;
+        require_listed(found.kind_name())?;
         let asset = self.view.asset(reference, None)?;
         let is_offered = self
             .offer
@@ -229,7 +214,6 @@ impl PageSource for PublicView {
             expected_catalogs: members.len() as u64,
             members,
             is_starting: false,
-            entries: self.entries,
             compared_at: issued
                 .into_iter()
                 .filter(|at| *at <= view.now)
@@ -332,7 +316,7 @@ impl PageSource for PublicView {
 
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         let title = self.view.title_by_reference(reference, language)?;
-        require_listed(self.view.find(reference).ok()?.entry.kind_name()).ok()?;
+        require_listed(self.view.find(reference).ok()?.kind_name()).ok()?;
         Some(title)
     }
 }

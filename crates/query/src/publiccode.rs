@@ -28,7 +28,7 @@ impl QueryView {
     ///
     /// `not_found`, `ambiguous`, `usage` if the entry cannot be expressed as publiccode.yml.
     pub fn publiccode(&self, request: &PubliccodeRequest) -> Result<Vec<u8>, Failure> {
-        let found = self.find_entry(&request.reference)?;
+        let found = self.find_entry(&self.qualify(&request.reference))?;
         let mut file = self.generate_publiccode(&found)?;
         if self.is_recalled(&found) {
             file.insert_str(0, RECALLED);
@@ -51,15 +51,14 @@ impl QueryView {
         export(&found.entry, &context).map_err(|error| export_failure(found, error))
     }
 
-    /// Returns the sorted names of the counties whose adoption of `found` is confirmed.
+    /// Returns the sorted names of the counties whose use of `found` is confirmed.
     fn confirmed_user_names(&self, found: &ResolvedEntry<'_>) -> Vec<String> {
-        let counted =
-            self.derived
-                .counted_adoptions(&found.subject(), &self.membership, self.today());
-        let mut names: Vec<String> = counted
+        let today = self.today();
+        let counties = self.solutions().of_entry(&found.subject()).counties(today);
+        let mut names: Vec<String> = counties
             .into_iter()
-            .filter(|(_, _, class)| *class == AdoptionClass::Confirmed)
-            .map(|(known, _, _)| known.full_name())
+            .filter(|one| one.class(today) == AdoptionClass::Confirmed)
+            .map(|one| one.known.full_name())
             .collect();
         names.sort_unstable();
         names

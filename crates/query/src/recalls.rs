@@ -62,10 +62,6 @@ impl QueryView {
         found: &ResolvedEntry<'_>,
         lang: &str,
     ) -> Result<Vec<RecallInfo>, Failure> {
-        if found.is_product {
-            return Ok(Vec::new());
-        }
-
         let mut recalls =
             self.find_recalls(&found.subject(), found.entry.content_version(), lang)?;
         for software in self.software_of(&found.entry) {
@@ -246,7 +242,7 @@ impl QueryView {
     }
 
     fn running_adoptions(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        let adoptions = self.derived.adoptions.by_adopter(self.membership.own);
+        let adoptions = self.derived.adoptions_by(self.membership.own);
         adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
     }
 

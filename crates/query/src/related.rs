@@ -2,19 +2,15 @@
 //!
 //! Any member can refer to an entry, so each county has a fixed share of the list.
 
-use std::collections::BTreeSet;
-
 use kreisnetz_api::Related;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::PAPER_ROLES;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_replica::derived::{Subject, links};
+use kreisnetz_replica::derived::{Key, Row, Solution, Subject};
 
 use super::QueryView;
 use super::fair_share::Shares;
-use super::index::search_failure;
 use super::item::best_text;
 use super::resolve::ResolvedEntry;
 
@@ -22,31 +18,28 @@ use super::resolve::ResolvedEntry;
 const LISTED_MAX: usize = 4;
 /// Maximum number of entries of each county that one lookup reads.
 const CANDIDATES_MAX: usize = 8;
-/// Maximum number of results for one index key.
+/// Maximum number of results for one key.
 const LINKED_MAX: usize = 400;
 
 impl QueryView {
     pub(super) fn related(
         &self,
-        found: &ResolvedEntry<'_>,
+        solution: &Solution<'_>,
         lang: &str,
     ) -> Result<Vec<Related>, Failure> {
-        if found.is_adoption() {
-            return Ok(Vec::new());
-        }
-
-        let is_request = found.entry.kind() == Some(Kind::Request);
+        let mut descriptions = solution.descriptions();
+        let is_request = descriptions.any(|row| row.kind == Some(Kind::Request));
         let mut reads = Shares::new(CANDIDATES_MAX);
         let mut shares = Shares::new(LISTED_MAX);
         let mut list = Vec::new();
-        for candidate in self.related_candidates(found)? {
-            let Some(known) = self.derived.publisher(&candidate.0) else {
+        for candidate in self.related_candidates(solution) {
+            let Some(known) = self.derived.publisher(candidate.publisher()) else {
                 continue;
             };
             if !reads.take(known.voice()) {
                 continue;
             }
-            let Some(other) = self.listable_entry(&candidate)? else {
+            let Some(other) = self.listable_entry(&candidate.subject)? else {
                 continue;
             };
             if !shares.take(other.known.voice()) {
@@ -63,37 +56,28 @@ impl QueryView {
         Ok(list)
     }
 
-    /// Returns the entries that refer to `found`, adopt it or are funded by it. Reports are left out.
-    fn related_candidates(&self, found: &ResolvedEntry<'_>) -> Result<Vec<Subject>, Failure> {
-        let subject = found.subject();
-        let referrers = self
-            .derived
-            .referrers_of(&subject, &self.membership)
-            .into_iter();
-        let mut candidates: Vec<_> = referrers
-            .filter(|(_, referrer)| referrer.report_type.is_none())
-            .map(|(_, referrer)| referrer.entry.clone())
-            .collect();
+    /// Returns the entries that refer to `solution`, adopt it or are funded by it. Reports are left
+    /// out.
+    fn related_candidates<'a>(&'a self, solution: &Solution<'a>) -> Vec<&'a Row> {
+        let referrers = solution.referrers().into_iter().map(|(_, row)| row);
+        let mut candidates: Vec<_> = referrers.filter(|row| row.report_type.is_none()).collect();
+
         // Users attach their tenders and contracts to their adoptions.
-        candidates.extend(
-            self.users(found)
-                .iter()
-                .map(|(_, adoption)| (adoption.adopter, adoption.slug.clone())),
-        );
-        if found.entry.kind() == Some(Kind::Programme) {
-            candidates.extend(self.linked([links::funding_key(&subject)])?);
+        let users = solution.users().into_iter().map(|one| one.row);
+        candidates.extend(users.filter(|row| row.adoption.is_some() && row.has_files));
+
+        let descriptions = solution.descriptions();
+        for programme in descriptions.filter(|row| row.kind == Some(Kind::Programme)) {
+            let funded = Key::Funding(programme.subject.clone());
+            candidates.extend(self.linked(&funded, |_| true));
         }
-        Ok(candidates)
+        candidates
     }
 
-    /// Looks up an entry that is valid and current. An adoption counts only if it has files.
+    /// Looks up an entry that is valid and current.
     fn listable_entry(&self, subject: &Subject) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         let found = self.valid_entry(subject)?;
-        Ok(found.filter(|found| {
-            let is_bare_adoption = found.is_adoption() && found.entry.manifest().is_none();
-            let is_over = self.is_expired(found) || found.entry.is_discontinued();
-            !is_bare_adoption && !is_over
-        }))
+        Ok(found.filter(|found| !self.is_expired(found) && !found.entry.is_discontinued()))
     }
 
     fn describe_related(&self, found: &ResolvedEntry<'_>, lang: &str) -> Related {
@@ -120,25 +104,16 @@ impl QueryView {
         }
     }
 
-    /// Returns the members' entries that are indexed under one of `keys`, a few for each county.
-    pub(super) fn linked(
-        &self,
-        keys: impl IntoIterator<Item = String>,
-    ) -> Result<BTreeSet<Subject>, Failure> {
+    /// Returns the wanted rows that have `key`, a few for each county.
+    pub(super) fn linked(&self, key: &Key, is_wanted: impl Fn(&Row) -> bool) -> Vec<&Row> {
         let mut shares = Shares::new(CANDIDATES_MAX);
-        let is_listed = |id: &PublisherId| {
-            self.membership.is_member_or_own(id)
-                && self
-                    .derived
-                    .publisher(id)
-                    .is_some_and(|known| shares.take(known.voice()))
+        let mut is_within_share = |row: &Row| {
+            let known = self.derived.publisher(row.publisher());
+            known.is_some_and(|known| shares.take(known.voice()))
         };
-
-        let linked = self
-            .index
-            .ensure_open()?
-            .all_linked(keys, LINKED_MAX, is_listed)
-            .map_err(|error| search_failure(&error))?;
-        Ok(linked.into_iter().collect())
+        let rows = self.solutions().rows_with(key);
+        rows.filter(|row| !row.is_delisted() && is_wanted(row) && is_within_share(row))
+            .take(LINKED_MAX)
+            .collect()
     }
 }

@@ -1,8 +1,11 @@
 //! Collects the reports about an entry.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::ReportInfo;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_replica::derived::Subject;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_replica::derived::Solution;
 use kreisnetz_system::clock::moment_of;
 
 use super::item::{best_text, title};
@@ -10,31 +13,55 @@ use super::resolve::ResolvedEntry;
 use super::{QueryView, fair_share};
 
 impl QueryView {
-    /// Returns the members' reports about `subject`, newest first and a few for each county.
+    /// Returns the members' reports about `solution` and about the services that run on it, newest
+    /// first and a few for each county.
     pub(super) fn reports(
         &self,
-        subject: &Subject,
+        solution: &Solution<'_>,
         lang: &str,
     ) -> Result<Vec<ReportInfo>, Failure> {
-        let mut referrers = self.derived.referrers_of(subject, &self.membership);
-        referrers.retain(|(_, referrer)| referrer.report_type.is_some());
+        let direct = solution.referrers();
+        let mut referrers = BTreeMap::new();
+        let mut services = BTreeMap::new();
+        for (_, service) in direct
+            .iter()
+            .filter(|(_, row)| row.kind == Some(Kind::Service))
+        {
+            for (known, row) in self.solutions().of_row(service).referrers() {
+                referrers.insert(&row.subject, (known, row));
+                services.insert(&row.subject, *service);
+            }
+        }
+        for (known, row) in direct {
+            referrers.insert(&row.subject, (known, row));
+            services.remove(&row.subject);
+        }
+        referrers.retain(|_, (_, row)| row.report_type.is_some());
 
         let mut reports = Vec::new();
-        for (_, referrer, more) in fair_share::referrers(referrers) {
-            if let Some(found) = self.live_entry(&referrer.entry)? {
-                reports.extend(self.report_info(&found, subject, more, lang));
+        for (_, row, more) in fair_share::referrers(referrers.into_values().collect()) {
+            let Some(found) = self.live_entry(&row.subject)? else {
+                continue;
+            };
+            let Some(mut report) = self.report_info(&found, solution, more, lang) else {
+                continue;
+            };
+            if let Some(service) = services.get(&row.subject) {
+                let service = self.live_entry(&service.subject)?;
+                report.service = service.map(|service| title(&service.entry, lang));
             }
+            reports.push(report);
         }
 
         reports.sort_by(|a, b| (b.at, &a.reference).cmp(&(a.at, &b.reference)));
         Ok(reports)
     }
 
-    /// Describes the report `found` about `subject`. Its county has `more` reports that are not listed.
+    /// Describes the report `found` beside `solution`. Its county has `more` reports that are not listed.
     fn report_info(
         &self,
         found: &ResolvedEntry<'_>,
-        subject: &Subject,
+        solution: &Solution<'_>,
         more: u64,
         lang: &str,
     ) -> Option<ReportInfo> {
@@ -47,7 +74,8 @@ impl QueryView {
             report_type: report.report_type()?,
             title: title(entry, lang),
             publisher: self.membership.publisher(known),
-            is_by_maker: self.derived.is_maker(known, subject),
+            is_by_maker: solution.is_made_by(known),
+            service: None,
             at: moment_of(known.updated_at(found.leaf.rev(), Some(entry))),
             text: best_text(entry.summary().or(entry.description()), lang),
             recommendation: report.recommendation().map(str::to_owned),

@@ -1,5 +1,7 @@
 //! Resolves names and references to publishers and entries.
 
+use kreisnetz_api::UntrustedText;
+use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Content, Head, Leaf};
 use kreisnetz_entries::ProductKey;
@@ -7,18 +9,62 @@ use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::{Slug, county};
-use kreisnetz_identity::{PublisherId, Verified};
+use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
 use super::QueryView;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{
-    KnownPublisher, NamingError, Subject, Suggester, in_use, is_erasure, recalled,
+    KnownPublisher, NamingError, Row, Solution, Subject, Suggester, in_use, is_erasure, recalled,
 };
 
 /// Alias for the local catalog in control API paths.
 const SELF: &str = "self";
 /// Maximum number of products that are listed for an ambiguous name.
 const PRODUCTS_MAX: usize = 20;
+
+/// What a reference names.
+pub enum Resolved<'a> {
+    Entry(Box<ResolvedEntry<'a>>),
+    Product(Product<'a>),
+}
+
+impl<'a> From<ResolvedEntry<'a>> for Resolved<'a> {
+    fn from(found: ResolvedEntry<'a>) -> Self {
+        Self::Entry(Box::new(found))
+    }
+}
+
+impl<'a> Resolved<'a> {
+    pub(super) fn reference(&self) -> String {
+        match self {
+            Self::Entry(found) => found.reference(),
+            Self::Product(product) => product.key.to_string(),
+        }
+    }
+
+    pub(super) fn kind_name(&self) -> &str {
+        self.as_entry()
+            .map_or(PRODUCTS, |found| found.entry.kind_name())
+    }
+
+    pub(super) fn as_entry(&self) -> Option<&ResolvedEntry<'a>> {
+        match self {
+            Self::Entry(found) => Some(found),
+            Self::Product(_) => None,
+        }
+    }
+}
+
+/// An outside product. No entry speaks for it.
+pub struct Product<'a> {
+    pub(super) solution: Solution<'a>,
+    pub(super) key: ProductKey,
+    /// The name in the spelling that most counties use.
+    pub(super) name: UntrustedText,
+    pub(super) vendor: Option<UntrustedText>,
+    /// When the description with that spelling last changed.
+    pub(super) updated: Timestamp,
+}
 
 /// A live entry with its publisher.
 pub struct ResolvedEntry<'a> {
@@ -28,8 +74,6 @@ pub struct ResolvedEntry<'a> {
     /// The entry with unknown and invalid fields removed.
     pub(super) entry: Entry,
     pub(super) status: Status,
-    /// Whether this stands for the product that the entry names, and not for the entry itself.
-    pub(super) is_product: bool,
 }
 
 impl<'a> ResolvedEntry<'a> {
@@ -41,28 +85,15 @@ impl<'a> ResolvedEntry<'a> {
             leaf,
             entry,
             status,
-            is_product: false,
         }
     }
 
     pub(super) fn reference(&self) -> String {
-        match self.product_key() {
-            Some(key) => key.to_string(),
-            None => format!("{}/{}", self.known.slug(), self.leaf.slug()),
-        }
+        format!("{}/{}", self.known.slug(), self.leaf.slug())
     }
 
-    /// Returns the product that this stands for.
-    pub(super) fn product_key(&self) -> Option<ProductKey> {
-        if !self.is_product {
-            return None;
-        }
-        Some(self.entry.product()?.key())
-    }
-
-    /// Whether this stands for one publisher's adoption.
     pub(super) fn is_adoption(&self) -> bool {
-        !self.is_product && self.entry.kind() == Some(Kind::Adoption)
+        self.entry.kind() == Some(Kind::Adoption)
     }
 
     /// Whether the publisher withdrew the entry with a recall.
@@ -245,33 +276,63 @@ impl QueryView {
     }
 
     /// Resolves `text` to a live entry or a product. A bare name means an own slug, or else the only
-    /// product with that name.
-    pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
+    /// product with that name, or else the only entry with that slug.
+    pub fn find(&self, text: &str) -> Result<Resolved<'_>, Failure> {
         if let Some(key) = ProductKey::from_address(text) {
             return self.product(&key);
         }
+        let failure = match self.find_entry(text) {
+            Ok(found) => return Ok(found.into()),
+            Err(failure) => failure,
+        };
+        if !matches!(failure.code(), ErrorCode::NotFound | ErrorCode::Usage) {
+            return Err(failure);
+        }
 
-        self.find_entry(text).or_else(|failure| {
-            let is_unknown = matches!(failure.code(), ErrorCode::NotFound | ErrorCode::Usage);
-            match self.products_named(text.trim_start_matches("product/"))[..] {
-                [key] if is_unknown => self.product(key),
-                ref keys if is_unknown && !keys.is_empty() => {
-                    let slugs: Vec<String> = keys
-                        .iter()
-                        .take(PRODUCTS_MAX)
-                        .map(ToString::to_string)
-                        .collect();
-                    let failure = naming_failure(
-                        text,
-                        NamingError::Ambiguous {
-                            slugs: slugs.clone(),
-                        },
-                    );
-                    Err(failure.with_suggestions(slugs))
-                }
-                _ => Err(failure),
+        match self.products_named(text.trim_start_matches("product/"))[..] {
+            [] => match self.only_entry_named(text) {
+                Some(reference) => Ok(self.find_entry(&reference)?.into()),
+                None => Err(failure),
+            },
+            [key] => self.product(key),
+            ref keys => {
+                let keys = keys.iter().take(PRODUCTS_MAX);
+                let slugs: Vec<String> = keys.map(ToString::to_string).collect();
+                let ambiguous = NamingError::Ambiguous {
+                    slugs: slugs.clone(),
+                };
+                Err(naming_failure(text, ambiguous).with_suggestions(slugs))
             }
-        })
+        }
+    }
+
+    /// Adds the publisher to a bare slug that only one other catalog has.
+    ///
+    /// Anybody can publish under any slug, so nothing that is signed may be named in this way.
+    pub(super) fn qualify(&self, text: &str) -> String {
+        self.only_entry_named(text)
+            .unwrap_or_else(|| text.to_owned())
+    }
+
+    fn only_entry_named(&self, text: &str) -> Option<String> {
+        let reference: Reference = text.parse().ok()?;
+        let own = self.reader.leaf(&self.membership.own, reference.slug());
+        if reference.publisher().is_some() || own.ok()?.is_some() {
+            return None;
+        }
+
+        let mut rows = self
+            .searched()
+            .filter_map(|(id, _)| self.derived.model.row(&(*id, reference.slug().clone())))
+            .filter(|row| row.has_listed_kind() && self.solutions().is_visible(row));
+        let first = rows.next()?;
+        // Copies of one description are one match.
+        let content = |row: &Row| row.mirror.as_ref()?.content;
+        if !rows.all(|other| content(other).is_some() && content(other) == content(first)) {
+            return None;
+        }
+        let known = self.derived.publisher(first.publisher())?;
+        Some(format!("{}/{text}", known.slug()))
     }
 
     /// Resolves the reference `text` to a live entry.

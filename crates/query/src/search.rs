@@ -1,171 +1,156 @@
-//! The `search` query: full-text search over our own and all members' catalogs.
+//! The `search` query: lists and searches of our own and all members' catalogs.
+//!
+//! `candidates` collects the solutions that have the words, or all of them for a list. `selection`
+//! applies the filters and counts the facets, and `order` ranks what remains. All three read the
+//! rows of the read model. Only the words are looked up in the index.
 
-use super::tasks::suggest_task;
-use kreisnetz_entries::task::{self, Task};
-use std::collections::{BTreeMap, BTreeSet};
+mod candidates;
+mod order;
+mod selection;
+mod share;
+
 use std::time::Instant;
 
-use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    ApiResponse, ApiResult, FacetValue, SearchData, SearchHit, SearchRequest, UntrustedText,
-};
-use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
+use kreisnetz_api::{ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest, UntrustedText};
+use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_search::limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_search::{Hit, PublisherKey, Query, original_spelling};
-
-use super::filters::{SIMILAR, invalid_value, parse_sort};
-use super::resolve::ResolvedEntry;
-use super::{Context, QueryView};
-use kreisnetz_replica::derived::{Adoption, AdoptionClass, KnownPublisher};
-use kreisnetz_replica::index::{IndexState, hidden};
+use kreisnetz_replica::derived::{KnownPublisher, Row};
+use kreisnetz_search::original_spelling;
 use kreisnetz_system::clock::moment_of;
+
+use self::order::{Order, Ranked, Ranker};
+use self::selection::Selector;
+use super::filters::{Filters, bounded};
+use super::index::WordMatches;
+use super::resolve::Resolved;
+use super::tasks::suggest_task;
+use super::{Context, QueryView};
 
 const DEFAULT_LIMIT: u64 = 20;
 
+/// Maximum number of related entries that have the task of a search, and of those that do not.
+const RELATED_MAX: usize = 5;
+
+/// How the hits of a search are described.
+#[derive(Clone, Copy, Default)]
+struct Style<'a> {
+    lang: Option<&'a str>,
+    words: Option<&'a WordMatches<'a>>,
+    /// Whether to show a publisher's own entry about a product instead of the product.
+    shows_own_words: bool,
+}
+
 impl QueryView {
-    /// Searches the index. An empty result is not an error.
+    /// Lists or searches the catalogs. An empty result is not an error.
     ///
     /// # Errors
     ///
     /// `usage` for an invalid value, `not_found` or `ambiguous` for a bad publisher name,
-    /// `store_damaged`.
+    /// `store_damaged`. With words also `node_busy` if the index is unreadable.
     pub fn search(&self, request: &SearchRequest) -> Result<ApiResponse<SearchData>, Failure> {
         let started = Instant::now();
         let filters = self.filters(request)?;
-        let query = self.index_query(request, filters.facets, filters.updated_since)?;
-        let found = self.search_index(&query)?;
+        let order = Order::parse(request.sort.as_deref())?;
+        let limit = bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?;
+        let offset = bounded("--offset", request.offset, OFFSET_MAX)?;
 
-        let items = self.hits(&found.hits, request)?;
-        let related = self.hits(&found.related, request)?;
-        let mut corrections: Vec<_> = found
-            .corrections
-            .iter()
-            .filter_map(|word| written_form(word, items.iter().chain(&related)))
-            .collect();
-        corrections.dedup();
+        let mut words = None;
+        let mut task = None;
+        if !request.q.trim().is_empty() {
+            words = Some(self.match_words(&request.q)?);
+            task = named_task(&request.q);
+        }
 
-        let is_first_page = query.offset == 0 && query.limit > 0;
-        let task = if has_words(request) && is_first_page {
-            named_task(&request.q)
-        } else {
-            None
+        let recalled = self.recalled_rows()?;
+        let selector = Selector::new(self, &filters, request.all, !request.without_facets);
+        let candidates = match &words {
+            Some(words) => self.matching(&words.results, task, &recalled),
+            None => self.listed(&recalled, |row| selector.may_count(row)),
         };
-        let lang = request.lang.as_deref().unwrap_or("en");
-        let is_silent = items.iter().any(|hit| hit.entry.silent_since.is_some());
+        let selection = selector.select(candidates);
+
+        let mut hits = Vec::new();
+        let mut related = Vec::new();
+        if limit > 0 {
+            let ranked = Ranker::new(self, order, task).rank(&selection.hits);
+            hits.extend(ranked.into_iter().skip(offset).take(limit));
+        }
+        let is_first_page = offset == 0 && limit > 0;
+        if is_first_page {
+            let ranker = Ranker::new(self, Order::Relevance, task);
+            related = best_related(ranker.rank(&selection.related));
+        }
+
+        let style = Style {
+            lang: request.lang.as_deref(),
+            words: words.as_ref(),
+            shows_own_words: !request.publisher.is_empty(),
+        };
+        let lang = style.lang.unwrap_or("en");
         let signed = || self.searched().filter_map(|(_, known)| known.last_signed());
-        let data = SearchData {
+        let mut data = SearchData {
             query: request.q.clone(),
-            words: found.words.into_iter().map(UntrustedText::from).collect(),
-            corrections,
-            filters: filters.echoed,
-            total: found.total,
-            hidden_expired: found.hidden_expired,
+            filters: filters.echoed.clone(),
+            total: selection.hits.len() as u64,
+            hidden_expired: selection.expired,
             catalogs: signed().count() as u64,
             oldest_catalog: signed().min().map(moment_of),
             newest_catalog: signed().max().map(moment_of),
-            took_ms: u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
-            facets: public_facets(found.facets),
-            task: task
-                .map(|task| self.task_page(task, self.own_county(), lang))
-                .transpose()?,
-            items,
-            related,
+            items: self.hits(&hits, request.offset + 1, style)?,
+            related: self.hits(&related, 1, style)?,
+            facets: selection.facets.clone(),
+            ..SearchData::default()
         };
+        if is_first_page && let Some(task) = task {
+            data.task = Some(self.task_page(task, self.own_county(), lang)?);
+        }
+        if let Some(words) = &words {
+            describe_words(&mut data, words);
+        }
+        data.took_ms = u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX);
 
+        let mut shown = data.items.iter();
+        let is_silent = shown.any(|hit| hit.entry.silent_since.is_some());
         let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
-        if self.index.state() != IndexState::Complete {
+        if words.is_some_and(|words| !words.is_complete) {
             response = response.warn("index_rebuilding", None);
         }
         Ok(response)
     }
 
-    /// Translates `request` and its validated filters into a query for the index.
-    fn index_query(
-        &self,
-        request: &SearchRequest,
-        mut facets: BTreeMap<String, Vec<String>>,
-        updated_since: Option<i64>,
-    ) -> Result<Query, Failure> {
-        let sort = parse_sort(request.sort.as_deref())?;
-        let limit = bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?;
-        let offset = bounded("--offset", request.offset, OFFSET_MAX)?;
-
-        // `node` and `vouch` entries are only found if their kind is requested.
-        facets.entry("kind".to_owned()).or_insert_with(listed_kinds);
-        let weights = match request.sort.as_deref() {
-            Some(SIMILAR) => self.similarity_scores(),
-            _ => Vec::new(),
-        };
-        let silent: BTreeSet<PublisherKey> = self
-            .searched()
-            .filter(|(_, known)| known.is_silent(self.now))
-            .map(|(id, _)| *id.as_bytes())
-            .collect();
-
-        Ok(Query {
-            text: request.q.clone(),
-            filters: facets,
-            updated_since,
-            allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
-            allied_publishers: self.publishers_of_one_county(),
-            excluded: Vec::new(),
-            solutions: self.derived.products.hits(),
-            sort,
-            weights,
-            limit,
-            offset,
-            still_used: self.still_used(&silent),
-            silent_publishers: silent,
-            hide_expired: !request.all,
-            without_facets: request.without_facets,
-            // An empty query lists all entries, so do not collapse hits.
-            collapse: has_words(request),
-            now: i64::try_from(self.now.as_seconds()).ok(),
-            lang: request.lang.clone(),
-        })
+    /// Counts the entries of the network. Every command that states their number uses this, so it
+    /// is the length of the list without filters.
+    pub fn listed_entries(&self) -> Result<u64, Failure> {
+        self.count_listed(|_| true)
     }
 
-    /// Groups the publishers that belong to the same county. Counties with a single publisher are
-    /// omitted.
-    fn publishers_of_one_county(&self) -> Vec<Vec<PublisherKey>> {
-        let mut voices: Vec<_> = self
-            .searched()
-            .map(|(id, known)| (known.voice(), id))
-            .collect();
-        voices.sort_unstable();
-        voices
-            .chunk_by(|one, other| one.0 == other.0)
-            .filter(|group| group.len() > 1)
-            .map(|group| group.iter().map(|(_, id)| *id.as_bytes()).collect())
-            .collect()
+    /// Counts those of the [listed entries](Self::listed_entries) that a wanted row describes.
+    pub(super) fn count_listed(&self, is_wanted: impl Fn(&Row) -> bool) -> Result<u64, Failure> {
+        let filters = Filters::default();
+        let recalled = self.recalled_rows()?;
+        let selector = Selector::new(self, &filters, false, false);
+        let candidates = self.listed(&recalled, |row| is_wanted(row) && selector.may_count(row));
+        Ok(selector.select(candidates).hits.len() as u64)
     }
 
-    /// Returns the entries of inactive publishers that active members still use.
-    fn still_used(&self, silent: &BTreeSet<PublisherKey>) -> Vec<(PublisherKey, String)> {
-        let today = self.today();
-        let confirms = |adoption: &Adoption| {
-            adoption.class(today) == AdoptionClass::Confirmed
-                && self.membership.is_member_or_own(&adoption.adopter)
-                && !silent.contains(adoption.adopter.as_bytes())
+    /// Describes the first `limit` solutions of `rows`, in the order of a list.
+    pub(super) fn best_of<'a>(
+        &'a self,
+        rows: impl Iterator<Item = &'a Row>,
+        limit: usize,
+        lang: &str,
+    ) -> Result<Vec<SearchHit>, Failure> {
+        let candidates = self.grouped(rows);
+        let mut ranked = Ranker::new(self, Order::Relevance, None).rank(&candidates);
+        ranked.truncate(limit);
+
+        let style = Style {
+            lang: Some(lang),
+            ..Style::default()
         };
-        let of_silent: BTreeSet<_> = self
-            .derived
-            .adoptions
-            .all()
-            .map(|(subject, _)| subject)
-            .filter(|subject| silent.contains(subject.0.as_bytes()))
-            .collect();
-        of_silent
-            .into_iter()
-            .filter(|subject| self.derived.products.lead(subject) == *subject)
-            .filter(|subject| {
-                let users = self.derived.users(subject, &self.membership);
-                users.iter().any(|(_, adoption)| confirms(adoption))
-            })
-            .map(|(publisher, slug)| (*publisher.as_bytes(), slug.to_string()))
-            .collect()
+        self.hits(&ranked, 1, style)
     }
 
     /// Returns the publishers whose catalogs are searched: all members and our own publisher.
@@ -176,58 +161,39 @@ impl QueryView {
             .filter(|(id, _)| self.membership.is_member_or_own(id))
     }
 
-    fn hits(&self, found: &[Hit], request: &SearchRequest) -> Result<Vec<SearchHit>, Failure> {
-        let lang = request.lang.as_deref();
-        let mut items = Vec::with_capacity(found.len());
-        for (rank, hit) in (request.offset + 1..).zip(found) {
-            let Some(mut entry) = self.live_hit(hit)? else {
+    fn hits(
+        &self,
+        ranked: &[Ranked<'_>],
+        first_rank: u64,
+        style: Style<'_>,
+    ) -> Result<Vec<SearchHit>, Failure> {
+        let mut hits = Vec::with_capacity(ranked.len());
+        for (rank, one) in (first_rank..).zip(ranked) {
+            let found = if style.shows_own_words {
+                self.live_entry(&one.row.subject)?.map(Resolved::from)
+            } else {
+                self.shown_for(&one.solution, one.row)?
+            };
+            // The entry may have been withdrawn since the snapshot was taken.
+            let Some(found) = found else {
                 continue;
             };
-            // A search within one catalog lists that county's own statements.
-            if request.publisher.is_empty() {
-                entry = self.as_solution(entry);
-            }
 
             // A product's snippet would not say whose text it is.
-            let has_snippet = !hit.snippet.text.is_empty() && !entry.is_product;
-            let snippet = has_snippet.then_some(&hit.snippet);
-            items.push(SearchHit {
-                usage: self.usage(&entry, lang.unwrap_or("en"))?,
-                entry: self.item(&entry, lang),
+            let snippet = match (style.words, &found) {
+                (Some(words), Resolved::Entry(_)) => words.snippet(one.row, style.lang)?,
+                _ => None,
+            };
+            hits.push(SearchHit {
+                usage: self.usage(&found, style.lang.unwrap_or("en"))?,
+                entry: self.summary(&found, style.lang),
                 rank,
-                score: hit.score,
-                snippet: snippet.map(|snippet| snippet.text.as_str().into()),
-                marks: snippet
-                    .map(|snippet| snippet.matches.clone())
-                    .unwrap_or_default(),
+                score: one.score(),
+                snippet: snippet.as_ref().map(|snippet| snippet.text.as_str().into()),
+                marks: snippet.map(|snippet| snippet.matches).unwrap_or_default(),
             });
         }
-        Ok(items)
-    }
-
-    /// Returns the entry of `hit`, unless it or the entry in which the words were found is gone. The
-    /// index may still contain an entry that was just withdrawn.
-    fn live_hit(&self, hit: &Hit) -> Result<Option<ResolvedEntry<'_>>, Failure> {
-        let Some(entry) = self.indexed_entry(hit.publisher, &hit.slug)? else {
-            return Ok(None);
-        };
-        if let Some((publisher, slug)) = &hit.found_in
-            && self.indexed_entry(*publisher, slug)?.is_none()
-        {
-            return Ok(None);
-        }
-        Ok(Some(entry))
-    }
-
-    fn indexed_entry(
-        &self,
-        publisher: PublisherKey,
-        slug: &str,
-    ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
-        let Ok(slug) = slug.parse() else {
-            return Ok(None);
-        };
-        self.live_entry(&(PublisherId::from_bytes(publisher), slug))
+        Ok(hits)
     }
 }
 
@@ -237,15 +203,29 @@ impl crate::Query for SearchRequest {
     }
 }
 
-fn has_words(request: &SearchRequest) -> bool {
-    !request.q.trim().is_empty()
+/// Selects the related entries to show. Those of the task have their own limit, because the task is
+/// only a guess.
+fn best_related(ranked: Vec<Ranked<'_>>) -> Vec<Ranked<'_>> {
+    let (mut related, others): (Vec<_>, Vec<_>) = ranked.into_iter().partition(Ranked::has_task);
+    related.truncate(RELATED_MAX);
+    related.extend(others.into_iter().take(RELATED_MAX));
+    related
 }
 
-/// Returns the kinds that are searched if the request names none.
-fn listed_kinds() -> Vec<String> {
-    let listed = schema::names(|schema| schema.listing != Listing::Hidden);
-    let kinds = listed.into_iter().chain([OTHER_KINDS]);
-    kinds.map(str::to_owned).collect()
+/// Adds to `data` how the words were understood.
+fn describe_words(data: &mut SearchData, words: &WordMatches<'_>) {
+    let results = &words.results;
+    data.words = results
+        .words
+        .iter()
+        .map(|word| word.as_str().into())
+        .collect();
+    data.corrections = results
+        .corrections
+        .iter()
+        .filter_map(|word| written_form(word, data.items.iter().chain(&data.related)))
+        .collect();
+    data.corrections.dedup();
 }
 
 /// Returns a normalised word as one of `hits` writes it. So only words of live entries are shown.
@@ -267,31 +247,4 @@ fn written_form<'a>(
 /// Returns the task that the words of a search name.
 fn named_task(words: &str) -> Option<&'static Task> {
     task::by_label(words).or_else(|| suggest_task(words))
-}
-
-/// Drops the internal facets that exist only for filtering.
-fn public_facets(
-    facets: BTreeMap<String, Vec<(String, u64)>>,
-) -> BTreeMap<String, Vec<FacetValue>> {
-    let facets = facets
-        .into_iter()
-        .filter(|(name, _)| !hidden::contains(name));
-    facets
-        .map(|(name, values)| {
-            (
-                name,
-                values
-                    .into_iter()
-                    .map(|(value, count)| FacetValue { value, count })
-                    .collect(),
-            )
-        })
-        .collect()
-}
-
-fn bounded(flag: &str, number: u64, limit: usize) -> Result<usize, Failure> {
-    let valid = usize::try_from(number)
-        .ok()
-        .filter(|number| *number <= limit);
-    valid.ok_or_else(|| invalid_value(flag, &number.to_string(), &format!("0..{limit}")))
 }

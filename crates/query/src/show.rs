@@ -8,10 +8,11 @@ use kreisnetz_api::{
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
+use serde_json::Map;
 
 use super::QueryView;
 use super::item::best_text;
-use super::resolve::ResolvedEntry;
+use super::resolve::{Resolved, ResolvedEntry};
 use super::similar::relative_size;
 use crate::{Context, Query};
 use kreisnetz_replica::derived::KnownPublisher;
@@ -25,9 +26,9 @@ impl QueryView {
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
         let found = self.find(&request.reference)?;
         let response = self.respond(self.show_data(&found, request)?);
-        if found.is_product {
+        let Resolved::Entry(found) = found else {
             return Ok(response);
-        }
+        };
 
         let is_silent = response.data.entry.silent_since.is_some();
         let mut response = self.warn_if_out_of_touch(response, is_silent);
@@ -42,63 +43,80 @@ impl QueryView {
         Ok(response)
     }
 
-    fn show_data(
-        &self,
-        found: &ResolvedEntry<'_>,
-        request: &ShowRequest,
-    ) -> Result<ShowData, Failure> {
-        let entry = self.item(found, request.lang.as_deref());
+    fn show_data(&self, found: &Resolved<'_>, request: &ShowRequest) -> Result<ShowData, Failure> {
+        let entry = self.summary(found, request.lang.as_deref());
         let lang = entry.lang.clone();
-        let subject = found.subject();
         let usage = self.usage(found, &lang)?;
-
-        let mut users = Vec::new();
-        let mut reports_list = Vec::new();
-        if !found.is_adoption() {
-            users = self.describe_users(&subject, &lang)?;
-            reports_list = self.reports(&subject, &lang)?;
-        }
-        let (ended_list, adopters_list) = users
-            .into_iter()
-            .partition(|user| user.stage == Stage::Ended);
-
-        // What one publisher says about a product appears only under that publisher's name.
-        let own_words = (!found.is_product).then_some(found);
-        let statements = if found.is_product {
-            self.statements(&subject, &lang).collect::<Result<_, _>>()?
-        } else {
-            Vec::new()
-        };
-
         let mut data = ShowData {
-            description: own_words.and_then(|found| best_text(found.entry.description(), &lang)),
-            body: own_words
-                .and_then(|found| Some(self.body(found.entry.body()?)))
-                .unwrap_or_default(),
+            entry,
+            description: None,
+            body: Map::new(),
             contact: usage.contact,
-            links: own_words
-                .map(|found| links(found, &lang))
-                .unwrap_or_default(),
+            links: Vec::new(),
             // The manifest is fetched separately. Without the manifest, only the file count and
             // total size are known.
             files: Vec::new(),
-            copies: own_words.and_then(|found| self.copies(found)),
-            adopters_list,
-            ended_list,
+            copies: None,
+            adopters_list: Vec::new(),
+            ended_list: Vec::new(),
             costs: usage.costs,
-            statements,
-            same_vendor: self.same_vendor(found, &lang)?,
+            statements: Vec::new(),
+            same_vendor: Vec::new(),
             tasks_list: self.task_infos(found, &lang)?,
-            related_list: self.related(found, &lang)?,
-            reports_list,
+            related_list: Vec::new(),
+            reports_list: Vec::new(),
             similar_list: Vec::new(),
             size: None,
-            recalls: self.recalls(found, request.lang.as_deref().unwrap_or(&lang))?,
+            recalls: Vec::new(),
             diff: None,
-            versions: versions(found),
-            signed: signing_head(found),
-            entry,
+            versions: Vec::new(),
+            signed: None,
         };
+
+        if let Some(solution) = self.solution_of(found) {
+            let users = self.describe_users(&solution, &lang)?.into_iter();
+            (data.ended_list, data.adopters_list) =
+                users.partition(|user| user.stage == Stage::Ended);
+            data.reports_list = self.reports(&solution, &lang)?;
+            data.related_list = self.related(&solution, &lang)?;
+        }
+
+        match found {
+            Resolved::Entry(found) => self.add_own_words(&mut data, found, request)?,
+            Resolved::Product(_) if request.diff => {
+                return Err(Failure::new(ErrorCode::NotFound)
+                    .detail("adoption")
+                    .with("ref", found.reference()));
+            }
+            // What one publisher says about a product appears only under that publisher's name.
+            Resolved::Product(product) => {
+                data.statements = self.statements(product, &lang).collect::<Result<_, _>>()?;
+                data.same_vendor = self.same_vendor(product, &lang)?;
+            }
+        }
+        Ok(data)
+    }
+
+    /// Adds what the entry itself says, and who has signed it.
+    fn add_own_words(
+        &self,
+        data: &mut ShowData,
+        found: &ResolvedEntry<'_>,
+        request: &ShowRequest,
+    ) -> Result<(), Failure> {
+        let lang = &data.entry.lang;
+        data.description = best_text(found.entry.description(), lang);
+        data.body = found
+            .entry
+            .body()
+            .map(|body| self.body(body))
+            .unwrap_or_default();
+        data.links = links(found, lang);
+        data.copies = self.copies(found);
+        data.recalls = self.recalls(found, request.lang.as_deref().unwrap_or(lang))?;
+        data.versions = versions(found);
+        data.signed = Some(signing_head(found));
+
         if found.entry.kind() == Some(Kind::County) {
             data.similar_list = self.similar(found.known);
             data.size = self.size_compared_to_own(found.known);
@@ -106,7 +124,7 @@ impl QueryView {
         if request.diff {
             data.diff = Some(self.difference(found)?);
         }
-        Ok(data)
+        Ok(())
     }
 
     /// Compares the size of another county with ours.
@@ -136,7 +154,7 @@ impl QueryView {
         }
 
         let publisher = found.known.identity.publisher();
-        let named = self.subject(reference)?;
+        let named = self.subject(&self.qualify(reference))?;
         if named.0 != publisher && self.membership.is_member_or_own(&named.0) {
             response = response.warn("continued", Some(self.qualified_name(&named.0, &named.1)));
         }

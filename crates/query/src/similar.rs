@@ -1,24 +1,21 @@
 //! Finds similar counties and their adoptions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CountySize, DistanceComponents, SimilarCounty};
 use kreisnetz_entries::county::County;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
-use kreisnetz_identity::{PublisherId, Voice};
-use kreisnetz_search::PublisherKey;
+use kreisnetz_identity::PublisherId;
 
 use super::QueryView;
-use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Subject};
+use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
 
 /// Maximum number of similar counties shown on a profile.
 const SIMILAR_MAX: usize = 5;
 /// Number of counties whose solutions come first in the order `similar`.
 const SCORED_MAX: usize = 20;
-/// The index takes scores as integers, in millionths.
-const SCORE_SCALE: f64 = 1e6;
 
 impl QueryView {
     /// Returns the population that a publisher states, or else that of the official list.
@@ -67,8 +64,7 @@ impl QueryView {
     ) -> SimilarCounty {
         let mut adopted: Vec<String> = self
             .derived
-            .adoptions
-            .by_adopter(known.identity.publisher())
+            .adoptions_by(known.identity.publisher())
             .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
             .map(|(subject, _)| self.solution_name(subject))
             .collect();
@@ -87,61 +83,16 @@ impl QueryView {
         }
     }
 
-    /// Scores the solutions that we and the most similar counties have confirmed, by the sum of
-    /// their similarity to us, in millionths. A reader has no scores.
-    pub(super) fn similarity_scores(&self) -> Vec<(PublisherKey, String, u32)> {
+    /// Returns the weight of each of the counties most similar to ours. Our own weight is 1. A reader
+    /// has none.
+    pub(super) fn similarity_weights(&self) -> BTreeMap<PublisherId, f64> {
         let Ok(own) = self.own() else {
-            return Vec::new();
+            return BTreeMap::new();
         };
-        let weights = self.similarity_weights(own);
-        let subjects: BTreeSet<&Subject> = weights
-            .keys()
-            .flat_map(|id| self.derived.adoptions.by_adopter(*id))
-            .map(|(subject, _)| subject)
-            .collect();
-
-        let mut users: BTreeMap<&Subject, BTreeMap<Voice, f64>> = BTreeMap::new();
-        for subject in subjects {
-            let confirmed = self.weighted_users(subject, &weights);
-            // A filter can exclude the lead, and leave a mirror of its product.
-            if !self.derived.is_product_use(subject) {
-                let of_subject = users.entry(subject).or_default();
-                of_subject.extend(confirmed.iter().copied());
-            }
-            let lead = self.derived.products.lead(subject);
-            users.entry(lead).or_default().extend(confirmed);
-        }
-
-        let scores = users.into_iter().map(|((publisher, slug), users)| {
-            let sum: f64 = users.values().sum();
-            let score = (sum * SCORE_SCALE) as u32;
-            (*publisher.as_bytes(), slug.to_string(), score)
-        });
-        scores.filter(|(.., score)| *score > 0).collect()
-    }
-
-    /// Returns the weight of each of the counties most similar to `own`. Our own weight is 1.
-    fn similarity_weights(&self, own: &KnownPublisher) -> BTreeMap<PublisherId, f64> {
         let closest = self.rank_by_similarity(own).into_iter().take(SCORED_MAX);
         closest
             .map(|(known, distance)| (known.identity.publisher(), distance.weight()))
             .chain([(self.membership.own, 1.0)])
-            .collect()
-    }
-
-    /// Returns the counties in `weights` that have confirmed `subject`, each with its weight.
-    fn weighted_users(
-        &self,
-        subject: &Subject,
-        weights: &BTreeMap<PublisherId, f64>,
-    ) -> Vec<(Voice, f64)> {
-        self.derived
-            .direct_adoptions(subject, &self.membership, self.today())
-            .into_iter()
-            .filter(|(_, _, class)| *class == AdoptionClass::Confirmed)
-            .filter_map(|(known, adoption, _)| {
-                Some((known.voice(), *weights.get(&adoption.adopter)?))
-            })
             .collect()
     }
 }

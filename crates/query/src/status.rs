@@ -129,7 +129,8 @@ impl QueryView {
         Ok(CatalogStatus {
             epoch: known.epoch().unwrap_or(FIRST_EPOCH),
             seq: head.map_or(0, |head| head.seq),
-            entries: leaves.iter().filter(|leaf| leaf.entry().is_some()).count() as u64,
+            entries: self.count_listed(|row| *row.publisher() == self.membership.own)?,
+            records: leaves.iter().filter(|leaf| leaf.entry().is_some()).count() as u64,
             issued: head.map(|head| moment_of(head.issued)),
             held_by: node.and_then(|node| node.held_by),
         })
@@ -140,8 +141,8 @@ impl QueryView {
         let reconciled = node.and_then(|node| node.network.reconciled_at);
         Ok(Replica {
             publishers: figures.catalogs,
-            entries: figures.entries,
-            technical: figures.entries.saturating_sub(self.listed_entries()?),
+            entries: self.listed_entries()?,
+            records: figures.entries,
             bytes: figures.entry_bytes,
             reconciled_at: match node {
                 Some(_) => reconciled.map(moment_of),

@@ -17,13 +17,15 @@ use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::{Home, HomeLock, charter_file};
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY, PrivateVersions, derive};
-use kreisnetz_replica::index::{IndexView, index_in_memory, load_synonyms, watermark};
+use kreisnetz_replica::index::{
+    IndexContext, IndexView, index_in_memory, index_on_disk, load_synonyms, watermark,
+};
 use kreisnetz_replica::storage::compute_membership;
-use kreisnetz_system::clock::{day_of, moment_of};
+use kreisnetz_system::clock::moment_of;
 
 /// Opens the store of a stopped node for reading, repairing it after a crash.
 ///
-/// The search index is opened on first use, or rebuilt in memory if it is outdated.
+/// The search index is opened on first use, and updated if it is outdated.
 ///
 /// # Errors
 ///
@@ -57,7 +59,6 @@ pub fn open_stopped(
         reader.clone(),
         Arc::clone(&derived),
         Arc::clone(&membership),
-        now,
     );
     // The age of the store's file says nothing, because a failed sync also writes to it.
     let own = membership.own;
@@ -78,13 +79,12 @@ pub fn open_stopped(
     })
 }
 
-/// Returns an index that is opened on first use, or built in memory if the stored one is outdated.
+/// Returns an index that is opened, and if necessary updated, on first use.
 fn index_on_demand(
     home: Home,
     reader: StoreReader,
     derived: Arc<Derived>,
     membership: Arc<MembershipView>,
-    now: Timestamp,
 ) -> IndexView {
     IndexView::on_demand(move || {
         if let Some(searcher) = open_current_index(&home.index(), &derived) {
@@ -93,13 +93,20 @@ fn index_on_demand(
         let abort_if_starting = || {
             HomeLock::require_no_writer(&home).map_err(|_| Failure::new(ErrorCode::NodeStarting))
         };
-        let searcher = index_in_memory(
-            &reader,
-            &derived,
-            &membership,
-            day_of(now),
-            abort_if_starting,
-        )?;
+        let context = IndexContext {
+            reader: &reader,
+            derived: &derived,
+            membership: &membership,
+        };
+
+        // The open store keeps a node away from the index, and this lock keeps other commands away.
+        if let Ok(Some(_lock)) = HomeLock::try_acquire_for_command(&home)
+            && let Ok(searcher) = index_on_disk(&home.index(), &context, abort_if_starting)
+        {
+            return Ok(searcher);
+        }
+        // The home may be read-only, or its disk full.
+        let searcher = index_in_memory(&context, abort_if_starting)?;
         Ok(searcher.with_synonyms(load_synonyms(&home.index())))
     })
 }

@@ -1,25 +1,25 @@
 //! The `task` and `tasks` queries: what counties use for a task, and what similar counties have.
 
 use std::cmp::Reverse;
-use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, SearchHit, SearchRequest, TaskCount, TaskData, TaskGroup, TaskGroupKind,
-    TaskRequest, TaskSolution, TasksData, TasksRequest, UntrustedText,
+    Adopter, ApiResult, SearchHit, TaskCount, TaskData, TaskGroup, TaskGroupKind, TaskRequest,
+    TaskSolution, TasksData, TasksRequest, UntrustedText,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::{Ags, PublisherId};
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, links};
+use kreisnetz_entries::vocabulary::{Stage, State};
+use kreisnetz_identity::{Ags, Voice};
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, SolutionId, Use};
 
 use super::fair_share::Shares;
-use super::index::search_failure;
+use super::resolve::Resolved;
 use super::similar::profile;
+use super::tasks::{is_in_use, is_own_work, is_plan};
 use crate::{Context, Query, QueryView};
 
 /// Maximum number of solutions in use on the page of a task.
@@ -40,22 +40,90 @@ const PEERS_MAX: usize = 10;
 /// Number of closest counties that are compared if none is similar.
 const CLOSEST_MAX: usize = 3;
 
-type User<'a> = (&'a KnownPublisher, &'a Adoption);
-
 /// The counties that list something for a task, by the id of the task.
 type CountiesByTask = BTreeMap<&'static str, Vec<Ags>>;
 
 /// A solution that is in use for a task.
 struct UsedSolution<'a> {
-    lead: &'a Subject,
-    /// Those who use it for this task. Never empty.
-    users: Vec<User<'a>>,
+    solution: Solution<'a>,
+    /// Those who use it for this task.
+    users: Vec<Use<'a>>,
+    /// The users from other counties that named no task at all. They do not affect the order.
+    without_task: Vec<Use<'a>>,
+    /// The county that lists the solution under this task, or the first of them.
+    listed_by: Voice,
     /// The number of users for any task.
     all_users: usize,
     /// The number of counties among `users`.
     counties: usize,
     /// The number of `users` that are similar to the compared county.
     similar: usize,
+}
+
+impl<'a> UsedSolution<'a> {
+    /// Returns `None` if nobody uses `solution` for `task` or without a task.
+    fn new(
+        solution: Solution<'a>,
+        listed_by: Voice,
+        task: &Task,
+        county: Option<&'static County>,
+    ) -> Option<Self> {
+        let mut uses = solution.uses();
+        uses.retain(|one| one.stage().is_in_use());
+
+        // A county's work is for what its maker says. A product has no such authority.
+        let is_made_for_task = solution
+            .descriptions()
+            .any(|row| row.product.is_none() && row.has_task(task));
+        let (for_task, mut others): (Vec<Use<'_>>, Vec<_>) = uses.iter().partition(|one| {
+            one.row.has_task(task) || (one.row.tasks.is_empty() && is_made_for_task)
+        });
+        let users = Use::one_per_publisher(&for_task);
+        let voices: BTreeSet<_> = users.iter().map(|one| one.known.voice()).collect();
+        others.retain(|one| one.row.tasks.is_empty() && !voices.contains(&one.known.voice()));
+        if users.is_empty() && others.is_empty() {
+            return None;
+        }
+
+        let similar = users
+            .iter()
+            .filter_map(|one| distance(county, one.known))
+            .filter(Distance::is_similar)
+            .count();
+        Some(Self {
+            solution,
+            listed_by: users.first().map_or(listed_by, |one| one.known.voice()),
+            users,
+            without_task: Use::one_per_publisher(&others),
+            all_users: Use::one_per_publisher(&uses).len(),
+            counties: voices.len(),
+            similar,
+        })
+    }
+}
+
+/// The groups in the order of the page.
+const GROUPS: [TaskGroupKind; 7] = [
+    TaskGroupKind::Reusable,
+    TaskGroupKind::Services,
+    TaskGroupKind::Mirrors,
+    TaskGroupKind::Reports,
+    TaskGroupKind::Offers,
+    TaskGroupKind::Plans,
+    TaskGroupKind::Requests,
+];
+
+fn group_of(row: &Row) -> Option<TaskGroupKind> {
+    match row.kind? {
+        Kind::Asset if is_plan(row) => Some(TaskGroupKind::Plans),
+        Kind::Asset if row.mirror.is_some() => Some(TaskGroupKind::Mirrors),
+        Kind::Asset => Some(TaskGroupKind::Reusable),
+        Kind::Service => Some(TaskGroupKind::Services),
+        Kind::Report => Some(TaskGroupKind::Reports),
+        Kind::Offer => Some(TaskGroupKind::Offers),
+        Kind::Request if row.state == Some(State::Open) => Some(TaskGroupKind::Requests),
+        _ => None,
+    }
 }
 
 /// A county that another one is compared with.
@@ -119,231 +187,159 @@ impl QueryView {
         county: Option<&'static County>,
         lang: &str,
     ) -> Result<TaskData, Failure> {
-        let mut data = self.task_in_use(task, county, lang)?;
-        for (what, mut items) in self.task_groups(task, &data.used, lang)? {
-            if items.is_empty() {
-                continue;
-            }
+        let (mut data, used) = self.solutions_in_use(task, county, lang)?;
+        for what in GROUPS {
             // In a new network, the directories are the only answer.
             let max = if what == TaskGroupKind::Mirrors && data.used.is_empty() {
                 SOLUTIONS_MAX
             } else {
                 GROUP_MAX
             };
+
+            let solutions = self.solutions();
+            let rows = solutions.rows_with(&Key::Task(task.id())).filter(|row| {
+                group_of(row) == Some(what)
+                    && row.expires.is_none_or(|last| last >= self.today())
+                    && !used.contains(&solutions.of_row(row).id)
+            });
+            let mut items = self.best_of(rows, max + 1, lang)?;
+            if what == TaskGroupKind::Plans {
+                items.extend(self.interested(task, lang)?);
+            }
+
             let has_more = items.len() > max;
             items.truncate(max);
-            data.groups.push(TaskGroup {
-                what,
-                items,
-                has_more,
-            });
+            if !items.is_empty() {
+                data.groups.push(TaskGroup {
+                    what,
+                    items,
+                    has_more,
+                });
+            }
         }
         Ok(data)
     }
 
-    /// Returns what there is for `task` besides the `used` solutions, in the order of the page.
-    fn task_groups(
-        &self,
-        task: &Task,
-        used: &[TaskSolution],
-        lang: &str,
-    ) -> Result<Vec<(TaskGroupKind, Vec<SearchHit>)>, Failure> {
-        let mut plans = self.search_by_task(task, Kind::Asset, Some("type=strategy"), lang)?;
-        plans.extend(self.interested(task, lang)?);
-
-        // An entry appears only in the first group that claims it.
-        let mut listed = BTreeSet::new();
-        listed.extend(used.iter().map(|solution| solution.entry.reference.clone()));
-        listed.extend(plans.iter().map(|hit| hit.entry.reference.clone()));
-        let mut claim_unlisted = |kind: Kind| -> Result<Vec<SearchHit>, Failure> {
-            let mut hits = self.search_by_task(task, kind, None, lang)?;
-            hits.retain(|hit| listed.insert(hit.entry.reference.clone()));
-            Ok(hits)
-        };
-        let assets = claim_unlisted(Kind::Asset)?;
-        let services = claim_unlisted(Kind::Service)?;
-        let reports = claim_unlisted(Kind::Report)?;
-        let offers = claim_unlisted(Kind::Offer)?;
-        let requests = self.search_by_task(task, Kind::Request, Some("state=open"), lang)?;
-
-        let (mirrors, reusable): (Vec<_>, Vec<_>) = assets
-            .into_iter()
-            .partition(|hit| hit.entry.mirror.is_some());
-        Ok(vec![
-            (TaskGroupKind::Reusable, reusable),
-            (TaskGroupKind::Services, services),
-            (TaskGroupKind::Mirrors, mirrors),
-            (TaskGroupKind::Reports, reports),
-            (TaskGroupKind::Offers, offers),
-            (TaskGroupKind::Plans, plans),
-            (TaskGroupKind::Requests, requests),
-        ])
-    }
-
-    /// Searches the entries of one kind for `task`. `filter` has the form `FACET=VALUE`.
-    fn search_by_task(
-        &self,
-        task: &Task,
-        kind: Kind,
-        filter: Option<&str>,
-        lang: &str,
-    ) -> Result<Vec<SearchHit>, Failure> {
-        let mut facet = vec![format!("task={}", task.id())];
-        facet.extend(filter.map(str::to_owned));
-        let request = SearchRequest {
-            kind: vec![kind.to_string()],
-            facet,
-            limit: Some((SOLUTIONS_MAX + 2 * GROUP_MAX) as u64),
-            without_facets: true,
-            lang: Some(lang.to_owned()),
-            ..SearchRequest::default()
-        };
-        Ok(self.search(&request)?.data.items)
-    }
-
-    /// Returns the page of a task with only the solutions in use.
-    pub(super) fn task_in_use(
+    /// Returns the page of a task with only the solutions in use, and the ids of those.
+    fn solutions_in_use(
         &self,
         task: &Task,
         county: Option<&'static County>,
         lang: &str,
-    ) -> Result<TaskData, Failure> {
-        let keys = [Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id()));
-        let mut offered = self.linked(keys)?;
-        offered.extend(self.linked([links::mirror_key(task.id())])?);
-
-        let mut ranked = self.used_solutions(task, &offered, county);
-        ranked.sort_by_key(|solution| Reverse((solution.similar, solution.counties)));
+    ) -> Result<(TaskData, BTreeSet<SolutionId<'_>>), Failure> {
+        let mut ranked = self.used_solutions(task, county);
+        ranked.sort_by_key(|used| Reverse((used.similar, used.counties)));
         let total = ranked.len();
 
         let mut lone = Shares::new(LONE_MAX);
-        let mut used = Vec::new();
-        for solution in ranked {
-            if used.len() == SOLUTIONS_MAX {
+        let mut ids = BTreeSet::new();
+        let mut shown = Vec::new();
+        for used in ranked {
+            if shown.len() == SOLUTIONS_MAX {
                 break;
             }
-            let (first_user, _) = solution.users[0];
-            if solution.counties == 1 && !lone.take(first_user.voice()) {
+            if used.counties <= 1 && !lone.take(used.listed_by) {
                 continue;
             }
-            used.extend(self.task_solution(solution, county, lang)?);
+            ids.insert(used.solution.id.clone());
+            shown.extend(self.task_solution(used, county, lang)?);
         }
 
-        Ok(TaskData {
+        let data = TaskData {
             id: task.id().to_owned(),
             county: county.map(|county| county.full_name().into()),
-            more_used: (total - used.len()) as u64,
-            used,
+            more_used: (total - shown.len()) as u64,
+            used: shown,
             groups: Vec::new(),
-        })
+        };
+        Ok((data, ids))
     }
 
-    /// Returns the solutions in use for `task`. `offered` are those whose own entry names the task.
-    fn used_solutions<'a>(
-        &'a self,
+    /// Returns the solutions that somebody has given `task`, and that somebody uses.
+    fn used_solutions(
+        &self,
         task: &Task,
-        offered: &'a BTreeSet<Subject>,
         county: Option<&'static County>,
-    ) -> Vec<UsedSolution<'a>> {
-        let products = &self.derived.products;
-        let offered_leads: BTreeSet<&Subject> = offered
-            .iter()
-            .map(|subject| products.lead(subject))
-            .collect();
-        let mut leads: BTreeSet<&Subject> = self
-            .adoptions_for(task)
-            .map(|(subject, _)| products.lead(subject))
-            .collect();
-        leads.extend(&offered_leads);
-
-        let mut solutions = Vec::new();
-        for lead in leads {
-            let mut users = self.derived.users(lead, &self.membership);
-            users.retain(|(_, adoption)| adoption.stage.is_in_use());
-            let all_users = users.len();
-            // A user that names no task has the solution for what its own entry says.
-            users.retain(|(_, adoption)| match adoption.tasks().next() {
-                Some(_) => adoption.tasks().any(|named| named.id() == task.id()),
-                None => offered_leads.contains(lead),
-            });
-            if users.is_empty() {
-                continue;
+    ) -> Vec<UsedSolution<'_>> {
+        let solutions = self.solutions();
+        let mut listed = BTreeMap::new();
+        for row in solutions.rows_with(&Key::Task(task.id())) {
+            let is_offered = matches!(row.kind, Some(Kind::Asset | Kind::Service))
+                && row.state != Some(State::Discontinued)
+                && !row.is_delisted();
+            if (is_offered || row.adoption.is_some())
+                && let Some(known) = self.derived.publisher(row.publisher())
+            {
+                let solution = solutions.subject_of(row);
+                let id = solution.id.clone();
+                listed.entry(id).or_insert((solution, known.voice()));
             }
-
-            let voices: BTreeSet<_> = users.iter().map(|(known, _)| known.voice()).collect();
-            let similar = users
-                .iter()
-                .filter_map(|(known, _)| distance(county, known))
-                .filter(Distance::is_similar)
-                .count();
-            solutions.push(UsedSolution {
-                lead,
-                users,
-                all_users,
-                counties: voices.len(),
-                similar,
-            });
         }
-        solutions
+
+        let listed = listed.into_values();
+        listed
+            .filter(|(solution, _)| solution.descriptions().next().is_some())
+            .filter_map(|(solution, voice)| UsedSolution::new(solution, voice, task, county))
+            .collect()
     }
 
-    /// Returns the members' adoptions that name `task`, each with what it adopts.
-    fn adoptions_for(&self, task: &Task) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        self.derived.adoptions.all().filter(move |(_, adoption)| {
-            adoption.tasks().any(|named| named.id() == task.id())
-                && self.membership.is_member_or_own(&adoption.adopter)
-        })
-    }
-
-    /// Describes `solution` with those of its users that are most like `county`.
+    /// Describes `used` with those of its users that are most like `county`.
     fn task_solution(
         &self,
-        solution: UsedSolution<'_>,
+        used: UsedSolution<'_>,
         county: Option<&'static County>,
         lang: &str,
     ) -> Result<Option<TaskSolution>, Failure> {
-        let Some(found) = self.valid_entry(solution.lead)? else {
+        let Some(found) = self.shown_as(&used.solution)? else {
             return Ok(None);
         };
-        let found = self.as_solution(found);
+        let users = self.closest_users(used.users, county, lang)?;
+        let without_task = self.closest_users(used.without_task, county, lang)?;
+        Ok(Some(TaskSolution {
+            entry: self.summary(&found, Some(lang)),
+            costs: self.cost_summary(&found, county, lang),
+            more_users: (used.all_users - users.len() - without_task.len()) as u64,
+            users,
+            without_task,
+        }))
+    }
 
-        let mut users = solution.users;
-        users.sort_by(|(a, _), (b, _)| remoteness(county, a).total_cmp(&remoteness(county, b)));
+    fn closest_users(
+        &self,
+        mut users: Vec<Use<'_>>,
+        county: Option<&'static County>,
+        lang: &str,
+    ) -> Result<Vec<Adopter>, Failure> {
+        users.sort_by(|a, b| remoteness(county, a.known).total_cmp(&remoteness(county, b.known)));
         let mut described = Vec::new();
-        for (known, adoption) in users.into_iter().take(USERS_MAX) {
-            if let Some(mut adopter) = self.adopter(solution.lead, known, adoption, lang)? {
+        for one in users.into_iter().take(USERS_MAX) {
+            if let Some(mut adopter) = self.adopter(one, lang)? {
                 // The compared county need not be ours.
-                adopter.distance = distance_if_similar(county, known);
+                adopter.distance = distance_if_similar(county, one.known);
                 described.push(adopter);
             }
         }
-
-        Ok(Some(TaskSolution {
-            entry: self.item(&found, Some(lang)),
-            costs: self.cost_summary(&found, county, lang),
-            more_users: (solution.all_users - described.len()) as u64,
-            users: described,
-        }))
+        Ok(described)
     }
 
     /// Returns one adoption for each county that is interested in a solution for `task`.
     fn interested(&self, task: &Task, lang: &str) -> Result<Vec<SearchHit>, Failure> {
-        let (mut shares, mut items) = (Shares::new(1), Vec::new());
-        for (_, adoption) in self
-            .adoptions_for(task)
-            .filter(|(_, it)| it.stage == Stage::Interest)
-        {
-            if items.len() <= GROUP_MAX
-                && self
-                    .derived
-                    .publisher(&adoption.adopter)
-                    .is_some_and(|it| shares.take(it.voice()))
-                && let Some(found) = self.valid_entry(&(adoption.adopter, adoption.slug.clone()))?
+        let mut shares = Shares::new(1);
+        let mut items = Vec::new();
+        for row in self.solutions().rows_with(&Key::Task(task.id())) {
+            if items.len() > GROUP_MAX {
+                break;
+            }
+            if let Some(adoption) = &row.adoption
+                && adoption.stage == Stage::Interest
+                && let Some(known) = self.derived.publisher(row.publisher())
+                && shares.take(known.voice())
+                && let Some(found) = self.valid_entry(&row.subject)?
             {
-                let (entry, usage) = (self.item(&found, Some(lang)), self.usage(&found, lang)?);
+                let found = Resolved::from(found);
                 items.push(SearchHit {
-                    entry,
-                    usage,
+                    entry: self.summary(&found, Some(lang)),
+                    usage: self.usage(&found, lang)?,
                     rank: items.len() as u64 + 1,
                     score: 0.0,
                     snippet: None,
@@ -354,28 +350,10 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Returns the tasks that a solution's own entry names, or the mirrors of a product.
-    fn offered_for(&self, subject: &Subject) -> Result<Vec<&'static Task>, Failure> {
-        let products = &self.derived.products;
-        if products.key(subject).is_some() {
-            let mirrors = products
-                .entries(subject)
-                .iter()
-                .filter(|it| !self.derived.is_product_use(it));
-            return Ok(mirrors.flat_map(|it| products.tasks(it)).collect());
-        }
-        let found = self.valid_entry(subject)?;
-        Ok(found
-            .iter()
-            .flat_map(|it| it.entry.tasks())
-            .filter_map(task::by_id)
-            .collect())
-    }
-
     /// Counts who lists something for each task.
     pub fn tasks(&self, request: &TasksRequest) -> Result<TasksData, Failure> {
         let county = self.compared_county(request.like.as_deref())?;
-        let listing = self.listing_counties()?;
+        let listing = self.listing_counties();
 
         let mut peers = match county {
             Some(county) => self.listing_peers(county, &listing),
@@ -409,55 +387,39 @@ impl QueryView {
     }
 
     /// Returns, for every task, the sorted counties that use or have published something for it.
-    fn listing_counties(&self) -> Result<CountiesByTask, Failure> {
-        let mut listing = self.using_counties()?;
-        for task in task::all() {
-            let publishers = self
-                .index
-                .ensure_open()?
-                .publishers_linked(&links::own_work_key(task.id()))
-                .map_err(|error| search_failure(&error))?;
-            let counties = listing.entry(task.id()).or_default();
-            counties.extend(publishers.iter().filter_map(|id| self.county_of_member(id)));
-            counties.sort_unstable();
-            counties.dedup();
-        }
-        Ok(listing)
-    }
-
-    /// Returns the counties that use something for a task, once for each adoption.
-    fn using_counties(&self) -> Result<CountiesByTask, Failure> {
-        let mut using = CountiesByTask::new();
-        let mut offered_by_lead: BTreeMap<&Subject, Vec<&'static Task>> = BTreeMap::new();
-        for (id, _) in self.searched() {
-            let Some(ags) = self.county_of_member(id) else {
+    fn listing_counties(&self) -> CountiesByTask {
+        let solutions = self.solutions();
+        let mut listing: CountiesByTask = task::all()
+            .iter()
+            .map(|task| (task.id(), Vec::new()))
+            .collect();
+        let mut agreed_tasks = BTreeMap::new();
+        for (id, known) in self.searched() {
+            let Some(county) = known.county() else {
                 continue;
             };
-            let adoptions = self.derived.adoptions.by_adopter(*id);
-            for (subject, adoption) in adoptions.filter(|(_, adoption)| adoption.stage.is_in_use())
+            let rows = self.derived.model.catalog(*id);
+            for row in
+                rows.filter(|row| (is_in_use(row) || is_own_work(row)) && solutions.is_visible(row))
             {
-                // A user that names no task has the solution for what its own entry says.
-                let implied: &[_] = match adoption.tasks().next() {
-                    Some(_) => &[],
-                    None => match offered_by_lead.entry(self.derived.products.lead(subject)) {
-                        Entry::Occupied(cached) => cached.into_mut(),
-                        Entry::Vacant(slot) => slot.insert(self.offered_for(subject)?),
-                    },
-                };
-                for task in adoption.tasks().chain(implied.iter().copied()) {
-                    using.entry(task.id()).or_default().push(ags);
+                // A user that names no task has the solution for what the others say.
+                let mut tasks = &row.tasks[..];
+                if tasks.is_empty() && row.adoption.is_some() {
+                    let solution = solutions.subject_of(row);
+                    let agreed = agreed_tasks.entry(solution.id.clone());
+                    tasks = agreed.or_insert_with(|| solution.agreed_tasks());
+                }
+                for task in tasks {
+                    listing.entry(task.id()).or_default().push(county.ags());
                 }
             }
         }
-        Ok(using)
-    }
 
-    /// Returns the AGS of the county that a member is or belongs to.
-    fn county_of_member(&self, id: &PublisherId) -> Option<Ags> {
-        if !self.membership.is_member_or_own(id) {
-            return None;
+        for counties in listing.values_mut() {
+            counties.sort_unstable();
+            counties.dedup();
         }
-        Some(self.derived.publisher(id)?.county()?.ags())
+        listing
     }
 
     /// Returns the other counties in `listing` that `county` can be compared with, closest first.

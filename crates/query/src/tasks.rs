@@ -1,7 +1,6 @@
 //! The tasks of an entry or a product, what else there is for them, and the requests and offers
 //! that reach this county through them.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
@@ -10,147 +9,90 @@ use kreisnetz_api::{InboxItem, InboxKind, SearchRequest, TaskInfo, UntrustedText
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, State};
-use kreisnetz_replica::derived::{KnownPublisher, Subject, links};
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
 use kreisnetz_search::Classifier;
 
 use super::QueryView;
-use super::resolve::ResolvedEntry;
+use super::resolve::Resolved;
 
-/// Maximum number of tasks of a product.
-const PRODUCT_TASKS_MAX: usize = 6;
 /// Number of requests that `open_requests` examines.
 const REQUESTS_MAX: u64 = 40;
 
 impl QueryView {
-    /// Returns the tasks of the product of `subject`, each with one publisher for every county that
-    /// names it. The most common comes first.
-    pub(super) fn product_tasks(
-        &self,
-        subject: &Subject,
-    ) -> Vec<(&'static Task, Vec<&KnownPublisher>)> {
-        let mut tasks = BTreeMap::<_, (_, BTreeMap<_, _>)>::new();
-        for entry in self.derived.products.entries(subject) {
-            let Some(known) = self.derived.publisher(&entry.0) else {
-                continue;
-            };
-            for task in self.derived.products.tasks(entry) {
-                let (_, counties) = tasks.entry(task.id()).or_insert((task, BTreeMap::new()));
-                counties.entry(known.voice()).or_insert(known);
-            }
-        }
-
-        let mut tasks: Vec<_> = tasks
-            .into_values()
-            .map(|(task, counties)| (task, counties.into_values().collect::<Vec<_>>()))
-            .collect();
-        tasks.sort_by_key(|(task, counties)| (Reverse(counties.len()), task.is_general()));
-        tasks.truncate(PRODUCT_TASKS_MAX);
-        tasks
-    }
-
     pub(super) fn task_infos(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &Resolved<'_>,
         lang: &str,
     ) -> Result<Vec<TaskInfo>, Failure> {
-        let subject = found.subject();
-        let tasks: Vec<(&str, _)> = if found.is_product {
-            self.product_tasks_by_users(&subject)
-        } else {
-            found.entry.tasks().map(|id| (id, Vec::new())).collect()
-        };
-        tasks
-            .into_iter()
-            .map(|(id, named_by)| self.task_info(id, &named_by, &subject, lang))
-            .collect()
-    }
-
-    /// Returns the ids of a product's tasks, each with the counties that name it and use the product.
-    fn product_tasks_by_users(
-        &self,
-        subject: &Subject,
-    ) -> Vec<(&'static str, Vec<&KnownPublisher>)> {
-        // The publisher of a mirror has only copied its tasks.
-        let entries = self.derived.products.entries(subject).iter();
-        let users: BTreeSet<_> = entries
-            .filter(|entry| self.derived.is_product_use(entry))
-            .filter_map(|entry| Some(self.derived.publisher(&entry.0)?.voice()))
-            .collect();
-
-        let mut tasks = Vec::new();
-        for (task, mut counties) in self.product_tasks(subject) {
-            counties.retain(|known| users.contains(&known.voice()));
-            tasks.push((task.id(), counties));
+        let mut infos = Vec::new();
+        match found {
+            Resolved::Entry(found) => {
+                let shown = self.solutions().of_entry(&found.subject());
+                for id in found.entry.tasks() {
+                    infos.push(self.task_info(id, &[], &shown, lang)?);
+                }
+            }
+            Resolved::Product(product) => {
+                // The publisher of a mirror has only copied its tasks.
+                let shown = &product.solution;
+                let users: BTreeSet<_> = shown
+                    .descriptions()
+                    .filter(|row| row.adoption.is_some())
+                    .filter_map(|row| Some(self.derived.publisher(row.publisher())?.voice()))
+                    .collect();
+                for mut named in shown.tasks() {
+                    named
+                        .named_by
+                        .retain(|known| users.contains(&known.voice()));
+                    infos.push(self.task_info(named.task.id(), &named.named_by, shown, lang)?);
+                }
+            }
         }
-        tasks
+        Ok(infos)
     }
 
-    /// Describes a task of the entry `shown`, and what else there is for it unless it is a general one.
+    /// Describes a task of `shown`, and what else there is for it unless it is a general one.
     fn task_info(
         &self,
         id: &str,
         named_by: &[&KnownPublisher],
-        shown: &Subject,
+        shown: &Solution<'_>,
         lang: &str,
     ) -> Result<TaskInfo, Failure> {
+        let name = |known: &KnownPublisher| UntrustedText::from(known.name().as_ref());
         let mut info = TaskInfo {
             id: id.to_owned(),
-            named_by: named_by
-                .iter()
-                .map(|known| known.name().as_ref().into())
-                .collect(),
+            named_by: named_by.iter().map(|known| name(known)).collect(),
             solutions: Vec::new(),
             planned_by: Vec::new(),
         };
-        if let Some(task) = task::by_id(id).filter(|task| !task.is_general()) {
-            let (solutions, planners) = self.task_entries(task, shown)?;
-            let others = solutions
-                .iter()
-                .filter(|solution| self.is_alternative_to(shown, solution));
-            info.solutions = self.known_solutions(others, lang)?;
-            info.planned_by = planners.into_iter().collect();
-        }
-        Ok(info)
-    }
+        let Some(task) = task::by_id(id).filter(|task| !task.is_general()) else {
+            return Ok(info);
+        };
 
-    /// Whether `solution` is neither the same product as `shown` nor refers to it.
-    fn is_alternative_to(&self, shown: &Subject, solution: &Subject) -> bool {
-        let products = &self.derived.products;
-        let referrer = self.derived.referrers.by_entry(solution);
-        let refers_to_shown = referrer.is_some_and(|referrer| referrer.about.contains(shown));
-        products.lead(solution) != products.lead(shown) && !refers_to_shown
-    }
-
-    /// Returns the solutions for a task, and who plans it in a strategy other than `shown`.
-    fn task_entries(
-        &self,
-        task: &Task,
-        shown: &Subject,
-    ) -> Result<(Vec<Subject>, BTreeSet<UntrustedText>), Failure> {
-        let used = self.derived.adoptions.all().filter(|(_, adoption)| {
-            adoption.tasks().any(|named| named.id() == task.id())
-                && adoption.stage.is_in_use()
-                && self.membership.is_member_or_own(&adoption.adopter)
-        });
-        let mut solutions: Vec<_> = used.map(|(subject, _)| subject.clone()).collect();
-
+        let solutions = self.solutions();
+        let mut alternatives = Vec::new();
         let mut planners = BTreeSet::new();
-        let keys = [Kind::Asset, Kind::Service].map(|kind| links::task_key(kind, task.id()));
-        for subject in self.linked(keys)? {
-            let Some(found) = self.valid_entry(&subject)? else {
-                continue;
-            };
-            if subject == *shown {
+        for row in solutions.rows_with(&Key::Task(task.id())) {
+            let other = solutions.subject_of(row);
+            if other.id == shown.id {
                 continue;
             }
-            if found.entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Strategy)
-            {
-                planners.insert(found.known.name().as_ref().into());
-            } else if found.entry.state() != Some(State::Planned) {
-                solutions.push(subject);
+            let builds_on_shown = || {
+                let mut referred = solutions.referred_to_by(row);
+                referred.any(|referred| referred.id == shown.id)
+            };
+
+            if is_plan(row) && row.state != Some(State::Discontinued) {
+                planners.extend(self.derived.publisher(row.publisher()).map(name));
+            } else if is_in_use(row) || (is_own_work(row) && row.is_ready() && !builds_on_shown()) {
+                alternatives.push(other);
             }
         }
-        Ok((solutions, planners))
+
+        info.solutions = self.known_solutions(alternatives, lang)?;
+        info.planned_by = planners.into_iter().collect();
+        Ok(info)
     }
 
     /// Returns messages about the others' requests and offers for `tasks`, which are those for which
@@ -166,11 +108,13 @@ impl QueryView {
                 (Kind::Request, InboxKind::Request),
                 (Kind::Offer, InboxKind::Offer),
             ] {
-                for subject in self.linked([links::task_key(kind, task)])? {
-                    if subject.0 != self.membership.own
-                        && let Some(found) = self.valid_entry(&subject)?
+                let is_wanted =
+                    |row: &Row| row.kind == Some(kind) && row.state != Some(State::Closed);
+                for row in self.linked(&Key::Task(task), is_wanted) {
+                    if *row.publisher() != self.membership.own
+                        && !self.is_answer(row)
+                        && let Some(found) = self.valid_entry(&row.subject)?
                         && !self.is_expired(&found)
-                        && !self.is_answer(&subject)?
                     {
                         items.push(self.entry_message(what, &found, ours, lang));
                     }
@@ -180,19 +124,12 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Whether `subject` is about a request.
-    fn is_answer(&self, subject: &Subject) -> Result<bool, Failure> {
-        let Some(referrer) = self.derived.referrers.by_entry(subject) else {
-            return Ok(false);
-        };
-        for about in &referrer.about {
-            if let Some(found) = self.live_entry(about)?
-                && found.entry.kind() == Some(Kind::Request)
-            {
-                return Ok(true);
-            }
-        }
-        Ok(false)
+    /// Whether `row` is about a request.
+    fn is_answer(&self, row: &Row) -> bool {
+        let about = self.solutions().referred_to_by(row);
+        about
+            .flat_map(|about| about.descriptions())
+            .any(|about| about.kind == Some(Kind::Request))
     }
 
     /// Returns up to `limit` open requests, newest first and at most one for each county.
@@ -219,10 +156,31 @@ impl QueryView {
             .map(|hit| hit.entry);
         let mut counties = BTreeSet::new();
         Ok(hits
-            .filter(|entry| counties.insert(entry.publisher.voice().to_owned()))
+            .filter(|entry| {
+                counties.insert(entry.publisher.as_ref().map(|one| one.voice().to_owned()))
+            })
             .take(limit)
             .collect())
     }
+}
+
+/// Whether `row` is a strategy. Its tasks are what its county plans.
+pub(super) fn is_plan(row: &Row) -> bool {
+    row.asset_type == Some(AssetType::Strategy)
+}
+
+/// Whether `row` is a service or an asset that its publisher has and has not discontinued.
+pub(super) fn is_own_work(row: &Row) -> bool {
+    matches!(row.kind, Some(Kind::Asset | Kind::Service))
+        && row.mirror.is_none()
+        && !is_plan(row)
+        && row.state != Some(State::Discontinued)
+}
+
+/// Whether `row` is an adoption of something that is being introduced or in operation.
+pub(super) fn is_in_use(row: &Row) -> bool {
+    let adoption = row.adoption.as_ref();
+    adoption.is_some_and(|adoption| adoption.stage.is_in_use())
 }
 
 /// Suggests a task by the words of a German text.

@@ -6,27 +6,29 @@ use kreisnetz_entries::county::County;
 use kreisnetz_entries::entry::AssetView;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
-use kreisnetz_replica::derived::{Adoption, KnownPublisher};
+use kreisnetz_replica::derived::{KnownPublisher, Use};
 
 use super::QueryView;
-use super::costs::{payers, price, stated};
+use super::costs::{price, stated};
 use super::notices::maintained_until;
-use super::resolve::ResolvedEntry;
+use super::resolve::Resolved;
 
 impl QueryView {
-    pub(super) fn usage(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Usage, Failure> {
+    pub(super) fn usage(&self, found: &Resolved<'_>, lang: &str) -> Result<Usage, Failure> {
         let users = self.users(found);
         let mut usage = Usage {
             costs: self.cost_summary(found, self.own_county(), lang),
             used_by: operator_names(&users),
             maintenance_ended: false,
-            contact: self.contact(found, lang)?,
+            contact: None,
         };
 
-        if found.is_product {
-            // One publisher's entry does not speak for a product.
-            usage.contact = None;
-        } else if found.entry.asset().is_some() {
+        // One publisher's entry does not speak for a product.
+        let Resolved::Entry(found) = found else {
+            return Ok(usage);
+        };
+        usage.contact = self.contact(found, lang)?;
+        if found.entry.asset().is_some() {
             usage.maintenance_ended =
                 maintained_until(&found.entry).is_some_and(|last| last < self.today());
         }
@@ -36,18 +38,18 @@ impl QueryView {
     /// Returns the costs of `found`, with the figure of the county that is most like `compared`.
     pub(super) fn cost_summary(
         &self,
-        found: &ResolvedEntry<'_>,
+        found: &Resolved<'_>,
         compared: Option<&'static County>,
         lang: &str,
     ) -> CostSummary {
-        let payers = payers(&self.users(found));
+        let users = self.users(found);
         let mut costs = CostSummary {
-            once: price(&payers, compared, |amounts| amounts.once),
-            year: price(&payers, compared, |amounts| amounts.yearly),
+            once: price(&users, compared, |amounts| amounts.once),
+            year: price(&users, compared, |amounts| amounts.yearly),
             publisher: None,
             is_free: false,
         };
-        if !found.is_product
+        if let Resolved::Entry(found) = found
             && let Some(asset) = found.entry.asset()
         {
             costs.publisher = stated(&found.entry, lang);
@@ -66,11 +68,11 @@ fn is_free_to_use(asset: AssetView<'_>) -> bool {
 }
 
 /// Returns the sorted names of the users in operation, one for each county.
-fn operator_names(users: &[(&KnownPublisher, &Adoption)]) -> Vec<UntrustedText> {
+fn operator_names(users: &[Use<'_>]) -> Vec<UntrustedText> {
     let mut operators: Vec<&KnownPublisher> = users
         .iter()
-        .filter(|(_, adoption)| adoption.stage == Stage::Operation)
-        .map(|(known, _)| *known)
+        .filter(|one| one.stage() == Stage::Operation)
+        .map(|one| one.known)
         .collect();
     operators.dedup_by_key(|known| known.voice());
 

@@ -55,7 +55,7 @@ fn derived_state_needs_at_most_one_kilobyte_per_use() {
     let before = resident_bytes();
     copies.push(world.derived());
     let bytes = (resident_bytes() - before) / USES;
-    assert_eq!(copies[2].products.all().count(), USES);
+    assert_eq!(copies[2].model.rows().count(), USES);
     println!("{bytes} bytes per use");
     assert!((100..=1000).contains(&bytes), "{bytes} bytes per use");
 }

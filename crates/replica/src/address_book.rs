@@ -144,8 +144,7 @@ impl AddressBook {
         let derived = self.store_view.derived();
         let membership = self.store_view.membership();
         let used = derived
-            .adoptions
-            .by_adopter(membership.own)
+            .adoptions_by(membership.own)
             .map(|(subject, _)| subject);
         let used = used.filter(|subject| in_use(&derived, membership.own, subject).is_some());
         let providers: BTreeSet<PublisherId> = used.map(|(publisher, _)| *publisher).collect();

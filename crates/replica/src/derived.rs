@@ -2,8 +2,10 @@
 //!
 //! [`Derived`] is an immutable snapshot that the storage thread replaces after every change. It is
 //! rebuilt from the store at startup and never persisted, except for [`PrivateVersions`].
-//! [`MembershipView`] determines which
-//! publishers are members.
+//! [`MembershipView`] determines which publishers are members.
+//!
+//! Each valid entry yields a [`Row`]. The [`ReadModel`] lists the rows by what they are about, and
+//! [`Solutions`] shows them to one reader as [`Solution`]s.
 
 mod admission;
 mod adoptions;
@@ -11,39 +13,43 @@ pub mod copies;
 mod entry_map;
 pub mod erasure;
 mod known_publisher;
-pub mod links;
 mod membership;
 mod naming;
 mod postdated;
-mod products;
+mod read_model;
 mod recall_index;
 pub(crate) mod recalls;
 mod received;
-mod referrers;
+mod row;
 mod silence;
+mod solution;
 mod state;
 mod succession;
 mod successor_chain;
 mod suggestions;
+#[cfg(test)]
+mod tests;
 pub mod update;
 mod version_names;
 mod versions;
 mod vouches;
 
-pub use adoptions::{Adoption, AdoptionClass, AdoptionIndex, Amounts, VersionInUse};
+pub use adoptions::{Adoption, AdoptionClass, Amounts, VersionInUse};
 pub use entry_map::Subject;
 pub use erasure::is_erasure;
 pub use known_publisher::KnownPublisher;
 pub use membership::{MembershipView, NOBODY};
 pub use naming::NamingError;
 pub(crate) use postdated::Postdated;
-pub use products::Products;
+pub use read_model::{ReadModel, rows_touched};
 pub use recall_index::{Recall, Recalls};
 pub use recalls::RECALL;
 pub use recalls::{in_use, recalled};
 pub use received::{ArrivalTimes, RECEIVED_MAX};
-pub use referrers::{Referrer, Referrers};
+pub(crate) use row::languages;
+pub use row::{Key, Mirrored, ProductName, Row, source_address};
 pub use silence::Silence;
+pub use solution::{NamedTask, Solution, SolutionId, Solutions, Use};
 pub use state::Derived;
 pub use succession::Succession;
 pub use successor_chain::successor_chain;

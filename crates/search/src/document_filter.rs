@@ -1,4 +1,4 @@
-//! Per-document filters for publisher admission, age and abandonment.
+//! Selects the documents that a query may see.
 
 use std::collections::BTreeSet;
 
@@ -8,14 +8,6 @@ use crate::document::PublisherKey;
 use crate::query::Query;
 use crate::schema::column;
 use crate::snapshot::Snapshot;
-
-/// Whether a document is shown, or hidden because it has expired.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(crate) enum Visibility {
-    Visible,
-    /// The document has expired and the query sets `hide_expired`.
-    Hidden,
-}
 
 /// Returns whether each document may appear in the results. Deleted documents may not, nor may the
 /// entries and publishers that `query` excludes.
@@ -34,49 +26,11 @@ pub(crate) fn admitted(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Ve
         admitted.append(&mut live);
     }
 
-    for (publisher, slug) in &query.excluded {
-        let term = snapshot.fields.key_term(publisher, slug);
+    for id in &query.excluded {
+        let term = snapshot.fields.id_term(*id);
         snapshot.for_each_with(&term, |document| admitted[document] = false)?;
     }
     Ok(admitted)
-}
-
-/// Returns the visibility of each document, with `None` for documents that do not match the query.
-pub(crate) fn visibilities(
-    snapshot: &Snapshot,
-    query: &Query,
-    matches: impl Fn(usize) -> bool,
-) -> tantivy::Result<Vec<Option<Visibility>>> {
-    let since = query.updated_since.unwrap_or(i64::MIN);
-    let now = query.now.unwrap_or(i64::MIN);
-
-    let rows = snapshot.rows()?.iter().enumerate();
-    let states = rows.map(|(document, row)| {
-        if !matches(document) {
-            return None;
-        }
-        let visibility = if query.hide_expired && row.expires < now {
-            Visibility::Hidden
-        } else {
-            Visibility::Visible
-        };
-        (row.updated >= since).then_some(visibility)
-    });
-    Ok(states.collect())
-}
-
-/// Returns, for each document, whether it is abandoned. A document is abandoned if its publisher is
-/// in `query.silent_publishers`, unless the document is in `query.still_used`.
-pub(crate) fn abandoned(snapshot: &Snapshot, query: &Query) -> tantivy::Result<Vec<bool>> {
-    let mut abandoned = Vec::with_capacity(snapshot.len());
-    for (_, segment) in snapshot.segments() {
-        abandoned.append(&mut published_by(segment, &query.silent_publishers)?);
-    }
-    for (publisher, slug) in &query.still_used {
-        let key = snapshot.fields.key_term(publisher, slug);
-        snapshot.for_each_with(&key, |document| abandoned[document] = false)?;
-    }
-    Ok(abandoned)
 }
 
 /// Returns, for each document in the segment, whether its publisher is in `set`.

@@ -6,26 +6,6 @@ pub const QUERY_BYTES_MAX: usize = 512;
 /// Maximum number of words in a query, excluding stop words and fillers.
 pub const QUERY_WORDS_MAX: usize = 16;
 
-/// Maximum total number of filter values in a query. The default filter on entry kinds alone uses
-/// about 20.
-pub const FILTER_VALUES_MAX: usize = 96;
-
-/// Maximum number of hits per page. A larger `limit` is clamped.
-pub const HITS_MAX: usize = 1_000;
-
-/// Maximum `offset`. To reach later hits, narrow the query.
-pub const OFFSET_MAX: usize = 10_000;
-
-/// Number of consecutive hits that form one block for [`PUBLISHER_HITS_PER_BLOCK`].
-pub const BLOCK_HITS: usize = 10;
-
-/// Maximum number of hits from one publisher in each block of results. The limit is lifted once no
-/// other publisher has hits left.
-pub const PUBLISHER_HITS_PER_BLOCK: usize = 3;
-
-/// Maximum number of values returned per facet. The most frequent are kept.
-pub const FACET_VALUES_MAX: usize = 512;
-
 /// Maximum word length in bytes. Longer tokens are not real words and are not indexed.
 pub const WORD_BYTES_MAX: usize = 80;
 
@@ -41,9 +21,6 @@ pub const CORRECTIONS_MAX: usize = 8;
 
 /// Maximum number of related words from the thesaurus to search for each query word.
 pub const SIMILAR_WORDS_MAX: usize = 32;
-
-/// Maximum number of related entries beside the hits.
-pub const RELATED_MAX: usize = 5;
 
 /// Maximum number of bytes of a description that are stored for snippets. The rest is still
 /// searchable.
@@ -62,7 +39,3 @@ const _: () = assert!(
     QUERY_WORDS_MAX * 2 <= QUERY_BYTES_MAX,
     "QUERY_WORDS_MAX words must fit in QUERY_BYTES_MAX"
 );
-
-/// Maximum length in bytes of a link or facet value, including the facet's name. Longer values are
-/// not indexed.
-pub const FACET_VALUE_BYTES_MAX: usize = 512;

@@ -9,11 +9,10 @@ use tantivy::Term;
 use tantivy::query::{BooleanQuery, BoostQuery, Occur, Query};
 
 use crate::analysis::{self, Token, words};
-use crate::families::Member;
 use crate::interpret::{Alternatives, Interpreter, any};
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
 use crate::scoring::Corpus;
-use crate::{SearchError, Synonyms, names};
+use crate::{Match, SearchError, SearchResults, Synonyms, Tier, names};
 
 /// Score multiplier for generic words.
 const GENERIC_FACTOR: f32 = 0.4;
@@ -27,91 +26,46 @@ const COMPLETE_FACTOR: f32 = 2.0;
 /// Score multiplier for a document whose title consists of exactly the query words.
 const EXACT_TITLE_FACTOR: f32 = 2.0;
 
-/// Score multiplier for a match that a parent document inherits from a child.
-const INHERITED_FACTOR: f32 = 0.9;
+/// Matches `text` against the index.
+pub(crate) fn search(
+    text: &str,
+    corpus: &Corpus<'_>,
+    synonyms: &Synonyms,
+) -> Result<SearchResults, SearchError> {
+    if text.len() > QUERY_BYTES_MAX {
+        return Err(SearchError::TooLong { bytes: text.len() });
+    }
+    let tokens = significant_tokens(text)?;
+    if tokens.is_empty() {
+        return Ok(SearchResults::default());
+    }
 
-/// How well a document matches a query.
-#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
-pub(crate) struct Match {
-    pub(crate) tier: Tier,
-    pub(crate) score: f32,
-    /// The document that contains the query words: the hit itself, or one grouped under it.
-    pub(crate) source: u32,
+    let mut matches = Matches {
+        by_document: vec![None; corpus.admitted.len()],
+        ..Matches::default()
+    };
+    matches.find_words(&tokens, corpus, synonyms)?;
+    matches.find_names(text, corpus)?;
+
+    Ok(SearchResults {
+        matches: corpus.snapshot.by_id(&matches.by_document)?,
+        words: matches.words,
+        corrections: matches.corrections,
+        terms: matches.terms,
+    })
 }
 
-/// Match classes, from worst to best.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub(crate) enum Tier {
-    Related,
-    Hit,
-    /// The query is exactly the document's publisher plus its slug or title.
-    Named,
-}
-
-/// The result of matching the query words against each document.
+/// [`SearchResults`] in the making.
 #[derive(Default)]
-pub(crate) struct Matches {
-    pub(crate) by_document: Vec<Option<Match>>,
-    /// The index terms to highlight.
-    pub(crate) terms: BTreeSet<String>,
-    /// See [`crate::SearchResults::words`].
-    pub(crate) words: Vec<String>,
-    pub(crate) corrections: Vec<String>,
+struct Matches {
+    /// Indexed by the document's number in the snapshot.
+    by_document: Vec<Option<Match>>,
+    terms: BTreeSet<String>,
+    words: Vec<String>,
+    corrections: Vec<String>,
 }
 
 impl Matches {
-    /// Matches `text` against the index. Blank text matches everything, and text with only stop
-    /// words matches nothing.
-    pub(crate) fn find_all(
-        text: &str,
-        corpus: &Corpus<'_>,
-        synonyms: &Synonyms,
-    ) -> Result<Self, SearchError> {
-        if text.len() > QUERY_BYTES_MAX {
-            return Err(SearchError::TooLong { bytes: text.len() });
-        }
-        let tokens = significant_tokens(text)?;
-
-        let mut matches = Self {
-            by_document: vec![None; corpus.admitted.len()],
-            ..Self::default()
-        };
-        if text.trim().is_empty() {
-            for document in (0..corpus.admitted.len()).filter(|at| corpus.admitted[*at]) {
-                matches.set(document, Tier::Hit, 1.0);
-            }
-        } else if !tokens.is_empty() {
-            matches.find_words(&tokens, corpus, synonyms)?;
-            matches.find_names(text, corpus)?;
-        }
-        Ok(matches)
-    }
-
-    /// Lets the root document of each group inherit the matches of the group's members, at a
-    /// reduced score.
-    pub(crate) fn inherit(&mut self, members: &[Member], admitted: &[bool]) {
-        for member in members.iter().filter(|member| admitted[member.solution]) {
-            let Some(found) = self.by_document[member.document] else {
-                continue;
-            };
-            let mut inherited = Match {
-                tier: found.tier.min(Tier::Hit),
-                score: found.score * INHERITED_FACTOR,
-                ..found
-            };
-            let own = &mut self.by_document[member.solution];
-            if let Some(own) = *own
-                && own.tier >= inherited.tier
-                && own.source as usize == member.solution
-            {
-                inherited.source = own.source;
-            }
-            if *own < Some(inherited) {
-                *own = Some(inherited);
-            }
-        }
-    }
-
     fn find_words(
         &mut self,
         tokens: &[Token],
@@ -169,11 +123,7 @@ impl Matches {
     }
 
     fn set(&mut self, document: usize, tier: Tier, score: f32) {
-        self.by_document[document] = Some(Match {
-            tier,
-            score,
-            source: document as u32,
-        });
+        self.by_document[document] = Some(Match { tier, score });
     }
 }
 

@@ -99,7 +99,7 @@ impl Bm25StatisticsProvider for Corpus<'_> {
     }
 }
 
-/// Collects every match, since facets and groups need more than the best ones.
+/// Collects every match, since the caller's filters and groups need more than the best ones.
 struct AllMatches {
     /// The number of each segment's first document.
     firsts: Vec<usize>,

@@ -1,22 +1,18 @@
 //! Read access to the index.
 
 use std::collections::{HashMap, HashSet};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
-use tantivy::schema::{IndexRecordOption, Value};
-use tantivy::{
-    DocAddress, DocId, DocSet, IndexReader, ReloadPolicy, SegmentReader, TERMINATED,
-    TantivyDocument, Term,
-};
+use tantivy::schema::Value;
+use tantivy::{IndexReader, ReloadPolicy};
 
-use crate::DocumentId;
-use crate::document::PublisherKey;
-use crate::limits::{FILTER_VALUES_MAX, OFFSET_MAX, STORE_CACHE_BLOCKS};
-use crate::query::{Query, SearchError, SearchResults};
+use crate::limits::STORE_CACHE_BLOCKS;
+use crate::query::{Query, SearchError, SearchResults, Snippet};
 use crate::schema::{Fields, column};
-use crate::search;
+use crate::scoring::Corpus;
 use crate::snapshot::Snapshot;
 use crate::synonyms::Synonyms;
+use crate::{DocumentId, document_filter, matching, snippet};
 
 /// The documents in an index.
 #[derive(Debug, Default)]
@@ -36,7 +32,6 @@ pub struct Contents {
 pub struct Searcher {
     reader: IndexReader,
     fields: Arc<Fields>,
-    current: Arc<RwLock<Arc<Snapshot>>>,
     synonyms: Arc<Synonyms>,
 }
 
@@ -52,11 +47,9 @@ impl Searcher {
         let reader: IndexReader = builder
             .doc_store_cache_num_blocks(STORE_CACHE_BLOCKS)
             .try_into()?;
-        let snapshot = Snapshot::new(reader.searcher(), Arc::clone(&fields));
         Ok(Self {
             reader,
             fields,
-            current: Arc::new(RwLock::new(Arc::new(snapshot))),
             synonyms: Arc::new(Synonyms::built_in()),
         })
     }
@@ -75,13 +68,7 @@ impl Searcher {
     ///
     /// Returns [`SearchError::Unreadable`] on failure, and keeps the previous snapshot.
     pub fn reload(&self) -> Result<(), SearchError> {
-        self.reader.reload()?;
-        let mut current = self.current.write().unwrap_or_else(PoisonError::into_inner);
-        *current = Arc::new(Snapshot::new(
-            self.reader.searcher(),
-            Arc::clone(&self.fields),
-        ));
-        Ok(())
+        Ok(self.reader.reload()?)
     }
 
     /// Returns the number of documents, including those of non-admitted publishers.
@@ -95,53 +82,30 @@ impl Searcher {
     ///
     /// See [`SearchError`]. All variants except `Unreadable` indicate an invalid query.
     pub fn search(&self, query: &Query) -> Result<SearchResults, SearchError> {
-        validate_query(query)?;
-        search::execute(&self.snapshot(), &self.synonyms, query)
+        let snapshot = self.snapshot();
+        let admitted = document_filter::admitted(&snapshot, query)?;
+        let corpus = Corpus::new(&snapshot, &admitted);
+        matching::search(&query.text, &corpus, &self.synonyms)
     }
 
-    /// Returns the publisher and slug of up to `limit` entries that have `link`, in any order.
+    /// Returns an excerpt of a document that shows the words of `results`. It is empty if the
+    /// document has no text or is not in the index.
     ///
-    /// `is_admitted` filters by publisher.
-    pub fn linked(
+    /// `lang` is the preferred language. The fallbacks are German, then the entry's first language.
+    pub fn snippet(
         &self,
-        link: &str,
-        limit: usize,
-        mut is_admitted: impl FnMut(&PublisherKey) -> bool,
-    ) -> Result<Vec<(PublisherKey, String)>, SearchError> {
-        let snapshot = self.snapshot();
-        let term = Term::from_field_text(self.fields.link, link);
-
-        let mut found = Vec::new();
-        for (number, segment) in (0..).zip(snapshot.searcher.segment_readers()) {
-            let Some(postings) = segment
-                .inverted_index(self.fields.link)?
-                .read_postings(&term, IndexRecordOption::Basic)?
-            else {
-                continue;
-            };
-            let Some(publishers) = segment.fast_fields().bytes(column::PUBLISHER)? else {
-                continue;
-            };
-
-            let mut key = Vec::new();
-            for document in live_documents(segment, postings) {
-                if found.len() == limit {
-                    break;
-                }
-                let Some(ordinal) = publishers.ords().first(document) else {
-                    continue;
-                };
-
-                publishers.ord_to_bytes(ordinal, &mut key)?;
-                if let Ok(publisher) = PublisherKey::try_from(key.as_slice())
-                    && is_admitted(&publisher)
-                {
-                    let slug = stored_slug(&snapshot, DocAddress::new(number, document))?;
-                    found.push((publisher, slug));
-                }
-            }
-        }
-        Ok(found)
+        id: DocumentId,
+        results: &SearchResults,
+        lang: Option<&str>,
+    ) -> Result<Snippet, SearchError> {
+        let Some(stored) = self.snapshot().stored(id)? else {
+            return Ok(Snippet::default());
+        };
+        let passages: Vec<_> = stored
+            .get_all(self.fields.passage)
+            .filter_map(|value| value.as_str())
+            .collect();
+        Ok(snippet::build(&passages, &results.terms, lang))
     }
 
     /// Lists the documents of the last commit, so that the caller can find what is out of date.
@@ -164,47 +128,10 @@ impl Searcher {
         Ok(contents)
     }
 
-    fn snapshot(&self) -> Arc<Snapshot> {
-        self.current
-            .read()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
-    }
-}
-
-/// Iterates over the documents in `postings` that are not deleted.
-fn live_documents(
-    segment: &SegmentReader,
-    mut postings: impl DocSet,
-) -> impl Iterator<Item = DocId> {
-    let documents = std::iter::from_fn(move || {
-        let document = postings.doc();
-        if document == TERMINATED {
-            return None;
+    fn snapshot(&self) -> Snapshot {
+        Snapshot {
+            searcher: self.reader.searcher(),
+            fields: Arc::clone(&self.fields),
         }
-        postings.advance();
-        Some(document)
-    });
-    documents.filter(move |document| !segment.is_deleted(*document))
-}
-
-fn stored_slug(snapshot: &Snapshot, address: DocAddress) -> tantivy::Result<String> {
-    let stored: TantivyDocument = snapshot.searcher.doc(address)?;
-    let slug = stored
-        .get_first(snapshot.fields.slug)
-        .and_then(|value| value.as_str());
-    Ok(slug.unwrap_or_default().to_owned())
-}
-
-fn validate_query(query: &Query) -> Result<(), SearchError> {
-    let values = query.filters.values().map(Vec::len).sum();
-    if values > FILTER_VALUES_MAX {
-        return Err(SearchError::TooManyFilters { values });
     }
-    if query.offset > OFFSET_MAX {
-        return Err(SearchError::OffsetTooLarge {
-            offset: query.offset,
-        });
-    }
-    Ok(())
 }

@@ -1,41 +1,23 @@
-//! A point-in-time view of the index, with lazily built caches.
+//! A point-in-time view of the index.
 
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::collections::HashMap;
+use std::sync::Arc;
 
+use tantivy::collector::DocSetCollector;
+use tantivy::query::TermQuery;
 use tantivy::schema::IndexRecordOption;
-use tantivy::{DocAddress, SegmentReader, TantivyDocument, Term};
+use tantivy::{SegmentReader, TantivyDocument, Term};
 
-use crate::columns::{self, Row, Table};
-use crate::facets::FacetTable;
-use crate::families::{self, Member};
-use crate::schema::Fields;
-
-/// A shared list of groups of documents.
-pub(crate) type Groups<T> = Arc<Vec<Vec<T>>>;
+use crate::DocumentId;
+use crate::schema::{Fields, column};
 
 /// The index as of one commit. Documents are numbered consecutively across all segments.
 pub(crate) struct Snapshot {
     pub(crate) searcher: tantivy::Searcher,
     pub(crate) fields: Arc<Fields>,
-    members: OnceLock<Vec<Member>>,
-    /// Cache for the `solutions` method. Each pair is a recent argument and its result.
-    solutions: Mutex<Vec<(Groups<u64>, Groups<usize>)>>,
-    facet_table: OnceLock<FacetTable>,
-    table: OnceLock<Table>,
 }
 
 impl Snapshot {
-    pub(crate) fn new(searcher: tantivy::Searcher, fields: Arc<Fields>) -> Self {
-        Self {
-            searcher,
-            fields,
-            members: OnceLock::new(),
-            solutions: Mutex::default(),
-            facet_table: OnceLock::new(),
-            table: OnceLock::new(),
-        }
-    }
-
     /// Returns the number of documents, deleted ones included.
     pub(crate) fn len(&self) -> usize {
         self.segments()
@@ -75,65 +57,30 @@ impl Snapshot {
         })
     }
 
-    pub(crate) fn stored(&self, document: usize) -> tantivy::Result<TantivyDocument> {
-        let starts = (0..).zip(self.segments().map(|(first, _)| first));
-        let (segment, first) = starts
-            .take_while(|(_, first)| *first <= document)
-            .last()
-            .unwrap_or_default();
-        self.searcher
-            .doc(DocAddress::new(segment, (document - first) as u32))
-    }
-
-    pub(crate) fn members(&self) -> tantivy::Result<&[Member]> {
-        cached(&self.members, || {
-            families::members(self.segments().collect::<Vec<_>>().as_slice())
-        })
-        .map(Vec::as_slice)
-    }
-
-    /// Replaces the anchors (see [`crate::Family`]) in `groups` with document numbers.
-    ///
-    /// The last two results are cached, because the staff pages and the public page use different
-    /// groups.
-    pub(crate) fn solutions(&self, groups: &Groups<u64>) -> tantivy::Result<Groups<usize>> {
-        if groups.is_empty() {
-            return Ok(Arc::default());
+    /// Converts values that are indexed by document number to a map by id.
+    pub(crate) fn by_id<T: Copy>(
+        &self,
+        values: &[Option<T>],
+    ) -> tantivy::Result<HashMap<DocumentId, T>> {
+        let mut by_id = HashMap::with_capacity(values.iter().flatten().count());
+        for (first, segment) in self.segments() {
+            let ids = segment.fast_fields().u64(column::ID)?;
+            for (document, value) in (0..segment.max_doc()).zip(&values[first..]) {
+                if let Some(value) = value
+                    && let Some(id) = ids.first(document)
+                {
+                    by_id.insert(DocumentId(id), *value);
+                }
+            }
         }
-        let mut cache = self
-            .solutions
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, known)) = cache.iter().find(|(key, _)| Arc::ptr_eq(key, groups)) {
-            return Ok(Arc::clone(known));
-        }
-        let segments: Vec<_> = self.segments().collect();
-        let documents = Arc::new(families::solutions(&segments, groups)?);
-        cache.truncate(1);
-        cache.insert(0, (Arc::clone(groups), Arc::clone(&documents)));
-        Ok(documents)
+        Ok(by_id)
     }
 
-    pub(crate) fn facet_table(&self) -> tantivy::Result<&FacetTable> {
-        cached(&self.facet_table, || {
-            FacetTable::read(self.searcher.segment_readers())
-        })
-    }
-
-    pub(crate) fn rows(&self) -> tantivy::Result<&[Row]> {
-        Ok(&self.table()?.rows)
-    }
-
-    pub(crate) fn table(&self) -> tantivy::Result<&Table> {
-        cached(&self.table, || {
-            columns::read(self.searcher.segment_readers())
-        })
-    }
-}
-
-fn cached<T>(cell: &OnceLock<T>, read: impl FnOnce() -> tantivy::Result<T>) -> tantivy::Result<&T> {
-    match cell.get() {
-        Some(value) => Ok(value),
-        None => read().map(|value| cell.get_or_init(|| value)),
+    /// Returns the stored fields of a document, unless it has been removed.
+    pub(crate) fn stored(&self, id: DocumentId) -> tantivy::Result<Option<TantivyDocument>> {
+        let query = TermQuery::new(self.fields.id_term(id), IndexRecordOption::Basic);
+        let found = self.searcher.search(&query, &DocSetCollector)?;
+        let address = found.into_iter().next();
+        address.map(|at| self.searcher.doc(at)).transpose()
     }
 }

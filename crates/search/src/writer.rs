@@ -8,7 +8,7 @@ use tantivy::directory::error::LockError;
 use tantivy::index::{SegmentId, SegmentMeta};
 use tantivy::indexer::IndexWriterOptions;
 use tantivy::query::TermSetQuery;
-use tantivy::{IndexWriter, TantivyError, Term};
+use tantivy::{IndexWriter, TantivyError};
 
 use crate::DocumentId;
 use crate::document::Document;
@@ -92,9 +92,7 @@ impl Writer {
 
     /// Removes the documents with these ids that were added before.
     pub fn remove(&mut self, ids: impl IntoIterator<Item = DocumentId>) -> Result<(), WriteError> {
-        let terms = ids
-            .into_iter()
-            .map(|id| Term::from_field_u64(self.fields.id, id.0));
+        let terms = ids.into_iter().map(|id| self.fields.id_term(id));
         self.inner
             .delete_query(Box::new(TermSetQuery::new(terms)))?;
         Ok(())

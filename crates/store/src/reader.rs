@@ -287,23 +287,6 @@ impl StoreReader {
         )
     }
 
-    /// Returns the digests of the stored entries that satisfy `predicate`.
-    ///
-    /// `predicate` sees unverified bytes, including those of erased entries.
-    pub fn find_entries(
-        &self,
-        mut predicate: impl FnMut(&[u8]) -> bool,
-    ) -> Result<BTreeSet<Digest>, ReadError> {
-        let mut found = BTreeSet::new();
-        for row in self.begin()?.open_table(ENTRIES)?.iter()? {
-            let (_, bytes) = row?;
-            if predicate(bytes.value()) {
-                found.insert(Digest::of(bytes.value()));
-            }
-        }
-        Ok(found)
-    }
-
     /// Returns whether an entry is stored, without reading or verifying it.
     pub fn has_entry(&self, digest: &Digest) -> Result<bool, ReadError> {
         Ok(entries::contains(

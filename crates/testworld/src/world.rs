@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{ApiResponse, Moment, SearchData, SearchRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{
@@ -20,9 +21,9 @@ use tempfile::TempDir;
 use kreisnetz_home::Home;
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView, derive};
-use kreisnetz_replica::index::{IndexView, index_in_memory};
+use kreisnetz_replica::index::{IndexContext, IndexView, index_in_memory};
 use kreisnetz_replica::storage::compute_membership;
-use kreisnetz_system::clock::{day_of, moment_of};
+use kreisnetz_system::clock::moment_of;
 
 /// Noon on `CREATED`.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);
@@ -223,13 +224,30 @@ impl World {
         let now = START.plus(days * DAY);
         let reader = self.store.reader().clone();
         let (derived, membership) = self.state(policy);
-        let searcher =
-            index_in_memory(&reader, &derived, &membership, day_of(now), || Ok(())).unwrap();
+        let context = IndexContext {
+            reader: &reader,
+            derived: &derived,
+            membership: &membership,
+        };
+        let searcher = index_in_memory(&context, || Ok(())).unwrap();
         let (index, blobs) = (
             IndexView::from_searcher(searcher),
             self.home().blobs().into(),
         );
         QueryView::new(reader, index, blobs, derived.into(), membership.into(), now)
+    }
+
+    /// Like [`Self::view`], but every use of the search index fails.
+    pub fn view_without_index(&self, days: u64) -> QueryView {
+        let (derived, membership) = self.state(Policy::default());
+        QueryView::new(
+            self.store.reader().clone(),
+            IndexView::on_demand(|| Err(ErrorCode::NodeBusy.into())),
+            self.home().blobs().into(),
+            derived.into(),
+            membership.into(),
+            START.plus(days * DAY),
+        )
     }
 
     /// Returns the derived state, as a node computes it at startup.

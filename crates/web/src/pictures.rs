@@ -2,7 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Admission, Entry, ShowData, terminal};
+use kreisnetz_api::{Entry, ShowData, terminal};
 use kreisnetz_present::wording::fields::best_translation;
 use kreisnetz_present::wording::text::line;
 
@@ -21,7 +21,7 @@ struct Image {
 
 impl Image {
     fn new(ui: &Ui<'_>, entry: &Entry, picture: &Picture, alt: String) -> Self {
-        let path = format!("{}/{}/{}", entry.publisher.id, slug(entry), picture.name);
+        let path = format!("{}/{}/{}", publisher_id(entry), slug(entry), picture.name);
         Self {
             src: ui.path_below_base(&format!("/pictures/{}", encode_segments(&path))),
             alt,
@@ -96,9 +96,8 @@ impl Pictures {
             Some(ui.say("web-screenshots-pending"))
         } else {
             // Only the publisher can replace the files.
-            let is_own = entry.publisher.admission == Admission::Own;
             let paths = terminal::line(&gallery.skipped.join(", "));
-            (is_own && !paths.is_empty()).then(|| ui.fill("web-pictures-skipped", paths))
+            (entry.is_own() && !paths.is_empty()).then(|| ui.fill("web-pictures-skipped", paths))
         };
 
         Self {
@@ -121,9 +120,15 @@ fn slug(entry: &Entry) -> &str {
     entry.reference.rsplit('/').next().unwrap_or_default()
 }
 
+/// A product has no publisher, and no pictures either.
+fn publisher_id(entry: &Entry) -> &str {
+    let publisher = entry.publisher.as_ref();
+    publisher.map_or("", |publisher| &publisher.id)
+}
+
 fn gallery(ui: &Ui<'_>, entry: &Entry) -> Gallery {
     match entry.files {
-        Some(files) if files.count > 0 => ui.source.gallery(&entry.publisher.id, slug(entry)),
+        Some(files) if files.count > 0 => ui.source.gallery(publisher_id(entry), slug(entry)),
         _ => Gallery::default(),
     }
 }

@@ -499,7 +499,6 @@ impl Ui<'_> {
         );
         let args = args![
             "when" => when,
-            "entries" => self.overview.entries,
             "catalogs" => self.overview.catalogs,
         ];
         self.text("web-foot", &args)

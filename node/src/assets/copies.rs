@@ -273,7 +273,7 @@ impl Assets {
                     files: asset,
                     last_audit,
                     age,
-                    adopters: derived.adoptions.for_subject(&asset.subject).len(),
+                    adopters: derived.adoptions_of(&asset.subject).len(),
                 });
             }
         }

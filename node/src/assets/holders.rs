@@ -167,8 +167,7 @@ impl Assets {
         let derived = self.store_view.derived();
         let membership = self.store_view.membership();
         let live = derived
-            .adoptions
-            .for_subject(&asset.subject)
+            .adoptions_of(&asset.subject)
             .into_iter()
             .filter(|adoption| {
                 adoption.stage != Stage::Ended && membership.is_member_or_own(&adoption.adopter)

@@ -314,7 +314,7 @@ impl Assets {
         kept: &BTreeMap<Digest, Kept>,
     ) -> OwnAdoptions {
         let mut found = OwnAdoptions::default();
-        for (_, adoption) in derived.adoptions.by_adopter(own) {
+        for (_, adoption) in derived.adoptions_by(own) {
             if adoption.stage == Stage::Ended {
                 continue;
             }

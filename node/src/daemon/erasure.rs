@@ -22,7 +22,7 @@ pub(super) async fn run(node: Node) {
         // Waking the indexer forces a commit, which is too expensive for every new member.
         if membership.has_blocks() || has_fork_change || wake_at <= Instant::now() {
             wake_at = Instant::now() + INTERVAL_MAX;
-            store_view.index().wait_own_indexed().await;
+            store_view.index().hurry();
         }
         node.erase_copies().await;
         sleep(node.timing.debounce).await;

@@ -293,7 +293,7 @@ impl Schedule {
             });
             let (listed, omitted) = fair_share(
                 new,
-                |entry| entry.publisher.voice(),
+                |entry| entry.publisher.as_ref().map_or("", Publisher::voice),
                 HITS_PER_VOICE,
                 HITS_MAX,
             );

@@ -62,7 +62,6 @@ impl Node {
                 // Imported vouches must take effect before the caller's next query.
                 runtime.block_on(storage.readmit())?;
             }
-            runtime.block_on(storage.wait_indexed())?;
             drop(permit);
             Ok::<_, Failure>((data, has_new_charter))
         });

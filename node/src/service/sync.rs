@@ -231,14 +231,12 @@ impl Node {
         self.storage.sweep(is_settled).await?;
 
         let now = self.now();
-        // The adopter counts in the index depend on the date.
         if reader::last_sync(&self.home).map(day_of) != Some(day_of(now)) {
             self.storage.run_daily_tasks().await?;
         }
         if is_embedded && !self.assets.store().kept().is_empty() {
             self.assets.tidy(self.is_steward()).await;
         }
-        self.storage.wait_indexed().await?;
 
         let home = self.home.clone();
         let recorded = spawn_blocking(move || reader::record_sync(&home, now)).await;

@@ -1,5 +1,6 @@
-//! Measures the time from an invitation to the first search result, beside `git clone` of the same
-//! entries as files followed by loading them into SQLite FTS5 on trigrams. Both fetch over loopback.
+//! Measures the time from an invitation to the page of a task, beside `git clone` of the same entries
+//! as files, and to the first search result, beside also loading them into SQLite FTS5 on trigrams.
+//! Both fetch over loopback.
 
 use std::fs;
 use std::path::Path;
@@ -26,7 +27,10 @@ const COUNTY: &str = "03360";
 #[derive(Debug, Serialize)]
 struct Row {
     connect_seconds: f64,
+    task_seconds: f64,
+    /// Time of the first search, which builds the index.
     search_seconds: f64,
+    second_search_seconds: f64,
     /// Peak memory usage of the `connect` command in MiB, excluding file-backed pages.
     connect_mib: f64,
     empty_sync_seconds: f64,
@@ -43,14 +47,20 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     let git = GitServer::start(folder, &sizes)?;
     let (_node, invitation) = serve(folder, &sizes)?;
     let query = entries::title_words(1, 1, 0);
+    let [_, task] = entries::extreme_tasks();
     let mut rows = Vec::new();
     for run in 0..given.runs {
         let reader = Node::at(folder.join(format!("reader-{run}")));
         let (connect_seconds, connect_mib) = timed(reader.command(&["connect", &invitation]))?;
+        let (task_seconds, _) = timed(reader.command(&["show", task.id()]))?;
         let (search_seconds, _) = timed(reader.command(&["search", &query]))?;
+        let (second_search_seconds, _) = timed(reader.command(&["search", &query]))?;
+
+        let used = &reader.call(&["show", task.id()])?["used"];
+        ensure!(used[0]["entry"]["kind"] == "product", "found {used}");
         let found = reader.call(&["search", &query])?;
         ensure!(found["items"][0]["kind"] == "product", "found {found}");
-        let total = reader.call(&["status"])?["replica"]["entries"].as_u64();
+        let total = reader.call(&["status"])?["replica"]["records"].as_u64();
         ensure!(
             total == Some(given.entries as u64),
             "found {total:?} entries"
@@ -62,7 +72,9 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
         load_and_search(&clone, &query)?;
         rows.push(Row {
             connect_seconds,
+            task_seconds,
             search_seconds,
+            second_search_seconds,
             connect_mib,
             empty_sync_seconds,
             clone_seconds,
@@ -70,10 +82,12 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
         });
     }
     given.print(&rows, |row| {
- format!(
-            "connect {:.2} s + search {:.2} s, {:.0} MiB, empty sync {:.2} s | git clone {:.2} s + FTS5 {:.2} s",
+        format!(
+            "connect {:.2} s, task {:.2} s, first search {:.2} s, second {:.2} s, {:.0} MiB, empty sync {:.2} s | git clone {:.2} s + FTS5 {:.2} s",
             row.connect_seconds,
+            row.task_seconds,
             row.search_seconds,
+            row.second_search_seconds,
             row.connect_mib,
             row.empty_sync_seconds,
             row.clone_seconds,

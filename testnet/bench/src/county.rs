@@ -25,7 +25,7 @@ use kreisnetz_protocol::Config;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::network_view;
 use kreisnetz_replica::storage::{self, PublishCommand, PublishedHead, StorageHandle, StoreView};
-use kreisnetz_search::Query;
+use kreisnetz_search::{Query, Tier};
 use kreisnetz_system::clock::Clock;
 use tokio::runtime::Runtime;
 use tokio::sync::broadcast::Receiver;
@@ -187,9 +187,8 @@ impl County {
             self.network
                 .published(signed.head.clone(), signed.change.clone())
                 .await?;
-            // Like the daemon, wait for the index while the head propagates.
-            let index = self.shelf.index();
-            tokio::spawn(async move { index.wait_own_indexed().await });
+            // Like the daemon, index the change while the head propagates.
+            self.shelf.index().hurry();
             Ok(signed)
         })
     }
@@ -220,23 +219,27 @@ impl County {
             .context("nothing came within ten minutes")?
     }
 
-    /// Repeats a search for `words` until `slug` is among the hits. Returns the time at which it
+    /// Repeats a search for `words` until it finds the entry `slug`. Returns the time at which it
     /// appeared.
     pub(crate) fn found(&self, words: &str, slug: &str) -> anyhow::Result<Instant> {
         let query = Query {
             text: words.to_owned(),
-            limit: 3,
             ..Query::default()
         };
+        let is_found = || -> anyhow::Result<bool> {
+            let index = self.shelf.index();
+            index.catch_up();
+            let matches = index.search(&query)?.matches;
+            let derived = self.shelf.derived();
+            let mut rows = derived.model.rows();
+            Ok(rows.any(|row| {
+                let found = matches.get(&row.document);
+                row.subject.1.as_str() == slug && found.is_some_and(|found| found.tier >= Tier::Hit)
+            }))
+        };
+
         let begun = Instant::now();
-        while !self
-            .shelf
-            .index()
-            .search(&query)?
-            .hits
-            .iter()
-            .any(|hit| hit.slug == slug)
-        {
+        while !is_found()? {
             anyhow::ensure!(begun.elapsed() < PATIENCE, "{slug} is not found");
             std::thread::sleep(Duration::from_millis(5));
         }

@@ -75,7 +75,17 @@ impl Node {
         let assets = numbers.filter(|it| entries::kind(*it) == "asset").count();
         self.poll_until(&["search", "--kind", "asset"], |data| {
             data["total"] == assets
-        })
+        })?;
+
+        // Only a search for words waits for the index. It warns if it has waited in vain.
+        let end = Instant::now() + PATIENCE;
+        loop {
+            let output = self.command(&["search", "Kreis", "--json"]).output()?;
+            if !String::from_utf8_lossy(&output.stdout).contains("index_rebuilding") {
+                return Ok(());
+            }
+            ensure!(Instant::now() < end, "the index is not complete");
+        }
     }
 
     /// Repeats a CLI command until its output satisfies `holds`.

@@ -4,13 +4,13 @@
 //! All engines run the same queries on the same titles. Latency is measured on a larger, generated
 //! corpus.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 use clap::Args;
-use kreisnetz_search::{Document, Index, LocalText, Query, Searcher};
+use kreisnetz_search::{Document, DocumentId, Index, LocalText, Query, Searcher, Tier};
 use rusqlite::Connection;
 use serde::Serialize;
 
@@ -210,7 +210,6 @@ fn document(slug: &str, title: &str, summary: &str, description: &str, publisher
         publisher: [publisher; 32],
         slug: slug.to_owned(),
         reference: slug.to_owned(),
-        kind: "service".to_owned(),
         texts: vec![text],
         ..Document::default()
     }
@@ -259,7 +258,13 @@ fn measured(
     })
 }
 
-fn ours(folder: &Path, documents: &[Document]) -> anyhow::Result<Searcher> {
+/// Our index, with the slugs of its documents.
+struct Ours {
+    searcher: Searcher,
+    slugs: HashMap<DocumentId, String>,
+}
+
+fn ours(folder: &Path, documents: &[Document]) -> anyhow::Result<Ours> {
     let index = Index::open_or_create(folder)?;
     let mut writer = index.writer()?;
     for (number, document) in documents.iter().enumerate() {
@@ -269,20 +274,25 @@ fn ours(folder: &Path, documents: &[Document]) -> anyhow::Result<Searcher> {
         }
     }
     writer.commit(2)?;
-    Ok(index.searcher())
+    Ok(Ours {
+        searcher: index.searcher(),
+        slugs: documents
+            .iter()
+            .map(|one| (one.id(), one.slug.clone()))
+            .collect(),
+    })
 }
 
-fn best_reading(searcher: &Searcher, text: &str, limit: usize) -> anyhow::Result<Vec<String>> {
+fn best_reading(ours: &Ours, text: &str, limit: usize) -> anyhow::Result<Vec<String>> {
     let query = Query {
         text: text.to_owned(),
-        limit,
         ..Query::default()
     };
-    Ok(searcher
-        .search(&query)?
-        .hits
-        .into_iter()
-        .map(|hit| hit.slug)
+    let ranked = ours.searcher.search(&query)?.ranked().into_iter();
+    let hits = ranked.take_while(|(_, found)| found.tier >= Tier::Hit);
+    Ok(hits
+        .take(limit)
+        .map(|(id, _)| ours.slugs[&id].clone())
         .collect())
 }
 

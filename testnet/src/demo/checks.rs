@@ -31,6 +31,15 @@ pub(super) fn pluck_strings<'a>(items: &'a Value, key: &str) -> Vec<&'a str> {
     items.iter().filter_map(|item| item[key].as_str()).collect()
 }
 
+/// Returns the stages of the users in the output of `show`, other than the entry's publisher.
+pub(super) fn adopter_stages(shown: &Value) -> Vec<&str> {
+    let users = shown["adopters_list"].as_array().into_iter().flatten();
+    users
+        .filter(|user| user["publisher"]["id"] != shown["publisher"]["id"])
+        .filter_map(|user| user["stage"].as_str())
+        .collect()
+}
+
 /// Verifies the files in `folder` with `sha256sum`, against the list `sums`.
 pub(super) fn verify_checksums(folder: &Path, sums: &Path) -> Result<(), StepError> {
     let output = Command::new("sha256sum")

@@ -2,7 +2,7 @@
 //! adopts it.
 
 use super::cast::{AUTHOR, OTHER_TRUSTEES, READER, REFERENCE, SLUG, VERSION};
-use super::checks::{expect_eq, expect_hit, pluck_strings};
+use super::checks::{adopter_stages, expect_eq, expect_hit};
 use super::trustees;
 use crate::failure::Failure;
 use crate::join;
@@ -45,7 +45,7 @@ fn find(story: &mut Story) -> Result<String, StepError> {
 
     story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 17)?;
     let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
-    let stages = pluck_strings(&shown["adopters_list"], "stage");
+    let stages = adopter_stages(&shown);
     if shown["version"] != VERSION || stages != ["operation"] {
         return Err(unexpected("a county that runs it", shown.to_string()));
     }
@@ -91,7 +91,7 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
     let adopt = [command, REFERENCE, "--stage", stage, "--yes"];
     story.show_lines(READER, &adopt, 2)?;
     author.poll_until(&["show", SLUG], STALL_MAX, |shown| {
-        let adopters = pluck_strings(&shown["adopters_list"], "stage");
+        let adopters = adopter_stages(shown);
         expect_eq(&adopters.len().into(), 2)
     })?;
     Ok(story

@@ -12,7 +12,7 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use super::cast::{AUTHOR, READER};
-use super::checks::verify_checksums;
+use super::checks::{adopter_stages, verify_checksums};
 use crate::failure::Failure;
 use crate::home::HomeError;
 use crate::network;
@@ -132,7 +132,7 @@ fn prepare(story: &mut Story, throttled: &[usize]) -> Result<(), StepError> {
     story
         .node(READER)?
         .poll_until(&["show", REFERENCE], STALL_MAX, |shown| {
-            let known = shown["adopters_list"].as_array().map_or(0, Vec::len);
+            let known = adopter_stages(shown).len();
             if known == expected {
                 Ok(())
             } else {

@@ -95,7 +95,7 @@ impl VerifiedBackup {
             created: Some(metadata.created),
             epoch: own.head.epoch,
             seq: own.head.seq,
-            entries: own.entries,
+            records: own.entries,
             members: contents.members,
             ..BackupData::default()
         };

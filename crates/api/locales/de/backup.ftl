@@ -1,18 +1,18 @@
 backup-charter = Satzung: Prüfziffern { $digits }
 backup-digits = Prüfziffern
 backup-done =
-    Sicherung geschrieben: { $file }, { $size }: Katalog Nr. { $seq } mit { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträgen
+    Sicherung geschrieben: { $file }, { $size }: Katalog Nr. { $seq } mit { $records ->
+        [one] 1 Datensatz
+       *[other] { $records } Datensätzen
     }, { $members ->
         [one] 1 Datei
        *[other] { $members } Dateien
     }
 backup-go-on = Diese Sicherung zurückspielen? [j/N]
 backup-holds =
-    { $file } ist vollständig: { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträgen
+    { $file } ist vollständig: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
+        [one] 1 Datensatz
+       *[other] { $records } Datensätzen
     }, { $members ->
         [one] 1 Datei
        *[other] { $members } Dateien
@@ -24,16 +24,16 @@ backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
 backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
 backup-replaced = Vorher
 backup-restored =
-    Zurückgespielt in { $home }: { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträgen
+    Zurückgespielt in { $home }: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
+        [one] 1 Datensatz
+       *[other] { $records } Datensätzen
     }
 backup-restored-next = Weiter: kreisnetz recover, mit dem Wiederherstellungsblatt. Der Befehl erzeugt die Schlüssel und lädt Ihren neuesten Katalog.
 backup-review = Nur der Katalog ist signiert. Wer Zugriff auf diese Sicherung hatte, kann die Vorschläge und die folgenden Angaben verändert haben. Prüfen Sie diese, bevor Sie den Knoten starten.
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
 backup-would = Vorschau: { $file } wird geschrieben.
 backup-would-restore =
-    Vorschau: { $county }, { $day }, Katalog Nr. { $seq } mit { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträgen
+    Vorschau: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
+        [one] 1 Datensatz
+       *[other] { $records } Datensätzen
     }, wird in { $home } zurückgespielt.

@@ -164,9 +164,6 @@ export-done =
     { $file }: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
-    }, { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträge
     }, { $size }
 export-next = Weiter: kreisnetz import { $file }
 export-sha256 = SHA-256
@@ -175,9 +172,6 @@ export-would =
     Vorschau: { $file } wird geschrieben: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
-    }, { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträge
     }, { $size }
 
 failure-code = [{ $slug }, Code { $exit }]
@@ -205,6 +199,7 @@ finding-more =
         [one] Ein weiterer Bericht aus { $name } ist
        *[other] { $count } weitere Berichte aus { $name } sind
     } hier nicht aufgeführt.
+finding-on-service = zum Dienst „{ $title }“
 finding-participants = Teilgenommen haben { $count } Personen.
 finding-period = Gilt für die Zeit { $period }.
 
@@ -251,9 +246,6 @@ import-done =
     { $stored ->
         [one] 1 Katalog
        *[other] { $stored } Kataloge
-    } mit { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträgen
     } gespeichert, { $held } schon vorhanden
 import-next = Weiter: derselbe Befehl ohne --dry-run
 import-nobody = unbekannter Herausgeber
@@ -261,7 +253,7 @@ import-nothing =
     Nichts Neues: { $held ->
         [one] 1 Katalog ist
        *[other] { $held } Kataloge sind
-    } schon vorhanden ({ $stored } neu, Einträge: { $entries })
+    } schon vorhanden
 import-refused =
     { $count ->
         [one] 1 Katalog wurde
@@ -271,9 +263,6 @@ import-would =
     Vorschau: { $stored ->
         [one] 1 Katalog
        *[other] { $stored } Kataloge
-    } mit { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträgen
     } zu übernehmen, { $held } schon vorhanden. Nichts wurde gespeichert.
 
 instant-day = { $day }, { $time }

@@ -79,7 +79,6 @@ status-supports-names = von jedem dieser Mitglieder; fällt eines weg, endet die
 status-synced = Letzter Abgleich
 status-synced-command = { $ago } (per Befehl)
 status-synced-never = noch keiner
-status-technical = { $replica } (technische Einträge nicht mitgezählt: { $count })
 status-unread =
     { $count ->
         [one] 1 ungelesene Nachricht

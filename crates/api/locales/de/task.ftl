@@ -36,3 +36,4 @@ task-used-by-more =
        *[other] genutzt von { $names } und { $count } weiteren Verwaltungen
     }
 task-users-caption = Wer { $value } nutzt
+task-without-task = Im Einsatz ohne Angabe einer Aufgabe:

@@ -149,12 +149,9 @@ web-findings = Erfahrungsberichte
 web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
 web-first-step-link = Eine Unterlage bereitstellen
 web-foot =
-    Stand { $when }: { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträge
-    } aus { $catalogs ->
+    Stand { $when }: { $catalogs ->
         [one] 1 Katalog
-       *[other] { $catalogs } Katalogen
+       *[other] { $catalogs } Kataloge
     }, gespeichert im eigenen Haus. Lesen ohne Konto und ohne Cookies.
 
 web-health-address_stale = Andere Kreise erreichen uns unter unserer Adresse nicht.

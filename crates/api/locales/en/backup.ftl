@@ -1,18 +1,18 @@
 backup-charter = Charter: check digits { $digits }
 backup-digits = Check digits
 backup-done =
-    Backup written: { $file }, { $size }: catalog seq { $seq } with { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
+    Backup written: { $file }, { $size }: catalog seq { $seq } with { $records ->
+        [one] 1 record
+       *[other] { $records } records
     }, { $members ->
         [one] 1 file
        *[other] { $members } files
     }
 backup-go-on = Restore this backup? [y/N]
 backup-holds =
-    { $file } is whole: { $county }, { $day }, catalog seq { $seq } with { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
+    { $file } is whole: { $county }, { $day }, catalog seq { $seq } with { $records ->
+        [one] 1 record
+       *[other] { $records } records
     }, { $members ->
         [one] 1 file
        *[other] { $members } files
@@ -24,16 +24,16 @@ backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
 backup-replaced = Before
 backup-restored =
-    Restored into { $home }: { $county }, { $day }, catalog seq { $seq } with { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
+    Restored into { $home }: { $county }, { $day }, catalog seq { $seq } with { $records ->
+        [one] 1 record
+       *[other] { $records } records
     }
 backup-restored-next = Next: kreisnetz recover, with the recovery sheet. It creates the keys and fetches your newest catalog.
 backup-review = Only the catalog is signed. Anybody who had access to this backup could have changed its proposals and the following. Check them before the node runs.
 backup-without = It holds no key; other counties' catalogs come back from the network.
 backup-would = Would write { $file }.
 backup-would-restore =
-    Would restore { $county }, { $day }, catalog seq { $seq } with { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
+    Would restore { $county }, { $day }, catalog seq { $seq } with { $records ->
+        [one] 1 record
+       *[other] { $records } records
     }, into { $home }.

@@ -145,9 +145,6 @@ export-done =
     { $file }: { $catalogs ->
         [one] 1 catalog
        *[other] { $catalogs } catalogs
-    }, { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
     }, { $size }
 export-next = Next: kreisnetz import { $file }
 export-sha256 = SHA-256
@@ -156,9 +153,6 @@ export-would =
     Would write { $file }: { $catalogs ->
         [one] 1 catalog
        *[other] { $catalogs } catalogs
-    }, { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
     }, { $size }
 
 failure-code = [{ $slug }, exit { $exit }]
@@ -186,6 +180,7 @@ finding-more =
         [one] One more report from { $name } is
        *[other] { $count } more reports from { $name } are
     } not listed here.
+finding-on-service = about the service "{ $title }"
 finding-participants = { $count } people took part.
 finding-period = Covers the time { $period }.
 
@@ -233,9 +228,6 @@ import-done =
     { $stored ->
         [one] 1 catalog
        *[other] { $stored } catalogs
-    } with { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
     } stored, { $held } held already
 import-next = Next: the same command without --dry-run
 import-nobody = unknown publisher
@@ -243,7 +235,7 @@ import-nothing =
     Nothing new: { $held ->
         [one] 1 catalog is
        *[other] { $held } catalogs are
-    } held already ({ $stored } new, entries: { $entries })
+    } held already
 import-refused =
     { $count ->
         [one] 1 catalog was
@@ -253,9 +245,6 @@ import-would =
     Would store { $stored ->
         [one] 1 catalog
        *[other] { $stored } catalogs
-    } with { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
     }, { $held } held already. Nothing was stored.
 
 instant-day = { $day }, { $time }

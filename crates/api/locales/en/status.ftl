@@ -83,7 +83,6 @@ status-supports-names = on each of these members; the loss of one ends your memb
 status-synced = Last sync
 status-synced-command = { $ago } (by a command)
 status-synced-never = none yet
-status-technical = { $replica } (not counting { $count } technical)
 status-unread =
     { $count ->
         [one] 1 unread message

@@ -32,3 +32,4 @@ task-unused = No county has listed what it uses for this yet.
 task-used = What counties use for it
 task-used-by-more = used by { $names } and { $count } more
 task-users-caption = Who uses { $value }
+task-without-task = In use, with no task stated:

@@ -149,10 +149,7 @@ web-findings = What is reported
 web-first-step = Nothing has been published yet. A concept, a guide or a template that saves other counties work is enough to begin.
 web-first-step-link = Share a document
 web-foot =
-    As of { $when }: { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
-    } from { $catalogs ->
+    As of { $when }: { $catalogs ->
         [one] 1 catalog
        *[other] { $catalogs } catalogs
     }, stored on our own premises. No account, no cookies.

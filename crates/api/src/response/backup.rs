@@ -22,8 +22,8 @@ pub struct BackupData {
     pub epoch: u64,
     /// Sequence number of the catalog in the backup.
     pub seq: u64,
-    /// Number of live entries.
-    pub entries: u64,
+    /// Number of signed records in that catalog.
+    pub records: u64,
     /// Number of files in the backup.
     pub members: u64,
     /// Configured paths outside the home directory, which are not backed up.

@@ -15,8 +15,8 @@ pub struct ExportData {
     pub bytes: u64,
     /// Number of catalogs in the bundle.
     pub catalogs: u64,
-    /// Number of live entries in the bundle.
-    pub entries: u64,
+    /// Number of signed records in the bundle.
+    pub records: u64,
     /// SHA-256 of the file, as `sha256sum` prints it.
     pub sha256: String,
     /// Known publishers that were omitted.
@@ -67,8 +67,8 @@ pub struct ImportData {
     /// Whether the bundle was only checked, not imported.
     pub check: bool,
     pub catalogs: ImportCounts,
-    /// Number of live entries in the stored catalogs.
-    pub entries: u64,
+    /// Number of signed records in the stored catalogs.
+    pub records: u64,
     /// Bytes read from the bundle.
     pub bytes: u64,
     pub refused: Vec<RejectedCatalog>,

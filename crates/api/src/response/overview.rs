@@ -21,8 +21,6 @@ pub struct OverviewData {
     /// Whether catalogs are missing because the node has just started or has not connected to a
     /// peer yet.
     pub is_starting: bool,
-    /// Number of stored entries, excluding `node` and `vouch` entries.
-    pub entries: u64,
     /// Time of the last sync with a peer. If the node has not synced since startup, the time of the
     /// newest remote catalog is used instead.
     pub compared_at: Option<Moment>,

@@ -35,12 +35,12 @@ pub struct SearchData {
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
-    /// The task that the words name, even if nothing is listed for it. It does not filter the hits.
+    /// The task that the words name, even if nothing is listed for it. Its hits come first.
     pub task: Option<crate::TaskData>,
     /// The requested page of hits, best first. A hit has all the words.
     pub items: Vec<SearchHit>,
-    /// Up to five entries that have only some words, a part of a word, a loose synonym or a label.
-    /// They are not counted. Only the first page has these and `task`.
+    /// Up to five other entries of `task`, and up to five that have only some words, a part of a
+    /// word, a loose synonym or a label. They are not counted. Only the first page has these and `task`.
     pub related: Vec<SearchHit>,
 }
 

@@ -61,8 +61,8 @@ pub struct ShowData {
     pub diff: Option<Vec<Difference>>,
     /// Versions seen by this node, newest first.
     pub versions: Vec<VersionInfo>,
-    /// The signed head of the catalog that contains the entry.
-    pub signed: SigningHead,
+    /// The signed head of the catalog that contains the entry; `null` for a product.
+    pub signed: Option<SigningHead>,
 }
 
 impl ShowData {
@@ -78,6 +78,7 @@ impl ShowData {
         self.adopters_list
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
+            .filter(|adopter| Some(&adopter.publisher) != self.entry.publisher.as_ref())
             .filter(|adopter| adopter.stage.is_in_use())
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
@@ -211,6 +212,8 @@ pub struct ReportInfo {
     pub publisher: Publisher,
     /// Whether the author belongs to the county that offers the entry.
     pub is_by_maker: bool,
+    /// Title of the service that the report is about, if it stands beside that service's software.
+    pub service: Option<UntrustedText>,
     /// Time of the last signed change.
     pub at: Moment,
     /// The summary, or else the description.

@@ -114,8 +114,10 @@ pub struct CatalogStatus {
     pub epoch: u64,
     /// Sequence number of the newest catalog version; 0 before the first publication.
     pub seq: u64,
-    /// Number of live entries.
+    /// Number of the network's entries that this catalog describes.
     pub entries: u64,
+    /// Number of signed records. See [`Replica::records`].
+    pub records: u64,
     /// Time at which the catalog was last signed; `null` before the first publication.
     pub issued: Option<Moment>,
     /// Number of peers known to have the newest catalog version; `null` if the node is stopped. The
@@ -128,11 +130,10 @@ pub struct CatalogStatus {
 pub struct Replica {
     /// Number of publishers with a verified catalog.
     pub publishers: u64,
-    /// Number of live entries in all catalogs.
+    /// Number of entries, as a list without filters shows them. A product counts once.
     pub entries: u64,
-    /// Number of live `node` and `vouch` entries.
-    #[serde(default)]
-    pub technical: u64,
+    /// Number of signed records, including addresses, vouches and each use of a product.
+    pub records: u64,
     /// Size of all live entries in bytes.
     pub bytes: u64,
     /// Time of the last catalog comparison with a peer.

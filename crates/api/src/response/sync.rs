@@ -12,7 +12,7 @@ pub struct SyncData {
     pub peers: u64,
     /// Number of members' catalogs stored.
     pub catalogs: u64,
-    /// Number of live entries stored.
+    /// Number of entries, as a list without filters shows them.
     pub entries: u64,
     /// Number of catalogs that this sync has added or changed.
     pub updated: u64,

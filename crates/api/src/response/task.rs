@@ -28,6 +28,9 @@ pub struct TaskSolution {
     /// Up to ten users for this task: the compared county, and then the most similar ones. Their
     /// `distance` refers to that county.
     pub users: Vec<Adopter>,
+    /// Up to ten users that named no task, in the same order. They do not affect the order of the
+    /// solutions, and `users` may be empty if there are any.
+    pub without_task: Vec<Adopter>,
     /// Number of further users, for this or another task.
     pub more_users: u64,
 }

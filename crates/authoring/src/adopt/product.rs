@@ -6,6 +6,7 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::{Reference, from_page_url};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::{ProductKey, scalar};
+use kreisnetz_replica::derived::Solutions;
 use kreisnetz_store::StoreReader;
 
 use super::Selection;
@@ -224,14 +225,12 @@ fn referenced_entry(
             Some(name) => view.membership.resolve(derived, name).ok()?.0,
         };
         Some(derived.resolve_subject(&(id, reference.slug().clone())))
-            .filter(|subject| derived.products.key(subject).is_some())
+            .filter(|subject| derived.model.product_of(subject).is_some())
     };
     let by_address = || {
-        derived
-            .products
-            .by_key(&ProductKey::from_address(input)?)?
-            .first()
-            .cloned()
+        let solutions = Solutions::new(derived, &view.membership);
+        let product = solutions.product(&ProductKey::from_address(input)?)?;
+        Some(product.lead()?.subject.clone())
     };
 
     let Some(subject) = by_address().or_else(by_reference) else {

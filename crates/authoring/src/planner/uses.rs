@@ -258,7 +258,7 @@ fn duplicate(planner: &Planner<'_>, entry: &Entry) -> Option<String> {
         }
         None => {
             let subject = derived.resolve(entry.adoption()?.about()?);
-            let own = derived.adoptions.by_adopter(planner.view.own());
+            let own = derived.adoptions_by(planner.view.own());
             own.filter(|(about, _)| **about == subject)
                 .map(|(_, adoption)| &adoption.slug)
                 .collect()

@@ -194,12 +194,7 @@ impl Office {
     /// Returns the software version that the county has privately recorded.
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.view();
-        let (_, adoption) = view
-            .derived
-            .adoptions
-            .by_adopter(view.own())
-            .next()
-            .unwrap();
+        let (_, adoption) = view.derived.adoptions_by(view.own()).next().unwrap();
         view.derived.versions.of(adoption).name
     }
 }

@@ -374,7 +374,7 @@ fn message_args(data: &BackupData, screen: &Screen) -> Args {
         "county" => terminal::line(&data.slug),
         "day" => day,
         "seq" => data.seq.to_string(),
-        "entries" => data.entries,
+        "records" => data.records,
         "members" => data.members,
     ]
 }

@@ -96,8 +96,7 @@ fn with_file_context(failure: Failure, file: &Path) -> Failure {
 pub(super) fn render(response: &ApiResponse<ImportData>, screen: &Screen) -> String {
     let data = &response.data;
     let counts = data.catalogs;
-    let msg_args =
-        args!["stored" => counts.stored, "held" => counts.held, "entries" => data.entries];
+    let msg_args = args!["stored" => counts.stored, "held" => counts.held];
     let mut out = match (data.check, counts.stored) {
         (_, 0) if counts.held > 0 => message_line(screen, "import-nothing", &msg_args),
         (true, _) => message_line(screen, "import-would", &msg_args),

@@ -261,8 +261,13 @@ async fn overview(session: &mut Session<'_>) -> Result<u8, Failure> {
 
     let most_used = backend.call(&request(Sort::Adopters, Some(1))).await?;
     let mut newest = backend.call(&request(Sort::Fresh, None)).await?;
+    let count = Query {
+        limit: Some(0),
+        ..Query::default()
+    };
+    let everything = backend.call(&search::request(session, count)).await?;
     let data = Overview {
-        entries: newest.data.total,
+        entries: everything.data.total,
         catalogs: newest.data.catalogs,
         topics: newest.data.facets.remove("topic").unwrap_or_default(),
         most_used: most_used.data.items,
@@ -384,8 +389,7 @@ fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String 
             Cell::literal(ago(language, entry.updated, screen.now)),
         ];
         let disputed = entry
-            .publisher
-            .disputed
+            .is_disputed()
             .then(|| language.say("admission-disputed"));
         let badges = disputed.into_iter().chain(notices::badges(language, hit));
         let notes = join_nonempty(badges.chain([labels::mirror(language, entry)]), " · ");

@@ -285,7 +285,7 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
         terminal::line(&entry.reference),
         labels::kind(language, &entry.kind),
     ];
-    if entry.publisher.disputed {
+    if entry.is_disputed() {
         facts.push(language.say("admission-disputed"));
     }
     facts.extend(notices::badges(language, hit));
@@ -398,12 +398,15 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
 /// Shows what speaks against an entry, or else its publisher's membership status.
 fn standing_cell(entry: &Entry, screen: &Screen) -> Cell {
     let language = screen.language;
+    let Some(publisher) = &entry.publisher else {
+        return Cell::new(String::new(), "");
+    };
     let text = if entry.recalled {
         labels::freshness(language, entry)
-    } else if entry.publisher.disputed {
+    } else if publisher.disputed {
         language.say("admission-disputed")
     } else if entry.freshness == Freshness::Current {
-        labels::admission(language, entry.publisher.admission)
+        labels::admission(language, publisher.admission)
     } else {
         labels::freshness(language, entry)
     };
@@ -411,13 +414,13 @@ fn standing_cell(entry: &Entry, screen: &Screen) -> Cell {
     let value = match entry.freshness {
         _ if entry.recalled => "recalled",
         Freshness::Withdrawn => "recalled",
-        _ if entry.publisher.disputed => "disputed",
+        _ if publisher.disputed => "disputed",
         Freshness::Expired => "expired",
         Freshness::Silent => "silent",
         // A mirrored entry is not its publisher's work, so the publisher's membership status is not
         // shown.
         _ if entry.mirror.is_some() => "mirrored",
-        _ => labels::admission_json_name(entry.publisher.admission),
+        _ => labels::admission_json_name(publisher.admission),
     };
     Cell::new(text, value)
 }

@@ -136,9 +136,9 @@ async fn write_users(session: &mut Session<'_>, typed: &str, path: PathBuf) -> R
     users::write_workbook(session, &backend, &reference, path).await
 }
 
-/// Returns whether `found` is a product that is named after a county or a task, as anybody can do.
+/// Returns whether `found` is not ours and is named after a county or a task, as anybody can do.
 fn is_namesake(found: &ShowData, name: &str) -> bool {
-    found.entry.is_product() && (county::is_official(name) || task::by_label(name).is_some())
+    !found.entry.is_own() && (county::is_official(name) || task::by_label(name).is_some())
 }
 
 /// Tells the user that `name` could also mean the entry `reference`.

@@ -395,19 +395,11 @@ fn waiting_facts(data: &StatusData, screen: &Screen) -> Vec<Fact> {
 fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
     let replica = &data.replica;
     let language = screen.language;
-    let entries = replica.entries.saturating_sub(replica.technical);
-    let mut args = args!["entries" => entries, "publishers" => replica.publishers];
+    let mut args = args!["entries" => replica.entries, "publishers" => replica.publishers];
     if let Some(at) = replica.reconciled_at {
         args.set("ago", ago(language, at, screen.now));
     }
-    let text = language.text(key, &args);
-    match replica.technical {
-        0 => text,
-        count => language.text(
-            "status-technical",
-            &args!["replica" => text, "count" => count],
-        ),
-    }
+    language.text(key, &args)
 }
 
 fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {

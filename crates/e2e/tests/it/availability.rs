@@ -54,7 +54,6 @@ fn wait_copies(node: &Node, count: u64) {
 
 #[track_caller]
 fn assert_found_as_silent(node: &Node) {
-    // The index lags behind `show`, and recounts the adopters in the background.
     wait_for(
         &format!("Heidehelfer as a top hit at {}", node.slug),
         || {
@@ -172,8 +171,11 @@ fn content_remains_available_after_original_hosts_go_offline() {
         let mut newcomer = town.nodes.pop().unwrap();
         wait_for("all catalogs at the new node", || {
             let shown = newcomer.run(&["show", HEIDEHELFER, "--json"]).json();
-            let counts = &shown["data"]["adopters"];
-            (counts["confirmed"] == 1 || counts["unconfirmed"] == 1)
+            let mut users = shown["data"]["adopters_list"]
+                .as_array()
+                .into_iter()
+                .flatten();
+            users.any(|user| user["publisher"]["slug"] == COUNTIES[adopter].1)
                 && newcomer.search("ehrenamt").len() > 6
         });
         assert_found_as_silent(&newcomer);

@@ -60,7 +60,7 @@ fn restores_lost_data_from_backup_and_peers() {
         .json();
     let file = created["data"]["file"].as_str().unwrap().to_owned();
     assert_eq!(
-        (&created["data"]["seq"], &created["data"]["entries"]),
+        (&created["data"]["seq"], &created["data"]["records"]),
         (&1.into(), &4.into()),
         "{created}"
     );

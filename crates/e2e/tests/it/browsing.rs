@@ -70,7 +70,9 @@ fn list_commands_show_replicated_entries() {
     });
     assert_eq!(refs("ls services"), json!(["uelzen/kuubu", "uelzen/lotse"]));
     assert_eq!(refs("liste neueste Verkehr"), json!(["uelzen/lotse"]));
-    assert_eq!(data(neighbour, "list")["entries"], 2);
+    let entries = &data(neighbour, "search")["total"];
+    assert_eq!(&data(neighbour, "list")["entries"], entries);
+    assert_eq!(&neighbour.status()["replica"]["entries"], entries);
     assert_eq!(
         column(&data(neighbour, "topics")["items"], "count"),
         json!([1, 1])

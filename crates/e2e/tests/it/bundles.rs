@@ -298,7 +298,7 @@ fn import_can_be_resumed_after_truncation_or_crash() {
         held > first,
         "catalogs stored before the kill are skipped: {counts}"
     );
-    let entries = node.run(&["status", "--json"]).json()["data"]["replica"]["entries"]
+    let entries = node.run(&["status", "--json"]).json()["data"]["replica"]["records"]
         .as_u64()
         .unwrap();
     assert!(entries >= 150 * 60, "{entries}");

@@ -75,9 +75,8 @@ fn read_only_user_can_connect_search_and_sync() {
         assert!(output.stdout.contains("Lotse"), "{output:?}");
         assert_eq!(output.stderr, "");
     }
-    let bare = reader.run(&["show", "lotse"]).stderr;
-    assert!(bare.contains("published by uelzen"), "{bare}");
-    assert!(bare.contains("show uelzen/lotse"), "{bare}");
+    let bare = reader.run(&["show", "lotse", "--json"]).ok().json();
+    assert_eq!(bare["data"]["ref"], "uelzen/lotse");
     assert!(reader.run(&["whoami"]).ok().stdout.contains("heide"));
     let files = names(&reader.home);
     assert!(!files.iter().any(|name| name.contains("key")), "{files:?}");

@@ -38,7 +38,7 @@ fn content(node: &Node, reference: &str, path: &str) -> String {
 
 fn own_assets(node: &Node) -> usize {
     let status = node.status();
-    let entries = status["catalog"]["entries"].as_u64().unwrap();
+    let entries = status["catalog"]["records"].as_u64().unwrap();
     // The profile and the entry of the node.
     usize::try_from(entries).unwrap() - 2
 }

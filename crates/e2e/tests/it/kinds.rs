@@ -259,7 +259,7 @@ fn check_exports(node: &Node) {
         .ok()
         .json();
     assert!(
-        written["data"]["entries"].as_u64() > Some(EXAMPLES.len() as u64),
+        written["data"]["records"].as_u64() > Some(EXAMPLES.len() as u64),
         "{written}"
     );
     assert_eq!(checked["data"]["catalogs"]["held"], 1, "{checked}");

@@ -38,7 +38,7 @@ fn signing_needs_confirmation() {
     let town = Town::started(1);
     let uelzen = &town.nodes[0];
     let entries = || {
-        uelzen.run(&["status", "--json"]).json()["data"]["catalog"]["entries"]
+        uelzen.run(&["status", "--json"]).json()["data"]["catalog"]["records"]
             .as_u64()
             .unwrap()
     };

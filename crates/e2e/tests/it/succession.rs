@@ -128,8 +128,9 @@ fn one_county_absorbs_another() {
         "luechow-dannenberg/uelzen-rufbus"
     );
     let users = data(adopter, &["show", "markt"])["adopters_list"].take();
-    assert_eq!(users.as_array().unwrap().len(), 1);
-    assert_eq!(users[0]["publisher"]["slug"], "luechow-dannenberg");
+    let users = users.as_array().unwrap().iter();
+    let users: Vec<_> = users.map(|user| &user["publisher"]["slug"]).collect();
+    assert_eq!(users, ["coesfeld", "luechow-dannenberg"]);
     assert!(messages(adopter).contains(&"continued".into()));
 
     // The adopter fetches the old version by its old reference, then updates to the successor's

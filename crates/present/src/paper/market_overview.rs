@@ -131,7 +131,7 @@ fn reusable_row(language: Language, solution: &ShowData) -> Vec<TableCell> {
     notes.extend(costs::expected(
         language,
         &solution.costs,
-        &item.publisher.name,
+        item.publisher_name(),
     ));
 
     let contact = solution.contact.as_ref().map(labels::format_contact);
@@ -141,7 +141,7 @@ fn reusable_row(language: Language, solution: &ShowData) -> Vec<TableCell> {
             note: item.summary.as_ref().map(line).unwrap_or_default(),
         },
         TableCell {
-            text: line(&item.publisher.name),
+            text: item.publisher_name().map(line).unwrap_or_default(),
             note: contact.unwrap_or_default(),
         },
         TableCell {
@@ -223,7 +223,7 @@ fn sources(language: Language, today: Day, solutions: &[Uses<'_>]) -> Vec<Block>
     let mut authors: BTreeMap<String, (Day, Day)> = BTreeMap::new();
     for uses in solutions {
         let item = &uses.solution.entry;
-        let maker = (!item.is_outside()).then_some((&item.publisher, item.updated));
+        let maker = item.author().map(|author| (author, item.updated));
         for (publisher, at) in uses.sources.iter().copied().chain(maker) {
             let name = labels::full_name(publisher);
             let (oldest, newest) = authors.entry(name).or_insert((at.day(), at.day()));

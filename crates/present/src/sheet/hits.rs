@@ -44,15 +44,14 @@ fn entries(hits: &[SearchHit], language: Language) -> Sheet {
         &[
             ("compare-title", &|hit| Cell::title(language, &hit.entry)),
             ("column-county", &|hit| {
-                let is_offered = !hit.entry.is_outside();
-                Cell::foreign(is_offered.then_some(&hit.entry.publisher.name))
+                Cell::foreign(hit.entry.author().map(|author| &author.name))
             }),
             ("compare-tasks", &|hit| {
                 Cell::text(labels::tasks(language, &hit.entry))
             }),
             ("sheet-costs", &|hit| {
                 Cell::text(
-                    costs::summary(language, &hit.usage.costs, &hit.entry.publisher.name)
+                    costs::summary(language, &hit.usage.costs, hit.entry.publisher_name())
                         .join("; "),
                 )
             }),
@@ -87,7 +86,7 @@ fn entries(hits: &[SearchHit], language: Language) -> Sheet {
                 if hit.entry.is_outside() {
                     return Cell::Empty;
                 }
-                Cell::optional(hit.entry.publisher.ags.clone())
+                Cell::optional(hit.entry.author().and_then(|author| author.ags.clone()))
             }),
             ("compare-mirrored_from", &|hit| {
                 Cell::foreign(mirrored_from(hit))

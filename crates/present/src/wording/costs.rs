@@ -114,7 +114,11 @@ pub fn note(language: Language, costs: &Costs) -> String {
 
 /// Formats the costs of a solution as lines of text, the yearly price first. Empty if they are
 /// unknown. `publisher` is the name of the solution's publisher.
-pub fn summary(language: Language, costs: &CostSummary, publisher: &UntrustedText) -> Vec<String> {
+pub fn summary(
+    language: Language,
+    costs: &CostSummary,
+    publisher: Option<&UntrustedText>,
+) -> Vec<String> {
     let mut lines = of_users(language, costs);
     lines.extend(expected(language, costs, publisher));
     lines
@@ -131,12 +135,12 @@ pub fn of_users(language: Language, costs: &CostSummary) -> Vec<String> {
 pub fn expected(
     language: Language,
     costs: &CostSummary,
-    publisher: &UntrustedText,
+    publisher: Option<&UntrustedText>,
 ) -> Option<String> {
     if costs.is_free {
         return Some(language.say("cost-free"));
     }
-    let args = args!["costs" => stated(language, costs.publisher.as_ref()?), "name" => publisher];
+    let args = args!["costs" => stated(language, costs.publisher.as_ref()?), "name" => publisher?];
     Some(language.text("cost-by-publisher", &args))
 }
 
@@ -148,7 +152,7 @@ fn prices(costs: &CostSummary) -> impl Iterator<Item = (Period, &Price)> {
 
 /// Formats the first line of the [`summary`] of a search hit.
 pub fn brief(language: Language, hit: &SearchHit) -> String {
-    let lines = summary(language, &hit.usage.costs, &hit.entry.publisher.name);
+    let lines = summary(language, &hit.usage.costs, hit.entry.publisher_name());
     lines.into_iter().next().unwrap_or_default()
 }
 

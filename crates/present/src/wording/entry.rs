@@ -180,13 +180,13 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
         };
         texts.push(ask(key, &adopter.publisher, contact));
     }
-    if let Some(contact) = &data.contact {
+    if let Some((contact, publisher)) = data.contact.as_ref().zip(data.entry.publisher.as_ref()) {
         let key = if texts.is_empty() {
             "ask-office"
         } else {
             "ask-publisher"
         };
-        texts.push(ask(key, &data.entry.publisher, contact));
+        texts.push(ask(key, publisher, contact));
     }
     if let Some(mirror) = &data.entry.mirror
         && let Some(url) = &mirror.repository
@@ -233,8 +233,8 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
         let label = labels::link(language, link);
         facts.push(fact("show-link", format!("{} ({label})", line(&link.url))));
     }
-    if !entry.is_product() {
-        facts.push(fact("show-signed", signature_text(language, data)));
+    if let Some(signature) = signature_text(language, data) {
+        facts.push(fact("show-signed", signature));
     }
 
     facts.retain(|fact| !fact.text.is_empty());
@@ -277,7 +277,7 @@ fn operator_names(data: &ShowData) -> Vec<UntrustedText> {
 
 /// Returns the costs with their basis, or says why there are no figures.
 fn cost_lines(language: Language, data: &ShowData) -> Vec<String> {
-    let mut lines = costs::summary(language, &data.costs, &data.entry.publisher.name);
+    let mut lines = costs::summary(language, &data.costs, data.entry.publisher_name());
     if lines.is_empty() {
         let key = if data.body.contains_key("uses") {
             "cost-see-asset"
@@ -349,14 +349,14 @@ pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     Some(Fact::new(language, "show-files", text))
 }
 
-fn signature_text(language: Language, data: &ShowData) -> String {
-    let head = &data.signed;
+fn signature_text(language: Language, data: &ShowData) -> Option<String> {
+    let head = data.signed.as_ref()?;
     let args = args![
-        "name" => &data.entry.publisher.name,
+        "name" => data.entry.publisher_name()?,
         "seq" => head.seq.to_string(),
         "day" => utc_day(language, head.issued),
     ];
-    language.text("show-signature", &args)
+    Some(language.text("show-signature", &args))
 }
 
 /// Whether sanitising changes any of the entry's texts.

@@ -75,7 +75,9 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
 /// The type `internal` is displayed as "by the county", which is wrong if no county made the asset.
 /// In that case, the type is changed to `maker`.
 pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
-    let is_county_made = entry.publisher.kind == PublisherKind::County && entry.mirror.is_none();
+    let is_county_made = entry
+        .author()
+        .is_some_and(|author| author.kind == PublisherKind::County);
     let mut field = raw.clone();
     if !is_county_made && raw["type"] == "internal" && raw["by"].is_null() {
         field["type"] = "maker".into();

@@ -19,11 +19,14 @@ pub fn finding(language: Language, report: &ReportInfo, max: usize) -> String {
         key,
         &args!["kind" => kind, "name" => &report.publisher.name],
     );
+    let service = report.service.as_ref();
+    let service =
+        service.map(|title| language.text("finding-on-service", &args!["title" => title]));
     let recommendation = report
         .recommendation
         .as_ref()
         .map(|value| labels::inline(&RECOMMENDATION, language, value));
-    let source = [Some(origin), recommendation];
+    let source = [Some(origin), service, recommendation];
 
     let text = quoted(language, report.text.as_ref().unwrap_or(&report.title), max);
     format!("{}: {text}", join_nonempty(source, ", "))

@@ -22,10 +22,9 @@ pub fn vendor(language: Language, entry: &Entry) -> String {
 
 /// Formats the vendor of a product or a mirror, or else the name of the publisher.
 pub fn origin(language: Language, entry: &Entry) -> String {
-    if entry.is_outside() {
-        vendor(language, entry)
-    } else {
-        line(&entry.publisher.name)
+    match entry.author() {
+        Some(author) => line(&author.name),
+        None => vendor(language, entry),
     }
 }
 

@@ -42,9 +42,9 @@ pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String
 /// Formats the vendor of a product or the publisher of an entry, and any warning about it.
 pub fn origin(language: Language, solution: &TaskSolution) -> String {
     let entry = &solution.entry;
-    let maker = match entry.product {
-        Some(_) => solution::vendor(language, entry),
-        None => language.text("task-made-by", &args!["name" => &entry.publisher.name]),
+    let maker = match entry.author() {
+        Some(author) => language.text("task-made-by", &args!["name" => &author.name]),
+        None => solution::vendor(language, entry),
     };
     join_nonempty(
         [Some(maker), notices::warning_badge(language, entry)],
@@ -54,14 +54,15 @@ pub fn origin(language: Language, solution: &TaskSolution) -> String {
 
 /// Formats the price of a solution, or returns an empty string.
 pub fn price(language: Language, solution: &TaskSolution) -> String {
-    costs::summary(language, &solution.costs, &solution.entry.publisher.name).join("; ")
+    costs::summary(language, &solution.costs, solution.entry.publisher_name()).join("; ")
 }
 
 /// Names the first users, as in "genutzt von Uelzen und Coesfeld".
 pub fn used_by(language: Language, solution: &TaskSolution) -> String {
-    let users = solution.users.iter().take(NAMES_MAX);
-    let names: Vec<String> = users.map(|user| line(&user.publisher.name)).collect();
-    let more = (solution.users.len() - names.len()) as u64 + solution.more_users;
+    let users = || solution.users.iter().chain(&solution.without_task);
+    let first = users().take(NAMES_MAX);
+    let names: Vec<String> = first.map(|user| line(&user.publisher.name)).collect();
+    let more = (users().count() - names.len()) as u64 + solution.more_users;
     match more {
         0 => language.text(
             "solution-used-by",
@@ -83,17 +84,16 @@ pub fn user_note(language: Language, user: &Adopter) -> String {
     join_nonempty(parts, ", ")
 }
 
-/// Returns sentences on the users that the `rows` of a solution leave out.
-pub fn omitted_users(
-    language: Language,
-    solution: &TaskSolution,
-    rows: &[costs::Row<'_>],
-) -> String {
+/// Returns sentences on the users that the tables of a solution leave out.
+pub fn omitted_users(language: Language, solution: &TaskSolution) -> String {
+    let mut rows = costs::rows(language, &solution.users);
+    rows.extend(costs::rows(language, &solution.without_task));
+
     let mut sentences = Vec::new();
     if solution.more_users > 0 {
         sentences.push(language.text("task-more-users", &args!["count" => solution.more_users]));
     }
-    sentences.extend(costs::ends_not_shown(language, &solution.costs, rows));
+    sentences.extend(costs::ends_not_shown(language, &solution.costs, &rows));
     sentences.join(" ")
 }
 

@@ -163,11 +163,7 @@ fn recall_notice_stays_visible_while_entry_is_used() {
     assert_eq!(kinds(&world, 3), [InboxKind::Recall]);
 
     let about = kreisnetz_replica::derived::derive(world.store.reader()).unwrap();
-    let (_, held) = about
-        .adoptions
-        .by_adopter(world.id(COESFELD))
-        .next()
-        .unwrap();
+    let (_, held) = about.adoptions_by(world.id(COESFELD)).next().unwrap();
     let about = kreisnetz_entries::entry::EntryRef::new(
         world.id(UELZEN),
         "kuubu".parse().unwrap(),

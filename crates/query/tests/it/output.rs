@@ -7,7 +7,7 @@ use kreisnetz_api::{CompareRequest, PaperRequest, ShowData, ShowRequest};
 use kreisnetz_home::config::Config;
 use kreisnetz_present::paper::Paper;
 use kreisnetz_present::wording::comparison;
-use kreisnetz_query::{Context, HomeView};
+use kreisnetz_query::{Context, HomeView, QueryView};
 use kreisnetz_testworld::world::World;
 use kreisnetz_web::{Request, Settings, respond};
 
@@ -17,8 +17,17 @@ pub(super) fn page(world: &World, days: u64, address: &str) -> String {
 }
 
 pub(super) fn page_in(language: &str, world: &World, days: u64, address: &str) -> String {
+    page_of(&world.view(days), language, world, address)
+}
+
+pub(super) fn page_of(
+    catalogs: &QueryView,
+    language: &str,
+    world: &World,
+    address: &str,
+) -> String {
     let context = Context {
-        catalogs: &world.view(days),
+        catalogs,
         home: &HomeView::new(&world.home(), &Config::default()),
         node: None,
     };

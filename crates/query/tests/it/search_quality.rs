@@ -4,8 +4,10 @@
 //! summaries. The search was tuned on the `seen` files. The other files are a holdout set: do not
 //! tune on them.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_api::SearchRequest;
-use kreisnetz_search::{Document, Index, LocalText, Query};
+use kreisnetz_search::{Document, DocumentId, Index, LocalText, Query, Tier};
 
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::adoption;
@@ -41,16 +43,16 @@ fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
                 .collect(),
         )
     };
-    let titles = titles().searcher();
+    let (titles, slugs) = titles();
     let in_titles = |text: &str| {
         let query = Query {
             text: text.to_owned(),
-            limit: 3,
             ..Query::default()
         };
-        let found = titles.search(&query).unwrap();
-        let shown = found.hits.into_iter().chain(found.related);
-        (found.total, shown.take(3).map(|hit| hit.slug).collect())
+        let ranked = titles.searcher().search(&query).unwrap().ranked();
+        let hits = ranked.iter().filter(|(_, found)| found.tier >= Tier::Hit);
+        let shown = ranked.iter().take(3).map(|(id, _)| slugs[id].clone());
+        (hits.count() as u64, shown.collect())
     };
     let (mut shares, mut nonsense) = (Vec::new(), Vec::new());
     for (set, find) in sets
@@ -86,7 +88,8 @@ fn rows(table: &str) -> impl Iterator<Item = [&str; 3]> {
         })
 }
 
-fn titles() -> Index {
+fn titles() -> (Index, BTreeMap<DocumentId, String>) {
+    let mut slugs = BTreeMap::new();
     let index = Index::in_memory().unwrap();
     let mut writer = index.writer().unwrap();
     for row in rows(include_str!(
@@ -99,17 +102,17 @@ fn titles() -> Index {
             summary,
             ..LocalText::default()
         };
-        writer
-            .add(&Document {
-                reference: format!("uelzen/{slug}"),
-                slug,
-                texts: vec![text],
-                ..Document::default()
-            })
-            .unwrap();
+        let document = Document {
+            reference: format!("uelzen/{slug}"),
+            slug,
+            texts: vec![text],
+            ..Document::default()
+        };
+        writer.add(&document).unwrap();
+        slugs.insert(document.id(), document.slug);
     }
     writer.commit(1).unwrap();
-    index
+    (index, slugs)
 }
 
 #[test]

@@ -16,8 +16,8 @@ use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::{ChangedSettings, RuntimeStatus, open_stopped};
 use kreisnetz_query::{QueryView, StoppedNode};
-use kreisnetz_replica::index::{IndexView, index_in_memory};
-use kreisnetz_system::clock::day_of;
+use kreisnetz_replica::index::IndexView;
+use kreisnetz_search::Index;
 use kreisnetz_testworld::entries::put;
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{COESFELD, DAY, START, UELZEN, World, at, references, search};
@@ -307,32 +307,30 @@ fn index_is_not_opened_during_node_startup() {
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert_eq!(warnings(&status(&world, &catalogs, None)), ["stopped"]);
     let _starting = HomeLock::acquire(&home).unwrap();
-    assert_eq!(
-        catalogs
-            .search(&SearchRequest::default())
-            .unwrap_err()
-            .code(),
-        ErrorCode::NodeStarting
-    );
+    let request = SearchRequest {
+        q: "Ehrenamt".into(),
+        ..SearchRequest::default()
+    };
+    let failure = catalogs.search(&request).unwrap_err();
+    assert_eq!(failure.code(), ErrorCode::NodeStarting);
 }
 
 #[test]
-fn ignores_stale_index() {
+fn search_updates_a_stale_index_for_the_next_one() {
     let world = World::with_kuubu();
     let (_folder, home) = world.crashed_home();
     drop(kreisnetz_search::Index::open_or_create(&home.index()).unwrap());
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert_eq!(references(&search(&catalogs, "Ehrenamt")), ["uelzen/kuubu"]);
 
-    let reader = world.store.reader();
-    let index = kreisnetz_search::Index::open_or_create(&home.index()).unwrap();
-    index
-        .writer()
-        .unwrap()
-        .commit(kreisnetz_replica::index::watermark(
-            &kreisnetz_replica::derived::derive(reader).unwrap(),
-        ))
-        .unwrap();
+    let index = Index::open_or_create(&home.index()).unwrap();
+    let watermark = kreisnetz_replica::index::watermark(&world.derived());
+    assert_eq!(index.watermark().unwrap(), watermark);
+
+    let documents = index.searcher().contents().unwrap().fingerprints;
+    let mut writer = index.writer().unwrap();
+    writer.remove(documents.into_keys()).unwrap();
+    writer.commit(watermark).unwrap();
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert!(
         references(&search(&catalogs, "Ehrenamt")).is_empty(),
@@ -417,14 +415,7 @@ fn full_store_and_short_memory_name_the_largest_county() {
         let copies = (1..catalogs).map(|id| (PublisherId::from_bytes([id; 32]), uelzen.clone()));
         derived.publishers.extend(copies);
         let (reader, blobs) = (world.store.reader().clone(), world.home().blobs().into());
-        let searcher = index_in_memory(
-            &reader,
-            &Default::default(),
-            &membership,
-            day_of(START),
-            || Ok(()),
-        );
-        let index = IndexView::from_searcher(searcher.unwrap());
+        let index = IndexView::from_searcher(Index::in_memory().unwrap().searcher());
         let view = QueryView::new(
             reader,
             index,

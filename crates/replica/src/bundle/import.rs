@@ -381,7 +381,7 @@ impl<'a> Importer<'a> {
                         self.register.set_vouches(head.publisher, part.vouches);
                     }
                     self.data.catalogs.stored += 1;
-                    self.data.entries += part.entries;
+                    self.data.records += part.entries;
                     let stored = summary::stored(&part.identity, &self.membership, &head);
                     self.data.stored.push(stored);
                 }

@@ -9,7 +9,7 @@ use kreisnetz_identity::PublisherId;
 /// The key of an entry: its publisher and its slug.
 pub type Subject = (PublisherId, Slug);
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub(super) struct EntryMap<T>(BTreeMap<PublisherId, Arc<BTreeMap<Slug, T>>>);
 
 impl<T> Default for EntryMap<T> {
@@ -48,11 +48,7 @@ impl<T: Clone> EntryMap<T> {
     }
 
     /// Returns everything, sorted by publisher and slug.
-    pub(super) fn iter(&self) -> impl Iterator<Item = (&PublisherId, &Slug, &T)> {
-        self.0.iter().flat_map(|(publisher, catalog)| {
-            catalog
-                .iter()
-                .map(move |(slug, value)| (publisher, slug, value))
-        })
+    pub(super) fn values(&self) -> impl Iterator<Item = &T> {
+        self.0.values().flat_map(|catalog| catalog.values())
     }
 }

@@ -15,7 +15,7 @@ use kreisnetz_entries::naming::{Claim, short_id};
 use kreisnetz_entries::text;
 use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified, Voice};
 
-use super::{ArrivalTimes, Postdated};
+use super::{ArrivalTimes, Postdated, Row};
 use kreisnetz_system::clock::day_of;
 
 /// Maximum number of signing times kept per publisher.
@@ -224,13 +224,25 @@ impl KnownPublisher {
     /// Falls back to the modification date in `entry` if the signing time is unknown, or if a key
     /// replacement has reset `rev`.
     pub fn updated_at(&self, rev: u64, entry: Option<&Entry>) -> Timestamp {
+        let checked = entry.and_then(|entry| entry.mirror()?.as_of());
+        self.change_time(rev, entry.and_then(Entry::modified), checked)
+    }
+
+    /// Like [`Self::updated_at`], for the row of an entry.
+    pub fn row_updated_at(&self, row: &Row) -> Timestamp {
+        let checked = row.mirror.as_ref().and_then(|mirror| mirror.as_of);
+        self.change_time(row.rev, row.modified, checked)
+    }
+
+    /// `checked` is the day on which a mirror was last compared with its directory.
+    fn change_time(&self, rev: u64, modified: Option<Date>, checked: Option<Date>) -> Timestamp {
         let start_of = |day: Date| {
             let midnight = day.to_zoned(TimeZone::UTC).ok()?.timestamp();
             let seconds = u64::try_from(midnight.as_second()).ok()?;
             Some(Timestamp::from_seconds(seconds))
         };
 
-        let stated = || start_of(entry?.modified()?);
+        let stated = || start_of(modified?);
         let signed = self.issued.get(&rev).copied();
         let is_recovered = rev == 1 && self.epoch() > Some(FIRST_EPOCH);
         let claimed = if is_recovered {
@@ -244,7 +256,7 @@ impl KnownPublisher {
             .unwrap_or_default();
 
         // Copying a description does not make it newer.
-        match entry.and_then(|entry| start_of(entry.mirror()?.as_of()?)) {
+        match checked.and_then(start_of) {
             Some(checked) => checked.min(published),
             None => published,
         }

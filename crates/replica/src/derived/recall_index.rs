@@ -58,10 +58,6 @@ impl Recalls {
         };
     }
 
-    pub(super) fn contains(&self, entry: &Subject) -> bool {
-        self.by_entry.contains_key(entry)
-    }
-
     /// Returns a copy of the index with its lookup tables rebuilt.
     pub(super) fn linked(&self, resolve: impl Fn(&EntryRef) -> Subject) -> Self {
         let mut by_subject: BTreeMap<Subject, Vec<Arc<Recall>>> = BTreeMap::new();

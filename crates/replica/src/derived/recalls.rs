@@ -20,8 +20,7 @@ pub fn in_use<'d>(
     subject: &Subject,
 ) -> Option<&'d Adoption> {
     derived
-        .adoptions
-        .for_subject(subject)
+        .adoptions_of(subject)
         .into_iter()
         .find(|adoption| adoption.adopter == own && adoption.stage != Stage::Ended)
 }

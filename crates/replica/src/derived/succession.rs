@@ -53,15 +53,19 @@ pub struct Succession {
     continuations: Continuations,
     /// The current membership. `None` at startup. No references are redirected until it is set.
     membership: Option<Arc<MembershipView>>,
+    /// Whether a reference may lead elsewhere since the last [`Self::take_change`].
+    has_changed: bool,
 }
 
 impl Succession {
     pub(super) fn set_membership(&mut self, membership: &MembershipView) {
         self.membership = Some(Arc::new(membership.clone()));
+        self.has_changed = true;
     }
 
-    pub(super) fn membership(&self) -> Option<Arc<MembershipView>> {
-        self.membership.clone()
+    /// Returns whether the membership or a declaration has changed since the last call.
+    pub(super) fn take_change(&mut self) -> bool {
+        std::mem::take(&mut self.has_changed)
     }
 
     /// Sets the predecessors and successors that `publisher` declares. Returns whether they
@@ -72,10 +76,13 @@ impl Succession {
         } else {
             self.lineages.insert(publisher, lineage)
         };
-        before.as_ref() != self.lineages.get(&publisher)
+        let has_changed = before.as_ref() != self.lineages.get(&publisher);
+        self.has_changed |= has_changed;
+        has_changed
     }
 
     pub(super) fn set_continues(&mut self, entry: &Subject, target: Option<EntryRef>) {
+        self.has_changed |= self.continues.get(entry) != target.as_ref();
         if let Some(target) = target {
             self.continues.insert(entry.clone(), target);
         } else {
@@ -135,6 +142,12 @@ pub(super) struct Resolver<'a> {
 }
 
 impl<'a> Resolver<'a> {
+    pub(super) fn resolve_reference(self, reference: &'a EntryRef) -> Subject {
+        let (publisher, slug) =
+            self.resolve(reference.publisher(), reference.ags(), reference.slug());
+        (publisher, slug.clone())
+    }
+
     /// Resolves a reference to the current entry, following mergers and identity changes.
     pub(super) fn resolve(
         self,

@@ -4,22 +4,21 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::num::NonZero;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, LazyLock};
 use std::thread;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Leaf, parse_head};
+use kreisnetz_catalog::{Leaf, VerifiedUpdate, parse_head};
 use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
-use memchr::memmem::Finder;
 
 use super::known_publisher::ISSUED_MAX;
 use super::succession::Lineage;
-use super::{Adoption, Derived, KnownPublisher, Postdated, Recall, Referrer, Subject};
+use super::{Derived, KnownPublisher, Postdated, Recall, Row, Subject};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_system::panics::catch_silently;
 
@@ -27,13 +26,6 @@ use kreisnetz_system::panics::catch_silently;
 const THREADS_MAX: usize = 4;
 /// Minimum number of publishers to scan per thread.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
-
-/// Quickly checks whether an encoded asset may be a mirror or be about another entry.
-fn may_be_linked(bytes: &[u8]) -> bool {
-    static KEYS: LazyLock<[Finder<'_>; 2]> =
-        LazyLock::new(|| [b"\x66mirror".as_slice(), b"\x65about"].map(Finder::new));
-    KEYS.iter().any(|key| key.find(bytes).is_some())
-}
 
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
@@ -43,36 +35,26 @@ pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
         ..Derived::default()
     };
 
-    let (publishers, mut relevant) = scan_in_parallel(reader)?;
-    // Which recalls of a former member are loaded depends on the adoptions.
-    relevant.sort_by_key(|(publisher, _)| derived.former.contains_key(publisher));
-    for known in publishers {
+    for known in scan_in_parallel(reader)? {
         derived.publishers.insert(known.identity.publisher(), known);
     }
 
-    for (publisher, leaves) in relevant {
-        for leaf in leaves {
+    let mut publishers: Vec<PublisherId> = derived.publishers.keys().copied().collect();
+    // Which recalls of a former member are loaded depends on the adoptions.
+    publishers.sort_by_key(|publisher| derived.former.contains_key(publisher));
+    let received = BTreeMap::new();
+    for publisher in publishers {
+        for leaf in reader.leaves(&publisher).map_err(read_failure)? {
             let subject = (publisher, leaf.slug().clone());
-            update_entry(
-                &subject,
-                Some(&leaf),
-                &BTreeMap::new(),
-                &mut derived,
-                reader,
-            )?;
+            update_entry(&subject, Some(&leaf), &received, &mut derived, reader)?;
         }
     }
     Ok(derived)
 }
 
-/// The leaves that affect the derived state, sorted by publisher.
-type RelevantLeaves = Vec<(PublisherId, Vec<Leaf>)>;
-
 /// Scans all publishers in parallel. Speed matters, because every command waits for this scan when
 /// the node is not running.
-fn scan_in_parallel(
-    reader: &StoreReader,
-) -> Result<(Vec<KnownPublisher>, RelevantLeaves), Failure> {
+fn scan_in_parallel(reader: &StoreReader) -> Result<Vec<KnownPublisher>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let next = AtomicUsize::new(0);
     let work = || -> Result<Vec<KnownPublisher>, Failure> {
@@ -89,34 +71,14 @@ fn scan_in_parallel(
         // If a thread cannot be spawned, the others do its share.
         let spawn = |_| thread::Builder::new().spawn_scoped(scope, || catch_silently(work));
         let helpers: Vec<_> = (1..threads).flat_map(spawn).collect();
-        // The helpers verify signatures in the meantime.
-        let leaves = relevant_leaves(&publishers, reader)?;
         let mut scanned = work()?;
         for helper in helpers {
             // redb panics on some kinds of damage.
             let result = helper.join().ok().flatten();
             scanned.extend(result.ok_or(ErrorCode::StoreDamaged)??);
         }
-        Ok((scanned, leaves))
+        Ok(scanned)
     })
-}
-
-fn relevant_leaves(
-    publishers: &[PublisherId],
-    reader: &StoreReader,
-) -> Result<RelevantLeaves, Failure> {
-    let is_relevant = |bytes: &[u8]| needs_upgrade(bytes) || may_be_linked(bytes);
-    let relevant = reader.find_entries(is_relevant).map_err(read_failure)?;
-    let read = |publisher: &PublisherId| {
-        let mut leaves = reader.leaves(publisher).map_err(read_failure)?;
-        leaves.retain(|leaf| {
-            let is_relevant = |(digest, _)| relevant.contains(&digest);
-            affects_derived(leaf.kind()) || leaf.entry().is_some_and(is_relevant)
-        });
-        leaves.shrink_to_fit();
-        Ok((*publisher, leaves))
-    };
-    publishers.iter().map(read).collect()
 }
 
 /// Reads and verifies a publisher's identity and head.
@@ -166,31 +128,6 @@ fn signing_times(
     Ok(issued.collect())
 }
 
-/// Whether entries of this kind affect the derived state.
-fn affects_derived(kind: &str) -> bool {
-    matches!(
-        kind.parse(),
-        Ok(Kind::Adoption
-            | Kind::County
-            | Kind::Offer
-            | Kind::Recall
-            | Kind::Report
-            | Kind::Service
-            | Kind::Vouch)
-    )
-}
-
-/// Whether a change to this entry may affect the derived state.
-fn needs_update(subject: &Subject, kind: Option<&str>, derived: &Derived) -> bool {
-    let is_indexed = derived.adoptions.contains(subject)
-        || derived.referrers.by_entry(subject).is_some()
-        || derived.products.key(subject).is_some()
-        || derived.recalls.contains(subject)
-        || derived.vouches.by_entry(subject).is_some()
-        || derived.succession.predecessors(&subject.0).next().is_some();
-    kind.is_none_or(affects_derived) || subject.1.as_str() == Kind::County.name() || is_indexed
-}
-
 /// Updates `derived` after `subject` has changed to `live`.
 fn update_statements(
     subject: &Subject,
@@ -221,18 +158,8 @@ fn update_statements(
     derived.vouches.set(subject, vouch);
     let recall = entry.and_then(|entry| Recall::from_entry(subject.0, entry));
     derived.recalls.set(subject, recall);
-    derived.products.set(subject, entry);
-
-    let adoption = found
-        .as_ref()
-        .and_then(|(leaf, entry)| Adoption::from_entry(subject.0, leaf.rev(), entry));
-    match adoption {
-        Some((about, adoption)) => derived.adoptions.insert(about, adoption),
-        None => derived.adoptions.remove(subject),
-    }
-
-    let referrer = entry.and_then(|entry| Referrer::from_entry(subject, entry));
-    derived.referrers.set(subject, referrer);
+    let row = found.map(|(leaf, entry)| Row::new(subject.0, leaf.rev(), &entry));
+    derived.set_row(subject, row);
     Ok(())
 }
 
@@ -246,7 +173,7 @@ fn outlives_membership(entry: &Entry, derived: &Derived) -> bool {
         return false;
     };
     let recalled = derived.resolve(&about);
-    !derived.adoptions.for_subject(&recalled).is_empty()
+    !derived.adoptions_of(&recalled).is_empty()
 }
 
 /// Updates `derived` after the `county` entry of `publisher` has changed to `entry`.
@@ -295,6 +222,31 @@ fn update_continues(
     Ok(())
 }
 
+/// Applies a stored catalog update to `derived`. [`Derived::relink`] must follow.
+pub(crate) fn apply_update(
+    update: &VerifiedUpdate,
+    derived: &mut Derived,
+    reader: &StoreReader,
+) -> Result<(), Failure> {
+    let publisher = update.head().publisher;
+    let blocked = reader.blocked_slugs(&publisher).map_err(read_failure)?;
+
+    for leaf in update.changed() {
+        let subject = (publisher, leaf.slug().clone());
+        let unblocked = if blocked.contains(leaf.slug()) {
+            None
+        } else {
+            Some(leaf)
+        };
+        update_entry(&subject, unblocked, update.entries(), derived, reader)?;
+    }
+    for slug in update.removed() {
+        let subject = (publisher, slug.clone());
+        update_entry(&subject, None, update.entries(), derived, reader)?;
+    }
+    Ok(())
+}
+
 /// Updates `derived` after `subject` has changed to `leaf`. `received` has entries that need not be
 /// read from the store.
 pub(crate) fn update_entry(
@@ -304,23 +256,19 @@ pub(crate) fn update_entry(
     derived: &mut Derived,
     reader: &StoreReader,
 ) -> Result<(), Failure> {
-    let is_needed = needs_update(subject, leaf.map(Leaf::kind), derived);
     let is_member = !derived.former.contains_key(&subject.0);
     let is_vouch = leaf.is_some_and(|leaf| leaf.kind() == Kind::Vouch.name());
     let bytes = entry_bytes(leaf, received, reader)?;
+    let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
 
     // Vouches never count as unsupported, because admission accepts vouches of any version.
-    if is_member && !is_vouch && bytes.as_deref().is_some_and(needs_upgrade) {
+    if is_member && !is_vouch && entry.as_ref().is_some_and(Entry::needs_upgrade) {
         derived.unsupported.insert(subject.clone());
     } else {
         derived.unsupported.remove(subject);
     }
 
-    if is_needed || (is_member && bytes.as_deref().is_some_and(may_be_linked)) {
-        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
-        update_statements(subject, leaf.zip(entry), derived, reader)?;
-    }
-    Ok(())
+    update_statements(subject, leaf.zip(entry), derived, reader)
 }
 
 /// Returns the encoded entry of a live leaf, from `received` or else from the store.
@@ -337,14 +285,6 @@ fn entry_bytes<'a>(
     }
     let stored = reader.entry(&digest).map_err(read_failure)?;
     Ok(stored.map(Cow::from))
-}
-
-/// Whether the encoded entry needs a newer version of this program.
-fn needs_upgrade(bytes: &[u8]) -> bool {
-    static CRIT: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(b"\x64crit"));
-
-    let is_plain = matches!(bytes, [_, 0x61, b'v', 1, ..]) && CRIT.find(bytes).is_none();
-    !is_plain && Entry::parse(bytes).is_ok_and(|entry| entry.needs_upgrade())
 }
 
 /// Loads an entry without its unknown and invalid fields. Returns `None` if it is unavailable.

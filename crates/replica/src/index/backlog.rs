@@ -16,31 +16,22 @@ const QUIET_PERIOD: Duration = Duration::from_millis(400);
 /// Maximum indexing delay while changes keep arriving.
 const DELAY_MAX: Duration = Duration::from_secs(10);
 
-/// Maximum number of pending changes in a small batch. A search waits for such a batch.
+/// Maximum number of pending changes in a small batch.
 const SMALL_BATCH_MAX: u64 = 128;
 
 /// Maximum delay before a small batch of changes is indexed.
 const SMALL_BATCH_DELAY_MAX: Duration = Duration::from_secs(120);
 
-/// Maximum time that a search waits for pending changes to be indexed.
-const CATCH_UP_MAX: Duration = Duration::from_secs(1);
+/// Maximum time that searches wait for pending changes to be indexed.
+const CATCH_UP_MAX: Duration = Duration::from_secs(20);
 
-/// Maximum time spent indexing during shutdown. Remaining changes are indexed at the next start.
+/// Maximum time spent on a small batch during shutdown. A large one is left to the next search.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Callback that wakes a caller waiting for the index.
 pub(crate) type Callback = Box<dyn FnOnce() + Send>;
 
-/// The entries that a caller waits for.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub(crate) enum Scope {
-    /// Our own catalog, which is indexed first.
-    Own,
-    All,
-}
-
 struct Waiter {
-    scope: Scope,
     /// The value of [`State::recorded`] when the caller began to wait.
     upto: u64,
     callback: Callback,
@@ -88,7 +79,8 @@ pub(crate) enum Work {
     Step,
     /// Reopen the index because a search failed with this error.
     Reopen(String),
-    Shutdown,
+    /// Stop. `is_indexed` is whether all changes are searchable.
+    Shutdown { is_indexed: bool },
 }
 
 impl Backlog {
@@ -112,31 +104,23 @@ impl Backlog {
     }
 
     /// Calls `callback` once the changes recorded so far are searchable, or the index has failed.
-    pub(crate) fn when_indexed(&self, scope: Scope, callback: Callback) {
+    pub(crate) fn when_indexed(&self, callback: Callback) {
         let mut state = self.lock();
         if state.is_working() {
             let upto = state.recorded;
-            state.waiters.push(Waiter {
-                scope,
-                upto,
-                callback,
-            });
+            state.waiters.push(Waiter { upto, callback });
             self.0.wake.notify_one();
         } else {
             callback();
         }
     }
 
-    /// Records that the first `upto` changes are searchable within `scope`, and wakes their waiters.
-    pub(crate) fn set_indexed(&self, upto: u64, scope: Scope) {
+    /// Records that the first `upto` changes are searchable, and wakes their waiters.
+    pub(crate) fn set_indexed(&self, upto: u64) {
         let mut state = self.lock();
-        if scope == Scope::All {
-            state.indexed = upto;
-            state.awaited_since = None;
-        }
-        let done = state
-            .waiters
-            .extract_if(.., |waiter| waiter.upto <= upto && waiter.scope <= scope);
+        state.indexed = upto;
+        state.awaited_since = None;
+        let done = state.waiters.extract_if(.., |waiter| waiter.upto <= upto);
         done.for_each(|waiter| (waiter.callback)());
     }
 
@@ -146,22 +130,28 @@ impl Backlog {
         self.0.wake.notify_one();
     }
 
-    /// Waits briefly for the index, unless the backlog is large.
-    pub(crate) fn catch_up(&self) {
+    /// Waits until the changes recorded so far are searchable, and returns whether they are.
+    ///
+    /// The time limit starts with the first search that had to wait, so that a hung index delays
+    /// no later ones.
+    pub(crate) fn catch_up(&self) -> bool {
         let mut state = self.lock();
-        if !state.has_small_batch() || state.paused {
-            return;
+        let upto = state.recorded;
+        if state.indexed == upto || state.paused {
+            return state.indexed == upto;
         }
         let waited = state
             .awaited_since
             .get_or_insert_with(Instant::now)
             .elapsed();
         drop(state);
+
         if let Some(remaining) = CATCH_UP_MAX.checked_sub(waited) {
             let (reply, done) = mpsc::channel::<()>();
-            self.when_indexed(Scope::All, Box::new(move || drop(reply)));
+            self.when_indexed(Box::new(move || drop(reply)));
             let _ = done.recv_timeout(remaining);
         }
+        self.lock().indexed >= upto
     }
 
     /// Pauses background indexing. Changes are still indexed when a caller waits for them.
@@ -231,7 +221,8 @@ impl Backlog {
             }
             if state.is_ready_to_stop() {
                 state.wake_all();
-                return Work::Shutdown;
+                let is_indexed = state.indexed == state.recorded;
+                return Work::Shutdown { is_indexed };
             }
 
             let wait = state.time_until_work(is_busy);
@@ -270,10 +261,10 @@ impl State {
             .for_each(|waiter| (waiter.callback)());
     }
 
-    /// Whether a shutdown was requested, and indexing is paused, out of time or done.
+    /// Whether a shutdown was requested, and no small batch is left that there is time for.
     fn is_ready_to_stop(&self) -> bool {
         self.shutdown_at.is_some_and(|at| {
-            self.paused || at.elapsed() > SHUTDOWN_TIMEOUT || self.indexed == self.recorded
+            self.paused || at.elapsed() > SHUTDOWN_TIMEOUT || !self.has_small_batch()
         })
     }
 
@@ -295,12 +286,7 @@ impl State {
 
     /// Chooses between a new comparison and the next step of the last one.
     fn take_work(&mut self, compared: u64, is_busy: bool) -> Work {
-        // Only a publication interrupts the work in progress.
-        let is_urgent = self
-            .waiters
-            .iter()
-            .any(|waiter| waiter.scope == Scope::Own && waiter.upto > compared);
-        if compared < self.recorded && (is_urgent || !is_busy) {
+        if compared < self.recorded && !is_busy {
             self.arrivals = None;
             return Work::Compare(self.recorded);
         }
@@ -328,64 +314,83 @@ impl fmt::Debug for Backlog {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
 
     /// Starts to wait, and returns a check whether the wait is over.
-    fn wait_for(backlog: &Backlog, scope: Scope) -> impl Fn() -> bool + use<> {
+    fn wait_for(backlog: &Backlog) -> impl Fn() -> bool + use<> {
         let (reply, done) = mpsc::channel::<()>();
-        backlog.when_indexed(scope, Box::new(move || drop(reply)));
+        backlog.when_indexed(Box::new(move || drop(reply)));
         move || done.try_recv() == Err(mpsc::TryRecvError::Disconnected)
     }
 
     #[test]
-    fn publication_interrupts_a_long_run() {
+    fn caller_waits_for_the_changes_before_it() {
         let backlog = Backlog::default();
         backlog.record(900);
         assert_eq!(backlog.next(0, false), Work::Compare(900));
         backlog.record(1);
-        let is_all_done = wait_for(&backlog, Scope::All);
+        let is_done = wait_for(&backlog);
         assert_eq!(backlog.next(900, true), Work::Step);
-        let is_own_done = wait_for(&backlog, Scope::Own);
-        backlog.set_indexed(900, Scope::Own);
-        assert!(!is_own_done());
-        assert_eq!(backlog.next(900, true), Work::Compare(901));
-        backlog.set_indexed(901, Scope::Own);
-        assert!(is_own_done() && !is_all_done());
-        backlog.set_indexed(901, Scope::All);
-        assert!(is_all_done());
+        backlog.set_indexed(900);
+        assert!(!is_done());
+        assert_eq!(backlog.next(900, false), Work::Compare(901));
+        backlog.set_indexed(901);
+        assert!(is_done());
     }
 
     #[test]
-    fn search_waits_only_for_a_small_batch() {
+    fn small_batch_is_left_to_the_next_search() {
         let backlog = Backlog::default();
         backlog.record(SMALL_BATCH_MAX + 1);
         assert!(backlog.lock().due_in() <= QUIET_PERIOD);
-        backlog.catch_up();
-        assert!(backlog.lock().waiters.is_empty());
-
-        backlog.set_indexed(SMALL_BATCH_MAX, Scope::All);
+        backlog.set_indexed(SMALL_BATCH_MAX);
         assert!(backlog.lock().due_in() > DELAY_MAX);
-        backlog.catch_up();
-        backlog.catch_up();
-        assert_eq!(
-            backlog.lock().waiters.len(),
-            1,
-            "a hung index is awaited only once"
-        );
     }
 
     #[test]
-    fn shutdown_indexes_the_rest_until_it_is_overdue() {
+    fn search_waits_for_a_large_batch() {
+        let backlog = Backlog::default();
+        backlog.record(900);
+        std::thread::scope(|scope| {
+            let search = scope.spawn(|| backlog.catch_up());
+            while backlog.lock().waiters.is_empty() && !search.is_finished() {
+                std::thread::yield_now();
+            }
+            backlog.set_indexed(900);
+            assert!(search.join().unwrap());
+        });
+    }
+
+    #[test]
+    fn hung_index_is_awaited_only_once() {
+        let backlog = Backlog::default();
+        backlog.record(1);
+        backlog.lock().awaited_since = Some(Instant::now() - CATCH_UP_MAX);
+        assert!(!backlog.catch_up());
+        assert!(backlog.lock().waiters.is_empty());
+    }
+
+    #[test]
+    fn shutdown_indexes_a_small_batch_until_it_is_overdue() {
         let backlog = Backlog::default();
         backlog.record(9);
-        let is_done = wait_for(&backlog, Scope::All);
+        let is_done = wait_for(&backlog);
         backlog.shut_down();
-        assert!(wait_for(&backlog, Scope::Own)());
+        assert!(wait_for(&backlog)());
         assert_eq!(backlog.next(0, false), Work::Compare(9));
         backlog.lock().shutdown_at = Some(Instant::now() - 2 * SHUTDOWN_TIMEOUT);
-        assert_eq!(backlog.next(9, true), Work::Shutdown);
+        assert_eq!(backlog.next(9, true), Work::Shutdown { is_indexed: false });
         assert!(is_done());
+    }
+
+    #[test]
+    fn shutdown_leaves_a_large_batch() {
+        let backlog = Backlog::default();
+        backlog.record(SMALL_BATCH_MAX + 1);
+        backlog.shut_down();
+        assert_eq!(backlog.next(0, false), Work::Shutdown { is_indexed: false });
     }
 
     #[test]
@@ -393,19 +398,19 @@ mod tests {
         let backlog = Backlog::default();
         backlog.pause();
         backlog.record(9);
-        let _is_done = wait_for(&backlog, Scope::Own);
+        let _is_done = wait_for(&backlog);
         assert_eq!(backlog.next(0, false), Work::Compare(9));
         backlog.shut_down();
-        assert_eq!(backlog.next(9, true), Work::Shutdown);
+        assert_eq!(backlog.next(9, true), Work::Shutdown { is_indexed: false });
     }
 
     #[test]
     fn nobody_waits_for_a_failed_index() {
         let backlog = Backlog::default();
-        let is_done = wait_for(&backlog, Scope::All);
+        let is_done = wait_for(&backlog);
         backlog.suspend(None);
-        assert!(is_done() && wait_for(&backlog, Scope::Own)());
+        assert!(is_done() && wait_for(&backlog)());
         backlog.resume();
-        assert!(!wait_for(&backlog, Scope::Own)());
+        assert!(!wait_for(&backlog)());
     }
 }

@@ -1,10 +1,9 @@
 //! The thread that keeps the index up to date with the store.
 //!
-//! The thread has its own store reader. Storing and announcing never wait for it; only publish and
-//! search requests do. If the index fails, it is reopened, and rebuilt if necessary, while the node
+//! The thread has its own store reader. Only a search for words waits
+//! for it. If the index fails, it is reopened, and rebuilt if necessary, while the node
 //! keeps running.
 
-use super::backlog::Scope;
 use super::updater::Leftovers;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -132,14 +131,17 @@ impl Indexer {
                 }
                 Work::Step => {}
                 Work::Reopen(why) => return Err(IndexError::Index(why)),
-                Work::Shutdown => return Ok(()),
+                Work::Shutdown { is_indexed: true } => return Ok(()),
+                Work::Shutdown { is_indexed: false } => {
+                    // New words can wait for the next search, but erased ones must go now.
+                    self.with_context(|context| updater.compare(context))?;
+                    return purges.purge_if_due(&mut updater, self.clock.today());
+                }
             }
 
             let has_more = self.with_context(|context| updater.step(context))?;
             if !has_more {
                 self.finish_run(&mut updater, compared, &mut purges)?;
-            } else if !updater.has_own_pending() {
-                self.backlog.set_indexed(compared, Scope::Own);
             }
         }
     }
@@ -156,7 +158,7 @@ impl Indexer {
             self.view
                 .send_replace(IndexView::new(Some(&*updater), self.backlog.clone()));
         }
-        self.backlog.set_indexed(compared, Scope::All);
+        self.backlog.set_indexed(compared);
 
         purges.purge_if_due(updater, self.clock.today())?;
         if updater.finish()? {
@@ -199,7 +201,6 @@ impl Indexer {
             reader: &self.reader,
             derived: &derived,
             membership: &membership,
-            today: self.clock.today(),
         })
     }
 }

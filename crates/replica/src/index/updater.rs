@@ -1,17 +1,15 @@
 //! Brings the index up to date by comparing it with the store.
 //!
-//! Each document carries a fingerprint of everything that it was built from. A comparison computes the
+//! Each document carries a fingerprint of the entry that it was built from. A comparison computes the
 //! fingerprints of all entries without reading them, and finds the documents that differ. Nothing has to
 //! be remembered between two runs. Scheduling is left to the `indexer` module.
 
-use super::document::{AdoptionSummary, document};
+use super::document::document;
 use crate::derived::erasure::is_deletion;
 use crate::derived::recalls::recalled;
 use crate::derived::update::readable_entry;
-use crate::derived::{AdoptionClass, Amounts, Derived, KnownPublisher, MembershipView, Subject};
-use crate::derived::{RECALL, in_use};
+use crate::derived::{Derived, KnownPublisher, MembershipView, RECALL, Subject, in_use};
 use crate::index::folder::clear;
-use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::Content;
 use kreisnetz_catalog::Leaf;
@@ -29,10 +27,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 
 /// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
-/// long a publication waits.
+/// long a shutdown waits.
 const STEP_BYTES: u64 = 4 << 20;
 
-/// Allowance for the facets and labels of one document.
+/// Allowance for the labels of one document.
 const DOCUMENT_OVERHEAD_BYTES: u64 = 256;
 
 #[derive(Debug, thiserror::Error)]
@@ -101,7 +99,7 @@ pub(crate) struct IndexUpdater {
     committed: u64,
     /// The [`watermark`] at the last comparison.
     compared: u64,
-    /// The entries to index. Our own come last, and are taken first.
+    /// The entries to index.
     outdated: Vec<Outdated>,
     /// The documents to remove.
     gone: Vec<DocumentId>,
@@ -114,9 +112,8 @@ pub(crate) struct IndexUpdater {
 struct Outdated {
     subject: Subject,
     fingerprint: u64,
-    /// The size of the entry, plus an allowance for its facets and labels.
+    /// The size of the entry, plus an allowance for its labels.
     bytes: u64,
-    is_own: bool,
 }
 
 /// Whose words must still be deleted from the index files.
@@ -177,11 +174,11 @@ pub fn load_synonyms(index: &Path) -> Synonyms {
 }
 
 /// Inputs for one round of indexing.
-pub(crate) struct IndexContext<'a> {
+#[derive(Debug)]
+pub struct IndexContext<'a> {
     pub reader: &'a StoreReader,
     pub derived: &'a Derived,
     pub membership: &'a MembershipView,
-    pub today: Date,
 }
 
 /// Returns a hash of all heads, which shows whether the index of a stopped node is up to date. Never 0.
@@ -254,7 +251,7 @@ impl IndexUpdater {
         self.committed != 0
     }
 
-    /// Whether the index has all catalogs. The numbers of users may still be out of date.
+    /// Whether the index has all catalogs.
     pub(crate) fn is_current(&self, context: &IndexContext<'_>) -> bool {
         self.committed == watermark(context.derived)
     }
@@ -262,10 +259,6 @@ impl IndexUpdater {
     /// Returns the number of documents that are still to be written or removed.
     pub(crate) const fn pending(&self) -> usize {
         self.outdated.len() + self.gone.len()
-    }
-
-    pub(crate) fn has_own_pending(&self) -> bool {
-        self.outdated.last().is_some_and(|next| next.is_own)
     }
 
     pub(crate) const fn leftovers(&self) -> Leftovers {
@@ -280,12 +273,8 @@ impl IndexUpdater {
 
         let mut outdated = Vec::new();
         let mut skipped = HashSet::new();
-        for (publisher, known) in derived
-            .publishers
-            .iter()
-            .filter(|(id, _)| !derived.former.contains_key(id))
-        {
-            let author = hash((known.slug(), known.epoch()));
+        let publishers = derived.publishers.keys();
+        for publisher in publishers.filter(|id| !derived.former.contains_key(id)) {
             for leaf in context.reader.leaves(publisher).map_err(read_failure)? {
                 let subject = (*publisher, leaf.slug().clone());
                 if is_deleted(&subject, &leaf, membership) {
@@ -294,7 +283,7 @@ impl IndexUpdater {
 
                 let id = id_of(&subject);
                 contents.on_disk.remove(&id);
-                let Some(fingerprint) = fingerprint_of(&subject, &leaf, id, author, context) else {
+                let Some(fingerprint) = fingerprint_of(&subject, &leaf, context) else {
                     continue;
                 };
                 if contents.fingerprints.remove(&id) == Some(fingerprint) {
@@ -308,12 +297,10 @@ impl IndexUpdater {
                         subject,
                         fingerprint,
                         bytes: DOCUMENT_OVERHEAD_BYTES + leaf.entry().map_or(0, |(_, size)| size),
-                        is_own: *publisher == membership.own,
                     });
                 }
             }
         }
-        outdated.sort_by_key(|entry| entry.is_own);
 
         // What remains in `contents` belongs to no entry that is still wanted.
         self.leftovers = Leftovers::among(&contents, membership);
@@ -373,27 +360,22 @@ impl IndexUpdater {
         outdated: &Outdated,
         context: &IndexContext<'_>,
     ) -> Result<(), IndexError> {
-        let Some((known, leaf, entry)) = indexable_entry(&outdated.subject, context)? else {
+        let Some((known, entry)) = indexable_entry(&outdated.subject, context)? else {
             self.skipped.insert(outdated.fingerprint);
             return Ok(());
         };
-        let adopters = adopters(&outdated.subject, context);
-        let document = document(
-            known,
-            &leaf,
-            &entry,
-            outdated.fingerprint,
-            &adopters,
-            context.derived,
-        );
+        let document = document(known, &entry, outdated.fingerprint);
         self.writer()?.add(&document)?;
         Ok(())
     }
 
-    /// Physically deletes all removed documents from disk.
+    /// Physically deletes all removed and unwanted documents from disk.
     pub(crate) fn purge(&mut self) -> Result<(), IndexError> {
         let watermark = self.committed;
-        self.writer()?.purge(watermark)?;
+        let gone = std::mem::take(&mut self.gone);
+        let writer = self.writer()?;
+        writer.remove(gone)?;
+        writer.purge(watermark)?;
         self.leftovers = Leftovers::None;
         Ok(())
     }
@@ -415,25 +397,39 @@ impl IndexUpdater {
 
 /// Builds an in-memory index of the entire store. An error from `check_cancelled` aborts the build.
 pub fn index_in_memory(
-    reader: &StoreReader,
-    derived: &Derived,
-    membership: &MembershipView,
-    today: Date,
+    context: &IndexContext<'_>,
     check_cancelled: impl Fn() -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexError::from)?;
-    let mut updater = IndexUpdater::new(index, Synonyms::built_in())?;
-    let context = IndexContext {
-        reader,
-        derived,
-        membership,
-        today,
-    };
+    let updater = IndexUpdater::new(index, Synonyms::built_in())?;
+    Ok(complete(updater, context, check_cancelled)?)
+}
+
+/// Brings the index in `folder` up to date while no node is running. The caller must keep other
+/// writers away. An error from `check_cancelled` ends the work, and what was done remains.
+pub fn index_on_disk(
+    folder: &Path,
+    context: &IndexContext<'_>,
+    check_cancelled: impl Fn() -> Result<(), Failure>,
+) -> Result<Searcher, Failure> {
+    let work = || complete(IndexUpdater::open(folder)?, context, check_cancelled);
+    Ok(catch_panic(work)?)
+}
+
+fn complete(
+    mut updater: IndexUpdater,
+    context: &IndexContext<'_>,
+    check_cancelled: impl Fn() -> Result<(), Failure>,
+) -> Result<Searcher, IndexError> {
     check_cancelled()?;
-    updater.compare(&context)?;
-    while updater.step(&context)? {
+    updater.compare(context)?;
+    while updater.step(context)? {
         check_cancelled()?;
     }
+    if matches!(updater.leftovers(), Leftovers::Erased | Leftovers::Blocked) {
+        updater.purge()?;
+    }
+    updater.finish()?;
     Ok(updater.searcher())
 }
 
@@ -443,35 +439,18 @@ fn is_deleted(subject: &Subject, leaf: &Leaf, membership: &MembershipView) -> bo
         || matches!(leaf.content(), Content::Withdrawn { reason } if is_deletion(reason))
 }
 
-/// Hashes everything that an entry's document is built from, or returns `None` if no document is
-/// wanted. `author` is the hash of what the document says about the publisher.
-fn fingerprint_of(
-    subject: &Subject,
-    leaf: &Leaf,
-    id: DocumentId,
-    author: u64,
-    context: &IndexContext<'_>,
-) -> Option<u64> {
+/// Hashes the version of an entry that is indexed, or returns `None` if no document is wanted.
+fn fingerprint_of(subject: &Subject, leaf: &Leaf, context: &IndexContext<'_>) -> Option<u64> {
     let derived = context.derived;
-    let content = match leaf.content() {
-        Content::Live { digest, .. } => Some(*digest),
+    let digest = match leaf.content() {
+        Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } if reason == RECALL => {
-            in_use(derived, context.membership.own, subject)
-                .and_then(|adoption| derived.versions.digest(adoption))
+            let adoption = in_use(derived, context.membership.own, subject)?;
+            derived.versions.digest(adoption)?
         }
-        Content::Withdrawn { .. } => None,
+        Content::Withdrawn { .. } => return None,
     };
-    if content.is_none() || derived.is_continued(subject) {
-        return None;
-    }
-
-    let referrer = derived.referrers.by_entry(subject);
-    let targets = (
-        derived.adoptions.subject_of(subject),
-        referrer.map(|referrer| &referrer.about),
-    );
-    let adopters = adopters(subject, context);
-    Some(hash((id, author, content, leaf.rev(), targets, adopters)))
+    Some(hash((subject, digest)))
 }
 
 /// Returns the version of the entry that should be indexed, if any.
@@ -481,7 +460,7 @@ fn fingerprint_of(
 fn indexable_entry<'a>(
     subject: &Subject,
     context: &IndexContext<'a>,
-) -> Result<Option<(&'a KnownPublisher, Leaf, Entry)>, Failure> {
+) -> Result<Option<(&'a KnownPublisher, Entry)>, Failure> {
     let Some(known) = context.derived.publisher(&subject.0) else {
         return Ok(None);
     };
@@ -495,31 +474,5 @@ fn indexable_entry<'a>(
             subject,
         )?,
     };
-    Ok(found.map(|(leaf, entry)| (known, leaf, entry)))
-}
-
-fn adopters(subject: &Subject, context: &IndexContext<'_>) -> AdoptionSummary {
-    let derived = context.derived;
-    let membership = context.membership;
-    // Counting the whole product for each of its entries would be quadratic.
-    let is_represented = derived.products.lead(subject) != subject;
-    let counted = if is_represented {
-        derived.direct_adoptions(subject, membership, context.today)
-    } else {
-        derived.counted_adoptions(subject, membership, context.today)
-    };
-
-    let mut adopters = AdoptionSummary::default();
-    for (known, adoption, class) in counted {
-        adopters.has_costs |= adoption.stage.is_in_use() && adoption.amounts != Amounts::default();
-        if class == AdoptionClass::Confirmed {
-            adopters.confirmed += 1;
-        }
-        adopters.has_unconfirmed |= class == AdoptionClass::Unconfirmed;
-        if class != AdoptionClass::Ended {
-            adopters.slugs.push(known.stable_slug());
-        }
-    }
-    adopters.is_evaluated = !is_represented && derived.evaluators(subject, membership) > 0;
-    adopters
+    Ok(found.map(|(_, entry)| (known, entry)))
 }

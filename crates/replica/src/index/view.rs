@@ -1,16 +1,13 @@
 //! Read access to the index for queries.
 
-use super::backlog::Scope;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, LazyLock, OnceLock};
+use std::sync::{Arc, LazyLock};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_search::{PublisherKey, Query, SearchError, SearchResults, Searcher};
+use kreisnetz_search::{DocumentId, Query, SearchError, SearchResults, Searcher, Snippet};
 
 use super::backlog::Backlog;
 use super::updater::{IndexUpdater, panic_message};
-use crate::derived::Subject;
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum IndexState {
@@ -32,8 +29,6 @@ pub struct IndexView {
     backlog: Option<Backlog>,
     /// The search index, opened on first use. Only set if the node is not running.
     on_demand: Option<Arc<OnDemand>>,
-    /// Whether this view has already waited for pending changes to be indexed.
-    caught_up: OnceLock<()>,
 }
 
 type Opened = Result<IndexView, Failure>;
@@ -51,7 +46,6 @@ impl IndexView {
             state,
             backlog: Some(backlog),
             on_demand: None,
-            caught_up: OnceLock::new(),
         }
     }
 
@@ -66,7 +60,6 @@ impl IndexView {
             state: IndexState::Complete,
             backlog: None,
             on_demand: None,
-            caught_up: OnceLock::new(),
         }
     }
 
@@ -78,7 +71,6 @@ impl IndexView {
             state: IndexState::Complete,
             backlog: None,
             on_demand: Some(Arc::new(index)),
-            caught_up: OnceLock::new(),
         }
     }
 
@@ -101,62 +93,36 @@ impl IndexView {
         }
     }
 
-    /// Waits until our own catalog is indexed, or the index fails.
-    pub async fn wait_own_indexed(&self) {
+    /// Has the pending changes indexed now instead of at the next search. Does not wait.
+    pub fn hurry(&self) {
         if let Some(backlog) = &self.backlog {
-            let (reply, done) = tokio::sync::oneshot::channel::<()>();
-            backlog.when_indexed(Scope::Own, Box::new(move || drop(reply)));
-            let _ = done.await;
+            backlog.when_indexed(Box::new(|| {}));
         }
     }
 
-    /// Waits for pending changes to be indexed, if there are only a few. Only the first call on a
-    /// view waits.
-    fn catch_up(&self) {
-        if let Some(backlog) = &self.backlog {
-            self.caught_up.get_or_init(|| backlog.catch_up());
-        }
+    /// Blocks until the changes stored so far are searchable, for up to 20 seconds. Returns whether
+    /// they are.
+    pub fn catch_up(&self) -> bool {
+        self.backlog.as_ref().is_none_or(Backlog::catch_up)
     }
 
     pub const fn state(&self) -> IndexState {
         self.state
     }
 
-    /// Runs a search. May block for up to one second while pending changes are indexed.
+    /// Searches what has been indexed so far.
     pub fn search(&self, query: &Query) -> Result<SearchResults, SearchError> {
         self.with_searcher(|searcher| searcher.search(query))
     }
 
-    /// Returns up to `limit` entries for each of `links`, from publishers that pass `filter`.
-    pub fn all_linked(
+    /// See [`Searcher::snippet`].
+    pub fn snippet(
         &self,
-        links: impl IntoIterator<Item = impl AsRef<str>>,
-        limit: usize,
-        mut filter: impl FnMut(&PublisherId) -> bool,
-    ) -> Result<Vec<Subject>, SearchError> {
-        let mut is_wanted = |key: &PublisherKey| filter(&PublisherId::from_bytes(*key));
-        let found = self.with_searcher(|searcher| {
-            let mut found = Vec::new();
-            for link in links {
-                found.extend(searcher.linked(link.as_ref(), limit, &mut is_wanted)?);
-            }
-            Ok(found)
-        })?;
-        Ok(found
-            .into_iter()
-            .filter_map(|(key, slug)| Some((PublisherId::from_bytes(key), slug.parse().ok()?)))
-            .collect())
-    }
-
-    /// Returns the publishers of the entries that have `link`.
-    pub fn publishers_linked(&self, link: &str) -> Result<Vec<PublisherId>, SearchError> {
-        let mut publishers = Vec::new();
-        // Rejecting each entry saves reading its slug.
-        self.all_linked([link], 1, |id| {
-            publishers.push(*id);
-            false
-        })?;
-        Ok(publishers)
+        id: DocumentId,
+        results: &SearchResults,
+        lang: Option<&str>,
+    ) -> Result<Snippet, SearchError> {
+        self.with_searcher(|searcher| searcher.snippet(id, results, lang))
     }
 
     fn with_searcher<T>(
@@ -166,7 +132,6 @@ impl IndexView {
         let Some(searcher) = &self.searcher else {
             return Err(SearchError::Unreadable("it is being rebuilt".to_owned()));
         };
-        self.catch_up();
         let found = catch_unwind(AssertUnwindSafe(|| run(searcher)));
         let found =
             found.unwrap_or_else(|panic| Err(SearchError::Unreadable(panic_message(&*panic))));
@@ -174,34 +139,5 @@ impl IndexView {
             backlog.report_search_error(reason);
         }
         found
-    }
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use kreisnetz_search::Index;
-
-    use super::*;
-    use crate::index::backlog::Work;
-
-    #[test]
-    fn only_the_first_search_waits_for_indexing() {
-        let (index, backlog) = (Index::in_memory().unwrap(), Backlog::default());
-        let view = IndexView {
-            backlog: Some(backlog.clone()),
-            ..IndexView::from_searcher(index.searcher())
-        };
-        backlog.record(1);
-        view.search(&Query::default()).unwrap();
-        assert_eq!(backlog.next(0, false), Work::Compare(1));
-        backlog.set_indexed(1, Scope::All);
-        backlog.record(1);
-        let start = std::time::Instant::now();
-        view.search(&Query::default()).unwrap();
-        assert!(
-            start.elapsed().as_secs() < 1,
-            "nobody indexes, so a wait would time out"
-        );
     }
 }

@@ -35,7 +35,7 @@ impl Storage {
         self.signer.as_ref().map(Signer::delegation)
     }
 
-    /// Pauses background indexing until the next start. Our own entries are still indexed. Used in
+    /// Pauses background indexing until the next start. A caller that waits is still served. Used in
     /// benchmarks.
     pub fn pause_index(&self) {
         self.backlog.pause();

@@ -1,6 +1,5 @@
 //! Handle for sending commands to the storage thread.
 
-use crate::index::backlog::Scope;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -199,7 +198,7 @@ impl StorageHandle {
     pub async fn wait_indexed(&self) -> Result<(), StorageStopped> {
         self.run_with_reply(|storage, reply| {
             let notify = move || drop(respond(reply, ()));
-            storage.backlog.when_indexed(Scope::All, Box::new(notify));
+            storage.backlog.when_indexed(Box::new(notify));
             Step::Continue(())
         })
         .await

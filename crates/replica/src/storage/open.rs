@@ -80,12 +80,11 @@ pub fn open_with_lag(
         reader: &reader,
         derived: &derived,
         membership: &membership,
-        today: clock.today(),
     };
     let backlog = Backlog::default();
     let updater = open_index_if_possible(&home.index(), &context, lag_max)?;
     let pending = updater.as_ref().map_or(0, IndexUpdater::pending);
-    // The date or the local policy may have changed while the node was off.
+    // The local policy may have changed while the node was off.
     backlog.record(1 + pending as u64);
 
     let (view, index) = watch::channel(IndexView::new(updater.as_ref(), backlog.clone()));
@@ -115,7 +114,7 @@ pub fn open_with_lag(
         membership,
         admission,
         clock,
-        counted_on: jiff::civil::Date::MIN,
+        tidied_on: jiff::civil::Date::MIN,
         disk_space: DiskSpace::new(home),
         erasure: ErasureState::new(home),
         charter_file: home.charter(),

@@ -17,13 +17,20 @@ use kreisnetz_home::store;
 
 /// Returns the versions referenced by our adoptions and reports.
 pub fn pinned_versions(derived: &Derived, own: PublisherId) -> BTreeSet<PinnedVersion> {
-    let adoptions = derived.adoptions.by_adopter(own);
+    let adoptions = derived.adoptions_by(own);
     let adopted = adoptions.filter_map(|(_, adoption)| {
         let (publisher, slug) = adoption.target.clone();
         Some((publisher, slug, derived.versions.digest(adoption)?))
     });
-    let named = derived.referrers.named_by(own).filter_map(version);
+    let named = reported_on(derived, own).filter_map(version);
     adopted.chain(named).collect()
+}
+
+/// Returns the references in our reports.
+fn reported_on(derived: &Derived, own: PublisherId) -> impl Iterator<Item = &EntryRef> {
+    let rows = derived.model.catalog(own);
+    rows.filter(|row| row.report_type.is_some())
+        .flat_map(|row| &row.about)
 }
 
 fn version(to: &EntryRef) -> Option<PinnedVersion> {
@@ -38,11 +45,10 @@ pub fn referenced_versions(
     subject: &Subject,
 ) -> Vec<Option<(u64, Digest)>> {
     let adopted = derived
-        .adoptions
-        .by_adopter(own)
+        .adoptions_by(own)
         .filter(|(_, adoption)| adoption.target == *subject)
         .map(|(_, adoption)| derived.versions.of(adoption).pin);
-    let named = derived.referrers.named_by(own);
+    let named = reported_on(derived, own);
     let named = named.filter(|to| to.publisher() == subject.0 && *to.slug() == subject.1);
     adopted.chain(named.map(EntryRef::pin)).collect()
 }
@@ -124,10 +130,11 @@ impl Storage {
         target: &Subject,
     ) -> Result<Option<(u64, Digest)>, Failure> {
         let derived = self.derived.borrow().clone();
-        let subject = derived.adoptions.subject_of(key);
+        let row = derived.model.row(key);
+        let subject = row.and_then(|row| derived.adopted_by(row));
         let before = subject
             .into_iter()
-            .flat_map(|subject| derived.adoptions.for_subject(subject))
+            .flat_map(|subject| derived.adoptions_of(subject))
             .find(|other| other.adopter == key.0 && other.target == *target);
         // If the record was lost, the current entry says nothing about the adopted one.
         if let Some(before) = before {

@@ -15,7 +15,7 @@ use super::admission::AdmissionTracker;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use crate::derived::Silence;
-use crate::derived::update::update_entry;
+use crate::derived::update::{apply_update, update_entry};
 use crate::derived::{Derived, KnownPublisher, MembershipView, NOBODY, Postdated, Subject};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
@@ -41,8 +41,8 @@ pub struct Storage {
     pub(crate) membership: watch::Sender<Arc<MembershipView>>,
     pub(crate) admission: AdmissionTracker,
     pub(crate) clock: Clock,
-    /// The date on which adopters were last recounted.
-    pub(crate) counted_on: Date,
+    /// The date on which the daily tasks last ran.
+    pub(crate) tidied_on: Date,
     pub(crate) disk_space: DiskSpace,
     pub(crate) erasure: ErasureState,
 }
@@ -76,7 +76,7 @@ impl Storage {
                 self.advance_head(known, update.head())?;
             }
             changed_publishers.insert(publisher);
-            self.apply_update(update, &mut derived)?;
+            apply_update(update, &mut derived, self.store.reader())?;
             changes += 1 + update.changed().len() + update.removed().len();
         }
 
@@ -158,11 +158,11 @@ impl Storage {
         Ok(())
     }
 
-    /// Runs the daily tasks, such as recounting adopters, if the date has changed.
+    /// Runs the daily tasks, such as purging replaced words from the index, if the date has changed.
     pub(super) fn run_daily_tasks(&mut self) -> Result<(), Failure> {
         let today = self.clock.today();
-        if today != self.counted_on {
-            self.counted_on = today;
+        if today != self.tidied_on {
+            self.tidied_on = today;
             self.backlog.record(1);
             self.expire_losers()?;
         }
@@ -173,30 +173,6 @@ impl Storage {
         let mut derived = Derived::clone(&self.derived.borrow());
         change(&mut derived);
         self.derived.send_replace(Arc::new(derived));
-    }
-
-    /// Applies a catalog update to `derived`.
-    fn apply_update(&self, update: &VerifiedUpdate, derived: &mut Derived) -> Result<(), Failure> {
-        let publisher = update.head().publisher;
-        let reader = self.store.reader();
-        let blocked = reader
-            .blocked_slugs(&publisher)
-            .map_err(store::read_failure)?;
-
-        for leaf in update.changed() {
-            let subject = (publisher, leaf.slug().clone());
-            let unblocked = if blocked.contains(leaf.slug()) {
-                None
-            } else {
-                Some(leaf)
-            };
-            update_entry(&subject, unblocked, update.entries(), derived, reader)?;
-        }
-        for slug in update.removed() {
-            let subject = (publisher, slug.clone());
-            update_entry(&subject, None, update.entries(), derived, reader)?;
-        }
-        Ok(())
     }
 }
 

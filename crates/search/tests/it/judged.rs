@@ -1,9 +1,7 @@
 //! Relevance judgments. Each query lists exactly the corpus entries that a county employee would
 //! expect.
 
-use kreisnetz_search::{Query, Searcher};
-
-use crate::{build_index, corpus};
+use crate::{Library, corpus, slugs};
 
 /// Category, query text and expected slugs.
 type Judgment = (&'static str, &'static str, &'static [&'static str]);
@@ -200,17 +198,6 @@ const HELD_OUT: &[Judgment] = &[
 const RECALL_MIN: f64 = 0.95;
 const PRECISION_MIN: f64 = 0.90;
 
-fn search_slugs(searcher: &Searcher, text: &str) -> Vec<String> {
-    let results = searcher
-        .search(&Query {
-            text: text.into(),
-            limit: 100,
-            ..Query::default()
-        })
-        .unwrap();
-    results.hits.into_iter().map(|hit| hit.slug).collect()
-}
-
 #[test]
 fn search_meets_recall_and_precision_targets() {
     measure("first set", corpus::ROWS, JUDGMENTS);
@@ -223,24 +210,20 @@ fn meets_quality_targets_on_unseen_queries() {
 
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
 fn measure(name: &str, rows: &[corpus::Row], judged: &[Judgment]) {
-    let index = build_index(corpus::from_rows(rows));
-    let searcher = index.searcher();
+    let library = Library::new(corpus::from_rows(rows));
     let (mut expected_hits, mut hits, mut relevant_hits) = (0, 0, 0);
     let mut mismatches = Vec::new();
     for (category, text, expected) in judged {
-        let found = search_slugs(&searcher, text);
-        let relevant = found
-            .iter()
-            .filter(|slug| expected.contains(&slug.as_str()))
-            .count();
+        let found = slugs(&library.search(text).hits);
+        let relevant = found.iter().filter(|slug| expected.contains(slug)).count();
         if relevant < expected.len() || relevant < found.len() {
             let missing: Vec<_> = expected
                 .iter()
-                .filter(|slug| !found.iter().any(|found| found == *slug))
+                .filter(|slug| !found.contains(slug))
                 .collect();
             let unexpected: Vec<_> = found
                 .iter()
-                .filter(|slug| !expected.contains(&slug.as_str()))
+                .filter(|slug| !expected.contains(slug))
                 .collect();
             mismatches.push(format!(
                 "{category}: {text:?} misses {missing:?}, surplus {unexpected:?}"
@@ -270,14 +253,14 @@ fn measure(name: &str, rows: &[corpus::Row], judged: &[Judgment]) {
 
 #[test]
 fn nonsense_queries_have_no_results() {
-    let index = build_index(corpus::documents());
+    let library = Library::new(corpus::documents());
     for (category, text, _) in JUDGMENTS
         .iter()
         .filter(|(category, ..)| *category == "nonsense")
     {
         assert_eq!(
-            search_slugs(&index.searcher(), text),
-            Vec::<String>::new(),
+            slugs(&library.search(text).hits),
+            [""; 0],
             "{category} {text}"
         );
     }

@@ -3,9 +3,9 @@
 
 use std::path::Path;
 
-use kreisnetz_search::{Document, LocalText, Query};
+use kreisnetz_search::{Document, LocalText};
 
-use crate::build_index;
+use crate::{Library, slugs};
 
 /// Number of top hits over which precision is measured.
 const RANK_CUTOFF: usize = 10;
@@ -34,7 +34,6 @@ fn documents() -> Vec<Document> {
             publisher: [1; 32],
             reference: format!("uelzen/{}", row[0]),
             slug: row[0].clone(),
-            kind: "service".to_owned(),
             texts: vec![LocalText {
                 lang: "de".to_owned(),
                 title: row[1].clone(),
@@ -56,20 +55,12 @@ fn search_quality_meets_targets() {
         documents.len(),
         queries.len()
     );
-    let index = build_index(documents);
+    let library = Library::new(documents);
     let (mut expected_hits, mut relevant_hits, mut precisions, mut mismatches) =
         (0, 0, Vec::new(), Vec::new());
     for row in &queries {
         let expected: Vec<&str> = row[2].split_whitespace().collect();
-        let results = index
-            .searcher()
-            .search(&Query {
-                text: row[1].clone(),
-                limit: 400,
-                ..Query::default()
-            })
-            .unwrap();
-        let found: Vec<&str> = results.hits.iter().map(|hit| hit.slug.as_str()).collect();
+        let found = slugs(&library.search(&row[1]).hits);
         let relevant = found.iter().filter(|slug| expected.contains(slug)).count();
         let top = &found[..found.len().min(RANK_CUTOFF)];
         // An empty result has precision 1 if no hits are expected, and 0 otherwise.

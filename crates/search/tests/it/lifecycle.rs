@@ -1,14 +1,14 @@
 //! Tests for writing, reopening, rebuilding and concurrent reading.
 
 use kreisnetz_search::DocumentId;
+use std::collections::BTreeMap;
 use std::fs;
 
-use kreisnetz_search::{Document, Index, OpenError, Query, SearchResults, Searcher, WriteError};
+use kreisnetz_search::{Document, Index, OpenError, SearchResults, Searcher, Tier, WriteError};
 
-use crate::{build_index, corpus};
+use crate::{build_index, corpus, query};
 
-const TEXTS: [&str; 9] = [
-    "",
+const TEXTS: [&str; 8] = [
     "Bus",
     "Antrag",
     "Beratung",
@@ -20,14 +20,21 @@ const TEXTS: [&str; 9] = [
 ];
 
 fn run_query(searcher: &Searcher, text: &str) -> SearchResults {
-    searcher
-        .search(&Query {
-            text: text.into(),
-            limit: 1_000,
-            now: Some(90_000),
-            ..Query::default()
-        })
-        .unwrap()
+    searcher.search(&query(text)).unwrap()
+}
+
+fn hits(searcher: &Searcher, text: &str) -> Vec<DocumentId> {
+    let ranked = run_query(searcher, text).ranked().into_iter();
+    let hits = ranked.filter(|(_, found)| found.tier >= Tier::Hit);
+    hits.map(|(id, _)| id).collect()
+}
+
+/// Returns the matches with their scores in thousandths, which hides floating-point noise.
+fn scores(searcher: &Searcher, text: &str) -> BTreeMap<DocumentId, (Tier, u32)> {
+    let matches = run_query(searcher, text).matches.into_iter();
+    matches
+        .map(|(id, found)| (id, (found.tier, (found.score * 1_000.0).round() as u32)))
+        .collect()
 }
 
 fn replace(writer: &mut kreisnetz_search::Writer, document: &Document) -> Result<(), WriteError> {
@@ -57,7 +64,7 @@ fn reopening_keeps_only_committed_state() {
 
     let index = Index::open_or_create(dir.path()).unwrap();
     assert_eq!(index.watermark().unwrap(), 7);
-    assert_eq!(run_query(&index.searcher(), "kuubu").total, 1);
+    assert_eq!(hits(&index.searcher(), "kuubu").len(), 1);
     index.writer().unwrap().commit(8).unwrap();
     assert_eq!(
         Index::open_read_only(dir.path())
@@ -80,7 +87,7 @@ fn merging_preserves_last_committed_sequence_number() {
     }
     writer.finish().unwrap();
     assert_eq!(index.watermark().unwrap(), 40);
-    assert_eq!(run_query(&index.searcher(), "").total, 40);
+    assert_eq!(index.searcher().num_documents(), 40);
 }
 
 #[test]
@@ -95,17 +102,17 @@ fn reader_sees_new_commits_after_reload() {
 
     let reader = Index::open_read_only(dir.path()).unwrap();
     let searcher = reader.searcher();
-    assert_eq!(run_query(&searcher, "Sperrmüll").total, 1);
+    assert_eq!(hits(&searcher, "Sperrmüll").len(), 1);
     writer.commit(2).unwrap();
     assert_eq!(
-        run_query(&searcher, "Sperrmüll").total,
+        hits(&searcher, "Sperrmüll").len(),
         1,
         "a reader keeps its snapshot until it reloads"
     );
     searcher.reload().unwrap();
-    assert_eq!(run_query(&searcher, "Sperrmüll").total, 0);
+    assert_eq!(hits(&searcher, "Sperrmüll").len(), 0);
     assert_eq!(
-        run_query(&index.searcher(), "Sperrmüll").total,
+        hits(&index.searcher(), "Sperrmüll").len(),
         0,
         "the writer's searcher reloads automatically"
     );
@@ -127,7 +134,7 @@ fn index_allows_only_one_writer_at_a_time() {
 
 #[test]
 fn replaced_and_removed_documents_are_no_longer_found() {
-    let index = build_index(corpus::documents());
+    let index = build_index(&corpus::documents());
     let mut writer = index.writer().unwrap();
     let mut changed = corpus::documents().remove(1);
     changed.texts[0].title = "Dorfauto".into();
@@ -141,14 +148,10 @@ fn replaced_and_removed_documents_are_no_longer_found() {
         .unwrap();
     writer.commit(2).unwrap();
     assert_eq!(
-        run_query(&index.searcher(), "Bürgerbus").total
-            + run_query(&index.searcher(), "Rufbus").total,
+        hits(&index.searcher(), "Bürgerbus").len() + hits(&index.searcher(), "Rufbus").len(),
         0
     );
-    assert_eq!(
-        run_query(&index.searcher(), "Dorfauto").hits[0].reference,
-        "uelzen/buergerbus"
-    );
+    assert_eq!(hits(&index.searcher(), "Dorfauto")[0], changed.id());
     assert_eq!(
         index.searcher().num_documents(),
         corpus::ROWS.len() as u64 - 1
@@ -163,19 +166,16 @@ fn slugs_are_scoped_by_publisher() {
         reference: format!("{name}/county"),
         ..Document::default()
     };
-    let index = build_index(vec![county("uelzen"), county("lippe")]);
+    let index = build_index(&[county("uelzen"), county("lippe")]);
     let mut writer = index.writer().unwrap();
     writer
         .remove([DocumentId::new(&corpus::publisher("lippe"), "county")])
         .unwrap();
     writer.commit(2).unwrap();
+    let left = index.searcher().contents().unwrap().fingerprints;
     assert_eq!(
-        run_query(&index.searcher(), "")
-            .hits
-            .iter()
-            .map(|hit| hit.reference.as_str())
-            .collect::<Vec<_>>(),
-        ["uelzen/county"]
+        left.into_keys().collect::<Vec<_>>(),
+        [county("uelzen").id()]
     );
 }
 
@@ -199,11 +199,11 @@ fn rebuild_preserves_results_and_scores() {
         .for_each(|document| replace(&mut writer, document).unwrap());
     writer.commit(100).unwrap();
 
-    let rebuilt = build_index(documents);
+    let rebuilt = build_index(&documents);
     for text in TEXTS {
         assert_eq!(
-            run_query(&used.searcher(), text),
-            run_query(&rebuilt.searcher(), text),
+            scores(&used.searcher(), text),
+            scores(&rebuilt.searcher(), text),
             "{text:?}"
         );
     }
@@ -233,9 +233,9 @@ fn merging_preserves_results_and_scores() {
     writer.purge(2).unwrap();
     writer.finish().unwrap();
 
-    let (merged, fresh) = (index.searcher(), build_index(kept).searcher());
+    let (merged, fresh) = (index.searcher(), build_index(&kept).searcher());
     for text in TEXTS {
-        assert_eq!(run_query(&merged, text), run_query(&fresh, text), "{text}");
+        assert_eq!(scores(&merged, text), scores(&fresh, text), "{text}");
     }
 }
 
@@ -322,7 +322,7 @@ fn recovers_from_interrupted_commit() {
             .unwrap();
         writer
             .commit(watermark)
-            .map(|()| run_query(&index.searcher(), "kuubu").total)
+            .map(|()| hits(&index.searcher(), "kuubu").len())
     };
     // Simulate a crash after the segment files were written but before `meta.json` was updated.
     remove(2).unwrap();
@@ -343,76 +343,30 @@ fn unusable_directory_is_not_reported_as_corruption() {
 
 #[test]
 fn searches_can_run_while_writer_is_active() {
-    let index = build_index(corpus::documents());
+    let index = build_index(&corpus::documents());
     let mut writer = index.writer().unwrap();
     std::thread::scope(|scope| {
         for _ in 0..2 {
             let searcher = index.searcher();
-            scope.spawn(move || {
-                (0..20).for_each(|_| assert!(run_query(&searcher, "Bus").total >= 1))
-            });
+            scope.spawn(move || (0..20).for_each(|_| assert!(!hits(&searcher, "Bus").is_empty())));
         }
         for number in 2..8 {
             replace(&mut writer, &corpus::documents()[1]).unwrap();
             writer.commit(number).unwrap();
         }
     });
-    assert_eq!(run_query(&index.searcher(), "Bus").total, 3);
-}
-
-#[test]
-fn link_lookup_skips_removed_entries() {
-    let index = Index::in_memory().unwrap();
-    let mut writer = index.writer().unwrap();
-    let entry = |publisher: u8, slug: &str| Document {
-        publisher: [publisher; 32],
-        slug: slug.into(),
-        links: vec!["source code.example/kuubu".into()],
-        ..Document::default()
-    };
-    for (publisher, slug) in [(1, "kuubu"), (2, "kuubu"), (2, "zweite"), (3, "weg")] {
-        writer.add(&entry(publisher, slug)).unwrap();
-    }
-    writer.remove([DocumentId::new(&[3; 32], "weg")]).unwrap();
-    writer.commit(1).unwrap();
-    let linked = |link: &str, limit, excluded: u8| {
-        let mut found = index
-            .searcher()
-            .linked(link, limit, |publisher| publisher[0] != excluded)
-            .unwrap();
-        found.sort();
-        found
-            .into_iter()
-            .map(|(publisher, slug)| format!("{} {slug}", publisher[0]))
-            .collect::<Vec<_>>()
-    };
-    assert_eq!(
-        linked("source code.example/kuubu", 9, 0),
-        ["1 kuubu", "2 kuubu", "2 zweite"]
-    );
-    assert_eq!(linked("source code.example/kuubu", 9, 2), ["1 kuubu"]);
-    assert_eq!(linked("source code.example/kuubu", 1, 0).len(), 1);
-    assert!(
-        linked("source code.example", 9, 0).is_empty(),
-        "links must match exactly"
-    );
+    assert_eq!(hits(&index.searcher(), "Bus").len(), 3);
 }
 
 #[test]
 fn excluded_entries_are_not_found_or_suggested() {
-    let searcher = build_index(corpus::documents()).searcher();
-    let mut query = Query {
-        text: "kuubo".into(),
-        limit: 1_000,
-        ..Query::default()
-    };
+    let searcher = build_index(&corpus::documents()).searcher();
+    let mut query = query("kuubo");
     let found = searcher.search(&query).unwrap();
     assert_eq!(found.corrections, ["kuubu"]);
-    query.excluded = (found.hits.into_iter())
-        .map(|hit| (hit.publisher, hit.slug))
-        .collect();
+    query.excluded = found.matches.into_keys().collect();
     let found = searcher.search(&query).unwrap();
-    assert!(found.total == 0 && found.corrections.is_empty() && found.related.is_empty());
+    assert!(found.matches.is_empty() && found.corrections.is_empty());
 }
 
 #[test]

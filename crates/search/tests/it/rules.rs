@@ -1,12 +1,12 @@
 //! What is a hit, what is only related, and what publishing can change.
 
-use kreisnetz_search::{Document, LocalText, Query, SearchResults, limits::RELATED_MAX};
+use kreisnetz_search::{Document, LocalText};
 use proptest::prelude::*;
 
-use crate::build_index;
+use crate::{Library, slugs};
 
-/// Searches entries whose slugs are their positions. A semicolon separates title and summary.
-fn search(entries: &[impl AsRef<str>], text: &str) -> SearchResults {
+/// Indexes entries whose slugs are their positions. A semicolon separates title and summary.
+fn library(entries: &[impl AsRef<str>]) -> Library {
     let documents = entries.iter().enumerate().map(|(number, entry)| {
         let (title, summary) = entry
             .as_ref()
@@ -25,15 +25,7 @@ fn search(entries: &[impl AsRef<str>], text: &str) -> SearchResults {
             ..Document::default()
         }
     });
-    let query = Query {
-        text: text.into(),
-        limit: 100,
-        ..Query::default()
-    };
-    build_index(documents.collect())
-        .searcher()
-        .search(&query)
-        .unwrap()
+    Library::new(documents.collect())
 }
 
 #[test]
@@ -94,14 +86,14 @@ fn only_entries_with_all_the_words_are_hits() {
         (&["Schneepflug"], "Winterdienst", "", "0"),
     ];
     for (entries, text, hits, related) in cases {
-        let found = search(entries, text);
-        assert_eq!(found.total, hits.len() as u64, "{text}");
-        let slugs = [found.hits, found.related].map(|hits| {
-            String::from_iter(std::collections::BTreeSet::from_iter(
-                hits.into_iter().map(|hit| hit.slug),
-            ))
+        let library = library(entries);
+        let found = library.search(text);
+        let found = [found.hits, found.related].map(|documents| {
+            let mut slugs = slugs(&documents);
+            slugs.sort_unstable();
+            slugs.concat()
         });
-        assert_eq!(slugs, [hits, related], "{text} in {entries:?}");
+        assert_eq!(found, [hits, related], "{text} in {entries:?}");
     }
 }
 
@@ -144,14 +136,12 @@ proptest! {
         entries in prop::collection::vec((words(1..3), words(0..4)).prop_map(|(title, summary)| format!("{title};{summary}")), 2..8),
         text in words(1..3),
     ) {
-        let (before, after) = (search(&entries[..entries.len() - 1], &text), search(&entries, &text));
-        // Only the end of a spelling correction, or a full list, may remove one.
+        let before = library(&entries[..entries.len() - 1]).search(&text).results;
+        let after = library(&entries).search(&text).results;
+        // Only the end of a spelling correction may remove one.
         if before.corrections.iter().all(|word| after.corrections.contains(word)) {
-            for hit in &before.hits {
-                prop_assert!(after.hits.iter().any(|it| it.slug == hit.slug));
-            }
-            for related in before.related.iter().filter(|_| after.related.len() < RELATED_MAX) {
-                prop_assert!(after.related.iter().chain(&after.hits).any(|it| it.slug == related.slug));
+            for (id, found) in &before.matches {
+                prop_assert!(after.matches.get(id).is_some_and(|later| later.tier >= found.tier));
             }
         }
     }

@@ -1,8 +1,8 @@
 //! Tests for queries that are worded differently from the entry.
 
-use kreisnetz_search::{Document, Hit, LocalText, Query};
+use kreisnetz_search::{Document, LocalText};
 
-use crate::build_index;
+use crate::{Library, slugs};
 
 /// Slug, language, title and summary.
 const ENTRIES: [[&str; 4]; 7] = [
@@ -30,8 +30,8 @@ const ENTRIES: [[&str; 4]; 7] = [
     ["postes", "en", "Annuaire", "La liste des codes postaux."],
 ];
 
-/// Returns the hits, followed by the related entries.
-fn search(text: &str) -> Vec<Hit> {
+/// Returns the slugs of the hits, followed by those of the related entries.
+fn search(text: &str) -> Vec<String> {
     let documents = ENTRIES.map(|[slug, lang, title, summary]| Document {
         slug: slug.into(),
         reference: format!("lippe/{slug}"),
@@ -43,14 +43,10 @@ fn search(text: &str) -> Vec<Hit> {
         }],
         ..Document::default()
     });
-    let query = Query {
-        text: text.into(),
-        limit: 10,
-        ..Query::default()
-    };
-    let searcher = build_index(documents.into()).searcher();
-    let found = searcher.search(&query).unwrap();
-    [found.hits, found.related].concat()
+    let library = Library::new(documents.into());
+    let found = library.search(text);
+    let shown = [found.hits, found.related].concat();
+    slugs(&shown).into_iter().map(str::to_owned).collect()
 }
 
 #[test]
@@ -67,18 +63,14 @@ fn search_finds_entries_despite_different_wording() {
         ("Postleitzahl", "postes"),
     ] {
         let hits = search(text);
-        assert_eq!(
-            hits.first().map(|hit| hit.slug.as_str()),
-            Some(first),
-            "{text}"
-        );
+        assert_eq!(hits.first().map(String::as_str), Some(first), "{text}");
     }
 }
 
 #[test]
 fn search_does_not_match_on_one_letter() {
     for text in ["E-Akte", "E Akte"] {
-        assert_eq!(search(text)[0].slug, "akte", "{text}");
+        assert_eq!(search(text)[0], "akte", "{text}");
     }
-    assert_eq!(search("E-Rechnung"), []);
+    assert_eq!(search("E-Rechnung"), [""; 0]);
 }

@@ -68,10 +68,7 @@ fn can_report_use(ui: &Ui<'_>, entry: &Entry) -> bool {
 /// Returns a link to the form for reporting a use of `entry`.
 fn use_link(ui: &Ui<'_>, entry: &Entry) -> Link {
     let href = ui.href("/edit/use", [("ref", entry.reference.as_str())]);
-    let source = match &entry.product {
-        Some(product) => product.vendor.as_ref().map(line).unwrap_or_default(),
-        None => line(&entry.publisher.name),
-    };
+    let source = entry.maker().map(line).unwrap_or_default();
     Link::new(line(&entry.title), href).note(source)
 }
 
@@ -94,5 +91,6 @@ pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
 }
 
 fn is_own(ui: &Ui<'_>, entry: &Entry) -> bool {
-    entry.publisher.id == ui.own_id()
+    let publisher = entry.publisher.as_ref();
+    publisher.is_some_and(|publisher| publisher.id == ui.own_id())
 }

@@ -112,7 +112,7 @@ fn table(ui: &Ui<'_>, data: &CompareData, rows: &[comparison::Row<'_>], is_group
 fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
     let args = args![
         "ref" => &item.title,
-        "name" => &item.publisher.name,
+        "name" => item.publisher_name().map(line).unwrap_or_default(),
         "day" => utc_day(ui.language, item.updated),
     ];
     ui.text("web-compare-source", &args)
@@ -125,7 +125,7 @@ pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
 }
 
 fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
-    let publisher = (!item.is_outside()).then(|| line(&item.publisher.name));
+    let publisher = item.author().map(|author| line(&author.name));
     let version = item.version.as_ref().map(line);
     Cell::new(line(&item.title))
         .link(ui.entry_href(&item.reference))

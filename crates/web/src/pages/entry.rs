@@ -8,7 +8,7 @@ use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{
-    Admission, Adopter, ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning,
+    Adopter, ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning,
 };
 use kreisnetz_present::wording::entry::age_warnings;
 use kreisnetz_present::wording::recalls;
@@ -36,7 +36,8 @@ struct Page<'a> {
     data: &'a ShowData,
     notices: Vec<Notice>,
     kicker: String,
-    publisher: Link,
+    /// `None` for a product or a mirror.
+    author: Option<Link>,
     meta: Vec<String>,
     writing_actions: Vec<Link>,
     /// Recalling and withdrawing, which stand apart from the other actions.
@@ -139,10 +140,9 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         data,
         notices: notices(ui, &response),
         kicker: join_nonempty(kicker, " · "),
-        publisher: Link::new(
-            full_name(&entry.publisher),
-            ui.publisher_href(&entry.publisher),
-        ),
+        author: entry
+            .author()
+            .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
         meta: meta(ui, entry),
         writing_actions,
         grave_actions,
@@ -166,11 +166,14 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         files: super::files::FileList::of_entry(ui, data, LISTED_MAX),
         pictures: Pictures::new(ui, data),
         links: links(ui, data),
-        signature: ui.text(
-            "web-signature",
-            &args!["name" => &entry.publisher.name, "day" => utc_day(language, data.signed.issued)],
-        ),
+        signature: signature(ui, data).unwrap_or_default(),
     })
+}
+
+fn signature(ui: &Ui<'_>, data: &ShowData) -> Option<String> {
+    let day = utc_day(ui.language, data.signed.as_ref()?.issued);
+    let args = args!["name" => data.entry.publisher_name()?, "day" => day];
+    Some(ui.text("web-signature", &args))
 }
 
 /// Returns the short facts below the title, such as the version.
@@ -229,7 +232,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
 fn publication_notices(ui: &Ui<'_>, entry: &Entry) -> Vec<Notice> {
     let mut notices = Vec::new();
     if ui.can_edit()
-        && entry.publisher.admission == Admission::Own
+        && entry.is_own()
         && let Some(done @ ("created" | "released" | "reported" | "published")) =
             ui.parameter("done")
     {
@@ -358,7 +361,10 @@ fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
     }
 
     let contact = data.contact.as_ref()?;
-    Some(Detail::contact(full_name(&data.entry.publisher), contact))
+    Some(Detail::contact(
+        full_name(data.entry.publisher.as_ref()?),
+        contact,
+    ))
 }
 
 fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {

@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::size;
-use kreisnetz_api::{Entry, FetchData, File, ShowData, UntrustedText};
+use kreisnetz_api::{Entry, FetchData, File, ShowData};
 use kreisnetz_present::wording::text::line;
 
 use super::error;
@@ -118,8 +118,9 @@ impl<'a> FileList<'a> {
 
 /// Returns a link to where the files are that this page does not offer.
 fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
-    let page = ui.source.page_of(&entry.publisher.id);
-    if let Some(page) = page.as_ref().map(UntrustedText::as_untrusted)
+    if let Some(publisher) = &entry.publisher
+        && let Some(page) = ui.source.page_of(&publisher.id)
+        && let page = page.as_untrusted()
         && let Some(host) = external_host(page)
     {
         let href = format!(
@@ -127,7 +128,7 @@ fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
             page.trim_end_matches('/'),
             encode_segments(&entry.reference)
         );
-        return Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href).note(host);
+        return Link::new(ui.fill("web-public-files-at", &publisher.name), href).note(host);
     }
 
     Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join"))

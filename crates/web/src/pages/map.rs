@@ -300,15 +300,18 @@ impl View {
             ui.entry_href(&entry_data.entry.reference),
         ));
 
-        if !entry_data.entry.is_product() {
+        if let Some(publisher) = &entry_data.entry.publisher {
             self.places.push(MapItem::new(
                 ui,
-                &entry_data.entry.publisher,
+                publisher,
                 Role::Provider,
                 ui.say("web-map-provider"),
             ));
         }
-        for adopter in entry_data.all_adopters() {
+        // The provider may run its own work, and has its place already.
+        let provider = entry_data.entry.publisher.as_ref();
+        let adopters = entry_data.all_adopters();
+        for adopter in adopters.filter(|adopter| Some(&adopter.publisher) != provider) {
             let role = match adopter.stage {
                 Stage::Operation => Role::Running,
                 Stage::Ended => Role::Ended,

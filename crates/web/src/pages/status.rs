@@ -37,7 +37,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let figures = [
         (ui.number(status.members.admitted), "web-status-members"),
         (ui.number(status.peers.connected), "web-status-peers"),
-        (ui.number(ui.overview.entries), "web-entries"),
+        (ui.number(status.replica.entries), "web-entries"),
         (reconciled, "web-status-compared"),
     ];
 

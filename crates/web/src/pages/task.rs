@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    Admission, ContactInfo, TaskCount, TaskData, TaskRequest, TaskSolution, TasksData,
+    Admission, Adopter, ContactInfo, TaskCount, TaskData, TaskRequest, TaskSolution, TasksData,
     TasksRequest, args,
 };
 use kreisnetz_entries::task::by_heading;
@@ -94,14 +94,14 @@ fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<Link> {
 }
 
 impl Page<'_> {
-    fn users(&self, solution: &TaskSolution) -> Table {
+    fn users(&self, solution: &TaskSolution, users: &[Adopter]) -> Table {
         let ui = self.ui;
         let mut headings = vec![ui.heading("web-county")];
         headings.extend(costs::FIGURE_HEADINGS.map(|key| ui.heading(key).numeric()));
         let texts = ["cost-covers", "label-adoption-provider", "web-ask"];
         headings.extend(texts.map(|key| ui.heading(key)));
 
-        let rows = costs::rows(ui.language, &solution.users);
+        let rows = costs::rows(ui.language, users);
         Table {
             caption: ui.fill("task-users-caption", &solution.entry.title),
             headings,
@@ -111,8 +111,7 @@ impl Page<'_> {
     }
 
     fn omitted_users(&self, solution: &TaskSolution) -> String {
-        let rows = costs::rows(self.ui.language, &solution.users);
-        task::omitted_users(self.ui.language, solution, &rows)
+        task::omitted_users(self.ui.language, solution)
     }
 
     fn has_amounts(&self) -> bool {

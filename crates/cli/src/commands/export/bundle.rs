@@ -50,7 +50,7 @@ pub(super) async fn run(
         file: file.display().to_string(),
         bytes: received.bytes,
         catalogs: received.catalogs,
-        entries: received.entries,
+        records: received.entries,
         sha256: received.sha256,
         skipped: plan.skipped,
     };
@@ -87,7 +87,6 @@ pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &S
     let data = &response.data;
     let msg_args = args![
         "catalogs" => data.catalogs,
-        "entries" => data.entries,
         "size" => size(screen.language, data.bytes),
         "file" => &data.file,
     ];

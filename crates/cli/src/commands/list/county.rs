@@ -2,9 +2,9 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
+use kreisnetz_api::search_limits::HITS_MAX;
 use kreisnetz_api::{Document, PublisherData, PublisherKind, PublisherRequest, SearchHit};
 use kreisnetz_entries::county::{self, CountyError};
-use kreisnetz_search::limits::HITS_MAX;
 use serde::Serialize;
 
 use super::{Query, Sort, derived, offers, publisher, remember, render_hits, search};

@@ -2,12 +2,12 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_api::{
     Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher, PublisherKind,
 };
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_present::wording::labels;
-use kreisnetz_search::limits::FACET_VALUES_MAX;
 use serde::Serialize;
 
 use super::{Query, count, derived, select_rows};

@@ -162,9 +162,16 @@ fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> S
         text += &hanging(screen, "    ", 4, text_line, None);
     }
 
-    let rows = costs::rows(language, &solution.users);
-    text += &users::table(screen, &rows, Details::Contacts, 4);
-    let omitted = task::omitted_users(language, solution, &rows);
+    let table = |listed| users::table(screen, &costs::rows(language, listed), Details::Contacts, 4);
+    if !solution.users.is_empty() {
+        text += &table(&solution.users);
+    }
+    if !solution.without_task.is_empty() {
+        text += &hanging(screen, "    ", 4, &language.say("task-without-task"), None);
+        text += &table(&solution.without_task);
+    }
+
+    let omitted = task::omitted_users(language, solution);
     if !omitted.is_empty() {
         text += &hanging(screen, "    ", 4, &omitted, None);
     }

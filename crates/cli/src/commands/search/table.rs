@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::search_limits::{FACET_VALUES_MAX, OFFSET_MAX};
 use kreisnetz_api::{SearchData, SearchHit, SearchRequest};
 use kreisnetz_present::sheet;
-use kreisnetz_search::limits::{FACET_VALUES_MAX, OFFSET_MAX};
 
 use super::Query;
 use crate::connect::{Backend, open};

@@ -22,7 +22,7 @@ fn imported() -> ImportData {
             held: 2,
             refused: 2,
         },
-        entries: 1_284,
+        records: 1_284,
         refused: vec![
             refused(
                 Some(county("coesfeld", "Coesfeld", "05558")),
@@ -62,7 +62,7 @@ fn export_output_includes_totals_and_skipped_publishers() {
         file: "kreise.bundle".into(),
         bytes: 48_944_203,
         catalogs: 400,
-        entries: 40_000,
+        records: 40_000,
         sha256: "ab".repeat(32),
         skipped: vec![SkippedPublisher {
             publisher: "loerrach".into(),
@@ -77,13 +77,12 @@ fn export_output_includes_totals_and_skipped_publishers() {
         &wrap_response(ExportData {
             skipped: Vec::new(),
             catalogs: 1,
-            entries: 1,
             ..data
         }),
         &screen(Language::German),
     );
     assert!(
-        german.starts_with("✓ kreise.bundle: 1 Katalog, 1 Eintrag, 49 MB\n"),
+        german.starts_with("✓ kreise.bundle: 1 Katalog, 49 MB\n"),
         "{german}"
     );
 }

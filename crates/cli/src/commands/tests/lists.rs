@@ -114,7 +114,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         similar_list: Vec::new(),
         diff: None,
         versions: Vec::new(),
-        signed,
+        signed: Some(signed),
     })
 }
 

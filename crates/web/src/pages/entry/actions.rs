@@ -39,11 +39,11 @@ pub(super) fn writing(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
         return links;
     }
     // We can both adopt and change a mirror that we have published.
-    let is_published_here = entry.publisher.admission == Admission::Own;
+    let is_published_here = entry.is_own();
     if !is_published_here || entry.is_outside() {
         links.extend(foreign(ui, data));
     }
-    if is_published_here && !entry.is_product() {
+    if is_published_here {
         links.extend(own(ui, data));
     }
     links

@@ -35,7 +35,7 @@ fn use_figure(ui: &Ui<'_>, counts: AdoptionCounts) -> Option<Figure> {
 
 fn cost_figure(ui: &Ui<'_>, data: &ShowData) -> Option<Figure> {
     let mut lines =
-        costs::summary(ui.language, &data.costs, &data.entry.publisher.name).into_iter();
+        costs::summary(ui.language, &data.costs, data.entry.publisher_name()).into_iter();
     let first = lines.next()?;
     // The source of an amount follows it in parentheses, and is too long for a headline.
     let (value, source) = first.split_at(first.find(" (").unwrap_or(first.len()));

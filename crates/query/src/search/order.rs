@@ -1,0 +1,312 @@
+//! Ranks hits by relevance, boosted by use, evaluation and recency. Those that have the task of the
+//! search come first, and unfinished and discontinued entries last.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::task::Task;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Row, Solution};
+use kreisnetz_search::Tier;
+
+use super::candidates::Candidate;
+use super::share;
+use crate::QueryView;
+use crate::filters::require_one_of;
+
+/// Score boost for each doubling of the number of confirmed users. With this value, a keyword
+/// match with two users outranks a title match without users.
+const BOOST_PER_DOUBLING: f64 = 0.8;
+const USER_BOOST_MAX: f64 = 2.0;
+
+/// Boost for an entry whose users have not confirmed their use for a year. It is smaller than
+/// the boost for one confirmed user.
+const UNCONFIRMED_USE_BOOST: f64 = 0.6;
+
+const EVALUATION_BOOST: f64 = 0.1;
+
+/// Boost for a just-updated entry. Decays to zero over [`RECENCY_WINDOW_SECONDS`].
+const RECENCY_BOOST: f64 = 0.1;
+const RECENCY_WINDOW_SECONDS: f64 = 365.0 * 86_400.0;
+
+/// Score multiplier for an unused entry whose publisher is inactive.
+const ABANDONED_FACTOR: f64 = 0.8;
+
+/// Scores are rounded to multiples of `1 / SCORE_STEPS` to hide floating-point noise.
+const SCORE_STEPS: f64 = 1_000.0;
+
+/// Similarities are compared in millionths.
+const SIMILARITY_STEPS: f64 = 1e6;
+
+/// The order of hits. Ties are broken by relevance, then by reference.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum Order {
+    Relevance,
+    /// Most recently updated first.
+    Fresh,
+    /// Most confirmed users first.
+    Adopters,
+    /// What similar counties use first, and then like [`Self::Adopters`].
+    Similar,
+}
+
+impl Order {
+    const ALL: [(&str, Self); 4] = [
+        ("relevance", Self::Relevance),
+        ("fresh", Self::Fresh),
+        ("adopters", Self::Adopters),
+        ("similar", Self::Similar),
+    ];
+
+    pub(super) fn parse(text: Option<&str>) -> Result<Self, Failure> {
+        let Some(text) = text else {
+            return Ok(Self::Relevance);
+        };
+        require_one_of("--sort", text, Self::ALL.iter().map(|(name, _)| *name))?;
+        let named = Self::ALL.iter().find(|(name, _)| *name == text);
+        Ok(named.map_or(Self::Relevance, |(_, order)| *order))
+    }
+}
+
+/// Sort key of a hit. Greater is better.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+struct SortKey {
+    /// How much the users resemble our county, in the order [`Order::Similar`].
+    similarity: u64,
+    /// The value of the requested sort field, or 0 when sorting by relevance.
+    sort_value: u64,
+    tier: Tier,
+    is_ready: bool,
+    has_task: bool,
+    score: u64,
+}
+
+/// A solution with the row by which it is shown.
+pub(super) struct Ranked<'a> {
+    pub(super) solution: Solution<'a>,
+    pub(super) row: &'a Row,
+    known: &'a KnownPublisher,
+    key: SortKey,
+}
+
+impl Ranked<'_> {
+    pub(super) fn score(&self) -> f64 {
+        self.key.score as f64 / SCORE_STEPS
+    }
+
+    pub(super) const fn has_task(&self) -> bool {
+        self.key.has_task
+    }
+}
+
+pub(super) struct Ranker<'a> {
+    view: &'a QueryView,
+    order: Order,
+    /// The task that the words of the search name.
+    task: Option<&'static Task>,
+    /// The weight of each similar county. Empty unless the order is [`Order::Similar`].
+    weights: BTreeMap<PublisherId, f64>,
+    today: Date,
+}
+
+impl<'a> Ranker<'a> {
+    pub(super) fn new(view: &'a QueryView, order: Order, task: Option<&'static Task>) -> Self {
+        let weights = match order {
+            Order::Similar => view.similarity_weights(),
+            _ => BTreeMap::new(),
+        };
+        Self {
+            view,
+            order,
+            task,
+            weights,
+            today: view.today(),
+        }
+    }
+
+    /// Sorts `candidates`. Among those that only their relevance orders, each county gets a limited
+    /// share of a page.
+    pub(super) fn rank(&self, candidates: &[Candidate<'a>]) -> Vec<Ranked<'a>> {
+        let candidates = candidates.iter();
+        let mut ranked: Vec<_> = candidates.filter_map(|one| self.ranked(one)).collect();
+
+        let mut slugs: BTreeMap<&PublisherId, String> = BTreeMap::new();
+        for one in &ranked {
+            let slug = slugs.entry(one.row.publisher());
+            slug.or_insert_with(|| one.known.slug());
+        }
+        ranked.sort_by_cached_key(|one| {
+            let (publisher, slug) = &one.row.subject;
+            (Reverse(one.key), &slugs[publisher], slug)
+        });
+
+        share::deal(ranked, |one| {
+            let is_by_relevance = one.key.similarity == 0 && one.key.sort_value == 0;
+            is_by_relevance.then(|| one.known.voice())
+        })
+    }
+
+    fn ranked(&self, candidate: &Candidate<'a>) -> Option<Ranked<'a>> {
+        let row = candidate.lead()?;
+        let known = self.view.derived.publisher(row.publisher())?;
+        let updated = known.row_updated_at(row);
+
+        let sort_value = match self.order {
+            Order::Relevance => 0,
+            Order::Fresh => updated.as_seconds(),
+            Order::Adopters | Order::Similar => candidate.confirmed(self.today).count() as u64,
+        };
+        let similarity: f64 = candidate
+            .confirmed(self.today)
+            .filter_map(|one| self.weights.get(one.row.publisher()))
+            .sum();
+        let boost = self.merits(candidate, row, known, updated).boost();
+
+        let key = SortKey {
+            similarity: (similarity * SIMILARITY_STEPS) as u64,
+            sort_value,
+            tier: candidate.found.tier,
+            is_ready: row.is_ready(),
+            has_task: self.task.is_some_and(|task| self.has_task(candidate, task)),
+            score: (f64::from(candidate.found.score) * boost * SCORE_STEPS).round() as u64,
+        };
+        Some(Ranked {
+            solution: candidate.solution.clone(),
+            row,
+            known,
+            key,
+        })
+    }
+
+    /// Whether the solution's description or one of its users names `task`.
+    fn has_task(&self, candidate: &Candidate<'_>, task: &Task) -> bool {
+        let users = candidate.counties(self.today).iter().map(|one| one.row);
+        let mut rows = candidate.rows.iter().copied().chain(users);
+        rows.any(|row| row.has_task(task))
+    }
+
+    fn merits(
+        &self,
+        candidate: &Candidate<'_>,
+        row: &Row,
+        known: &KnownPublisher,
+        updated: Timestamp,
+    ) -> Merits {
+        let now = self.view.now;
+        let mut merits = Merits {
+            is_evaluated: candidate.solution.evaluators() > 0,
+            age_seconds: now.since(updated),
+            is_abandoned: known.is_silent(now),
+            is_only_related: candidate.found.tier == Tier::Related,
+            ..Merits::default()
+        };
+
+        // Nobody can raise a solution alone: neither its maker nor the county that first names it.
+        let is_named_by_user = row.adoption.is_some();
+        for one in candidate.counties(self.today) {
+            if candidate.solution.is_made_by(one.known) {
+                continue;
+            }
+            match one.class(self.today) {
+                AdoptionClass::Confirmed => {
+                    merits.confirmed_users += 1;
+                    merits.is_abandoned &= one.known.is_silent(now);
+                }
+                AdoptionClass::Unconfirmed => merits.was_in_use = !is_named_by_user,
+                AdoptionClass::InProgress | AdoptionClass::Ended => {}
+            }
+        }
+        if is_named_by_user {
+            merits.confirmed_users = merits.confirmed_users.saturating_sub(1);
+        }
+        merits
+    }
+}
+
+/// What raises or lowers the score of a hit, apart from its words.
+#[derive(Clone, Copy, Debug, Default)]
+struct Merits {
+    confirmed_users: u32,
+    /// Whether a county has reported its use, but has not confirmed it for a year.
+    was_in_use: bool,
+    is_evaluated: bool,
+    age_seconds: u64,
+    /// Whether the publisher is inactive, and no active member confirms a use.
+    is_abandoned: bool,
+    is_only_related: bool,
+}
+
+impl Merits {
+    fn boost(self) -> f64 {
+        let by_users = match self.confirmed_users {
+            0 if self.was_in_use => UNCONFIRMED_USE_BOOST,
+            0 => 0.0,
+            users => (BOOST_PER_DOUBLING * (1.0 + f64::from(users)).log2()).min(USER_BOOST_MAX),
+        };
+        let by_evaluation = if self.is_evaluated {
+            EVALUATION_BOOST
+        } else {
+            0.0
+        };
+        let freshness = 1.0 - self.age_seconds as f64 / RECENCY_WINDOW_SECONDS;
+        let mut boost = 1.0 + by_users + by_evaluation + RECENCY_BOOST * freshness.max(0.0);
+
+        // A related entry may be off topic, however popular it is.
+        if self.is_only_related {
+            boost = boost.sqrt();
+        }
+        if self.is_abandoned {
+            boost *= ABANDONED_FACTOR;
+        }
+        boost
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn use_counts_more_than_evaluation_and_recency() {
+        let plain = Merits {
+            age_seconds: 2 * RECENCY_WINDOW_SECONDS as u64,
+            ..Merits::default()
+        };
+        let ascending = [
+            Merits {
+                is_abandoned: true,
+                ..plain
+            },
+            plain,
+            Merits {
+                age_seconds: 86_400,
+                ..plain
+            },
+            Merits {
+                is_evaluated: true,
+                ..plain
+            },
+            Merits {
+                was_in_use: true,
+                ..plain
+            },
+            Merits {
+                confirmed_users: 1,
+                ..plain
+            },
+            Merits {
+                confirmed_users: 3,
+                ..plain
+            },
+        ];
+        let boosts = ascending.map(Merits::boost);
+        assert!(boosts.is_sorted_by(|a, b| a < b), "{boosts:?}");
+    }
+
+    #[test]
+    fn unknown_order_is_refused() {
+        assert!(Order::parse(Some("simlar")).is_err());
+    }
+}

@@ -1,0 +1,335 @@
+//! Applies the filters of a search, and counts the hits for each value of each facet.
+//!
+//! A facet is counted as if its own filter were not set. So each count is the number of hits that
+//! choosing this value would give.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::sync::LazyLock;
+
+use jiff::civil::Date;
+use kreisnetz_api::FacetValue;
+use kreisnetz_api::facets::MIN_ADOPTERS;
+use kreisnetz_api::search_limits::FACET_VALUES_MAX;
+use kreisnetz_entries::county::CountyType;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_replica::derived::{Amounts, KnownPublisher, Row};
+use kreisnetz_search::Tier;
+use kreisnetz_system::clock::day_of;
+
+use super::candidates::Candidate;
+use crate::QueryView;
+use crate::filters::{Filters, Has, LICENCE, MIN_ADOPTERS_MAX};
+
+const KIND: &str = "kind";
+
+/// The values of the facet [`MIN_ADOPTERS`], starting at 1.
+static THRESHOLDS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let numbers = 1..=MIN_ADOPTERS_MAX;
+    numbers.map(|number| number.to_string()).collect()
+});
+
+/// The candidates that pass the filters. Each keeps only its rows that do.
+#[derive(Default)]
+pub(super) struct Selection<'a> {
+    pub(super) hits: Vec<Candidate<'a>>,
+    pub(super) related: Vec<Candidate<'a>>,
+    /// Number of hits that are left out because they have expired.
+    pub(super) expired: u64,
+    pub(super) facets: BTreeMap<String, Vec<FacetValue>>,
+}
+
+/// How something fares against the filters.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+enum Verdict<'a> {
+    Passes,
+    /// Only the filter of this facet excludes it, so it still counts for that facet.
+    FailsOnly(&'a str),
+    Fails,
+}
+
+impl Verdict<'_> {
+    const fn and(self, other: Self) -> Self {
+        match (self, other) {
+            (Self::Passes, verdict) | (verdict, Self::Passes) => verdict,
+            _ => Self::Fails,
+        }
+    }
+
+    fn counts_for(self, facet: &str) -> bool {
+        self == Self::Passes || self == Verdict::FailsOnly(facet)
+    }
+}
+
+/// The facets that an entry has through its publisher.
+struct Origin {
+    slug: String,
+    land: Option<String>,
+    level: &'static str,
+}
+
+impl Origin {
+    fn of(known: &KnownPublisher) -> Self {
+        let county_type = known.county().map(|county| county.county_type());
+        let level = match known.identity.class() {
+            Class::Municipality => "municipality",
+            Class::Partner => "partner",
+            Class::County if county_type == Some(CountyType::City) => "city",
+            Class::County => "county",
+        };
+        Self {
+            slug: known.stable_slug(),
+            land: known.identity.ags().map(|ags| ags.land().to_owned()),
+            level,
+        }
+    }
+
+    fn facets(&self) -> impl Iterator<Item = (&str, &str)> {
+        let land = self.land.as_deref().map(|land| ("land", land));
+        [("publisher", self.slug.as_str()), ("level", self.level)]
+            .into_iter()
+            .chain(land)
+    }
+}
+
+/// A set of `(facet, value)` pairs.
+type Values<'a> = HashSet<(&'a str, &'a str)>;
+
+pub(super) struct Selector<'a> {
+    view: &'a QueryView,
+    filters: &'a Filters,
+    origins: BTreeMap<PublisherId, Origin>,
+    today: Date,
+    shows_expired: bool,
+    counts_facets: bool,
+}
+
+impl<'a> Selector<'a> {
+    pub(super) fn new(
+        view: &'a QueryView,
+        filters: &'a Filters,
+        shows_expired: bool,
+        counts_facets: bool,
+    ) -> Self {
+        let publishers = view.searched();
+        Self {
+            view,
+            filters,
+            origins: publishers
+                .map(|(id, known)| (*id, Origin::of(known)))
+                .collect(),
+            today: view.today(),
+            shows_expired,
+            counts_facets,
+        }
+    }
+
+    /// Whether `row` may become a hit or count for a facet.
+    pub(super) fn may_count(&self, row: &Row) -> bool {
+        match self.judge_row(row) {
+            Verdict::Passes => true,
+            Verdict::FailsOnly(_) => self.counts_facets,
+            Verdict::Fails => false,
+        }
+    }
+
+    pub(super) fn select<'c>(&self, candidates: Vec<Candidate<'c>>) -> Selection<'c> {
+        let (expired, current): (Vec<_>, Vec<_>) = candidates
+            .into_iter()
+            .partition(|candidate| self.is_hidden_as_expired(candidate));
+
+        let mut selection = Selection::default();
+        if self.counts_facets {
+            selection.facets = self.count_facets(&current);
+        }
+        let expired = self.passing(expired);
+        selection.expired = expired.iter().filter(|one| is_hit(one)).count() as u64;
+
+        let mut passing = self.passing(current);
+        remove_folded(&mut passing);
+        (selection.hits, selection.related) = passing.into_iter().partition(is_hit);
+        selection
+    }
+
+    fn is_hidden_as_expired(&self, candidate: &Candidate<'_>) -> bool {
+        let has_expired = |row: &&Row| row.expires.is_some_and(|last| last < self.today);
+        !self.shows_expired && candidate.rows.iter().all(has_expired)
+    }
+
+    fn passing<'c>(&self, mut candidates: Vec<Candidate<'c>>) -> Vec<Candidate<'c>> {
+        candidates.retain_mut(|candidate| {
+            let rows = &mut candidate.rows;
+            rows.retain(|row| self.judge_row(row) == Verdict::Passes);
+            !rows.is_empty() && self.judge_solution(candidate) == Verdict::Passes
+        });
+        candidates
+    }
+
+    /// Applies the filters that concern what one entry says.
+    fn judge_row(&self, row: &Row) -> Verdict<'a> {
+        let filters = self.filters;
+        let lacks_files = filters.has.contains(&Has::Files) && !row.has_files;
+        if lacks_files || self.is_too_old(row) {
+            return Verdict::Fails;
+        }
+
+        let mut verdict = Verdict::Passes;
+        if !row.has_listed_kind() && !filters.facets.contains_key(KIND) {
+            verdict = Verdict::FailsOnly(KIND);
+        }
+        for (facet, wanted) in &filters.facets {
+            if !self.has_any(row, facet, wanted) {
+                verdict = verdict.and(Verdict::FailsOnly(facet));
+            }
+        }
+        verdict
+    }
+
+    fn is_too_old(&self, row: &Row) -> bool {
+        self.filters.updated_since.is_some_and(|since| {
+            let known = self.view.derived.publisher(row.publisher());
+            known.is_none_or(|known| day_of(known.row_updated_at(row)) < since)
+        })
+    }
+
+    fn has_any(&self, row: &Row, facet: &str, wanted: &[String]) -> bool {
+        let is_wanted = |(name, value): (&str, &str)| match name {
+            _ if name != facet => false,
+            LICENCE => self.filters.licences.iter().any(|one| one.matches(value)),
+            _ => wanted.iter().any(|one| one == value),
+        };
+        match facet {
+            KIND => row.kinds().any(|kind| is_wanted((KIND, kind))),
+            "publisher" | "land" | "level" => self.origin_facets(row).any(is_wanted),
+            _ => row.facets().any(is_wanted),
+        }
+    }
+
+    /// A mirror is not its publisher's work, so no list of what a county offers contains it.
+    fn origin_facets(&self, row: &Row) -> impl Iterator<Item = (&str, &str)> + use<'_> {
+        let origin = match row.mirror {
+            Some(_) => None,
+            None => self.origins.get(row.publisher()),
+        };
+        origin.into_iter().flat_map(Origin::facets)
+    }
+
+    /// Applies the filters that concern what others say about the solution.
+    fn judge_solution(&self, candidate: &Candidate<'_>) -> Verdict<'a> {
+        let filters = self.filters;
+        let has = |wanted: &Has| match wanted {
+            Has::Files => true,
+            Has::Cost => self.has_costs(candidate),
+            Has::Evaluation => candidate.solution.evaluators() > 0,
+        };
+        let is_adopted = |slug: &String| self.is_adopted_by(candidate, slug);
+        if !filters.has.iter().all(has) || !filters.adopted_by.iter().all(is_adopted) {
+            return Verdict::Fails;
+        }
+
+        let wanted = filters.min_adopters;
+        if wanted > 0 && candidate.confirmed(self.today).count() < wanted {
+            return Verdict::FailsOnly(MIN_ADOPTERS);
+        }
+        Verdict::Passes
+    }
+
+    fn has_costs(&self, candidate: &Candidate<'_>) -> bool {
+        let mut counties = candidate.counties(self.today).iter();
+        candidate.solution.descriptions().any(|row| row.has_costs)
+            || counties.any(|one| one.stage().is_in_use() && one.amounts() != Amounts::default())
+    }
+
+    fn is_adopted_by(&self, candidate: &Candidate<'_>, slug: &str) -> bool {
+        let solution = &candidate.solution;
+        solution.users().iter().any(|one| {
+            let origin = self.origins.get(one.row.publisher());
+            origin.is_some_and(|origin| origin.slug == slug)
+                && one.stage() != Stage::Ended
+                && !solution.is_made_by(one.known)
+        })
+    }
+
+    fn count_facets(&self, candidates: &[Candidate<'_>]) -> BTreeMap<String, Vec<FacetValue>> {
+        let hits = || candidates.iter().filter(|candidate| is_hit(candidate));
+        let root_ids: BTreeSet<_> = hits().filter_map(|hit| hit.folded_into.as_ref()).collect();
+        let roots: BTreeMap<_, Values<'_>> = hits()
+            .filter(|hit| root_ids.contains(&hit.solution.id))
+            .map(|root| (&root.solution.id, self.counted_values(root)))
+            .collect();
+
+        let mut counts: HashMap<(&str, &str), u64> = HashMap::new();
+        for hit in hits() {
+            // Under a value that its root has too, a folded hit is not shown.
+            let root = hit.folded_into.as_ref().and_then(|id| roots.get(id));
+            for value in self.counted_values(hit) {
+                if root.is_none_or(|root| !root.contains(&value)) {
+                    *counts.entry(value).or_default() += 1;
+                }
+            }
+        }
+        most_frequent(counts)
+    }
+
+    /// Returns the values under which `candidate` would be a hit.
+    fn counted_values<'v>(&'v self, candidate: &'v Candidate<'_>) -> Values<'v> {
+        let as_solution = self.judge_solution(candidate);
+        let mut values = Values::new();
+        let mut counts_for_users = false;
+        for row in &candidate.rows {
+            let verdict = self.judge_row(row).and(as_solution);
+            if verdict == Verdict::Fails {
+                continue;
+            }
+            let facets = row.facets().chain(self.origin_facets(row));
+            values.extend(facets.filter(|(facet, _)| verdict.counts_for(facet)));
+            counts_for_users |= verdict.counts_for(MIN_ADOPTERS);
+        }
+
+        if counts_for_users {
+            let confirmed = candidate.confirmed(self.today).count();
+            let reached = THRESHOLDS.iter().take(confirmed);
+            values.extend(reached.map(|number| (MIN_ADOPTERS, number.as_str())));
+        }
+        values
+    }
+}
+
+fn is_hit(candidate: &Candidate<'_>) -> bool {
+    candidate.found.tier >= Tier::Hit
+}
+
+/// Removes the candidates that are folded into one of the others.
+fn remove_folded(candidates: &mut Vec<Candidate<'_>>) {
+    let root_ids: BTreeSet<_> = candidates
+        .iter()
+        .filter_map(|candidate| candidate.folded_into.as_ref())
+        .collect();
+    let present: BTreeSet<_> = candidates
+        .iter()
+        .map(|candidate| &candidate.solution.id)
+        .filter(|id| root_ids.contains(id))
+        .cloned()
+        .collect();
+    candidates.retain(|candidate| {
+        let root = candidate.folded_into.as_ref();
+        root.is_none_or(|root| !present.contains(root))
+    });
+}
+
+/// Groups counts by facet, the most frequent values first.
+fn most_frequent(counts: HashMap<(&str, &str), u64>) -> BTreeMap<String, Vec<FacetValue>> {
+    let mut counts: Vec<_> = counts.into_iter().collect();
+    counts.sort_unstable_by_key(|(value, count)| (Reverse(*count), *value));
+
+    let mut facets: BTreeMap<String, Vec<FacetValue>> = BTreeMap::new();
+    for ((facet, value), count) in counts {
+        let values = facets.entry(facet.to_owned()).or_default();
+        if values.len() < FACET_VALUES_MAX {
+            let value = value.to_owned();
+            values.push(FacetValue { value, count });
+        }
+    }
+    facets
+}

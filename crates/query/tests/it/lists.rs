@@ -1,0 +1,190 @@
+//! Filters, facets, order and pages of lists and searches.
+
+use kreisnetz_api::{SearchData, SearchHit, SearchRequest};
+use kreisnetz_catalog::Change;
+use kreisnetz_query::QueryView;
+use kreisnetz_testworld::demo;
+use kreisnetz_testworld::entries::{adoption, product_use, put, service_on};
+use kreisnetz_testworld::status::status;
+use kreisnetz_testworld::world::{BEVENSEN, COESFELD, DAY, LUECHOW, START, UELZEN, World};
+use serde_json::json;
+
+fn world() -> World {
+    World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, BEVENSEN])
+}
+
+fn template(slug: &str, title: &str, task: &str) -> Change {
+    let root = json!({
+        "kind": "asset", "title": { "de": title }, "summary": { "de": "Zum Ausfüllen und Anpassen." },
+        "tasks": [task], "body": { "type": "template", "licence": "CC-BY-4.0" },
+    });
+    put(slug, &root)
+}
+
+fn find(view: &QueryView, words: &str, change: impl FnOnce(&mut SearchRequest)) -> SearchData {
+    let mut request = SearchRequest {
+        q: words.to_owned(),
+        limit: Some(1_000),
+        ..SearchRequest::default()
+    };
+    change(&mut request);
+    view.search(&request).unwrap().data
+}
+
+fn references(hits: &[SearchHit]) -> Vec<&str> {
+    hits.iter().map(|hit| &*hit.entry.reference).collect()
+}
+
+#[test]
+fn hits_with_the_task_come_first_and_its_other_entries_follow() {
+    let mut world = world();
+    world.publish(UELZEN, vec![template("gruen", "Pflege", "naturschutz")]);
+    world.publish(
+        COESFELD,
+        vec![
+            template(
+                "beratung",
+                "Leitfaden für die Beratung zur Pflege im Alter",
+                "pflege",
+            ),
+            template("heime", "Heimaufsicht", "pflege"),
+        ],
+    );
+
+    let found = find(&world.view(9), "Pflege", |_| {});
+    assert_eq!(found.task.unwrap().id, "pflege");
+    assert_eq!(
+        references(&found.items),
+        ["coesfeld/beratung", "uelzen/gruen"]
+    );
+    assert_eq!(references(&found.related), ["coesfeld/heime"]);
+}
+
+#[test]
+fn task_gives_no_county_more_than_its_share() {
+    let mut world = world();
+    for county in [UELZEN, BEVENSEN] {
+        let flood = (0..20).map(|number| template(&format!("a{number}"), "Pflege", "pflege"));
+        world.publish(county, flood.collect());
+    }
+    world.publish(
+        COESFELD,
+        vec![template("gruen", "Pflege der Bäume", "naturschutz")],
+    );
+    let found = find(&world.view(9), "Pflege", |_| {});
+    assert_eq!(references(&found.items)[3], "coesfeld/gruen");
+}
+
+#[test]
+fn all_commands_count_entries_alike() {
+    let mut world = demo::world();
+    for county in [UELZEN, COESFELD] {
+        world.publish(
+            county,
+            vec![product_use("termin", "Terminus", "Uhrwerk", None)],
+        );
+    }
+    let view = world.view(demo::DAYS);
+    let listed = find(&view, "", |_| {});
+    let replica = status(&world, &view, None).replica;
+
+    assert_eq!(listed.total, listed.items.len() as u64);
+    assert_eq!(listed.total, replica.entries);
+    assert_eq!(listed.total, view.listed_entries().unwrap());
+    assert!(replica.records > replica.entries);
+}
+
+#[test]
+fn facet_counts_are_the_totals_of_their_filters() {
+    let world = demo::world();
+    let view = world.view(demo::DAYS);
+    for (words, kinds) in [
+        ("", ""),
+        ("", "asset"),
+        ("Ehrenamt", ""),
+        ("Heidehelfer", "service"),
+    ] {
+        let kinds = |request: &mut SearchRequest| {
+            request.kind = kinds.split_terminator(',').map(Into::into).collect();
+        };
+        let facets = find(&view, words, kinds).facets;
+        assert!(facets["kind"].len() > 1, "{words}");
+
+        for (facet, values) in facets {
+            for counted in values {
+                let narrowed = find(&view, words, |request| {
+                    kinds(request);
+                    request.limit = Some(0);
+                    match &*facet {
+                        "min_adopters" => request.min_adopters = counted.value.parse().ok(),
+                        "kind" => request.kind = vec![counted.value.clone()],
+                        _ => request.facet = vec![format!("{facet}={}", counted.value)],
+                    }
+                });
+                assert_eq!(
+                    narrowed.total, counted.count,
+                    "{words} {facet}={}",
+                    counted.value
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn pages_have_no_gaps_or_duplicates() {
+    let world = demo::world();
+    let view = world.view(demo::DAYS);
+    let all = find(&view, "", |_| {});
+
+    let mut paged = Vec::new();
+    for offset in (0..all.total).step_by(7) {
+        let page = find(&view, "", |request| {
+            request.offset = offset;
+            request.limit = Some(7);
+        });
+        paged.extend(page.items);
+    }
+    assert_eq!(paged, all.items);
+}
+
+#[test]
+fn only_the_use_by_others_raises_a_hit() {
+    let mut world = world();
+    world.publish(COESFELD, vec![template("a", "Rufbus", "rufbus")]);
+    world.publish(UELZEN, vec![template("b", "Rufbus", "rufbus")]);
+    let ranked = |world: &World| {
+        let found = find(&world.view(9), "Rufbus", |request| {
+            request.kind = vec!["asset".into()]
+        });
+        found.items[0].entry.reference.clone()
+    };
+
+    let about = world.entry_ref(UELZEN, "b");
+    world.publish(BEVENSEN, vec![service_on("bus", &about, "operation")]);
+    assert_eq!(ranked(&world), "coesfeld/a");
+    world.publish(LUECHOW, vec![adoption("bus", &about, "operation")]);
+    assert_eq!(ranked(&world), "uelzen/b");
+}
+
+#[test]
+fn entry_of_an_inactive_county_ranks_lower() {
+    let mut world = world();
+    world.publish(COESFELD, vec![template("a", "Rufbus", "rufbus")]);
+    world.publish(UELZEN, vec![template("b", "Rufbus", "rufbus")]);
+    let later = START.plus(60 * DAY);
+    world.publish_at(UELZEN, vec![template("c", "Karte", "pflege")], later);
+    let found = find(&world.view(61), "Rufbus", |_| {});
+    assert_eq!(references(&found.items), ["uelzen/b", "coesfeld/a"]);
+}
+
+#[test]
+fn date_filter_includes_its_day() {
+    let mut world = world();
+    world.publish(UELZEN, vec![template("a", "Alt", "rufbus")]);
+    world.publish(UELZEN, vec![template("b", "Neu", "rufbus")]);
+    let found = find(&world.view(1), "", |request| {
+        request.since = Some("0d".into())
+    });
+    assert_eq!(references(&found.items), ["uelzen/b"]);
+}

@@ -1,0 +1,249 @@
+//! What lists, filters and counts need to know of one entry.
+
+use std::collections::BTreeSet;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::sync::Arc;
+
+use jiff::civil::Date;
+use kreisnetz_api::facets::{OTHER_KINDS, PRODUCTS};
+use kreisnetz_entries::ProductKey;
+use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Listing, Schema, licence};
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_entries::vocabulary::{AssetType, ReportType, State};
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_interop::publiccode::normalise_url;
+use kreisnetz_search::DocumentId;
+
+use super::{Adoption, Subject};
+
+/// Ends each name and each value in [`Row::packed_facets`].
+const SEPARATOR: char = '\n';
+
+/// The summary of one valid entry. It depends on nothing outside the entry's own catalog.
+#[derive(Debug, Eq, PartialEq)]
+pub struct Row {
+    pub subject: Subject,
+    /// The id of the entry's words in the search index.
+    pub document: DocumentId,
+    /// Sequence number of the head that last changed the entry.
+    pub rev: u64,
+    /// `None` for a kind that this version does not know.
+    pub kind: Option<Kind>,
+    pub state: Option<State>,
+    pub asset_type: Option<AssetType>,
+    pub report_type: Option<ReportType>,
+    /// The modification date stated in the entry.
+    pub modified: Option<Date>,
+    /// The last day on which the entry is listed.
+    pub expires: Option<Date>,
+    pub has_files: bool,
+    pub has_costs: bool,
+    /// The tasks that this version knows.
+    pub tasks: Box<[&'static Task]>,
+    /// The entries that this one adopts, runs on or is about, as it names them.
+    pub about: Box<[EntryRef]>,
+    /// The outside product that this adoption or mirror names.
+    pub product: Option<ProductName>,
+    pub adoption: Option<Box<Adoption>>,
+    pub mirror: Option<Box<Mirrored>>,
+    /// The keys for the entry's funding and source code.
+    other_keys: Box<[Key]>,
+    /// The remaining facets as one string, because a node holds up to 120,000 rows.
+    packed_facets: Box<str>,
+}
+
+/// How an entry names an outside product.
+#[derive(Debug, Eq, PartialEq)]
+pub struct ProductName {
+    /// All rows of a product share one copy.
+    pub key: Arc<ProductKey>,
+    /// A hash of the name and the vendor as they are written. The text would double the memory of a
+    /// product that only one county uses.
+    pub(super) spelling: u64,
+}
+
+/// What is known about an entry that was copied from a directory.
+#[derive(Debug, Eq, PartialEq)]
+pub struct Mirrored {
+    /// See [`Entry::mirrored_content`].
+    pub content: Option<Digest>,
+    /// The day on which the copy was last compared with the directory.
+    pub as_of: Option<Date>,
+    pub is_delisted: bool,
+}
+
+/// A value by which rows are looked up.
+#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum Key {
+    /// The id of a task.
+    Task(&'static str),
+    /// A funding programme.
+    Funding(Subject),
+    /// The normalised address of a repository.
+    Source(Arc<str>),
+}
+
+impl Key {
+    /// Returns the key of the assets whose source code is at `url`, or `None` for a bare host.
+    pub fn source(url: &str) -> Option<Self> {
+        Some(Self::Source(source_address(url)?.into()))
+    }
+}
+
+/// Normalises the address of a repository. Returns `None` for a bare host.
+pub fn source_address(url: &str) -> Option<String> {
+    let address = normalise_url(url);
+    address.contains('/').then_some(address)
+}
+
+impl Row {
+    /// Summarises `entry`, which must be readable.
+    pub fn new(publisher: PublisherId, rev: u64, entry: &Entry) -> Self {
+        let adoption = Adoption::from_entry(publisher, rev, entry);
+        let about = match entry.adoption() {
+            Some(view) if adoption.is_some() => view.about().cloned().into_iter().collect(),
+            Some(_) => Vec::new(),
+            None => entry.about(),
+        };
+        let product = entry.product().map(|product| ProductName {
+            key: Arc::new(product.key()),
+            spelling: BuildHasherDefault::<DefaultHasher>::new()
+                .hash_one((product.name, product.vendor)),
+        });
+        let mirror = entry.mirror().map(|mirror| Mirrored {
+            content: entry.mirrored_content(),
+            as_of: mirror.as_of(),
+            is_delisted: mirror.is_delisted(),
+        });
+
+        Self {
+            subject: (publisher, entry.slug().clone()),
+            document: DocumentId::new(publisher.as_bytes(), entry.slug().as_str()),
+            rev,
+            kind: entry.kind(),
+            state: entry.state(),
+            asset_type: entry.asset().and_then(|asset| asset.asset_type()),
+            report_type: entry.report().and_then(|report| report.report_type()),
+            modified: entry.modified(),
+            expires: entry.expiry_date(),
+            has_files: entry.manifest().is_some() && entry.schema().is_some_and(Schema::has_files),
+            has_costs: entry.costs().is_some(),
+            tasks: entry.tasks().filter_map(task::by_id).collect(),
+            about: about.into(),
+            product,
+            adoption: adoption.map(Box::new),
+            mirror: mirror.map(Box::new),
+            other_keys: other_keys(entry),
+            packed_facets: packed_facets(entry),
+        }
+    }
+
+    pub const fn publisher(&self) -> &PublisherId {
+        &self.subject.0
+    }
+
+    pub fn has_task(&self, task: &Task) -> bool {
+        self.tasks.iter().any(|named| named.id() == task.id())
+    }
+
+    /// Whether entries of this kind are listed without being asked for. Nodes and vouches are not.
+    pub fn has_listed_kind(&self) -> bool {
+        self.kind
+            .is_none_or(|kind| schema::of(kind).listing != Listing::Hidden)
+    }
+
+    /// Whether this is a service that is neither planned nor discontinued.
+    pub fn is_running_service(&self) -> bool {
+        self.kind == Some(Kind::Service) && self.is_ready()
+    }
+
+    /// Whether the entry is neither unfinished nor discontinued.
+    pub const fn is_ready(&self) -> bool {
+        !matches!(self.state, Some(State::Planned | State::Discontinued))
+    }
+
+    /// Whether this is a mirror that its directory no longer lists.
+    pub fn is_delisted(&self) -> bool {
+        let mirror = self.mirror.as_ref();
+        mirror.is_some_and(|mirror| mirror.is_delisted)
+    }
+
+    /// Returns the values of the facet `kind`. The use of a product has two.
+    pub fn kinds(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let is_product_use = self.product.is_some() && self.adoption.is_some();
+        let kind = self.kind.map_or(OTHER_KINDS, Kind::name);
+        std::iter::once(kind).chain(is_product_use.then_some(PRODUCTS))
+    }
+
+    /// Returns the facets that describe the entry, as `(name, value)`. Some may repeat.
+    pub fn facets(&self) -> impl Iterator<Item = (&str, &str)> {
+        let kinds = self.kinds().map(|kind| ("kind", kind));
+        let tasks = self.tasks.iter();
+        let tasks = tasks.flat_map(|task| [("task", task.id()), ("topic", task.topic)]);
+
+        let mut words = self.packed_facets.split(SEPARATOR);
+        let packed = std::iter::from_fn(move || words.next().zip(words.next()));
+        kinds.chain(tasks).chain(packed)
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
+        let tasks = self.tasks.iter().map(|task| Key::Task(task.id()));
+        tasks.chain(self.other_keys.iter().cloned())
+    }
+}
+
+fn other_keys(entry: &Entry) -> Box<[Key]> {
+    let funding = entry
+        .funding()
+        .map(|programme| Key::Funding((programme.publisher(), programme.slug().clone())));
+    let repository = entry.asset().and_then(|asset| asset.repository());
+    funding.chain(repository.and_then(Key::source)).collect()
+}
+
+fn packed_facets(entry: &Entry) -> Box<str> {
+    let mut packed = String::new();
+    let mut add = |name: &str, value: &str| {
+        packed.push_str(name);
+        packed.push(SEPARATOR);
+        packed.extend(value.split(SEPARATOR));
+        packed.push(SEPARATOR);
+    };
+
+    if let Some(state) = entry.state() {
+        add("state", state.value());
+    }
+    if let Some(day) = entry.modified() {
+        add("year", &day.year().to_string());
+    }
+    for programme in entry.funding() {
+        add("funding", programme.slug().as_str());
+    }
+    for language in languages(entry) {
+        add("lang", language);
+    }
+    if let Some(expression) = entry.asset().and_then(|asset| asset.licence())
+        && licence::is_known(expression)
+    {
+        add("licence_family", licence::family(expression).name());
+    }
+    for (name, values) in entry.facets() {
+        for value in values {
+            add(name, &value);
+        }
+    }
+    packed.into()
+}
+
+/// Returns the languages in which any of the entry's texts is written.
+pub(crate) fn languages(entry: &Entry) -> BTreeSet<&str> {
+    let texts = [entry.title(), entry.summary(), entry.description()];
+    let adoption_texts = entry.adoption().map(|_| entry.body_texts());
+    let texts = texts.into_iter().flatten();
+    texts
+        .chain(adoption_texts.into_iter().flatten())
+        .flat_map(|text| text.iter().map(|(language, _)| language))
+        .chain(entry.adoption().map(|_| "de"))
+        .collect()
+}

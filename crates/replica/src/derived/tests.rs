@@ -1,0 +1,279 @@
+//! The read model and the index while catalogs change.
+
+#![allow(clippy::unwrap_used)]
+
+use std::sync::Arc;
+
+use kreisnetz_catalog::Change;
+use kreisnetz_catalog::admission::Policy;
+use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_identity::Digest;
+use kreisnetz_search::Index;
+use kreisnetz_system::clock::Clock;
+use kreisnetz_testkit::{slug, withdraw};
+use kreisnetz_testworld::entries::{
+    adoption, asset, county, evaluation, product_use, service_on, tree, with_envelope, with_field,
+};
+use kreisnetz_testworld::scenarios::products::mirror;
+use kreisnetz_testworld::world::{COESFELD, DAY, LUECHOW, START, UELZEN, UELZEN_RIVAL, World};
+use proptest::prelude::*;
+use serde_json::json;
+
+use super::update::apply_update;
+use super::{Derived, MembershipView, derive, rows_touched};
+use crate::index::IndexContext;
+use crate::index::updater::IndexUpdater;
+use crate::storage::{compute_membership, open};
+
+const CELLE: &str = "03351";
+
+/// A node that updates its derived state as the storage thread does.
+struct Node {
+    world: World,
+    derived: Derived,
+    membership: MembershipView,
+}
+
+impl Node {
+    /// Uelzen's rival is no member, so references to it lead to Uelzen.
+    fn new() -> Self {
+        let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, CELLE]);
+        for publisher in PUBLISHERS {
+            world.publish(publisher, vec![county(90_000)]);
+        }
+        let (derived, membership) = rebuilt(&world);
+        Self {
+            world,
+            derived,
+            membership,
+        }
+    }
+
+    fn publish(&mut self, publisher: &str, changes: Vec<Change>) {
+        let update = self.world.sign_next(publisher, changes, START);
+        self.world.store.put(&update).unwrap();
+
+        let mut derived = self.derived.clone();
+        apply_update(&update, &mut derived, self.world.store.reader()).unwrap();
+        derived.relink();
+        self.derived = derived;
+    }
+
+    fn context(&self) -> IndexContext<'_> {
+        IndexContext {
+            reader: self.world.store.reader(),
+            derived: &self.derived,
+            membership: &self.membership,
+        }
+    }
+}
+
+fn rebuilt(world: &World) -> (Derived, MembershipView) {
+    let mut derived = derive(world.store.reader()).unwrap();
+    let charter = Arc::clone(&world.charter);
+    let membership =
+        compute_membership(world.id(LUECHOW), charter, Policy::default(), &mut derived);
+    (derived, membership)
+}
+
+fn for_task(change: Change, task: &str) -> Change {
+    with_envelope(change, "tasks", tree(&json!([task])))
+}
+
+const PUBLISHERS: [&str; 4] = [UELZEN, COESFELD, CELLE, UELZEN_RIVAL];
+const SLUGS: [&str; 3] = ["a", "b", "c"];
+const PRODUCTS: [&str; 3] = ["Session", "SESSION", "Allris"];
+const TASKS: [&str; 2] = ["ehrenamt", "rufbus"];
+
+#[derive(Clone, Copy, Debug)]
+enum Content {
+    Asset,
+    ProductUse,
+    Mirror,
+    Adoption,
+    Service,
+    Report,
+    Continuation,
+    Merger,
+    NoMerger,
+    Withdrawal,
+}
+
+/// One change. The numbers are positions in the constants above.
+#[derive(Clone, Debug)]
+struct Step {
+    publisher: usize,
+    slug: usize,
+    content: Content,
+    target: (usize, usize),
+    product: usize,
+    task: usize,
+}
+
+fn step() -> impl Strategy<Value = Step> {
+    use Content::*;
+    let contents = [
+        Asset,
+        ProductUse,
+        Mirror,
+        Adoption,
+        Service,
+        Report,
+        Continuation,
+        Merger,
+        NoMerger,
+        Withdrawal,
+    ];
+    let place = || (0..PUBLISHERS.len(), 0..SLUGS.len());
+    let content = prop::sample::select(contents.to_vec());
+    let parts = (place(), content, place(), 0..PRODUCTS.len(), 0..TASKS.len());
+    parts.prop_map(|((publisher, slug), content, target, product, task)| Step {
+        publisher,
+        slug,
+        content,
+        target,
+        product,
+        task,
+    })
+}
+
+impl Step {
+    /// Returns `None` if there is nothing to withdraw.
+    fn change(&self, node: &Node) -> Option<Change> {
+        let name = SLUGS[self.slug];
+        let product = PRODUCTS[self.product];
+        let (publisher, target) = self.target;
+        let target = (node.world.id(PUBLISHERS[publisher]), slug(SLUGS[target]));
+        let key = node.derived.model.product_of(&target).cloned();
+        let about = EntryRef::new(target.0, target.1, 1, Digest::default()).with_product(key);
+
+        let change = match self.content {
+            Content::Asset => asset(name, "Portal", "1"),
+            Content::ProductUse => product_use(name, product, "", Some(100)),
+            Content::Mirror => mirror(name, product),
+            Content::Adoption => adoption(name, &about, "operation"),
+            Content::Service => service_on(name, &about, "operation"),
+            Content::Report => evaluation(name, &[&about]),
+            Content::Continuation => {
+                with_envelope(asset(name, "Portal", "2"), "continues", about.to_tree())
+            }
+            Content::Merger => return Some(self.merger()),
+            Content::NoMerger => return Some(county(90_000)),
+            Content::Withdrawal => {
+                let own = (node.world.id(PUBLISHERS[self.publisher]), slug(name));
+                return node
+                    .derived
+                    .model
+                    .row(&own)
+                    .map(|_| withdraw(name, "obsolete"));
+            }
+        };
+        Some(for_task(change, TASKS[self.task]))
+    }
+
+    /// Declares the publisher's side of Uelzen's merger into another county.
+    fn merger(&self) -> Change {
+        let (field, other) = match PUBLISHERS[self.publisher] {
+            UELZEN | UELZEN_RIVAL => ("successors", COESFELD),
+            _ => ("predecessors", UELZEN),
+        };
+        with_field(county(90_000), field, tree(&json!([other])))
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(48))]
+
+    #[test]
+    fn updated_model_equals_a_rebuilt_one(
+        is_merged: bool,
+        steps in prop::collection::vec(step(), 1..40),
+    ) {
+        let mut node = Node::new();
+        let merger = |publisher| Step { publisher, content: Content::Merger, ..steps[0].clone() };
+        let first = if is_merged { vec![merger(0), merger(1)] } else { Vec::new() };
+
+        for step in first.iter().chain(&steps) {
+            let Some(change) = step.change(&node) else {
+                continue;
+            };
+            node.publish(PUBLISHERS[step.publisher], vec![change]);
+            let (expected, _) = rebuilt(&node.world);
+            prop_assert_eq!(&node.derived.model, &expected.model);
+            prop_assert_eq!(&node.derived.continued, &expected.continued);
+        }
+    }
+}
+
+/// Returns a node at which three counties use Session, and `others` further products each.
+fn using_session(others: usize) -> Node {
+    let mut node = Node::new();
+    for publisher in [UELZEN, COESFELD, CELLE] {
+        let other = |number| {
+            let name = format!("produkt-{number}");
+            for_task(product_use(&name, &name, "", Some(100)), "rufbus")
+        };
+        node.publish(
+            publisher,
+            (0..others).map(other).chain([session(100)]).collect(),
+        );
+    }
+    node
+}
+
+fn session(euros: u64) -> Change {
+    for_task(
+        product_use("session", "Session", "", Some(euros)),
+        "ehrenamt",
+    )
+}
+
+#[test]
+fn change_touches_as_many_rows_with_ten_times_the_entries() {
+    let touched = [10, 100].map(|others| {
+        let mut node = using_session(others);
+        let before = rows_touched();
+        node.publish(UELZEN, vec![session(200)]);
+        rows_touched() - before
+    });
+    assert!(touched[0] > 0);
+    assert_eq!(touched[0], touched[1]);
+}
+
+#[test]
+fn changed_use_writes_one_document() {
+    let mut node = using_session(3);
+    let folder = tempfile::tempdir().unwrap();
+    let mut updater = IndexUpdater::open(folder.path()).unwrap();
+    updater.compare(&node.context()).unwrap();
+    while updater.step(&node.context()).unwrap() {}
+
+    let ended = with_field(session(200), "stage", "ended".into());
+    node.publish(UELZEN, vec![ended]);
+    updater.compare(&node.context()).unwrap();
+    assert_eq!(updater.pending(), 1);
+}
+
+#[tokio::test]
+async fn new_day_writes_no_document() {
+    let node = using_session(3);
+    let (_folder, home) = node.world.crashed_home();
+
+    let mut files = Vec::new();
+    // By the second date, all confirmations have run out.
+    for days in [1, 500] {
+        let charter = Arc::clone(&node.world.charter);
+        let clock = Clock::Fixed(START.plus(days * DAY));
+        let (storage, view) = open(&home, charter, Policy::default(), clock).unwrap();
+        let (storage, thread) = storage.start().unwrap();
+        storage.wait_indexed().await.unwrap();
+        drop((storage, view));
+        thread.join().unwrap().unwrap();
+
+        let index = Index::open_read_only(&home.index()).unwrap();
+        assert!(index.searcher().num_documents() > 12);
+        // Each commit of a document adds a segment.
+        files.push(std::fs::read_to_string(home.index().join("meta.json")).unwrap());
+    }
+    assert_eq!(files[0], files[1]);
+}
