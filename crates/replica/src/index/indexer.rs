@@ -131,11 +131,12 @@ impl Indexer {
                 }
                 Work::Step => {}
                 Work::Reopen(why) => return Err(IndexError::Index(why)),
-                Work::Shutdown { is_indexed: true } => return Ok(()),
-                Work::Shutdown { is_indexed: false } => {
+                Work::Shutdown { is_indexed } => {
                     // New words can wait for the next search, but erased ones must go now.
-                    self.with_context(|context| updater.compare(context))?;
-                    return purges.purge_if_due(&mut updater, self.clock.today());
+                    if !is_indexed {
+                        self.with_context(|context| updater.compare(context))?;
+                    }
+                    return updater.purge_erased();
                 }
             }
 

@@ -327,7 +327,7 @@ impl IndexUpdater {
 
         let has_more = !self.outdated.is_empty();
         let watermark = if has_more {
-            self.committed
+            self.unfinished_watermark()
         } else {
             self.compared
         };
@@ -371,13 +371,30 @@ impl IndexUpdater {
 
     /// Physically deletes all removed and unwanted documents from disk.
     pub(crate) fn purge(&mut self) -> Result<(), IndexError> {
-        let watermark = self.committed;
         let gone = std::mem::take(&mut self.gone);
+        if !gone.is_empty() {
+            self.committed = self.unfinished_watermark();
+        }
+        let watermark = self.committed;
         let writer = self.writer()?;
         writer.remove(gone)?;
         writer.purge(watermark)?;
         self.leftovers = Leftovers::None;
         Ok(())
+    }
+
+    /// Purges the index if its files hold the words of an erased or blocked entry.
+    pub(crate) fn purge_erased(&mut self) -> Result<(), IndexError> {
+        match self.leftovers {
+            Leftovers::Erased | Leftovers::Blocked => self.purge(),
+            Leftovers::None | Leftovers::Replaced => Ok(()),
+        }
+    }
+
+    /// Returns a watermark that no store has. The store may return to the last one, for example
+    /// when a block is lifted, but the documents removed since then would be missing.
+    const fn unfinished_watermark(&self) -> u64 {
+        if self.is_complete() { u64::MAX } else { 0 }
     }
 
     /// Waits for merges and closes the writer. Returns whether it was open.
@@ -426,9 +443,7 @@ fn complete(
     while updater.step(context)? {
         check_cancelled()?;
     }
-    if matches!(updater.leftovers(), Leftovers::Erased | Leftovers::Blocked) {
-        updater.purge()?;
-    }
+    updater.purge_erased()?;
     updater.finish()?;
     Ok(updater.searcher())
 }
