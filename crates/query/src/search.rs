@@ -79,6 +79,8 @@ impl QueryView {
         }
         let is_first_page = offset == 0 && limit > 0;
         if is_first_page {
+            // Without a hit, the task is too uncertain to outrank entries that have some words.
+            let task = if hits.is_empty() { None } else { task };
             let ranker = Ranker::new(self, Order::Relevance, task);
             related = best_related(ranker.rank(&selection.related));
         }

@@ -4,6 +4,7 @@
 //! summaries. The search was tuned on the `seen` files. The other files are a holdout set: do not
 //! tune on them.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use kreisnetz_api::SearchRequest;
@@ -49,7 +50,12 @@ fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
             text: text.to_owned(),
             ..Query::default()
         };
-        let ranked = titles.searcher().search(&query).unwrap().ranked();
+        let mut ranked = titles.searcher().search(&query).unwrap().ranked();
+        // Like a search, break ties by the reference.
+        ranked.sort_by_key(|(id, found)| {
+            let score = (found.score * 1_000.0).round() as u32;
+            (Reverse((found.tier, score)), &slugs[id])
+        });
         let hits = ranked.iter().filter(|(_, found)| found.tier >= Tier::Hit);
         let shown = ranked.iter().take(3).map(|(id, _)| slugs[id].clone());
         (hits.count() as u64, shown.collect())
