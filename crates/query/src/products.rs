@@ -172,6 +172,7 @@ impl QueryView {
             .collect();
         let mut ranked: Vec<_> = distinct
             .values()
+            .filter(|solution| solution.is_adoptable())
             .map(|solution| (solution, one_user_per_county(solution)))
             .collect();
         ranked.sort_by_key(|(_, users)| Reverse(users.len()));

@@ -278,7 +278,7 @@ impl QueryView {
 
         let listed = listed.into_values();
         listed
-            .filter(|(solution, _)| solution.descriptions().next().is_some())
+            .filter(|(solution, _)| solution.is_adoptable())
             .filter_map(|(solution, voice)| UsedSolution::new(solution, voice, task, county))
             .collect()
     }

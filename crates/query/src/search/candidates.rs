@@ -11,7 +11,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::AssetType;
-use kreisnetz_replica::derived::{AdoptionClass, Key, Row, Solution, SolutionId, Use};
+use kreisnetz_replica::derived::{AdoptionClass, Key, Row, Solution, SolutionId, Solutions, Use};
 use kreisnetz_search::{Match, SearchResults, Tier};
 
 use crate::QueryView;
@@ -206,12 +206,16 @@ impl QueryView {
 
     /// Lets each solution inherit the matches of its adoptions, services, material and reports.
     fn pass_to_roots<'a>(&'a self, candidates: &mut BTreeMap<SolutionId<'a>, Candidate<'a>>) {
+        let mut lineage = Lineage {
+            solutions: self.solutions(),
+            described: BTreeMap::new(),
+        };
         let mut inheritance = Vec::new();
         for candidate in candidates.values_mut() {
             let [row] = candidate.rows[..] else {
                 continue;
             };
-            let Some(root) = self.root_of(row) else {
+            let Some(root) = lineage.root_of(row) else {
                 continue;
             };
             // A report, and an entry that the search names, stay hits of their own.
@@ -228,12 +232,29 @@ impl QueryView {
             root.found = better(root.found, found);
         }
     }
+}
 
+/// Finds the parents of rows during one search.
+struct Lineage<'a> {
+    solutions: Solutions<'a>,
+    /// What is known of each parent so far. Thousands of rows may refer to one product with
+    /// thousands of rows.
+    described: BTreeMap<SolutionId<'a>, Described<'a>>,
+}
+
+#[derive(Clone, Copy)]
+struct Described<'a> {
+    first: Option<&'a Row>,
+    is_software: bool,
+}
+
+impl<'a> Lineage<'a> {
     /// Follows the parents of `row` to the end. A chain that is cyclic or too long has no root.
-    fn root_of<'a>(&'a self, row: &'a Row) -> Option<Solution<'a>> {
+    fn root_of(&mut self, row: &'a Row) -> Option<Solution<'a>> {
         let mut current = self.parent_of(row)?;
         for _ in 0..DEPTH_MAX {
-            match self.parent_of(current.descriptions().next()?) {
+            let row = self.describe(&current).first?;
+            match self.parent_of(row) {
                 Some(parent) => current = parent,
                 None => return Some(current),
             }
@@ -242,21 +263,32 @@ impl QueryView {
     }
 
     /// Returns what an adoption or a report is about, or the software of a service or of material.
-    fn parent_of<'a>(&'a self, row: &'a Row) -> Option<Solution<'a>> {
-        let is_software = |row: &Row| row.asset_type == Some(AssetType::Software);
+    fn parent_of(&mut self, row: &'a Row) -> Option<Solution<'a>> {
         if row.product.is_some() || is_software(row) {
             return None;
         }
 
-        let mut referred = self.solutions().referred_to_by(row);
+        let mut referred = self.solutions.referred_to_by(row);
         match row.kind? {
             Kind::Adoption | Kind::Report => {
-                referred.find(|parent| parent.descriptions().next().is_some())
+                referred.find(|parent| self.describe(parent).first.is_some())
             }
             Kind::Asset | Kind::Service => {
-                referred.find(|parent| parent.descriptions().any(is_software))
+                referred.find(|parent| self.describe(parent).is_software)
             }
             _ => None,
         }
     }
+
+    fn describe(&mut self, solution: &Solution<'a>) -> Described<'a> {
+        let described = self.described.entry(solution.id.clone());
+        *described.or_insert_with(|| Described {
+            first: solution.descriptions().next(),
+            is_software: solution.descriptions().any(is_software),
+        })
+    }
+}
+
+fn is_software(row: &Row) -> bool {
+    row.asset_type == Some(AssetType::Software)
 }

@@ -176,6 +176,15 @@ fn product_stands_under_each_task_that_a_county_gave_it() {
 }
 
 #[test]
+fn adoption_cannot_make_any_entry_a_solution() {
+    let mut world = world();
+    world.publish(UELZEN, vec![county(90_000)]);
+    let forged = adoption("a", &world.entry_ref(UELZEN, "county"), "operation");
+    world.publish(CELLE, vec![for_task(forged, "rufbus")]);
+    assert_eq!(task(&world, "rufbus").used, []);
+}
+
+#[test]
 fn no_adoption_stands_in_for_a_product() {
     let mut world = world();
     world.publish(UELZEN, vec![used("Terminus")]);

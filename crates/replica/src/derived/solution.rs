@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
 use kreisnetz_identity::Voice;
@@ -164,6 +165,13 @@ impl<'a> Solution<'a> {
             .chain(rows.iter())
             .filter(move |row| row.product.as_ref().map(|named| &*named.key) == key)
             .filter(move |row| all.is_visible(row))
+    }
+
+    /// Whether this is a product, or an entry that can be adopted. An adoption can name any entry.
+    pub fn is_adoptable(&self) -> bool {
+        self.descriptions().any(|row| {
+            row.product.is_some() || row.kind.is_some_and(|kind| schema::of(kind).adoptable)
+        })
     }
 
     fn is_listed(&self) -> bool {
