@@ -82,6 +82,15 @@ impl<'a> Candidate<'a> {
 
     /// Raises the match to that of the best description that has the words.
     fn add_own_matches(&mut self, results: &SearchResults) {
+        // A search that names one copy must not be answered with another.
+        let is_named = |row: &&Row| {
+            let found = results.matches.get(&row.document);
+            found.is_some_and(|found| found.tier == Tier::Named)
+        };
+        if self.rows.iter().any(is_named) {
+            self.rows.retain(is_named);
+        }
+
         let lead = self.lead().map(|row| row.document);
         for row in &self.rows {
             let Some(&found) = results.matches.get(&row.document) else {
