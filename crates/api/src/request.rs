@@ -537,7 +537,7 @@ pub struct TableInput {
     /// The file, relative to `proposals` in the home.
     pub file: String,
     /// The user's decisions. A key is a column (`C` or its heading), a row (`17`), a cell (`C17`),
-    /// `sheet`, `headings` or `encoding`.
+    /// `product:17`, `task:17`, the key of a question, `sheet`, `headings` or `encoding`.
     pub choices: BTreeMap<String, String>,
 }
 

@@ -17,7 +17,7 @@ use toml_edit::{DocumentMut, InlineTable, Value};
 use crate::owner::IdentityOwner;
 use crate::{Announce, Authoring, PlanSources, View, blocking, document};
 
-/// Start of a draft's first line, which continues with `SLUG@DIGEST`, `SLUG` or nothing.
+/// Start of the comment that states a draft's base. It continues with `SLUG@DIGEST`.
 const HEADER: &str = "# kreisnetz:";
 
 impl<N: Announce> Authoring<N> {
@@ -72,37 +72,39 @@ fn load(sources: &PlanSources, view: &View, slug: &Slug) -> Result<DraftText, Fa
     Ok(draft)
 }
 
-/// Returns the text of `draft`, below a comment with its slug and its base.
+/// Returns the text of `draft`, below a comment with its base if it has one.
 pub fn with_header(draft: &DraftText) -> String {
-    let name: Vec<_> = draft
-        .slug
-        .iter()
-        .chain(draft.based_on.first())
-        .map(String::as_str)
-        .collect();
-    let header = format!("{HEADER} {}", name.join("@"));
-    format!("{}\n{}", header.trim_end(), draft.text)
+    match (&draft.slug, draft.based_on.first()) {
+        (Some(slug), Some(base)) => format!("{HEADER} {slug}@{base}\n{}", draft.text),
+        _ => draft.text.clone(),
+    }
 }
 
-/// Reads a draft. Its slug is the one in the comment of [`with_header`], or else `stem`.
-pub fn from_file(path: String, stem: &str, text: String) -> DraftText {
+/// Reads the draft of the entry `slug`, or of a new one. The comment of [`with_header`] never
+/// changes the slug.
+///
+/// # Errors
+///
+/// `usage` if that comment names another entry, since it is then unclear which one is meant.
+pub fn from_file(path: String, slug: Option<&str>, text: String) -> Result<DraftText, Failure> {
     let header = text
         .lines()
-        .next()
-        .and_then(|line| line.strip_prefix(HEADER));
-    let mut name = header
-        .map_or(vec![stem], |header| header.trim().splitn(2, '@').collect())
-        .into_iter();
-    DraftText {
-        slug: name
-            .next()
-            .filter(|slug| !slug.is_empty())
-            .map(str::to_owned),
-        based_on: name.map(str::to_owned).collect(),
+        .find_map(|line| line.strip_prefix(HEADER)?.trim().split_once('@'));
+    let based_on = match header {
+        Some((original, base)) if Some(original) == slug => vec![base.to_owned()],
+        Some((original, _)) => {
+            let failure = Failure::new(ErrorCode::Usage).detail("draft_copy");
+            return Err(failure.with("file", path).with("slug", original));
+        }
+        None => Vec::new(),
+    };
+    Ok(DraftText {
+        slug: slug.map(str::to_owned),
+        based_on,
         path,
         text,
         ..DraftText::default()
-    }
+    })
 }
 
 /// Returns the first version of the profile or of the `node` entry.

@@ -15,6 +15,7 @@ pub mod document;
 pub mod draft_text;
 pub mod files;
 pub mod form_values;
+mod import_memory;
 mod inherit;
 pub mod lost_entries;
 pub mod mirror;
@@ -57,7 +58,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_query::QueryView;
 use kreisnetz_store::StoreReader;
-use tokio::sync::watch;
+use tokio::sync::{Mutex, watch};
 
 use kreisnetz_replica::derived::{Derived, MembershipView, Suggester};
 use kreisnetz_replica::files::OwnFiles;
@@ -73,6 +74,8 @@ pub struct Authoring<N> {
     sources: PlanSources,
     storage: StorageHandle,
     network: N,
+    /// Held from planning until signing has ended, because a plan replaces the memory of imports.
+    writing: Arc<Mutex<()>>,
 }
 
 /// The read-only data needed to plan a publication.
@@ -110,6 +113,7 @@ impl<N: Announce> Authoring<N> {
             },
             storage,
             network,
+            writing: Arc::default(),
         }
     }
 
@@ -133,7 +137,7 @@ impl<N: Announce> Authoring<N> {
         self.network.holder_count()
     }
 
-    /// Signs and announces a new head, then waits until it is indexed.
+    /// Signs and announces a new head.
     async fn sign(&self, order: PublishCommand) -> Result<PublishedHead, Failure> {
         let storage = self.storage.clone();
         let network = self.network.clone();

@@ -11,12 +11,13 @@ use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_entries::schema::Origin;
+use kreisnetz_entries::schema;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
 
+use crate::import_memory::ImportMemory;
 use crate::{PlanSources, View};
 
 /// The change to one entry.
@@ -50,8 +51,21 @@ pub(crate) struct VersionInUse {
     pub(crate) name: Option<String>,
 }
 
+/// What has made a plan.
+#[derive(Default, Eq, PartialEq)]
+pub(crate) enum Origin {
+    #[default]
+    Command,
+    /// The import of the table with this name.
+    Import(String),
+    Undo,
+}
+
 #[derive(Default)]
 pub(crate) struct ChangeSet {
+    pub(crate) origin: Origin,
+    /// The memory of imports after this plan, if it changes.
+    pub(crate) memory: Option<ImportMemory>,
     pub(crate) changes: Vec<EntryChange>,
     /// The files of the entries, each with the folder that holds those not stored yet.
     pub(crate) files: BTreeMap<Slug, (Manifest, Option<PathBuf>)>,
@@ -223,8 +237,7 @@ impl Plan {
 /// Whether people write the entries of `kind`. The others are technical.
 pub(crate) fn has_form(kind: &str) -> bool {
     kind == Kind::Adoption.name()
-        || kreisnetz_entries::schema::by_name(kind)
-            .is_some_and(|schema| schema.origin == Origin::Draft)
+        || schema::by_name(kind).is_some_and(|schema| schema.origin == schema::Origin::Draft)
 }
 
 /// Returns our vouches after applying `changes`, in slug order.

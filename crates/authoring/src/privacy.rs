@@ -117,6 +117,13 @@ pub(crate) fn without_version(name: &str) -> &str {
         .unwrap_or(name)
 }
 
+/// Whether `name` has a number that may be a version or an update, unlike those in `TYPO3` and `7-Zip`.
+pub(crate) fn has_number(name: &str) -> bool {
+    let mut later_words = name.split_whitespace().skip(1);
+    later_words.any(|word| word.contains(|c: char| c.is_ascii_digit()))
+        || numbers(name).any(|number| number.range.start > 0 && number.range.len() > 2)
+}
+
 /// Returns the first number in `text` that looks like a version of `product`.
 pub(crate) fn stated_version<'a>(text: &'a str, product: &str) -> Option<&'a str> {
     let is_introduced =

@@ -20,6 +20,7 @@ use crate::desk::{
     Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
     Summary, User,
 };
+use crate::import_memory::ImportMemory;
 use crate::planner::Planner;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
@@ -112,6 +113,11 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let has_changed = merge::apply(&mut record, &edit);
 
         let uploads = self.note_uploads(&mut record, target.as_ref());
+        if edit.action == Action::Table && !uploads.is_empty() {
+            let sources = &self.authoring.sources;
+            let memory = ImportMemory::load(sources)?;
+            record.table_upload = Some(memory.next_upload(sources.now()));
+        }
 
         if is_new || has_changed || !uploads.is_empty() {
             let title = target.as_ref().map(|target| target.title(&record));
@@ -325,6 +331,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
             revision: u64::from_str_radix(&token()?[..12], 16).map_err(Failure::internal)?,
             signing: BTreeMap::new(),
             choices: Values::new(),
+            table_upload: None,
             base: target.values.clone().unwrap_or_default(),
             values: target
                 .values

@@ -5,16 +5,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher};
+use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher, Warning};
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
-use crate::plan::Plan;
+use crate::import_memory::{ImportMemory, Pending};
+use crate::plan::{Origin, Plan};
 use crate::planner::Planner;
 use crate::{
     Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, starter, table, undo,
@@ -58,6 +60,11 @@ impl<N: Announce> Authoring<N> {
         make_plan: impl Fn(&PlanSources, Position) -> Result<(Plan, T), Failure> + Send + Sync + 'static,
     ) -> Result<(Plan, T, Option<PublishedHead>), Failure> {
         let make_plan = Arc::new(make_plan);
+        let writing = if dry_run {
+            None
+        } else {
+            Some(Arc::new(Arc::clone(&self.writing).lock_owned().await))
+        };
         let mut attempt = 0;
         loop {
             attempt += 1;
@@ -69,6 +76,7 @@ impl<N: Announce> Authoring<N> {
                 let (plan, extra) = make_plan(&sources, next)?;
                 require_shown(&plan, shown.as_deref())?;
                 if !dry_run {
+                    require_answers(&plan)?;
                     prepare_signing(&sources, &plan)?;
                 }
                 Ok((plan, extra))
@@ -78,26 +86,49 @@ impl<N: Announce> Authoring<N> {
                 return Ok((plan, extra, None));
             }
 
-            let command = command_for(&self.sources, &plan);
-            let signed = match command {
-                Some(command) => match self.sign(command).await {
-                    Ok(signed) => Some(signed),
-                    Err(failure) if is_outdated(&failure) && attempt < PLAN_ATTEMPTS_MAX => {
-                        continue;
-                    }
-                    Err(failure) => return Err(failure),
-                },
-                None => None,
-            };
-
-            // After a crash at this point, the version is unknown or still the previous one.
-            if let Some(version) = plan.set.version.clone() {
-                self.storage
-                    .record_version(version.adoption, version.about, version.name)
-                    .await?;
+            // This future is cancelled if the client disconnects, but the local records must still
+            // follow a signed head.
+            let authoring = self.clone();
+            let writing = writing.clone();
+            let committing = tokio::spawn(async move {
+                let _writing = writing;
+                authoring.commit(plan).await
+            });
+            match committing.await.map_err(Failure::internal)? {
+                Ok((plan, signed)) => return Ok((plan, extra, signed)),
+                Err(failure) if is_outdated(&failure) && attempt < PLAN_ATTEMPTS_MAX => {}
+                Err(failure) => return Err(failure),
             }
-            return Ok((plan, extra, signed));
         }
+    }
+
+    /// Signs `plan` if it changes the catalog, and then updates the local records.
+    async fn commit(&self, mut plan: Plan) -> Result<(Plan, Option<PublishedHead>), Failure> {
+        let signed = match command_for(&self.sources, &plan) {
+            Some(command) => Some(self.sign(command).await?),
+            None => None,
+        };
+
+        if let Some(memory) = plan.set.memory.take() {
+            let home = self.sources.home.clone();
+            match blocking(move || memory.save(&home)).await {
+                Ok(()) => {}
+                Err(failure) if signed.is_none() => return Err(failure),
+                Err(failure) => {
+                    tracing::error!(event = "import_not_remembered", %failure, "failed to save the memory of imports");
+                    plan.set
+                        .warnings
+                        .push(Warning::new("import_not_remembered", None));
+                }
+            }
+        }
+        // After a crash at this point, the version is unknown or still the previous one.
+        if let Some(version) = plan.set.version.clone() {
+            self.storage
+                .record_version(version.adoption, version.about, version.name)
+                .await?;
+        }
+        Ok((plan, signed))
     }
 
     /// Builds the response for a publication or dry run, waiting for replication if requested.
@@ -146,7 +177,7 @@ impl<N: Announce> Authoring<N> {
             profile_contact,
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
-            undo: undo::is_possible(&plan.set.changes).then(|| "kreisnetz undo".to_owned()),
+            undo: undo::is_possible(&plan.set).then(|| "kreisnetz undo".to_owned()),
             changes,
             shown: plan.digest,
             problems: plan.set.problems,
@@ -220,6 +251,25 @@ fn require_shown(plan: &Plan, shown: Option<&str>) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Fails if an import has an open question about a published use.
+fn require_answers(plan: &Plan) -> Result<(), Failure> {
+    let questions = plan.set.table.iter().flat_map(|table| &table.questions);
+    let open: Vec<_> = questions.filter(|question| question.blocks()).collect();
+    let Some(first) = open.first() else {
+        return Ok(());
+    };
+    let answers: Vec<_> = first
+        .options
+        .iter()
+        .map(|option| option.value.as_str())
+        .collect();
+    Err(Failure::new(ErrorCode::MissingInput)
+        .detail("table_questions")
+        .with("count", open.len())
+        .with("key", &first.key)
+        .with("answers", answers.join(", ")))
+}
+
 /// Returns the command that signs `plan`, or `None` if nothing changes and no renewal is due.
 fn command_for(sources: &PlanSources, plan: &Plan) -> Option<PublishCommand> {
     let is_due = plan
@@ -247,8 +297,21 @@ fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
             .files
             .import_from(plan.view.own(), folder, slug, manifest)?;
     }
-    undo::save(&sources.home, &plan.set.changes);
+    if plan.set.origin != Origin::Undo {
+        undo::save(sources, &plan.set);
+    }
+    // A full disk must not prevent a withdrawal. The user is told if the final write fails too.
+    if let Err(failure) = ImportMemory::write_ahead(sources, pending_memory(plan)) {
+        tracing::warn!(event = "import_not_remembered", %failure, "failed to prepare the memory of imports");
+    }
     Ok(())
+}
+
+fn pending_memory(plan: &Plan) -> Option<Pending> {
+    let memory = plan.set.memory.clone()?;
+    let mut changes = plan.set.changes.iter();
+    let change = changes.find(|change| change.before != change.after)?;
+    Some(Pending::new(memory, change.slug(), change.after.as_ref()))
 }
 
 pub(crate) fn plan(
@@ -259,7 +322,7 @@ pub(crate) fn plan(
     let mut planner = Planner::new(sources, next)?;
     planner.add_drafts(&request.drafts)?;
     if let Some(input) = &request.table {
-        table::add(&mut planner, input)?;
+        table::add(&mut planner, input, None)?;
     }
     if let Some(input) = &request.mirror {
         mirror::add(&mut planner, input)?;
@@ -274,11 +337,22 @@ pub(crate) fn plan(
     planner.finish()
 }
 
-/// States that an entry is still accurate. For the profile, that holds for all entries.
+/// States that an entry is still accurate. For the profile, that holds for all entries, and renews
+/// each use in operation.
 pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Failure> {
     let before = planner.sources.published(slug)?;
     let before = before.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", slug))?;
     let today = planner.sources.clock.today();
+    if before.kind() == Some(Kind::County) {
+        for entry in planner.sources.all_published(Kind::Adoption)? {
+            let adoption = entry.adoption();
+            let is_in_operation =
+                adoption.is_some_and(|adoption| adoption.stage() == Stage::Operation);
+            if is_in_operation && !planner.is_retired(entry.slug())? {
+                renew_use(planner, &entry)?;
+            }
+        }
+    }
     if matches!(before.kind(), Some(Kind::County | Kind::Adoption)) {
         let mut fields = planner.fields(Some(&before));
         fields.insert("confirmed_on".into(), today.to_string().into());
@@ -289,6 +363,21 @@ pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Fail
         root.insert("modified", Tree::from(today.to_string()));
         let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
         planner.set.put(&entry, Some(&before));
+    }
+    Ok(())
+}
+
+/// Sets only the dates of a use, so that this also works if the adopted entry is gone.
+fn renew_use(planner: &mut Planner<'_>, before: &Entry) -> Result<(), Failure> {
+    let today = Tree::from(planner.sources.clock.today().to_string());
+    let mut root = before.root().clone();
+    if let Some(Tree::Map(body)) = root.get_mut("body")
+        && body.get("confirmed_on") != Some(&today)
+    {
+        body.insert("confirmed_on", today.clone());
+        root.insert("modified", today);
+        let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
+        planner.set.put(&entry, Some(before));
     }
     Ok(())
 }

@@ -5,10 +5,12 @@
 mod cancelled;
 mod files;
 mod forked;
+mod histories;
 mod one_way;
 mod products;
 mod proposals;
 mod recalls;
+mod reimports;
 mod tables;
 mod vouching;
 
@@ -159,9 +161,10 @@ impl TestNode {
         let path = format!("drafts/{slug}.toml");
         let mut draft = draft_text::from_file(
             path.clone(),
-            slug,
+            Some(slug),
             fs::read_to_string(self.folder.path().join(&path)).unwrap(),
-        );
+        )
+        .unwrap();
         let staging = kreisnetz_system::entropy::token().unwrap();
         let problems = Draft::parse(&path, &draft.text).map_or(Vec::new(), |parsed| {
             crate::files::stage(
@@ -584,7 +587,12 @@ async fn publishing_an_asset_includes_its_files() {
         .find(|change| change.reference == "uelzen/heidehelfer")
         .unwrap();
     assert!(heidehelfer.files.len() == fs::read_dir(content.join("heidehelfer")).unwrap().count());
-    uelzen.undo().await.unwrap();
+    let request = WithdrawRequest {
+        slugs: vec!["heidehelfer".into()],
+        reason: "mistake".into(),
+        ..WithdrawRequest::default()
+    };
+    uelzen.authoring.withdraw(request).await.unwrap();
     assert_eq!(
         uelzen.undo().await.unwrap().changes[0].files,
         heidehelfer.files,

@@ -1,10 +1,10 @@
 //! `undo`: reverts the last publication.
 //!
 //! The replaced entries are saved before it is signed. If signing then fails, no entry matches the
-//! record, and there is nothing to undo.
+//! record, and there is nothing to undo. Neither is there after an undo, which leaves the record as it is.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest};
+use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -13,9 +13,37 @@ use kreisnetz_entries::schema;
 use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use serde::{Deserialize, Serialize};
 
-use crate::plan::{ChangeSet, EntryChange, Plan, has_form};
+use crate::import_memory::{self, ImportMemory};
+use crate::plan::{ChangeSet, EntryChange, Origin, Plan, has_form};
 use crate::planner::MISTAKE;
 use crate::{Announce, Authoring, PlanSources};
+
+/// Maximum number of entries that the description of a publication names.
+const NAMED_MAX: usize = 3;
+
+/// The last publication.
+#[derive(Default, Deserialize, Serialize)]
+struct Record {
+    /// The name of the table, if it was an import.
+    table: Option<String>,
+    replaced: Vec<Replaced>,
+    /// The memory of imports before the publication, if that has changed it.
+    memory: Option<ImportMemory>,
+}
+
+impl Record {
+    fn describe(&self) -> Warning {
+        if let Some(table) = &self.table {
+            return Warning::new("undo_import", Some(table.clone()));
+        }
+        let slugs = self.replaced.iter().map(|replaced| replaced.slug.as_str());
+        let mut slugs: Vec<_> = slugs.take(NAMED_MAX).collect();
+        if self.replaced.len() > NAMED_MAX {
+            slugs.push("…");
+        }
+        Warning::new("undo_publication", Some(slugs.join(", ")))
+    }
+}
 
 #[derive(Deserialize, Serialize)]
 struct Replaced {
@@ -56,12 +84,21 @@ impl<N: Announce> Authoring<N> {
 
 pub(crate) fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
     let view = sources.view();
-    let mut set = ChangeSet::default();
-    for replaced in load(&sources.home)? {
-        revert(sources, &replaced, &mut set)?;
+    let record = load(&sources.home)?;
+    let mut set = ChangeSet {
+        origin: Origin::Undo,
+        warnings: vec![record.describe()],
+        ..ChangeSet::default()
+    };
+    for replaced in &record.replaced {
+        revert(sources, replaced, &mut set)?;
     }
     if set.changes.is_empty() {
         return Err(Failure::new(ErrorCode::NotFound).detail("undo"));
+    }
+
+    if let Some(earlier) = record.memory {
+        set.memory = Some(ImportMemory::load(sources)?.reverted_to(earlier));
     }
     Plan::new(sources, view, next, set)
 }
@@ -104,12 +141,14 @@ fn is_revertible(change: &EntryChange) -> bool {
         }
 }
 
-pub(crate) fn is_possible(changes: &[EntryChange]) -> bool {
-    changes.iter().any(is_revertible)
+pub(crate) fn is_possible(set: &ChangeSet) -> bool {
+    set.origin != Origin::Undo && set.changes.iter().any(is_revertible)
 }
 
-/// Saves what `changes` replace. Changes to technical entries leave the previous record in place.
-pub(crate) fn save(home: &Home, changes: &[EntryChange]) {
+/// Saves what `set` replaces. Changes to technical entries leave the previous record in place.
+pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
+    let home = &sources.home;
+    let changes = &set.changes;
     if !changes.iter().any(|change| has_form(&change.kind)) {
         return;
     }
@@ -119,7 +158,20 @@ pub(crate) fn save(home: &Home, changes: &[EntryChange]) {
         .filter(|change| is_revertible(change))
         .map(Replaced::of)
         .collect();
-    let bytes = serde_json::to_vec(&replaced).map_err(Failure::internal);
+    let table = match &set.origin {
+        Origin::Import(name) => Some(name.clone()),
+        Origin::Command | Origin::Undo => None,
+    };
+    let memory = match set.memory {
+        Some(_) => ImportMemory::load(sources).ok(),
+        None => None,
+    };
+    let record = Record {
+        table,
+        replaced,
+        memory,
+    };
+    let bytes = serde_json::to_vec(&record).map_err(Failure::internal);
 
     // A full disk must not prevent a withdrawal.
     if let Err(failure) = bytes.and_then(|bytes| replace(&home.undo(), SECRET_MODE, &bytes)) {
@@ -134,6 +186,7 @@ pub fn erase(
     is_erased: impl Fn(Slug) -> Result<bool, Failure>,
 ) -> Result<(), Failure> {
     for slug in load(home)?
+        .replaced
         .iter()
         .filter_map(|replaced| replaced.slug.parse().ok())
     {
@@ -145,10 +198,13 @@ pub fn erase(
     Ok(())
 }
 
-fn load(home: &Home) -> Result<Vec<Replaced>, Failure> {
-    match read_file(&home.undo(), 3 * CATALOG_BYTES_MAX) {
+fn load(home: &Home) -> Result<Record, Failure> {
+    match read_file(
+        &home.undo(),
+        3 * CATALOG_BYTES_MAX + import_memory::BYTES_MAX,
+    ) {
         Ok(bytes) => Ok(serde_json::from_slice(&bytes).unwrap_or_default()),
-        Err(error) if is_absent(&home.undo(), &error) => Ok(Vec::new()),
+        Err(error) if is_absent(&home.undo(), &error) => Ok(Record::default()),
         Err(error) => Err(io_failure(&home.undo(), &error)),
     }
 }

@@ -23,7 +23,7 @@ pub mod manifest;
 pub mod naming;
 pub mod path;
 pub mod person;
-mod product;
+pub mod product;
 pub mod reference;
 pub mod scalar;
 pub mod schema;

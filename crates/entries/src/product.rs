@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::text::slugify;
+
 /// Legal forms, in lower case and without full stops.
 const LEGAL_FORMS: &str = "ag aör bv co cokg corp eg ev gbr ggmbh gmbh (haftungsbeschränkt) inc \
     kdör kg kgaa llc ltd mbh ohg se ug";
@@ -57,22 +59,6 @@ impl ProductKey {
     pub fn vendor(&self) -> &str {
         &self.vendor
     }
-
-    /// Whether an author who writes `self` may mean `other`: three in five trigrams of the shorter
-    /// name occur in the longer one. This only makes suggestions.
-    ///
-    /// The vendor is ignored, because offices name the maker, a reseller or an abbreviation.
-    pub fn resembles(&self, other: &Self) -> bool {
-        let mut names: [Vec<char>; 2] =
-            [self, other].map(|key| key.name.chars().filter(|c| c.is_alphanumeric()).collect());
-        names.sort_by_key(Vec::len);
-        let [short, long] = &names;
-        let shared = short
-            .windows(3)
-            .filter(|trigram| long.windows(3).any(|other| other == *trigram))
-            .count();
-        self.name == other.name || (shared > 0 && 5 * shared >= 3 * short.windows(3).len())
-    }
 }
 
 impl fmt::Display for ProductKey {
@@ -83,6 +69,45 @@ impl fmt::Display for ProductKey {
         });
         write!(formatter, "product/{vendor}/{name}")
     }
+}
+
+/// Splits a name into its words, without case, accents and punctuation.
+pub fn words(name: &str) -> Vec<String> {
+    slugify(name)
+        .split_terminator('-')
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Whether an author who writes one name may mean the other: all of it occurs there, as whole words.
+/// This only makes suggestions.
+pub fn names_resemble(one: &str, other: &str) -> bool {
+    one_contains_other(&words(one), &words(other))
+}
+
+/// Whether two vendors differ only in legal form or additional words, like `Nord` and `Nord Systeme AG`.
+pub fn vendors_resemble(one: &str, other: &str) -> bool {
+    let [one, other] = [one, other].map(|vendor| {
+        let parts = vendor.split(is_separator);
+        let kept = parts.filter(|part| !is_legal_form(&part.to_lowercase()));
+        kept.flat_map(words).collect::<Vec<_>>()
+    });
+    one_contains_other(&one, &other)
+}
+
+fn one_contains_other(one: &[String], other: &[String]) -> bool {
+    has_run(one, &other.concat()) || has_run(other, &one.concat())
+}
+
+/// Whether consecutive `words` spell `letters`.
+fn has_run(words: &[String], letters: &str) -> bool {
+    (0..words.len()).any(|start| {
+        let mut rest = Some(letters);
+        words[start..].iter().any(|word| {
+            rest = rest.and_then(|rest| rest.strip_prefix(word.as_str()));
+            rest == Some("")
+        })
+    })
 }
 
 fn is_gap(c: char) -> bool {
@@ -139,10 +164,21 @@ mod tests {
             key("Terminus", "Zeiger"),
             key("Terminus", ""),
         ] {
-            assert!(other != product && other.resembles(&product), "{other}");
+            assert_ne!(other, product);
         }
-        assert!(!key("Thermometer", "Uhrwerk").resembles(&product));
         assert_ne!(key("C#", ""), key("C++", ""));
+    }
+
+    #[test]
+    fn resemblance_needs_whole_words() {
+        for name in ["OK Jus", "okjus 2", "AKDB OK.JUS Web"] {
+            assert!(names_resemble("OK.JUS", name), "{name}");
+        }
+        for name in ["OK.FIS", "OK.Justiz", "?"] {
+            assert!(!names_resemble("OK.JUS", name), "{name}");
+        }
+        assert!(vendors_resemble("Nord GmbH", "Nord Systeme AG"));
+        assert!(!vendors_resemble("Nord GmbH", "Nordlicht GmbH"));
     }
 
     #[test]

@@ -52,6 +52,8 @@ pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
 
+/// Name of the file with what the node remembers of imported tables.
+pub const IMPORTS_FILE: &str = "imports.json";
 /// Name of the file that lists the software versions in use.
 pub const VERSIONS_FILE: &str = "versions-in-use.cbor";
 

@@ -268,7 +268,11 @@ impl<'a> Report<'a> {
             &self.entries.uses,
             &[
                 ("compare-title", &|own| {
-                    Cell::marked(language, line(&own.title), own.adoption.is_recalled())
+                    Cell::marked(
+                        language,
+                        line(&own.adoption.title),
+                        own.adoption.is_recalled(),
+                    )
                 }),
                 ("column-publisher", &|own| Cell::text(provider(own))),
                 ("column-kind", &|own| Cell::text(self.use_kind(own))),
@@ -366,7 +370,7 @@ impl<'a> Report<'a> {
             let stage = adopters::stage(self.language, item.stage, item.since);
             let provider_state = notices::provider_state(self.language, item);
             vec![
-                noted_cell(line(&own.title), self.use_kind(own)),
+                noted_cell(line(&own.adoption.title), self.use_kind(own)),
                 plain_cell(provider(own)),
                 noted_cell(stage, provider_state.unwrap_or_default()),
             ]
@@ -431,7 +435,7 @@ impl<'a> Report<'a> {
 /// Returns the name of the publisher or vendor of a solution that we use.
 pub fn provider(own: &OwnUse) -> String {
     match own.adoption.product {
-        Some(_) => own.vendor.as_ref().map(line).unwrap_or_default(),
+        Some(_) => own.adoption.maker.as_ref().map(line).unwrap_or_default(),
         None => line(&own.adoption.publisher.name),
     }
 }

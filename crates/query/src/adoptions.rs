@@ -86,10 +86,26 @@ impl QueryView {
         let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());
         let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
 
+        let reference = self.solution_name(subject);
+        let publisher = self.upstream_publisher(subject);
+        let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
+            (Some(product), _) => (product.name.into(), product.vendor.map(Into::into)),
+            (None, Some(upstream)) => {
+                (self.title(upstream, LANGUAGE), Some(publisher.name.clone()))
+            }
+            (None, None) => (reference.as_str().into(), None),
+        };
+        let tasks = own_entry.into_iter().flat_map(|entry| entry.tasks());
+        let operating_model = own_entry.and_then(|entry| entry.body()?.text("operating_model"));
+
         Ok(AdoptionItem {
-            reference: self.solution_name(subject),
+            reference,
+            title,
+            maker,
+            tasks: tasks.map(str::to_owned).collect(),
+            operating_model: operating_model.map(str::to_owned),
             adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
-            publisher: self.upstream_publisher(subject),
+            publisher,
             stage: adoption.stage,
             since: adoption.since.map(Day::from),
             newer,

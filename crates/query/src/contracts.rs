@@ -10,8 +10,9 @@ use super::costs::price;
 use super::tasks::is_in_use;
 use crate::QueryView;
 
-/// How many months before the end of a contract a reminder is due, the latest first.
-const REMINDER_MONTHS: [i32; 3] = [3, 6, 12];
+/// How many months before the end of a contract a reminder is due, the latest first. Each is one month
+/// ahead of a common period of notice.
+const REMINDER_MONTHS: [i32; 3] = [4, 7, 13];
 
 /// Maximum number of counties and of alternatives in a reminder.
 const LISTED_MAX: usize = 10;
@@ -28,13 +29,15 @@ impl QueryView {
         let Some(until) = adoption.contract_until else {
             return Ok(None);
         };
-        if !adoption.stage.is_in_use() || until < self.today() {
+        if !adoption.stage.is_in_use() {
             return Ok(None);
         }
 
-        let mut days = REMINDER_MONTHS
+        let reminders = REMINDER_MONTHS
             .iter()
             .map(|months| until.saturating_sub(months.months()));
+        // Once the date has passed, a last message asks for the new one.
+        let mut days = [until.saturating_add(1.day())].into_iter().chain(reminders);
         let Some(due) = days.find(|due| *due <= self.today()) else {
             return Ok(None);
         };

@@ -4,9 +4,11 @@
 //! so another change to the same entry yields a new message. The hash never includes a `rev`,
 //! because a recovery resets it.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
+use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
@@ -35,9 +37,6 @@ const ID_DIGITS: usize = 16;
 /// Number of months after which the inbox asks the county to reconfirm an adoption. The
 /// confirmation expires one month later.
 const REMIND_MONTHS: i32 = 11;
-/// Maximum number of reminders to reconfirm third-party products. Without a limit, products that
-/// were imported together would flood the inbox on the same day.
-const PRODUCT_REMINDERS_MAX: usize = 5;
 /// Wildcard id that matches every message.
 const ALL: &str = "all";
 
@@ -125,17 +124,11 @@ impl QueryView {
             items.extend(self.contract_message(subject, adoption, lang)?);
             if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
                 items.extend(self.upstream_message(subject, adoption, lang)?);
-                items.extend(self.confirmation_message(subject, adoption));
                 items.extend(self.notices(subject, adoption, lang)?);
             }
         }
 
-        let products = self
-            .derived
-            .adoptions_by(self.membership.own)
-            .filter(|(_, adoption)| adoption.names_product())
-            .filter_map(|(subject, adoption)| self.confirmation_message(subject, adoption));
-        items.extend(products.take(PRODUCT_REMINDERS_MAX));
+        items.extend(self.confirmation_message());
         items.extend(self.recall_messages(lang)?);
 
         if let Ok(own) = self.own() {
@@ -143,7 +136,14 @@ impl QueryView {
             self.add_referrer_messages(lang, &mut items)?;
         }
 
-        items.sort_by(|a, b| (a.what, b.at, &a.id).cmp(&(b.what, a.at, &b.id)));
+        items.sort_by_cached_key(|item| {
+            (
+                item.what,
+                item.contract_end(),
+                Reverse(item.at),
+                item.id.clone(),
+            )
+        });
         let mut seen = BTreeSet::new();
         items.retain(|item| seen.insert(item.id.clone()));
 
@@ -230,32 +230,33 @@ impl QueryView {
         }
     }
 
-    /// Returns a reminder to reconfirm our adoption of `subject`, if one is due.
-    pub(super) fn confirmation_message(
-        &self,
-        subject: &Subject,
-        adoption: &Adoption,
-    ) -> Option<InboxItem> {
-        if adoption.stage != Stage::Operation {
-            return None;
-        }
+    /// Returns the day since which our `adoption` has been due for its yearly confirmation.
+    pub(super) fn confirmation_due(&self, adoption: &Adoption) -> Option<Date> {
         let due = adoption
             .confirmed_on?
-            .checked_add(REMIND_MONTHS.months())
-            .ok()?;
-        if due > self.today() {
-            return None;
-        }
+            .saturating_add(REMIND_MONTHS.months());
+        (adoption.stage == Stage::Operation && due <= self.today()).then_some(due)
+    }
 
-        let name = self.qualified_name(&subject.0, &subject.1);
-        let known = self.derived.publisher(&subject.0);
-        let at = midnight(due);
-        let key = due.to_string();
+    /// Returns the one reminder to confirm our uses, if any of them is due.
+    fn confirmation_message(&self) -> Option<InboxItem> {
+        let adoptions = self.derived.adoptions_by(self.membership.own);
+        let due = adoptions
+            .filter_map(|(_, adoption)| self.confirmation_due(adoption))
+            .min()?;
+
+        let own = self.own().ok()?;
+        let profile = format!("{}/county", own.slug());
         Some(InboxItem {
-            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-            stage: Some(adoption.stage),
-            next: format!("kreisnetz adopt {name}"),
-            ..self.message(InboxKind::ConfirmDue, &name, known, at, &key)
+            title: Some(own.name().as_ref().into()),
+            next: "kreisnetz publish --confirm".to_owned(),
+            ..self.message(
+                InboxKind::ConfirmDue,
+                &profile,
+                Some(own),
+                midnight(due),
+                &due.to_string(),
+            )
         })
     }
 

@@ -3,22 +3,66 @@
 //! Similar names, repositories and words are compared only here. They never join entries.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest};
-use kreisnetz_entries::ProductKey;
+use kreisnetz_api::{
+    ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest, UntrustedText,
+};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::product::{self, ProductKey};
+use kreisnetz_entries::task::Task;
 use kreisnetz_replica::derived::{Key, Solution, SolutionId, Subject};
 
 use super::tasks::suggest_task;
-use super::{Context, Query, QueryView};
+use super::{Context, Query, QueryView, well_known};
 
 /// Maximum number of solutions that are suggested for one product.
 const SUGGESTIONS_MAX: usize = 3;
+/// Maximum number of products whose entry is read to compare its name.
+const COMPARED_MAX: usize = 50;
+
+/// A product as other counties or a directory spell it.
+#[derive(Debug)]
+pub struct EstablishedProduct {
+    pub name: UntrustedText,
+    pub vendor: Option<UntrustedText>,
+    /// The task that most of them have given it.
+    pub task: Option<&'static Task>,
+}
 
 impl QueryView {
+    /// Returns the product that others know by `name`. It must have this `vendor`, or else be the only
+    /// one of its name, with a vendor that `vendor` does not contradict.
+    pub fn established_product(
+        &self,
+        name: &str,
+        vendor: Option<&str>,
+    ) -> Result<Option<EstablishedProduct>, Failure> {
+        let wanted = ProductKey::new(name, vendor);
+        let mut keys = self.products_named(name);
+        keys.retain(|key| self.is_established(key));
+        if vendor.is_some() && keys.contains(&&wanted) {
+            keys = vec![&wanted];
+        } else if keys.len() > 1 {
+            keys.retain(|key| !key.vendor().is_empty());
+        }
+        let [key] = keys[..] else {
+            return Ok(None);
+        };
+        let Some(solution) = self.solutions().product(key) else {
+            return Ok(None);
+        };
+
+        let found = self.spelled(&solution)?;
+        Ok(found.filter(|found| match (vendor, &found.vendor) {
+            (None, _) => true,
+            (Some(ours), Some(theirs)) => product::vendors_resemble(ours, theirs.as_untrusted()),
+            (Some(_), None) => false,
+        }))
+    }
+
     pub fn known(&self, request: &KnownRequest) -> Result<KnownData, Failure> {
         let key = ProductKey::new(&request.name, request.vendor.as_deref());
         let all = self.solutions();
-        let mut candidates: Vec<_> = self.resembling(&key).collect();
+        let mut candidates = self.resembling(&request.name)?;
         if let Some(source) = request.url.as_deref().and_then(Key::source) {
             let foreign = self.linked(&source, |row| *row.publisher() != self.membership.own);
             candidates.extend(foreign.into_iter().map(|row| all.of_row(row)));
@@ -26,62 +70,102 @@ impl QueryView {
         candidates.extend(self.assets_named(&request.name)?);
         candidates.retain(|candidate| candidate.id != SolutionId::Product(&key));
 
-        let mut solutions = self.known_solutions(candidates, "de")?;
-        if self.is_shared(&key) {
-            solutions.clear();
-        }
+        let mut solutions = self.worth_joining(&key, candidates, "de")?;
         solutions.truncate(SUGGESTIONS_MAX);
 
         let chosen = all
             .product(&key)
             .and_then(|product| Some(product.tasks().first()?.task));
+        let by_list = || {
+            let (listed, _) = well_known::find(&request.name, request.vendor.as_deref())?;
+            listed.tasks.first().copied()
+        };
         let by_words = || suggest_task(request.purpose.as_deref()?);
 
         Ok(KnownData {
             solutions,
             task: chosen
+                .or_else(by_list)
                 .or_else(by_words)
                 .or_else(|| suggest_task(&request.name))
                 .map(|task| task.id().to_owned()),
         })
     }
 
-    /// Returns the most widely used product that ours may be, if nobody else names it as we do.
+    /// Returns the most widely used product that our use of the product `name` may be.
     pub(super) fn suggestion(
         &self,
         ours: &Subject,
+        name: &str,
         lang: &str,
     ) -> Result<Option<KnownSolution>, Failure> {
-        let Some(key) = self
-            .derived
-            .model
-            .product_of(ours)
-            .filter(|key| !self.is_shared(key))
-        else {
+        let Some(key) = self.derived.model.product_of(ours) else {
             return Ok(None);
         };
-        Ok(self
-            .known_solutions(self.resembling(key), lang)?
-            .into_iter()
-            .next())
+        let others = self.worth_joining(key, self.resembling(name)?, lang)?;
+        Ok(others.into_iter().next())
     }
 
-    /// Whether another publisher names exactly this product.
-    fn is_shared(&self, key: &ProductKey) -> bool {
+    /// Describes those `candidates` that have at least as many users as the product `key` has besides
+    /// us. Of two camps of spellings, the smaller one is thus offered the larger.
+    fn worth_joining<'a>(
+        &'a self,
+        key: &ProductKey,
+        candidates: Vec<Solution<'a>>,
+        lang: &str,
+    ) -> Result<Vec<KnownSolution>, Failure> {
         let product = self.solutions().product(key);
-        let mut rows = product
-            .into_iter()
-            .flat_map(|product| product.descriptions());
-        rows.any(|row| *row.publisher() != self.membership.own)
+        let users = product.iter().flat_map(Solution::users);
+        let camp = users
+            .filter(|one| one.stage().is_in_use() && *one.row.publisher() != self.membership.own)
+            .count();
+        let mut solutions = self.known_solutions(candidates, lang)?;
+        solutions.retain(|other| other.used_by.len() >= camp);
+        Ok(solutions)
     }
 
-    /// Returns the similar products that we do not list ourselves.
-    fn resembling<'a>(&'a self, key: &ProductKey) -> impl Iterator<Item = Solution<'a>> {
-        let similar = self.solutions().products(|other| key.resembles(other));
-        similar.filter(|product| {
-            let mut rows = product.descriptions();
-            rows.all(|row| *row.publisher() != self.membership.own)
-        })
+    /// Whether another publisher, or a directory that we mirror, names exactly this product.
+    fn is_established(&self, key: &ProductKey) -> bool {
+        let product = self.solutions().product(key);
+        let mut rows = product.iter().flat_map(Solution::descriptions);
+        rows.any(|row| *row.publisher() != self.membership.own || row.mirror.is_some())
+    }
+
+    fn spelled(&self, solution: &Solution<'_>) -> Result<Option<EstablishedProduct>, Failure> {
+        let Some(lead) = solution.lead() else {
+            return Ok(None);
+        };
+        let found = self.live_entry(&lead.subject)?;
+        let product = found.as_ref().and_then(|found| found.entry.product());
+        Ok(product.map(|product| EstablishedProduct {
+            name: product.name.into(),
+            vendor: product.vendor.map(Into::into),
+            task: solution.tasks().first().map(|named| named.task),
+        }))
+    }
+
+    /// Returns the products with a similar name that we do not use ourselves. The vendor is ignored,
+    /// because offices name the maker, a reseller or an abbreviation.
+    fn resembling(&self, name: &str) -> Result<Vec<Solution<'_>>, Failure> {
+        // A key has lost the gaps between its words, so it only narrows down the entries to read.
+        let letters = |key: &ProductKey| key.name().replace(|c: char| !c.is_alphanumeric(), "");
+        let ours = letters(&ProductKey::new(name, None));
+        let overlapping = self.solutions().products(|other| {
+            let theirs = letters(other);
+            theirs.contains(&ours) || ours.contains(&theirs)
+        });
+
+        let mut similar = Vec::new();
+        for candidate in overlapping.take(COMPARED_MAX) {
+            let mut rows = candidate.descriptions();
+            if rows.all(|row| *row.publisher() != self.membership.own || row.mirror.is_some())
+                && let Some(spelled) = self.spelled(&candidate)?
+                && product::names_resemble(name, spelled.name.as_untrusted())
+            {
+                similar.push(candidate);
+            }
+        }
+        Ok(similar)
     }
 
     /// Returns the others' assets whose title is `name`, or begins with it and a colon.

@@ -426,12 +426,21 @@ impl QueryView {
             format!("{} ({kind})", item.reference)
         });
 
+        let mut unconfirmed = self.stale_entries(own).unwrap_or_default();
+        for (_, adoption) in self.derived.adoptions_by(self.membership.own) {
+            let expiry = adoption
+                .confirmed_on
+                .map(|day| day.saturating_add(1.year()));
+            if adoption.stage == Stage::Operation
+                && expiry.is_some_and(|expiry| expiry < self.today())
+            {
+                unconfirmed.push(adoption.slug.to_string());
+            }
+        }
+
         for (id, mut names) in [
             (CheckId::SupportEnding, losses.collect()),
-            (
-                CheckId::EntriesOld,
-                self.stale_entries(own).unwrap_or_default(),
-            ),
+            (CheckId::EntriesOld, unconfirmed),
         ] {
             if names.len() > LISTED_MAX {
                 names.truncate(LISTED_MAX);

@@ -95,7 +95,7 @@ impl QueryView {
             uses.push(self.own_use(subject, adoption, lang)?);
         }
         uses.sort_by_cached_key(|own| {
-            let title = own.title.as_untrusted().to_lowercase();
+            let title = own.adoption.title.as_untrusted().to_lowercase();
             (own.adoption.stage == Stage::Ended, title)
         });
         Ok(uses)
@@ -110,32 +110,16 @@ impl QueryView {
         let mut item = self.adoption_item(subject, adoption)?;
         item.version = self.version_in_use(adoption)?;
 
-        let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
-        let vendor = own
-            .as_ref()
-            .and_then(|own| Some(own.entry.product()?.vendor?.into()));
-        let names_no_task = own.is_some_and(|own| own.entry.tasks().next().is_none());
-
-        let title = if let Some(product) = &item.product {
-            product.clone()
-        } else if let Some(adopted) = self.live_entry(subject)? {
-            self.title(&adopted, lang)
-        } else {
-            item.reference.as_str().into()
-        };
-        let suggestion = if adoption.names_product() {
-            self.suggestion(subject, lang)?
-        } else {
-            None
+        let suggestion = match &item.product {
+            Some(name) => self.suggestion(subject, name.as_untrusted(), lang)?,
+            None => None,
         };
 
         Ok(OwnUse {
-            title,
-            vendor,
+            lacks_task: adoption.names_product() && item.tasks.is_empty(),
             adoption: item,
             contract_until: adoption.contract_until.map(Into::into),
-            is_due: self.confirmation_message(subject, adoption).is_some(),
-            lacks_task: adoption.names_product() && names_no_task,
+            is_due: self.confirmation_due(adoption).is_some(),
             suggestion,
         })
     }

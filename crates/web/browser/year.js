@@ -328,6 +328,7 @@ async function remainingTasks (entry) {
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Aktenplan', 'Ohne Namen GmbH')
   await clara.check('table-preview')
+  await clara.page.getByText('Spalten gelesen').evaluate(summary => { summary.parentElement.open = true })
   await clara.page.getByLabel('C: Kosten jährlich').selectOption('yearly-net')
   await clara.press('Jetzt veröffentlichen')
   await clara.sees('noch nicht veröffentlicht', '2.856')

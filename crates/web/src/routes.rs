@@ -148,6 +148,7 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
         (["ours"], "") => ours::page(ui),
+        (["software"], "xlsx") => ours::register(ui),
         (["ours"], "xlsx") => ours::workbook(ui),
         (["ours"], "docx") => ours::document(ui),
         (["status"], "") => status::page(ui),

@@ -8,12 +8,13 @@ use kreisnetz_api::failure::Failure;
 
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::proposals;
-use kreisnetz_home::{VERSIONS_FILE, charter_file, io_failure, is_absent};
+use kreisnetz_home::{IMPORTS_FILE, VERSIONS_FILE, charter_file, io_failure, is_absent};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// The files at the top of the home that a backup contains.
-const FILES: [&str; 6] = [
+const FILES: [&str; 7] = [
     "config.toml",
+    IMPORTS_FILE,
     SYNONYMS_FILE,
     VERSIONS_FILE,
     kreisnetz_home::searches::FILE_NAME,

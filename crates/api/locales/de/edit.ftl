@@ -7,6 +7,7 @@ edit-again = Erneut bearbeiten? [J/n]
 edit-answer-we-use = Wir nutzen { $names }.
 
 edit-approve = Freigeben und veröffentlichen
+edit-approve-answers = Antworten speichern
 edit-approve-own = Jetzt veröffentlichen
 edit-approve-withdraw = Jetzt zurückziehen
 
@@ -45,6 +46,7 @@ edit-column-time = Zeitpunkt
 
 edit-comment = Zurückgegeben von { $user }: „{ $text }“
 edit-comment-missing = Bitte schreiben Sie dazu, was geändert werden soll.
+edit-confirmed-uses = Weiterhin in Betrieb
 edit-conflict = Jemand hat dieselben Angaben geändert
 edit-conflict-text = Hier steht die andere Fassung. Übernehmen Sie daraus, was gelten soll. Wenn Sie fortfahren, gilt der Inhalt des Formulars.
 
@@ -60,6 +62,7 @@ edit-done-imported = Die Liste ist veröffentlicht.
 edit-done-published = Die Änderung ist veröffentlicht.
 edit-done-recalled = Der Rückruf ist veröffentlicht. Alle Kreise, die ihre Nutzung gemeldet haben, werden automatisch gewarnt.
 edit-done-released = Die neue Version ist veröffentlicht. Die nachnutzenden Kreise erhalten eine Nachricht.
+edit-done-remembered = Ihre Antworten sind für die nächste Liste gespeichert. Zu veröffentlichen war nichts.
 edit-done-reported = Die Meldung ist veröffentlicht.
 edit-done-returned = Der Vorschlag ist mit Ihrem Kommentar zurückgegeben.
 edit-done-submitted = Ihr Vorschlag ist eingereicht. Veröffentlicht wird er nach der Freigabe.
@@ -83,7 +86,7 @@ edit-file-withdraw = Entfernte Datei ({ $value }):
 edit-goal = Ziel { $value }
 edit-gone = Dieser Vorschlag ist nicht offen. Er wurde veröffentlicht, verworfen oder wegen einer neuen Anmeldung nicht gespeichert. Gehen Sie in diesem Fall im Browser zurück und senden Sie das Formular noch einmal.
 
-edit-hint-adoption-contract_until = Zwölf, sechs und drei Monate vorher werden wir daran erinnert.
+edit-hint-adoption-contract_until = 13, 7 und 4 Monate vorher werden wir daran erinnert.
 edit-hint-adoption-experience = Was läuft gut, was war schwierig?
 edit-hint-adoption-since = Der Tag, an dem die Einführung oder der Betrieb begann oder die Nutzung endete.
 edit-hint-adoption-summary = Was leistet es bei uns? Ein Satz genügt.
@@ -115,7 +118,7 @@ edit-home = Zur Übersicht
 edit-intro-adoption = Auch für kostenlose Software, zu der es hier noch keinen Eintrag gibt.
 edit-intro-all-clear = Damit ist der Rückruf aufgehoben. Die gewarnten Kreise erhalten eine Nachricht.
 edit-intro-confirm = Damit erklären wir, dass die Angaben weiterhin stimmen. Andere Kreise sehen das heutige Datum.
-edit-intro-confirm-all = Damit erklären wir, dass alle unsere Einträge weiterhin stimmen. Bitte sehen Sie sie vorher unter „Unsere Einträge“ durch.
+edit-intro-confirm-all = Damit erklären wir, dass alle unsere Einträge weiterhin stimmen. Die Vorschau nennt die Software, deren Betrieb wir für ein weiteres Jahr bestätigen.
 edit-intro-recall = Alle nachnutzenden Kreise werden gewarnt. Der Eintrag bleibt mit der Warnung sichtbar.
 edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die bisherigen Dateien bleiben erhalten.
 edit-intro-table = Aus jeder Zeile wird eine Nutzungsmeldung. Die Vorschau zeigt, wie die Spalten gelesen werden und was öffentlich wird. Dort können Sie Zeilen korrigieren oder weglassen.
@@ -197,6 +200,7 @@ edit-last-publication = Letzte Veröffentlichung
 edit-lead-approve = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben, denn sie erscheinen im Namen des Hauses.
 edit-lead-four-eyes = Der Vorschlag ist eingereicht. Nach dem Vier-Augen-Prinzip muss ihn jemand freigeben, der nicht daran mitgearbeitet hat.
 edit-lead-invalid = So lässt sich der Vorschlag nicht veröffentlichen. Bitte prüfen Sie ihn unter „Angaben ändern“.
+edit-lead-questions = Bitte beantworten Sie zuerst die offenen Fragen und aktualisieren Sie die Vorschau. Danach können Sie die Liste veröffentlichen.
 edit-lead-submit = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben und reichen Sie den Vorschlag dann zur Freigabe ein.
 edit-lead-unchanged = Die veröffentlichten Angaben sind bereits auf diesem Stand. Sie können den Vorschlag verwerfen.
 edit-lead-waiting = Der Vorschlag ist eingereicht und wartet auf die Freigabe.
@@ -284,7 +288,7 @@ edit-problem-one_of = Bitte nennen Sie einen Namen.
 edit-problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus. Bitte tragen Sie sie unter „Kontakt“ ein.
 edit-problem-place = „{ $actual }“ ist nicht eindeutig. Schreiben Sie etwa „Landkreis Uelzen“ oder den amtlichen Schlüssel.
 edit-problem-reference = Bitte suchen Sie den Eintrag und wählen Sie einen Treffer, oder entfernen Sie die Angabe.
-edit-problem-table_no_task = Bei einigen Produkten ist keine Aufgabe aus der Liste angegeben, daher stehen sie auf keiner Aufgabenseite. Sie können die Aufgaben anschließend unter „Unsere Einträge“ zuordnen.
+edit-problem-table_no_task = Produkte ohne Aufgabe stehen auf keiner Aufgabenseite. Sie können die Aufgabe in der jeweiligen Zeile eintragen.
 edit-problem-task = Bitte wählen Sie eine Aufgabe. Wenn keine passt, wählen Sie „Sonstiges“.
 edit-problem-text_too_long = Es sind { $actual } Zeichen. Bitte kürzen Sie auf { $limit }.
 edit-problem-wrong_type = Bitte schreiben Sie eine ganze Zahl.
@@ -348,28 +352,71 @@ edit-state-submitted = wartet auf Freigabe
 edit-strategy = Strategie
 edit-submit = Zur Freigabe einreichen
 
-edit-table-apply = Übernehmen
-edit-table-before = Bisher: { $value }
-edit-table-changed = geändert
-edit-table-columns = Was in den Spalten steht
-edit-table-correct = Korrigieren
-edit-table-costs = Kosten
+edit-table-all = Eine Antwort für die { $value } vorstehenden Fragen
+edit-table-all-hint = Sie gilt überall dort, wo Sie nichts anderes wählen.
+edit-table-answered = { $value } vorgewählte oder bereits gegebene Antworten
+edit-table-apply = Vorschau aktualisieren
+edit-table-as-written = Name und Hersteller wie in der Liste übernehmen
+edit-table-checked = Alles geprüft?
+edit-table-checked-hint = Veröffentlichtes kann jeder lesen, und andere Kreise bewahren es auf.
+edit-table-columns = { $read ->
+        [one] 1 Spalte
+       *[other] { $read } Spalten
+    } { $count ->
+        [0] gelesen
+       *[other] gelesen, { $count } nicht: { $list }
+    }
+edit-table-decisions = Zuerst klären
 edit-table-encoding = Zeichenkodierung
 edit-table-headings = Zeile mit den Überschriften
-edit-table-leave = Weglassen
-edit-table-left-out = weggelassen
-edit-table-more = Weitere Angaben
-edit-table-new = neu
-edit-table-product = Produkt
+edit-table-hint-changed = Unter dem neuen Wert steht der bisherige. Ohne Haken bleibt der Eintrag, wie er ist.
+edit-table-hint-left = Diese Zeilen werden nicht öffentlich. Mit einem Haken nehmen Sie eine Zeile auf.
+edit-table-hint-new = Angehakte Zeilen werden öffentlich, auch die Angaben, die sich beim Produkt aufklappen lassen. Die Aufgabe ist ein Vorschlag: Leeren Sie das Feld, um eine andere zu wählen.
+edit-table-hint-unchanged = Diese Einträge bleiben, wie sie sind. Steht die jährliche Bestätigung an, wird sie dabei erneuert.
+edit-table-in-list = In der Liste
+edit-table-lead = Die Liste hat { $value ->
+        [one] eine Zeile
+       *[other] { $value } Zeilen
+    }.
+edit-table-lead-again = { $count ->
+        [one] Eine Zeile
+       *[other] { $count } Zeilen
+    }, verglichen mit Ihrer Liste vom { $day }.
+edit-table-listed = Falls dies { $value } ist, entfernen Sie den Haken und melden Sie die Nachnutzung auf der Seite dieser Lösung.
+edit-table-now-row = Jetzt Zeile
+edit-table-offer-product = Gemeint ist { $value }
+edit-table-offer-task = Aufgabe „{ $value }“
+edit-table-other = Eine andere Datei hochladen
+edit-table-product = Erkannt als
 edit-table-questions = Einiges ist noch offen. Bis Sie es festlegen, wird es weggelassen.
-edit-table-rows = Das wird öffentlich
 edit-table-sample = Zum Beispiel: { $value }
+edit-table-section-changed = { $value ->
+        [one] 1 geänderte Zeile
+       *[other] { $value } geänderte Zeilen
+    }
+edit-table-section-left = { $value ->
+        [one] 1 weggelassene Zeile
+       *[other] { $value } weggelassene Zeilen
+    }
+edit-table-section-new = { $value ->
+        [one] 1 neue Zeile
+       *[other] { $value } neue Zeilen
+    }
+edit-table-section-unchanged = { $value ->
+        [one] 1 unveränderte Zeile
+       *[other] { $value } unveränderte Zeilen
+    }
 edit-table-sheet = Tabellenblatt
-edit-table-stage = Status
 edit-table-stored = Hochgeladen ist „{ $value }“.
-edit-table-take = Aufnehmen
-edit-table-unchanged = unverändert
+edit-table-tag-all = Für alle
+edit-table-tag-chosen = Gewählt
+edit-table-tag-open = Bitte wählen
+edit-table-tag-private = Vertraulich
+edit-table-take = { $value } übernehmen, Zeile
 
+edit-table-updated = Die Vorschau zeigt jetzt Ihre Änderungen.
+edit-table-withdrawn = { $value } wird zurückgezogen
+edit-table-yearly = Im Jahr
 edit-task-add = Hinzufügen
 edit-task-all = Aus allen Aufgaben wählen
 edit-task-filter = Oder nach Stichwort suchen
@@ -419,6 +466,7 @@ edit-version-in-use = Intern vermerkte Version (wird nicht veröffentlicht)
 edit-view = Zum Eintrag:
 edit-warning-recall_unexplained = Bitte rufen Sie die Lösung zusätzlich mit einer Begründung zurück. Erst dann werden alle betroffenen Kreise gewarnt.
 edit-warning-recalled = Der Herausgeber hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
+edit-warning-undo_publication = Rückgängig gemacht wird die letzte Änderung an den folgenden Einträgen.
 edit-warnings = Bitte beachten Sie:
 edit-was-closed = Während Sie geschrieben haben, wurde dieser Vorschlag veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
 edit-whole-entry = Den ganzen Eintrag ansehen

@@ -128,6 +128,8 @@ error-import_invalid-sheet_data = Die Daten am Ende von { $file } sind beschädi
 error-import_invalid-source_file = { $file } ist nicht lesbar: { $why }
 error-import_invalid-table_format = { $file } ist keine lesbare Tabelle
 
+error-import_invalid-table_lapsed = Diese Liste ist überholt, weil inzwischen eine neuere veröffentlicht wurde. Bitte verwerfen Sie den Vorschlag oder laden Sie die Liste erneut hoch
+error-import_invalid-table_memory = { $path } mit den Angaben zu früheren Softwarelisten ist beschädigt
 error-internal = Ein interner Fehler ist aufgetreten
 error-internal-what = Ein interner Fehler ist aufgetreten: { $what }
 
@@ -150,6 +152,7 @@ error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 error-missing_input-product_source = Der Name allein bestimmt kein Produkt
 error-missing_input-product_title = Für { $ref } fehlt der Name des Produkts
 
+error-missing_input-table_questions = Es wurde nichts veröffentlicht. Offene Fragen: { $count }
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
 
@@ -209,7 +212,7 @@ error-not_found-route = Die Steuerschnittstelle kennt { $route } nicht
 error-not_found-task = Die Aufgabe „{ $task }“ gibt es nicht; alle zeigt: kreisnetz liste aufgaben --all
 error-not_found-task_words = Zu „{ $words }“ passt keine Aufgabe
 error-not_found-topic = Ein Hilfethema „{ $topic }“ gibt es nicht
-error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur für die letzte Veröffentlichung
+error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur einmal und nur für die letzte Veröffentlichung
 error-not_found-unknown_version = Auf diesem Rechner ist nicht vermerkt, welche Version von { $ref } Sie einsetzen. Vermerken: kreisnetz nachnutzen { $ref }@VERSION
 error-not_found-unpublished = Es gibt noch keinen Katalog, der gesichert werden könnte
 error-not_found-unqualified = „{ $typed }“ gibt es bei { $publishers }; nennen Sie auch den Herausgeber
@@ -342,6 +345,7 @@ error-usage-doctor_target = „{ $value }“ ist weder eine Datei noch eine Adre
 error-usage-document = „{ $value }“ ist keine veröffentlichte Lösung Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Lösung
 error-usage-document_flags = --title, --type, --task und --licence gelten nur für Dokumente, --title nur für ein einzelnes
 error-usage-document_software = Ein Dokument ist keine Software
+error-usage-draft_copy = { $file } ist eine Kopie des Eintrags { $slug }, heißt aber anders
 error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht installiert
 error-usage-extra = Unerwartete Angabe „{ $value }“
 error-usage-flag = „{ $value }“ ist kein gültiger Wert für { $flag }

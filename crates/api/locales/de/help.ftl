@@ -10,7 +10,7 @@ help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als
 help-check-disk_low = Der Betrieb ist noch nicht eingeschränkt. Wird der Platz noch knapper, nimmt der Knoten erst keine Dateien und dann keine fremden Kataloge mehr an. Die Warnschwelle steht in health.disk_free_min.
 help-check-disk_scarce = Der restliche Speicherplatz ist für Ihren Kreis reserviert: Sie können weiter veröffentlichen und zurückziehen. Kataloge und Dateien anderer werden geladen, sobald wieder Platz ist.
 help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet und zählen als eines. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
-help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Dabei ändert sich nur ein Datum in Ihrem Eintrag `county`; Nachnutzer sehen keine neue Version.
+help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Das gilt auch für alle Software in Betrieb; Nachnutzer sehen keine neue Version.
 help-check-entry_blocked = Die Mehrheit der Treuhänder hat diese Einträge gesperrt; alle Knoten haben sie gelöscht. Die Sperre ist endgültig. Erfragen Sie den Grund bei einem Treuhänder und ziehen Sie die Einträge zurück. Ein berichtigter Eintrag benötigt einen anderen Namen.
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
 help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Entweder gelang das bei keinem anderen Mitglied, oder zu vielen fehlen die Dateien, etwa aus Platzmangel. Im Übrigen führt ein Mitglied, das von hier nicht erreichbar ist, zu keiner Warnung. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
@@ -323,11 +323,12 @@ help-command-publish =
       --title, --type, --task, --licence   die Angaben zu einem Dokument
       --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
                            Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
-                           (C17=TEXT), Blatt=NAME, Kopfzeile=3, Kodierung=cp850
+                           (C17=TEXT), task:17=AUFGABE, Blatt=NAME, Kopfzeile=3;
+                           oder eine Antwort, etwa missing:all=keep
       --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
-      --confirm            bestätigen, dass Ihre Einträge noch zutreffen
+      --confirm            alle Einträge und Nutzungen jährlich bestätigen
       --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
                            Identität übernehmen; PFAD wählt dann Einträge aus
 

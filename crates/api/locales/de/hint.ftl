@@ -115,6 +115,7 @@ hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder 
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
 hint-import_invalid-table_format = öffnen Sie die Datei in Excel oder LibreOffice und speichern Sie sie ohne Kennwort als .xlsx, .ods oder .csv
 
+hint-import_invalid-table_memory = Stellen Sie die Datei aus einer Sicherung wieder her. Wenn Sie sie löschen, gelten früher weggelassene Zeilen wieder als neu
 hint-internal = kreisnetz status
 
 hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
@@ -147,6 +148,7 @@ hint-missing_input-product_source = nennen Sie seine Webseite oder den Herstelle
 hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref } --title NAME
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
+hint-missing_input-table_questions = antworten Sie im Terminal ohne --yes, oder mit --map { $key }=ANTWORT ({ $answers })
 hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
@@ -210,6 +212,7 @@ hint-not_found-own_catalog =
 hint-not_found-pattern = kreisnetz recover --dry-run listet die Einträge auf
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe
+hint-not_found-undo = Was aus rechtlichen Gründen oder wegen personenbezogener Daten zurückgezogen wurde, bleibt zurückgezogen
 hint-not_found-unpublished = zuerst veröffentlichen: kreisnetz publish
 hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
 hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
@@ -409,6 +412,7 @@ hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche et
 hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstellt sie mit dem Befehl „einladen“
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
 hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösung
+hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
 hint-usage-editor = setzen Sie EDITOR, oder öffnen Sie die Datei selbst: { $path }
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
@@ -443,9 +447,11 @@ hint-usage-show_output =
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: kreisnetz status
 hint-usage-table_ending = nehmen Sie -o tabelle.xlsx, oder --json für Programme; Excel und LibreOffice speichern die Tabelle auch als PDF
 hint-usage-table_map =
-    eine Spalte: C=FELD oder "ÜBERSCHRIFT=FELD", mit Name, Hersteller, Webseite, Quelltext, Kurzbeschreibung, Langbeschreibung, "Öffentliche Bemerkung", Aufgabe, Status, Dienstleister, Betriebsmodell, Beschaffung, Vertragsende, Eigenentwicklung, Veröffentlichen, Vertraulich oder - für keines
+    eine Spalte: C=FELD oder "ÜBERSCHRIFT=FELD", mit Name, Hersteller, Webseite, Quelltext, Kurzbeschreibung, Langbeschreibung, "Öffentliche Bemerkung", Aufgabe, Schlagworte, "Im Preis enthalten", Status, Dienstleister, Betriebsmodell, Beschaffung, Vertragsende, Eigenentwicklung, Veröffentlichen, Vertraulich oder - für keines
     ein Betrag: C=jährlich, einmalig oder monatlich, bei Bedarf gefolgt von ,Tsd und ,netto
-    eine Zeile: 17=ja oder 17=nein; eine Zelle: C17=TEXT; die Datei: Blatt=NAME, Kopfzeile=3, Kodierung=cp850, vorschlagen=Aufgabe
+    eine Zeile: 17=ja oder 17=nein; eine Zelle: C17=TEXT; die Datei: Blatt=NAME, Kopfzeile=3, Kodierung=cp850
+    Aufgabe und Produkt einer Zeile: task:17=AUFGABE, product:17=product/HERSTELLER/NAME
+    einen Vermerk „vertraulich“ ändern Sie in der Datei selbst
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
 hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
 hint-usage-words = danach suchen: kreisnetz suche { $words }

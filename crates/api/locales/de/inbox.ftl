@@ -1,5 +1,5 @@
 inbox-about-own = zu { $ref }
-inbox-confirm-how = Ist { $ref } bei Ihnen noch in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz nachnutzen { $ref }
+inbox-confirm-how = Ist Ihre Software noch wie gemeldet in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz veröffentlichen --confirm
 inbox-count =
     { $unread ->
         [one] 1 Nachricht ist ungelesen
@@ -26,7 +26,7 @@ inbox-what-answer = Antwort
 inbox-what-blocked = gesperrt
 inbox-what-confirm_due = Bestätigung fällig
 inbox-what-continued = fortgeführt
-inbox-what-contract_ending = Vertrag endet
+inbox-what-contract_ending = Vertragsende
 inbox-what-discontinued = eingestellt
 inbox-what-files_changed = Dateien geändert
 inbox-what-handed_over = Nachfolger benannt

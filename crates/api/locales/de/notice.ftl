@@ -9,6 +9,7 @@ notice-contract-alternatives = Für die Aufgabe sind außerdem im Einsatz: { $li
 notice-contract-others = Um dieselbe Zeit laufen auch anderswo Verträge darüber aus: { $list }.
 notice-contract-price = Andere Kreise zahlen { $list }.
 notice-contract_ending = Unser Vertrag über { $entry } endet am { $day }.
+notice-contract_passed = Unser Vertrag über { $entry } lief bis zum { $day }. Bitte tragen Sie das neue Vertragsende ein oder melden Sie das Ende der Nutzung.
 notice-discontinued = { $name } hat { $entry } eingestellt.
 notice-erased = Der Herausgeber hat { $ref } zur Löschung zurückgezogen ({ $reason }). kreisnetz blendet die Dateien aus und löscht sie, sobald Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
 notice-files_changed = Die Dateien von { $entry } wurden geändert, die Version { $version } aber nicht. Bitte fragen Sie den Herausgeber, bevor Sie sie einspielen.

@@ -20,6 +20,7 @@ ours-count-products = Sonstige Produkte, die wir betreiben
 ours-count-reused = Lösungen anderer, die wir betreiben
 ours-count-running = Andere Kreise, die davon etwas betreiben
 ours-count-unconfirmed = Weitere, deren Bestätigung über ein Jahr alt ist
+ours-download = Softwareliste herunterladen
 ours-empty-adopters = Bisher hat kein anderer Kreis eine Nachnutzung gemeldet.
 ours-empty-findings = Bisher hat keine andere Stelle einen Bericht veröffentlicht.
 ours-empty-offers = Wir haben noch keine Lösung eingetragen.

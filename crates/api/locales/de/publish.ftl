@@ -1,6 +1,6 @@
 publish-add = neu
 publish-change = geändert
-publish-confirms = Damit bestätigen Sie, dass alle Ihre veröffentlichten Einträge noch zutreffen. Es ändert sich nur das Datum in Ihrem Eintrag county.
+publish-confirms = Damit bestätigen Sie, dass alle Ihre Einträge noch zutreffen und die aufgeführte Software weiter in Betrieb ist.
 publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):
 publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
 publish-files =

@@ -35,6 +35,16 @@ sheet-purpose-shared =
     von den anderen und löschen Sie die Datei. Der Schlüssel ist nirgends sonst
     gespeichert und gilt unbefristet. Eine neue Identität benötigen Sie, wenn weniger
     als { $needed } Blätter übrig sind oder { $needed } in fremde Hände geraten.
+sheet-register-covers = Im Preis enthalten
+sheet-register-model = Betriebsmodell
+sheet-register-name = Name
+sheet-register-once = Kosten einmalig in Euro brutto
+sheet-register-procurement = Beschaffung
+sheet-register-provider = Dienstleister
+sheet-register-stage = Status
+sheet-register-tasks = Aufgabe
+sheet-register-vendor = Hersteller
+sheet-register-yearly = Kosten pro Jahr in Euro brutto
 sheet-screen =
     Dies ist Ihr Wiederherstellungsschlüssel. Schreiben Sie diese Seite ab und
     legen Sie sie in den Tresor. Der Schlüssel wird nicht gespeichert und nie

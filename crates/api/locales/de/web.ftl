@@ -370,7 +370,7 @@ web-news-text-adoption =
        *[other] { $name } nutzt jetzt „{ $about }“.
     }
 web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
-web-news-text-confirm_due = Ist die Lösung bei uns noch in Betrieb? Bitte bestätigen Sie das einmal im Jahr.
+web-news-text-confirm_due = Ist unsere Software noch wie gemeldet in Betrieb? Bitte bestätigen Sie das einmal im Jahr.
 web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
 web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
 web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.

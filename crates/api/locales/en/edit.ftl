@@ -7,6 +7,7 @@ edit-again = Edit it again? [Y/n]
 edit-answer-we-use = We use { $names }.
 
 edit-approve = Approve and publish
+edit-approve-answers = Save the answers
 edit-approve-own = Publish now
 edit-approve-withdraw = Withdraw now
 
@@ -45,6 +46,7 @@ edit-column-time = Time
 
 edit-comment = Returned by { $user }: “{ $text }”
 edit-comment-missing = Please say what should be changed.
+edit-confirmed-uses = Still in operation
 edit-conflict = Somebody has changed the same details
 edit-conflict-text = This is the other version. Copy from it what should apply. When you continue, the content of the form applies.
 
@@ -60,6 +62,7 @@ edit-done-imported = The list is published.
 edit-done-published = The change has been published.
 edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
 edit-done-released = The new version has been published. The counties that use it are notified.
+edit-done-remembered = Your answers are saved for the next list. There was nothing to publish.
 edit-done-reported = The report has been published.
 edit-done-returned = The proposal has been returned with your comment.
 edit-done-submitted = Your proposal has been submitted. It will be published once it is approved.
@@ -83,7 +86,7 @@ edit-file-withdraw = Removed file ({ $value }):
 edit-goal = Goal { $value }
 edit-gone = This proposal is not open. It was published or discarded, or it was not saved because you had to sign in again. In that case, go back in your browser and send the form once more.
 
-edit-hint-adoption-contract_until = We are reminded twelve, six and three months before.
+edit-hint-adoption-contract_until = We are reminded 13, 7 and 4 months ahead.
 edit-hint-adoption-experience = What works well, and what was difficult?
 edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended.
 edit-hint-adoption-summary = What does it do for us? One sentence is enough.
@@ -115,7 +118,7 @@ edit-home = Back to the overview
 edit-intro-adoption = Also for free software that has no entry here yet.
 edit-intro-all-clear = This lifts the recall. The counties that were warned are notified.
 edit-intro-confirm = This states that the details are still correct. Other counties will see today’s date.
-edit-intro-confirm-all = This states that all our entries are still correct. Please review them under “Our entries” first.
+edit-intro-confirm-all = This states that all our entries are still accurate. The preview lists the software whose operation we confirm for another year.
 edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
 edit-intro-release = Counties that use the solution are notified. The existing files are kept.
 edit-intro-table = Each row becomes a report of use. The preview shows how the columns are read and what becomes public; you can correct rows there or leave them out.
@@ -197,6 +200,7 @@ edit-last-publication = Last publication
 edit-lead-approve = This proposal has not been published yet. Please check the details: they will appear in our name and will be public.
 edit-lead-four-eyes = The proposal has been submitted. Under the four-eyes rule, it must be approved by somebody who has not edited it.
 edit-lead-invalid = The proposal cannot be published as it is. Please check it under “Change the details”.
+edit-lead-questions = Please answer the open questions first, and refresh the preview. You can then publish the list.
 edit-lead-submit = This proposal has not been published yet. Please check the details, then submit the proposal for approval.
 edit-lead-unchanged = The published details are already up to date. You can discard the proposal.
 edit-lead-waiting = The proposal has been submitted and is awaiting approval.
@@ -284,7 +288,7 @@ edit-problem-one_of = Please give a name.
 edit-problem-phone_in_text = “{ $actual }” looks like a telephone number. Please enter it under “Contact”.
 edit-problem-place = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
 edit-problem-reference = Please search for the entry and choose a hit, or remove the value.
-edit-problem-table_no_task = Some products name no task of the list, so they appear on no task's page. You can assign their tasks afterwards under “Our entries”.
+edit-problem-table_no_task = Products without a task appear on no task's page. You can enter the task in each row.
 edit-problem-task = Please choose a task. If none fits, choose “Other”.
 edit-problem-text_too_long = There are { $actual } characters. Please shorten the text to { $limit }.
 edit-problem-wrong_type = Please write a whole number.
@@ -348,28 +352,71 @@ edit-state-submitted = awaiting approval
 edit-strategy = Strategy
 edit-submit = Submit for approval
 
-edit-table-apply = Apply
-edit-table-before = Before: { $value }
-edit-table-changed = changed
-edit-table-columns = What the columns contain
-edit-table-correct = Correct
-edit-table-costs = Costs
+edit-table-all = One answer for the { $value } questions above
+edit-table-all-hint = It holds wherever you choose nothing else.
+edit-table-answered = { $value } answers that are preselected or already given
+edit-table-apply = Refresh the preview
+edit-table-as-written = Take name and vendor as the list has them
+edit-table-checked = Everything checked?
+edit-table-checked-hint = Anybody can read what is published, and other counties keep it.
+edit-table-columns = { $read ->
+        [one] 1 column
+       *[other] { $read } columns
+    } { $count ->
+        [0] read
+       *[other] read, { $count } not: { $list }
+    }
+edit-table-decisions = Decide first
 edit-table-encoding = Encoding
 edit-table-headings = Row with the headings
-edit-table-leave = Leave out
-edit-table-left-out = left out
-edit-table-more = Other details
-edit-table-new = new
-edit-table-product = Product
+edit-table-hint-changed = The previous value stands below the new one. Without a tick, the entry stays as it is.
+edit-table-hint-left = These rows do not become public. Tick a row to include it.
+edit-table-hint-new = Ticked rows become public, including the details that unfold at the product. The task is a suggestion: clear the field to choose another.
+edit-table-hint-unchanged = These entries stay as they are. Their yearly confirmation is renewed if it is due.
+edit-table-in-list = In the list
+edit-table-lead = The list has { $value ->
+        [one] one row
+       *[other] { $value } rows
+    }.
+edit-table-lead-again = { $count ->
+        [one] One row
+       *[other] { $count } rows
+    }, compared with your list of { $day }.
+edit-table-listed = If this is { $value }, untick the row and report your use on that solution's page.
+edit-table-now-row = Now row
+edit-table-offer-product = This is { $value }
+edit-table-offer-task = Task “{ $value }”
+edit-table-other = Upload another file
+edit-table-product = Recognised as
 edit-table-questions = Some things are still open. Until you decide, they are left out.
-edit-table-rows = What becomes public
 edit-table-sample = For example: { $value }
+edit-table-section-changed = { $value ->
+        [one] 1 changed row
+       *[other] { $value } changed rows
+    }
+edit-table-section-left = { $value ->
+        [one] 1 row
+       *[other] { $value } rows
+    } left out
+edit-table-section-new = { $value ->
+        [one] 1 new row
+       *[other] { $value } new rows
+    }
+edit-table-section-unchanged = { $value ->
+        [one] 1 unchanged row
+       *[other] { $value } unchanged rows
+    }
 edit-table-sheet = Sheet
-edit-table-stage = Status
 edit-table-stored = “{ $value }” has been uploaded.
-edit-table-take = Include
-edit-table-unchanged = unchanged
+edit-table-tag-all = For all
+edit-table-tag-chosen = Selected
+edit-table-tag-open = Choose
+edit-table-tag-private = Confidential
+edit-table-take = Take { $value }, row
 
+edit-table-updated = The preview now shows your changes.
+edit-table-withdrawn = { $value } is withdrawn
+edit-table-yearly = A year
 edit-task-add = Add
 edit-task-all = Choose from all tasks
 edit-task-filter = Or search by keyword
@@ -419,6 +466,7 @@ edit-version-in-use = Version noted internally (not published)
 edit-view = View the entry:
 edit-warning-recall_unexplained = Please also recall the solution with a reason. Only then are all affected counties warned.
 edit-warning-recalled = The publisher has recalled this solution. The reason is on the solution’s page.
+edit-warning-undo_publication = This reverts the last change to the following entries.
 edit-warnings = Please note:
 edit-was-closed = Somebody published or discarded this proposal while you were editing it. Your text is saved as a new proposal; please check whether it is still needed.
 edit-whole-entry = View the whole entry

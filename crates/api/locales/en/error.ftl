@@ -128,6 +128,8 @@ error-import_invalid-sheet_data = the data at the end of { $file } is damaged: {
 error-import_invalid-source_file = { $file } cannot be read: { $why }
 error-import_invalid-table_format = { $file } is not a readable table
 
+error-import_invalid-table_lapsed = This list has lapsed, because a newer one has been published. Please discard the proposal, or upload the list again
+error-import_invalid-table_memory = { $path }, the memory of earlier imports, is damaged
 error-internal = something in the program went wrong
 error-internal-what = something in the program went wrong: { $what }
 
@@ -150,6 +152,7 @@ error-missing_input-network = this machine is not connected to a network yet
 error-missing_input-product_source = a name alone does not identify a product
 error-missing_input-product_title = the name of the product at { $ref } is missing
 
+error-missing_input-table_questions = Nothing was published. Open questions: { $count }
 error-moved = the county has moved to another machine; this one signs nothing
 error-moved-epoch = the county has moved to another machine (epoch { $epoch }); this one signs nothing
 
@@ -209,7 +212,7 @@ error-not_found-route = the control API has no { $route }
 error-not_found-task = there is no task "{ $task }"; kreisnetz list tasks --all shows them
 error-not_found-task_words = no task fits "{ $words }"
 error-not_found-topic = there is no help topic "{ $topic }"
-error-not_found-undo = there is nothing to undo; only the last publication can be undone
+error-not_found-undo = There is nothing to undo; only the last publication can be undone, and only once
 error-not_found-unknown_version = this machine has no record of the version of { $ref } that you use; to record it: kreisnetz adopt { $ref }@VERSION
 error-not_found-unpublished = there is no catalog to back up yet
 error-not_found-unqualified = "{ $typed }" is published by { $publishers }; name the publisher too
@@ -338,6 +341,7 @@ error-usage-doctor_target = "{ $value }" is neither a file nor an address such a
 error-usage-document = "{ $value }" is not a published asset of your county with files; publish the papers as an asset first
 error-usage-document_flags = --title, --type, --task and --licence apply only to documents, and --title only to a single one
 error-usage-document_software = a document is not software
+error-usage-draft_copy = { $file } is a copy of the entry { $slug }, but has another name
 error-usage-editor = the editor failed or is not installed
 error-usage-extra = unexpected argument "{ $value }"
 error-usage-flag = "{ $value }" is not a valid value for { $flag }

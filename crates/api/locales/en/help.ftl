@@ -10,7 +10,7 @@ help-check-copies_full = The node should keep more copies for others than `asset
 help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
 help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
-help-check-entries_old = Some of your entries are older than a year. They stay in every search, marked with their age. Correct or withdraw what is no longer true, and confirm the rest with `kreisnetz publish --confirm`. That changes only a date in your entry `county`, so adopters see no new version.
+help-check-entries_old = Some of your entries are more than a year old. They are still found, and shown with their age. Correct or withdraw what is outdated, and confirm the rest with `kreisnetz publish --confirm`. That also renews each use in operation; adopters see no new version.
 help-check-entry_blocked = A majority of the trustees has blocked these entries, and all nodes have deleted them. The block is permanent. Ask a trustee for the reason, and withdraw the entries. A corrected one needs another slug.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
@@ -314,11 +314,12 @@ help-command-publish =
       --title, --type, --task, --licence   answer the questions about a document
       --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
                            amount (D=yearly,thousands,net), a row (17=no), a cell
-                           (C17=TEXT), sheet=NAME, headings=3 or encoding=cp850
+                           (C17=TEXT), task:17=TASK, sheet=NAME, headings=3;
+                           or answer a question, such as missing:all=keep
       --starter            also publish the built-in list of 165 solutions
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
-      --confirm            confirm that your unchanged entries are still accurate
+      --confirm            confirm once a year that all entries and uses hold
       --from COUNTY        take the entries of a predecessor, or of your county's
                            previous identity; PATH then selects slugs
 

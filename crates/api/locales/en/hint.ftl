@@ -115,6 +115,7 @@ hint-import_invalid-proposal = restore the file from a backup, or delete it
 hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE
 hint-import_invalid-table_format = open the file in Excel or LibreOffice and save it as .xlsx, .ods or .csv, without a password
 
+hint-import_invalid-table_memory = restore the file from a backup. If you delete it, rows that were left out count as new again
 hint-internal = kreisnetz status
 
 hint-interrupted = run it again; completed work is kept
@@ -147,6 +148,7 @@ hint-missing_input-product_source = give its website or its vendor: kreisnetz ad
 hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAME
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
+hint-missing_input-table_questions = answer in a terminal without --yes, or with --map { $key }=ANSWER ({ $answers })
 hint-moved = publish on the other machine; to move the county back here, stop the node and run: kreisnetz recover
 
 hint-network_mismatch = put the charter back, or use another --home
@@ -210,6 +212,7 @@ hint-not_found-own_catalog =
 hint-not_found-pattern = kreisnetz recover --dry-run lists the entries
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
+hint-not_found-undo = a withdrawal for legal reasons or for personal data is final
 hint-not_found-unpublished = backups begin after the first: kreisnetz publish
 hint-not_found-unresolved = check the name, or give the public IP address
 hint-not_found-vouch = your vouches: kreisnetz vouch
@@ -409,6 +412,7 @@ hint-usage-compare_same = name different entries, after a search for example: kr
 hint-usage-connect_source = ask any member for an invitation; they get one with the command "invite"
 hint-usage-document_flags = to share several files as one entry, name their folder
 hint-usage-document_software = to describe software: kreisnetz new asset
+hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
 hint-usage-editor = set EDITOR, or open the file yourself: { $path }
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
@@ -443,9 +447,11 @@ hint-usage-show_output =
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: kreisnetz status
 hint-usage-table_ending = use -o table.xlsx, or --json for programs; Excel and LibreOffice can save the table as PDF
 hint-usage-table_map =
-    a column: C=FIELD or "HEADING=FIELD", with name, vendor, url, repository, summary, description, note, tasks, stage, provider, operating-model, procurement, contract-until, own, public, confidential, or - for none
+    a column: C=FIELD or "HEADING=FIELD", with name, vendor, url, repository, summary, description, note, tasks, keywords, covers, stage, provider, operating-model, procurement, contract-until, own, public, confidential, or - for none
     an amount: C=yearly, once or monthly, optionally followed by ,thousands and ,net
-    a row: 17=yes or 17=no; a cell: C17=TEXT; the file: sheet=NAME, headings=3, encoding=cp850, suggest=tasks
+    a row: 17=yes or 17=no; a cell: C17=TEXT; the file: sheet=NAME, headings=3, encoding=cp850
+    a row's task and product: task:17=TASK, product:17=product/VENDOR/NAME
+    change a mark as confidential in the file itself
 hint-usage-task = The tasks: kreisnetz help tasks
 hint-usage-vouch_municipality = refer the municipality to its county; that one vouch is enough
 hint-usage-words = to search for it: kreisnetz search { $words }

@@ -1,5 +1,5 @@
 inbox-about-own = for { $ref }
-inbox-confirm-how = Is { $ref } still in operation here? Confirm that once a year: kreisnetz adopt { $ref }
+inbox-confirm-how = Is your software still in operation as reported? Confirm that once a year: kreisnetz publish --confirm
 inbox-count =
     { $unread ->
         [one] 1 message is unread
@@ -26,7 +26,7 @@ inbox-what-answer = answer
 inbox-what-blocked = blocked
 inbox-what-confirm_due = confirmation due
 inbox-what-continued = continued
-inbox-what-contract_ending = contract ends
+inbox-what-contract_ending = end of contract
 inbox-what-discontinued = discontinued
 inbox-what-files_changed = files changed
 inbox-what-handed_over = handed over

@@ -9,6 +9,7 @@ notice-contract-alternatives = Also in use for the task: { $list }.
 notice-contract-others = These contracts for it end within a year of ours: { $list }.
 notice-contract-price = Other counties pay { $list }.
 notice-contract_ending = Our contract for { $entry } ends on { $day }.
+notice-contract_passed = Our contract for { $entry } ran until { $day }. Please enter the new date, or report that the use has ended.
 notice-discontinued = { $name } has discontinued { $entry }.
 notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node hides the files, and deletes them when you end the adoption. Delete the copies that you saved or passed on too, such as folders written by adopt --to.
 notice-files_changed = The files of { $entry } have changed, but its version is still { $version }. Please ask the publisher before you install them.

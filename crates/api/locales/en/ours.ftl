@@ -20,6 +20,7 @@ ours-count-products = Other products that we operate
 ours-count-reused = Solutions of others that we operate
 ours-count-running = Other counties that operate any of them
 ours-count-unconfirmed = Others whose confirmation is over a year old
+ours-download = Download the list of software
 ours-empty-adopters = No other county has reported an adoption so far.
 ours-empty-findings = Nobody else has published a report so far.
 ours-empty-offers = We have not published a solution yet.

@@ -1,6 +1,6 @@
 publish-add = new
 publish-change = changed
-publish-confirms = This states that all your published entries are still accurate. It changes only the date in your entry county.
+publish-confirms = This confirms that all your entries are still accurate, and that the listed software is still in operation.
 publish-done = Published the catalog of { $name }, seq { $after } (before { $before }):
 publish-done-first = Published the catalog of { $name }, seq { $after } (the first):
 publish-files =

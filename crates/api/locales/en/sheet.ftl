@@ -32,6 +32,16 @@ sheet-purpose-shared =
     Print this sheet, keep it apart from the others, and delete the file. The key is
     stored nowhere else and never expires. You need a new identity if you have fewer
     than { $needed } left, or if somebody else gets { $needed }.
+sheet-register-covers = Price covers
+sheet-register-model = Operating model
+sheet-register-name = Name
+sheet-register-once = Cost once in EUR gross
+sheet-register-procurement = Procurement
+sheet-register-provider = Provider
+sheet-register-stage = Status
+sheet-register-tasks = Task
+sheet-register-vendor = Vendor
+sheet-register-yearly = Cost per year in EUR gross
 sheet-screen =
     This is your recovery key. Copy this page by hand and put it in the safe.
     It is stored nowhere and cannot be shown again. If the machine is lost or

@@ -374,7 +374,7 @@ web-news-text-adoption =
        *[other] { $name } now uses “{ $about }”.
     }
 web-news-text-answer = { $name } has answered our question "{ $about }".
-web-news-text-confirm_due = Do we still run it? That has to be confirmed once a year.
+web-news-text-confirm_due = Is our software still in operation as reported? Please confirm that once a year.
 web-news-text-new_version = { $name } offers a new version of something that we adopted.
 web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
 web-news-text-refused = This entry of ours has errors, so searches do not find it.

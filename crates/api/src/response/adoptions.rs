@@ -24,6 +24,14 @@ pub struct AdoptionItem {
     pub adoption_ref: String,
     /// Publisher of the adopted entry.
     pub publisher: Publisher,
+    /// Name of the product, or the German title of the adopted entry.
+    pub title: UntrustedText,
+    /// The vendor of the product, or the name of the entry's publisher.
+    pub maker: Option<UntrustedText>,
+    /// Ids of the tasks that the adoption names.
+    pub tasks: Vec<String>,
+    /// Such as `self-hosted`.
+    pub operating_model: Option<String>,
     pub stage: Stage,
     /// Day on which this stage began.
     pub since: Option<Day>,

@@ -205,3 +205,13 @@ impl InboxKind {
 impl Document for InboxData {
     const SCHEMA: &'static str = "kreisnetz.inbox/1";
 }
+
+impl InboxItem {
+    /// Returns the last day of the contract that this message is a reminder of.
+    pub fn contract_end(&self) -> Option<crate::Day> {
+        if self.what != InboxKind::ContractEnding {
+            return None;
+        }
+        self.reason.as_deref()?.parse().ok()
+    }
+}

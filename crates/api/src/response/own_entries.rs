@@ -2,9 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::{
-    Adopter, AdoptionCounts, AdoptionItem, Entry, ProposalItem, ReportInfo, UntrustedText,
-};
+use crate::{Adopter, AdoptionCounts, AdoptionItem, Entry, ProposalItem, ReportInfo};
 
 /// The entries of this node's publisher.
 #[derive(Clone, Debug, Default)]
@@ -39,10 +37,6 @@ pub struct OwnEntry {
 /// A solution that this county uses or has used.
 #[derive(Clone, Debug)]
 pub struct OwnUse {
-    /// Title of the adopted entry, or name of the product.
-    pub title: UntrustedText,
-    /// Maker of the product, if the adoption names one.
-    pub vendor: Option<UntrustedText>,
     /// The county's adoption of the solution. Its `version` is set only if the county has made the
     /// version public.
     pub adoption: AdoptionItem,

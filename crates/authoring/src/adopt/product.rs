@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptRequest, KnownRequest, Warning};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::product::names_resemble;
 use kreisnetz_entries::reference::{Reference, from_page_url};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::{ProductKey, scalar};
@@ -164,11 +165,10 @@ pub(super) fn suggest(planner: &mut Planner<'_>, values: &Values) {
         purpose: values.get("summary.de").cloned(),
     };
 
-    let key = ProductKey::new(&product.name, product.vendor.as_deref());
-    let similar = planner
-        .uses
-        .all()
-        .find(|ours| key_of(ours).is_some_and(|other| key.resembles(&other)));
+    let similar = planner.uses.all().find(|ours| {
+        ours.product()
+            .is_some_and(|other| names_resemble(&product.name, other.name))
+    });
     let similar =
         similar.map(|ours| Warning::new("product_similar", Some(ours.slug().to_string())));
 

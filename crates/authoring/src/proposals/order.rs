@@ -4,9 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    AdoptRequest, Operation, Problem, PublishRequest, RecallRequest, TableInput, WithdrawRequest,
-};
+use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, TableInput, WithdrawRequest};
 use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -20,7 +18,8 @@ use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use crate::plan::Plan;
 use crate::planner::{Planner, invalid};
 use crate::{
-    Announce, Authoring, PlanSources, adopt, form_values, publish, recall, undo, vouch, withdraw,
+    Announce, Authoring, PlanSources, adopt, form_values, publish, recall, table, undo, vouch,
+    withdraw,
 };
 
 /// Error context key that holds the name of the invalid form field.
@@ -82,12 +81,16 @@ pub(super) fn preview(
     // afterwards.
     let digest = Digest::of(format!("{} {}", plan.digest, record.revision).as_bytes());
     let is_update = set.version.is_some() && is_ticked(&record.values, "update");
+    let is_ready = match &set.table {
+        Some(table) => !table.is_blocked() && (!changes.is_empty() || table.has_news),
+        None => !changes.is_empty() || is_update,
+    };
     let preview = Preview {
         version_in_use: set
             .version
             .as_ref()
             .and_then(|version| version.name.clone()),
-        digest: (!changes.is_empty() || is_update).then(|| digest.to_string()),
+        digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
         lapsing: plan.lapsing.clone(),
         problems: std::mem::take(&mut plan.set.problems),
@@ -235,17 +238,16 @@ fn order_import(record: &Record) -> Result<MakePlan, Failure> {
         .get("table")
         .filter(|name| record.uploads.contains_key(*name))
         .ok_or_else(|| missing("table"))?;
-    let table = TableInput {
+    let input = TableInput {
         path: path.clone(),
         file: format!("{}/{path}", record.summary.id),
         choices: record.choices.clone(),
     };
-    let request = PublishRequest {
-        table: Some(table),
-        ..PublishRequest::default()
-    };
+    let upload = record.table_upload;
     Ok(Box::new(move |sources, next| {
-        publish::plan(sources, &request, next)
+        let mut planner = Planner::new(sources, next)?;
+        table::add(&mut planner, &input, upload)?;
+        planner.finish()
     }))
 }
 

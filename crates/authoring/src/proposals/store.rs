@@ -20,6 +20,7 @@ use kreisnetz_home::{
 use serde::{Deserialize, Serialize};
 
 use super::upload::{self, ReceivedFile};
+use crate::import_memory::Upload;
 
 const COUNT_MAX: usize = 200;
 /// Maximum number of proposals by one author. This keeps one author from locking the others out.
@@ -40,6 +41,8 @@ pub(super) struct Record {
     pub(super) signing: BTreeMap<String, String>,
     /// The decisions on an uploaded table.
     pub(super) choices: Values,
+    /// When that table was uploaded.
+    pub(super) table_upload: Option<Upload>,
     /// The published values that this proposal is based on.
     pub(super) base: Values,
     pub(super) values: Values,

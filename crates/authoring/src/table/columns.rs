@@ -8,6 +8,7 @@ use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::text::{clean_line, shorten, slugify};
 
 use super::grid::{Cell, Sheet, column_name};
+use super::property::Property;
 use super::values::{boolean, is_one_of, mentions};
 
 /// Maximum number of non-empty rows above the headings.
@@ -17,7 +18,7 @@ const COLUMNS_MAX: usize = 200;
 /// Maximum length of a quoted heading or cell in characters.
 pub(super) const QUOTE_MAX: usize = 60;
 /// Stems that mark a text as confidential.
-pub(super) const SECRET: &str = "vertraulich confidential geheim secret vs-nfd nfd dienstgebrauch nicht-oeffentlich nichtoeffentlich nicht-veroeffentlich nicht-weitergeben nur-intern internen-gebrauch passwort kennwort password pw- zugangsdaten";
+pub(super) const SECRET: &str = "vertraulich confidential geheim secret nda- vs-nfd nfd dienstgebrauch nicht-oeffentlich nichtoeffentlich nicht-veroeffentlich nicht-weitergeben nur-intern internen-gebrauch passwort kennwort password pw- zugangsdaten";
 /// Stems that mark a heading as personal or internal.
 const PRIVATE: &str = "ansprech kontakt contact verantwortlich zustaendig betreuer bearbeiter person intern- interne- interner- internal-";
 /// Stems that can give an amount another meaning than gross euros.
@@ -46,11 +47,13 @@ pub(super) enum Field {
     Description,
     Note,
     Tasks,
+    Keywords,
     Stage,
     OperatingModel,
     Provider,
     Procurement,
     ContractUntil,
+    Covers,
     Own,
     Public,
     Confidential,
@@ -69,22 +72,24 @@ pub(super) struct Unit {
 #[rustfmt::skip]
 const FIELDS: &[(Field, &str, &str)] = &[
     (Field::Name, "name", "name produktname softwarename programmname anwendungsname verfahrensname produktbezeichnung bezeichnung system|titel title dienst vertragsgegenstand"),
-    (Field::Vendor, "vendor", "hersteller softwarehersteller vendor manufacturer|anbieter lieferant firma vertragspartner"),
+    (Field::Vendor, "vendor", "hersteller softwarehersteller vendor manufacturer|anbieter lieferant firma fa vertragspartner"),
     (Field::Provider, "provider", "dienstleister it-dienstleister provider betreiber betrieb-durch betrieben-von rechenzentrum|anbieter lieferant"),
     (Field::Url, "url", "url webseite website homepage produktseite internetseite internetadresse webadresse|link internet"),
     (Field::Repository, "repository", "repository quelltext quellcode source-code"),
-    (Field::Summary, "summary", "summary kurzbeschreibung zweck einsatzzweck verwendungszweck purpose|beschreibung description funktion einsatzgebiet einsatzbereich"),
+    (Field::Summary, "summary", "summary kurzbeschreibung zweck einsatzzweck verwendungszweck purpose|beschreibung description funktion einsatzgebiet einsatzbereich wofuer"),
     (Field::Description, "description", "langbeschreibung|beschreibung description"),
     // A plain `Bemerkung` usually contains internal remarks.
     (Field::Note, "note", "oeffentliche-bemerkung public-note"),
-    (Field::Tasks, "tasks", "aufgabe aufgaben task tasks handlungsfeld thema themen kategorie category schlagworte schlagwoerter stichworte keywords tags"),
-    (Field::Stage, "stage", "status betriebsstatus stage im-einsatz|phase"),
+    (Field::Tasks, "tasks", "aufgabe aufgaben aufgabenbereich aufgabengebiet aufgabenfeld fachaufgabe task tasks handlungsfeld thema themen kategorie category"),
+    (Field::Keywords, "keywords", "schlagworte schlagwoerter stichworte keywords tags"),
+    (Field::Stage, "stage", "status betriebsstatus stage im-einsatz|phase lebenszyklus sachstand"),
     (Field::OperatingModel, "operating-model", "betriebsmodell betriebsart betriebsform operating-model|hosting betrieb"),
     (Field::Procurement, "procurement", "beschaffung beschaffungsweg beschaffungsart vergabe vergabeart vergabeverfahren procurement"),
     (Field::ContractUntil, "contract-until", "vertragsende vertrag-bis vertragslaufzeit-bis laufzeit-bis laufzeitende contract-until contract-end"),
+    (Field::Covers, "covers", "im-preis-enthalten darin-enthalten enthalten enthaltene-leistungen leistungsumfang lizenzumfang preis-umfasst kosten-umfassen covers price-covers"),
     (Field::Own, "own", "eigenentwicklung own-development"),
     (Field::Public, "public", "veroeffentlichen veroeffentlichung oeffentlich publish freigabe sichtbarkeit"),
-    (Field::Confidential, "confidential", "vertraulich intern nicht-oeffentlich nicht-veroeffentlichen"),
+    (Field::Confidential, "confidential", "vertraulich confidential intern nicht-oeffentlich nicht-veroeffentlichen"),
 ];
 const PERIODS: [(u64, &str, &str); 3] = [
     (1, "yearly", "jaehrlich"),
@@ -160,8 +165,54 @@ impl Field {
         }
     }
 
-    const fn is_repeatable(self) -> bool {
-        matches!(self, Self::Tasks | Self::Public | Self::Confidential)
+    pub(super) const fn is_repeatable(self) -> bool {
+        matches!(self, Self::Tasks | Self::Keywords) || self.is_clearance()
+    }
+
+    pub(super) const fn is_clearance(self) -> bool {
+        matches!(self, Self::Public | Self::Confidential)
+    }
+
+    pub(super) const fn is_cost(self) -> bool {
+        matches!(self, Self::Cost(_))
+    }
+
+    /// Returns the property that an empty cell of such a column removes.
+    pub(super) const fn states(self) -> Option<Property> {
+        match self {
+            Self::Url => Some(Property::Url),
+            Self::Repository => Some(Property::Repository),
+            Self::Summary => Some(Property::Summary),
+            Self::Description | Self::Note => Some(Property::Description),
+            Self::Tasks => Some(Property::Tasks),
+            Self::Keywords => Some(Property::Keywords),
+            Self::OperatingModel => Some(Property::OperatingModel),
+            Self::Provider => Some(Property::Provider),
+            Self::Procurement => Some(Property::Procurement),
+            Self::ContractUntil => Some(Property::ContractUntil),
+            Self::Covers => Some(Property::Covers),
+            Self::Cost(Unit { payments: 0, .. }) => Some(Property::Once),
+            Self::Cost(_) => Some(Property::Yearly),
+            Self::Name
+            | Self::Vendor
+            | Self::Stage
+            | Self::Own
+            | Self::Public
+            | Self::Confidential => None,
+        }
+    }
+
+    /// Returns the other property that some cells of such a column yield.
+    pub(super) const fn implies(self) -> Option<Property> {
+        match self {
+            Self::Repository => Some(Property::Url),
+            Self::Summary => Some(Property::Description),
+            Self::Description => Some(Property::Summary),
+            Self::OperatingModel => Some(Property::Provider),
+            Self::Provider => Some(Property::OperatingModel),
+            Self::Cost(_) => Some(Property::Covers),
+            _ => None,
+        }
     }
 }
 
@@ -210,15 +261,17 @@ fn listed_fields(heading: &str) -> Vec<(bool, Field)> {
         _ => heading,
     };
 
+    let slug = slugify(heading);
     let mut fields = Vec::new();
     for (field, _, headings) in FIELDS {
         let (preferred, yielding) = headings.split_once('|').unwrap_or((headings, "-"));
-        // `Hersteller / Anbieter` names one field twice.
-        let is_listed = heading
-            .split('/')
-            .all(|part| is_one_of(part, preferred) || is_one_of(part, yielding));
-        if is_listed {
-            let yields = !heading.split('/').any(|part| is_one_of(part, preferred));
+        // `Hersteller / Anbieter` and `website_url` name one field twice.
+        let is_listed = |part: &str| is_one_of(part, preferred) || is_one_of(part, yielding);
+        let by_slash: Vec<&str> = heading.split('/').collect();
+        let by_word: Vec<&str> = slug.split('-').collect();
+        let mut readings = [by_slash, by_word].into_iter();
+        if let Some(parts) = readings.find(|parts| parts.iter().all(|part| is_listed(part))) {
+            let yields = !parts.iter().any(|part| is_one_of(part, preferred));
             fields.push((yields, *field));
         }
     }
@@ -250,6 +303,20 @@ pub(super) struct Column {
 }
 
 impl Column {
+    /// Whether the column is surely meant to keep rows private. `Intern` or `Freigabe` may mean
+    /// something else, and a withdrawal cannot be undone.
+    pub(super) fn is_plain_clearance(&self) -> bool {
+        if self.is_chosen {
+            return self.field.is_some_and(Field::is_clearance);
+        }
+        let listed = candidates(&self.heading);
+        listed.iter().any(|(_, field)| field.is_clearance())
+            && mentions(
+                &self.heading,
+                "vertraulich confidential veroeffentlich publish",
+            )
+    }
+
     pub(super) fn ask(&mut self, slug: &str, actual: &str) {
         let problem = Problem::with_args(
             ProblemLevel::Warning,
@@ -257,7 +324,8 @@ impl Column {
             slug,
             &[("actual", &quote(actual))],
         );
-        (self.field, self.question) = (None, Some(problem.with_key(&self.heading)));
+        self.field = None;
+        self.question = Some(problem.with_key(&self.heading));
     }
 }
 
@@ -490,7 +558,7 @@ fn award(columns: &mut [Column], field: Field, rivals: &[usize]) {
 
 /// Returns the cell in the row above the headings that `column` belongs to. A single cell at the
 /// start of that row is the table's title.
-fn group_heading(sheet: &Sheet, row: u32, column: u32) -> Option<&Cell> {
+pub(super) fn group_heading(sheet: &Sheet, row: u32, column: u32) -> Option<&Cell> {
     let above = &sheet.rows.get(&row.checked_sub(1)?)?.cells;
     let (start, cell) = above.range(..=column).next_back()?;
     let is_title = above.len() == 1 && sheet.rows.get(&row)?.cells.keys().next() >= Some(start);

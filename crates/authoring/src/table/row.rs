@@ -1,16 +1,17 @@
 //! Converts one row of a table into the values of an adoption.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::{clean_line, fits, shorten};
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE, Vocabulary};
 
-use super::columns::{Column, Field, UNITS, Unit, quote};
+use super::columns::{Column, Field, SECRET, UNITS, Unit, quote};
 use super::grid::{self, column_name};
-use super::values;
-use crate::desk::Values;
+use super::property::{Properties, Property, amount_text};
+use super::register::Product;
+use super::values::{self, CELL_CHARS_MAX};
 use crate::planner::Planner;
 use crate::planner::uses;
 use crate::privacy;
@@ -27,34 +28,100 @@ const TASK_ITEMS_MAX: usize = 4 * KEYWORDS_MAX;
 const REDACTIONS_MAX: usize = 10;
 /// The standard rate of German VAT, in percent.
 const VAT: u64 = 19;
+/// Stems in the heading of a column that says how often each row's amount is paid.
+const PERIOD_HEADINGS: &str = "zahlweise zahlung turnus intervall rhythmus abrechnung";
+/// Numbers of payments in a year, each with its stems.
+const PERIOD_WORDS: [(u64, &str); 5] = [
+    (12, "monat mtl"),
+    (4, "quartal vierteljaehr"),
+    (2, "halbjaehr"),
+    (1, "jaehrl jahr"),
+    (0, "einmal"),
+];
 
+/// What one row says.
+#[derive(Clone)]
+pub(super) struct Reading {
+    pub(super) product: Product,
+    /// The values, without those that have no column or an unreadable cell.
+    pub(super) values: Properties,
+    /// The texts that say what the product is for, the most telling first.
+    pub(super) purposes: Vec<String>,
+    pub(super) problems: Vec<Problem>,
+}
+
+#[derive(Clone)]
 pub(super) struct RowReader<'a> {
-    pub(super) planner: &'a Planner<'a>,
+    planner: &'a Planner<'a>,
     pub(super) columns: &'a [Column],
     /// Number of the row, starting at 1.
     pub(super) number: u32,
     pub(super) row: &'a grid::Row,
     /// The next row, if it has no name and may thus belong to this one.
-    pub(super) continuation: Option<&'a grid::Row>,
+    continuation: Option<&'a grid::Row>,
     /// The cells that the user has corrected, by column. They are not second-guessed.
     pub(super) typed: BTreeMap<u32, &'a str>,
-    pub(super) values: Values,
-    pub(super) problems: Vec<Problem>,
+    reading: Reading,
+    /// The properties whose cell is not empty, but yields no value.
+    unreadable: BTreeSet<Property>,
 }
 
 impl<'a> RowReader<'a> {
-    /// Reads all values but the name. A cell that is not understood is left out with a warning.
-    pub(super) fn read(&mut self) {
+    pub(super) const fn new(
+        planner: &'a Planner<'a>,
+        columns: &'a [Column],
+        number: u32,
+        row: &'a grid::Row,
+        continuation: Option<&'a grid::Row>,
+        typed: BTreeMap<u32, &'a str>,
+    ) -> Self {
+        let reading = Reading {
+            product: Product {
+                name: String::new(),
+                vendor: None,
+            },
+            values: Properties::new(),
+            purposes: Vec::new(),
+            problems: Vec::new(),
+        };
+        Self {
+            planner,
+            columns,
+            number,
+            row,
+            continuation,
+            typed,
+            reading,
+            unreadable: BTreeSet::new(),
+        }
+    }
+
+    /// Reads the row. A cell that is not understood is left out with a warning.
+    pub(super) fn read(mut self, name: &Column) -> Reading {
+        self.reading.product.name = values::plain(&shorten(self.raw(name), CELL_CHARS_MAX));
         self.read_vendor();
         self.read_urls();
+        self.read_stage();
         self.read_provider();
-        self.term("stage", Field::Stage, &STAGE);
-        self.term("operating_model", Field::OperatingModel, &OPERATING_MODEL);
-        self.term("procurement", Field::Procurement, &PROCUREMENT);
+        self.read_operating_model();
+        if let Some((column, text)) = self.text(Field::Procurement) {
+            self.read_term(column, &text, Property::Procurement, &PROCUREMENT);
+        }
         self.read_contract_end();
         self.read_costs();
         self.read_texts();
         self.read_tasks();
+
+        let fields = self.columns.iter().filter_map(|column| column.field);
+        for property in fields
+            .flat_map(|field| [field.states(), field.implies()])
+            .flatten()
+        {
+            if !self.unreadable.contains(&property) {
+                self.reading.values.entry(property).or_default();
+            }
+        }
+        self.reading
     }
 
     fn read_vendor(&mut self) {
@@ -68,7 +135,7 @@ impl<'a> RowReader<'a> {
         {
             vendor = Some(self.planner.own.name().to_string());
         }
-        self.set("product.vendor", vendor);
+        self.reading.product.vendor = vendor;
     }
 
     /// Reads the product's URL. A repository becomes a link if there is also a website.
@@ -76,18 +143,48 @@ impl<'a> RowReader<'a> {
         let website = self.url(Field::Url);
         let repository = self.url(Field::Repository);
         if website.is_some() && repository.is_some() && website != repository {
-            self.set("links[0].rel", Some("repository"));
-            self.set("links[0].url", repository.clone());
+            self.set(Property::Repository, repository.clone());
         }
-        self.set("product.url", website.or(repository));
+        self.set(Property::Url, website.or(repository));
     }
 
     fn read_provider(&mut self) {
         match self.organisation(Field::Provider) {
             Some(provider) if values::is_ourselves(&provider) => {
-                self.set("operating_model", Some("self-hosted"))
+                self.set(Property::OperatingModel, Some("self-hosted"))
             }
-            provider => self.set("provider", provider),
+            provider => self.set(Property::Provider, provider),
+        }
+    }
+
+    /// Reads a status that needs no decision.
+    fn read_stage(&mut self) {
+        let column = self
+            .column(Field::Stage)
+            .filter(|column| !self.is_struck(column));
+        let stage = column.and_then(|column| values::term(self.raw(column), &STAGE));
+        self.set(Property::Stage, stage);
+    }
+
+    fn read_operating_model(&mut self) {
+        let Some((column, text)) = self.text(Field::OperatingModel) else {
+            return;
+        };
+        // Below these headings, offices also write who runs the product.
+        let names_provider = values::is_one_of(&column.heading, "betrieb hosting")
+            && values::term(&text, &OPERATING_MODEL)
+                .or(values::term(&text, &STAGE))
+                .is_none()
+            && text.contains(char::is_uppercase)
+            && !values::is_one_of(&text, "extern hybrid");
+
+        if values::is_ourselves(&text) {
+            self.set(Property::OperatingModel, Some("self-hosted"));
+        } else if names_provider && !self.reading.values.contains_key(&Property::Provider) {
+            let provider = self.organisation(Field::OperatingModel);
+            self.set(Property::Provider, provider);
+        } else {
+            self.read_term(column, &text, Property::OperatingModel, &OPERATING_MODEL);
         }
     }
 
@@ -99,147 +196,152 @@ impl<'a> RowReader<'a> {
             return;
         }
         match values::last_day(&text) {
-            Some(day) => self.set("contract_until", Some(day.to_string())),
-            None => self.warn(column, "table_date", &text),
+            Some(day) => self.set(Property::ContractUntil, Some(day.to_string())),
+            None => self.reject(column, "table_date", &text),
         }
     }
 
     fn read_costs(&mut self) {
-        let remark = self.remark_on_units();
-        let mut sums: BTreeMap<&str, Option<u64>> = BTreeMap::new();
+        let mut covers = self.prose(Field::Covers);
+        let mut sums: BTreeMap<Property, u64> = BTreeMap::new();
+        let mut has_estimate = false;
         let mut headings = Vec::new();
         for column in self.columns {
             let Some(Field::Cost(unit)) = column.field else {
                 continue;
             };
-            let Some(text) = self.text_in(column) else {
+            // A price that is marked as confidential is no price.
+            let Some(text) = self
+                .text_in(column)
+                .filter(|text| !values::mentions(text, SECRET))
+            else {
                 continue;
             };
-            let amount = self.read_amount(column, &text, remark);
-
-            let name = if unit.payments == 0 {
-                "costs.once"
-            } else {
-                "costs.yearly"
+            let Some((cents, is_estimate)) = values::amount(&text) else {
+                covers.extend(self.read_price_in_words(column, text));
+                continue;
             };
-            let sum = sums.entry(name).or_insert(Some(0));
-            // A sum that lacks a part would be wrong.
-            *sum = sum
-                .zip(amount)
-                .map(|(sum, cents)| sum.saturating_add(gross_total(cents, unit)));
+            if let Some(slug) = self.amount_doubt(column, unit) {
+                self.reject(column, slug, &text);
+                continue;
+            }
+
+            let property = if unit.payments == 0 {
+                Property::Once
+            } else {
+                Property::Yearly
+            };
+            let sum = sums.entry(property).or_default();
+            *sum = sum.saturating_add(gross_total(cents, unit));
+            has_estimate |= is_estimate;
             headings.push(column.heading.as_str());
         }
 
-        if sums.values().any(Option::is_some) {
-            // The empty value removes a published mark as an estimate.
-            self.values.entry("costs.estimate".to_owned()).or_default();
-            if headings.len() > sums.len() {
-                let covers = shorten(&headings.join(", "), SUMMARY_MAX);
-                self.set("costs.covers.de", Some(covers));
+        if covers.is_empty() && headings.len() > sums.len() {
+            covers.push(headings.join(", "));
+        }
+        self.set(
+            Property::Covers,
+            Some(shorten(&covers.join("; "), SUMMARY_MAX)),
+        );
+        for (property, cents) in sums {
+            // A sum that lacks a part would be wrong.
+            if !self.unreadable.contains(&property) {
+                self.set(property, Some(amount_text(cents, has_estimate)));
             }
         }
-        for (name, cents) in sums {
-            let euros = cents.map(|cents| format!("{}.{:02}", cents / 100, cents % 100));
-            self.set(name, euros);
-        }
     }
 
-    /// Returns the first text in an unread column that may change what the row's amounts mean.
-    fn remark_on_units(&self) -> Option<&'a str> {
-        let row = self.row;
-        self.columns
-            .iter()
-            .filter(|column| column.field.is_none())
-            .filter_map(|column| row.cells.get(&column.index))
-            .map(|cell| cell.text.as_str())
-            .find(|text| values::mentions(text, UNITS))
+    /// Returns a price that is no amount, such as `in der Umlage enthalten`, if it has words.
+    fn read_price_in_words(&mut self, column: &Column, text: String) -> Option<String> {
+        // An amount in another unit would contradict the published one.
+        if !text.contains(char::is_alphabetic) || values::mentions(&text, UNITS) {
+            self.reject(column, "table_amount", &text);
+            return None;
+        }
+        self.reject(column, "table_price_in_words", &text);
+        self.redact(column, text)
     }
 
-    /// Returns the cents in `text`, and notes if they are an estimate. Warns if they are doubtful.
-    fn read_amount(&mut self, column: &Column, text: &str, remark: Option<&str>) -> Option<u64> {
-        let Some((cents, is_estimate)) = values::amount(text) else {
-            self.warn(column, "table_amount", text);
-            return None;
-        };
-        if let Some((slug, actual)) = self.amount_doubt(column, text, remark) {
-            self.warn(column, slug, actual);
-            return None;
+    /// Returns why the amount in `column` may not be this product's price.
+    fn amount_doubt(&self, column: &Column, unit: Unit) -> Option<&'static str> {
+        let cell = self.untyped_cell(column)?;
+        if cell.spans_rows || cell.spans_columns > 0 {
+            return Some("table_shared_amount");
         }
-        if is_estimate {
-            self.set("costs.estimate", Some("true"));
-        }
-        Some(cents)
-    }
-
-    /// Returns why the amount `text` may not be this product's price, with the text to quote.
-    fn amount_doubt<'t>(
-        &self,
-        column: &Column,
-        text: &'t str,
-        remark: Option<&'t str>,
-    ) -> Option<(&'static str, &'t str)> {
-        if self.typed.contains_key(&column.index) {
-            return None;
-        }
-        let cell = self.row.cells.get(&column.index);
-        if cell.is_some_and(|cell| cell.spans_rows || cell.spans_columns > 0) {
-            return Some(("table_shared_amount", text));
-        }
-        if self
-            .continuation
-            .is_some_and(|next| next.cells.contains_key(&column.index))
+        // A heading that states its period is trusted, however often the bill comes.
+        if column.is_chosen
+            && unit.payments > 0
+            && self
+                .payments()
+                .is_some_and(|payments| payments != unit.payments)
         {
-            return Some(("table_continued", text));
+            return Some("table_other_period");
         }
-        remark.map(|remark| ("table_remark", remark))
+        let is_continued = self.continuation?.cells.contains_key(&column.index);
+        is_continued.then_some("table_continued")
     }
 
+    /// Returns the number of payments in a year, if the row has a cell for that.
+    fn payments(&self) -> Option<u64> {
+        let mut columns = self.columns.iter();
+        let column = columns.find(|column| values::mentions(&column.heading, PERIOD_HEADINGS))?;
+        let mut periods = PERIOD_WORDS.into_iter();
+        let (payments, _) = periods.find(|(_, stems)| values::mentions(self.raw(column), stems))?;
+        Some(payments)
+    }
+
+    /// Reads the summary. The full text becomes the description if it is too long for that.
     fn read_texts(&mut self) {
         let short = self.prose(Field::Summary);
         let mut paragraphs = [short.clone(), self.prose(Field::Description)].concat();
-        let (short, all) = (short.join(" "), paragraphs.join(" "));
-        let is_short = fits(&all, SUMMARY_MAX);
-        let summary = shorten(
-            if is_short || short.is_empty() {
-                &all
-            } else {
-                &short
-            },
-            SUMMARY_MAX,
-        );
-        self.set("summary.de", Some(summary));
-        paragraphs.retain(|_| !is_short);
+        let short = short.join(" ");
+        let all = paragraphs.join(" ");
+        let purpose = if short.is_empty() { all.clone() } else { short };
+
+        if fits(&all, SUMMARY_MAX) {
+            paragraphs.clear();
+            self.set(Property::Summary, Some(all));
+        } else {
+            self.set(Property::Summary, Some(shorten(&purpose, SUMMARY_MAX)));
+        }
         paragraphs.extend(self.prose(Field::Note));
         self.set(
-            "description.de",
+            Property::Description,
             Some(shorten(&paragraphs.join("\n\n"), TEXT_MAX)),
         );
+        self.reading.purposes.push(purpose);
     }
 
+    /// Reads tasks and keywords. Words that stand in place of a task become keywords too.
     fn read_tasks(&mut self) {
         let mut tasks = Vec::new();
         let mut keywords = Vec::new();
         for column in self.columns {
-            if column.field != Some(Field::Tasks) {
+            let is_for_tasks = column.field == Some(Field::Tasks);
+            if !is_for_tasks && column.field != Some(Field::Keywords) {
                 continue;
             }
-            let text = self
-                .text_in(column)
-                .and_then(|text| self.redact(column, text))
-                .unwrap_or_default();
+            let Some(text) = self.text_in(column) else {
+                continue;
+            };
             for item in task_items(&text) {
-                match task::by_label(item) {
-                    Some(task) => push_new(&mut tasks, task.id().to_owned()),
-                    None => push_new(&mut keywords, shorten(item, KEYWORD_MAX)),
+                if let Some(task) = task::by_label(item) {
+                    push_new(&mut tasks, task.id().to_owned());
+                } else if let Some(word) = self.redact(column, item.to_owned()) {
+                    push_new(&mut keywords, shorten(&word, KEYWORD_MAX));
                 }
+            }
+            if is_for_tasks {
+                self.unreadable.insert(Property::Tasks);
+                self.reading.purposes.push(text);
             }
         }
 
-        for (row, task) in tasks.into_iter().take(TASKS_MAX).enumerate() {
-            self.set(&format!("tasks[{row}]"), Some(task));
-        }
+        tasks.truncate(TASKS_MAX);
         keywords.truncate(KEYWORDS_MAX);
-        self.set("keywords", Some(keywords.join("\n")));
+        self.set(Property::Tasks, Some(tasks.join("\n")));
+        self.set(Property::Keywords, Some(keywords.join("\n")));
     }
 
     /// Returns the paragraphs of a cell without markup.
@@ -248,11 +350,8 @@ impl<'a> RowReader<'a> {
             return Vec::new();
         };
         let raw = shorten(self.raw(column), TEXT_MAX).replace('\r', "");
-        let paragraphs = Vec::from_iter(
-            raw.split("\n\n")
-                .map(values::plain)
-                .filter(|it| !it.is_empty()),
-        );
+        let mut paragraphs: Vec<_> = raw.split("\n\n").map(values::plain).collect();
+        paragraphs.retain(|paragraph| !paragraph.is_empty());
         let text = self
             .redact(column, paragraphs.join("\n"))
             .unwrap_or_default();
@@ -264,7 +363,7 @@ impl<'a> RowReader<'a> {
         if self.typed.contains_key(&column.index) {
             return Some(text);
         }
-        if values::mentions(&text, super::columns::SECRET) {
+        if values::mentions(&text, SECRET) {
             self.warn(column, "table_secret_text", &text);
         }
 
@@ -274,16 +373,17 @@ impl<'a> RowReader<'a> {
             };
             self.warn(column, "table_suspect", &suspect);
             if !text.contains(&suspect) {
-                return None;
+                break;
             }
             text = text.replace(&suspect, "[…]");
         }
+        self.mark_unreadable(column);
         None
     }
 
     /// Returns an internal address in `text`, or else personal data, or else the product's version.
     fn first_suspect(&self, text: &str) -> Option<String> {
-        let product = self.values.get("product.name").map_or("", String::as_str);
+        let product = &self.reading.product.name;
         text.split_whitespace()
             .find(|word| self.is_internal_address(word))
             .map(str::to_owned)
@@ -304,9 +404,10 @@ impl<'a> RowReader<'a> {
         let (column, text) = self.text(field)?;
         let text = shorten(&text, LINE_MAX);
         if !self.typed.contains_key(&column.index)
+            && !values::is_firm(&text)
             && (values::is_person(&text) || privacy::personal_data(&text).is_some())
         {
-            self.warn(column, "table_suspect", &text);
+            self.reject(column, "table_suspect", &text);
             return None;
         }
         Some(text)
@@ -316,10 +417,10 @@ impl<'a> RowReader<'a> {
         let (column, text) = self.text(field)?;
         let own_domain = uses::own_domain(
             self.planner,
-            self.values.get("product.vendor").map_or("", String::as_str),
+            self.reading.product.vendor.as_deref().unwrap_or_default(),
         );
         let url = values::url(&text, own_domain)
-            .map_err(|slug| self.warn(column, slug, &text))
+            .map_err(|slug| self.reject(column, slug, &text))
             .ok()?;
         let public = privacy::public_url(&url);
         if public != url {
@@ -328,74 +429,85 @@ impl<'a> RowReader<'a> {
         Some(public)
     }
 
-    fn term(&mut self, name: &str, field: Field, vocabulary: &Vocabulary) {
-        let column = self.columns.iter().find(|it| it.field == Some(field));
-        let Some(column) = column else { return };
-        let text = self.text_in(column);
-        match text
-            .as_deref()
-            .and_then(|text| values::term(text, vocabulary))
-        {
-            Some(term) => self.set(name, Some(term)),
-            None if field == Field::Stage => {
-                self.warn(column, "table_stage", &quote(self.raw(column)))
-            }
-            None => {
-                if let Some(text) = text {
-                    let allowed = Vec::from_iter(vocabulary.values()).join(", ");
-                    self.report(
-                        column,
-                        "table_choice",
-                        &[
-                            ("actual", &quote(&text)),
-                            ("allowed", &allowed),
-                            ("vocabulary", vocabulary.name),
-                        ],
-                    );
-                }
-            }
+    fn read_term(
+        &mut self,
+        column: &Column,
+        text: &str,
+        property: Property,
+        vocabulary: &Vocabulary,
+    ) {
+        if let Some(term) = values::term(text, vocabulary) {
+            return self.set(property, Some(term));
         }
+        let allowed: Vec<_> = vocabulary.values().collect();
+        self.report(
+            column,
+            "table_choice",
+            &[
+                ("actual", &quote(text)),
+                ("allowed", &allowed.join(", ")),
+                ("vocabulary", vocabulary.name),
+            ],
+        );
+        self.mark_unreadable(column);
     }
 
-    fn set(&mut self, name: &str, value: Option<impl Into<String>>) {
-        self.values.extend(
-            value
-                .map(Into::into)
-                .filter(|it| !it.is_empty())
-                .map(|it| (name.to_owned(), it)),
-        );
+    fn set(&mut self, property: Property, value: Option<impl Into<String>>) {
+        if let Some(value) = value.map(Into::into).filter(|value| !value.is_empty()) {
+            self.reading.values.insert(property, value);
+        }
     }
 
     /// Returns what the cell shows, or what the user has typed for it.
     pub(super) fn raw(&self, column: &Column) -> &'a str {
-        let shown = || {
-            self.row
-                .cells
-                .get(&column.index)
-                .map_or("", |it| it.text.as_str())
-        };
-        self.typed.get(&column.index).copied().unwrap_or_else(shown)
+        let typed = self.typed.get(&column.index).copied();
+        let shown = self.untyped_cell(column).map(|cell| cell.text.as_str());
+        typed.or(shown).unwrap_or_default()
+    }
+
+    pub(super) fn is_struck(&self, column: &Column) -> bool {
+        self.untyped_cell(column)
+            .is_some_and(|cell| cell.font.is_struck)
+    }
+
+    /// Returns the cell in `column`, unless it is empty or the user has corrected it.
+    fn untyped_cell(&self, column: &Column) -> Option<&'a grid::Cell> {
+        if self.typed.contains_key(&column.index) {
+            return None;
+        }
+        self.row.cells.get(&column.index)
+    }
+
+    pub(super) fn column(&self, field: Field) -> Option<&'a Column> {
+        self.columns
+            .iter()
+            .find(|column| column.field == Some(field))
     }
 
     fn text(&mut self, field: Field) -> Option<(&'a Column, String)> {
-        let column = self.columns.iter().find(|it| it.field == Some(field))?;
+        let column = self.column(field)?;
         Some((column, self.text_in(column)?))
     }
 
     /// Returns the text in `column` as one line. Returns `None` for placeholders and unusable cells.
     fn text_in(&mut self, column: &Column) -> Option<String> {
         let text = clean_line(&shorten(self.raw(column), TEXT_MAX)).text;
-        match self
-            .row
-            .cells
-            .get(&column.index)
-            .filter(|_| !self.typed.contains_key(&column.index))
-        {
-            Some(cell) if cell.is_error => self.warn(column, "table_formula", ""),
-            Some(cell) if cell.font.is_struck => self.warn(column, "table_struck_cell", &text),
+        match self.untyped_cell(column) {
+            Some(cell) if cell.is_error => self.reject(column, "table_formula", ""),
+            Some(cell) if cell.font.is_struck => self.reject(column, "table_struck_cell", &text),
             _ => return Some(text).filter(|text| !values::is_placeholder(text)),
         }
         None
+    }
+
+    /// Warns that the cell in `column` yields no value.
+    fn reject(&mut self, column: &Column, slug: &str, actual: &str) {
+        self.warn(column, slug, actual);
+        self.mark_unreadable(column);
+    }
+
+    fn mark_unreadable(&mut self, column: &Column) {
+        self.unreadable.extend(column.field.and_then(Field::states));
     }
 
     fn warn(&mut self, column: &Column, slug: &str, actual: &str) {
@@ -404,7 +516,7 @@ impl<'a> RowReader<'a> {
 
     fn report(&mut self, column: &Column, slug: &str, args: &[(&str, &str)]) {
         let cell = format!("{}{}", column_name(column.index), self.number);
-        self.problems.push(
+        self.reading.problems.push(
             Problem::with_args(ProblemLevel::Warning, &cell, slug, args).with_key(&column.heading),
         );
     }
@@ -423,13 +535,12 @@ fn gross_total(cents: u64, unit: Unit) -> u64 {
 
 /// Splits a cell that lists tasks or keywords.
 fn task_items(text: &str) -> impl Iterator<Item = &str> {
-    // The label of a task may itself contain a comma.
-    let separators: &'static [char] = if task::by_label(text).is_some() {
-        &[]
-    } else {
-        &[',', ';', '|']
-    };
-    text.split(separators)
+    text.split([';', '|'])
+        .flat_map(|part| {
+            // The label of a task may itself contain a comma.
+            let is_label = task::by_label(part).is_some();
+            part.split(move |c| c == ',' && !is_label)
+        })
         .map(str::trim)
         .filter(|item| !item.is_empty())
         .take(TASK_ITEMS_MAX)

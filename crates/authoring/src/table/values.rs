@@ -10,6 +10,13 @@ use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 use crate::privacy;
 
+/// Maximum length of a name, or of a cell that is searched for stems, in characters.
+pub(super) const CELL_CHARS_MAX: usize = 300;
+/// HTML elements that only format a text, without and with a gap around them.
+const INLINE_ELEMENTS: &str = "a b code em font i small span strong sub sup u";
+const BLOCK_ELEMENTS: &str = "br div h1 h2 h3 h4 hr img li ol p ul";
+/// Stems that name the trade of a firm, as in `EDV Dr. Haller`.
+const TRADES: &str = "edv- it- software system ingenieur datentechnik datenverarbeitung informatik computer consulting beratung verlag partner-";
 /// Texts that stand for an empty cell.
 const PLACEHOLDERS: &str = "k-a ka n-a na n-v keine-angabe keine kein keiner unbekannt unknown none \
     entfaellt tbd offen diverse n-n dto dito null";
@@ -27,7 +34,7 @@ const WORDINGS: &[(&str, &str, &str)] = &[
         probebetrieb in-umsetzung im-aufbau trial testing"),
     ("stage", "interest", "abstimmung in-abstimmung geplant planung in-planung in-pruefung planned"),
     ("stage", "ended", "abgeloest abgeschaltet ausser-betrieb eingestellt stillgelegt archiviert \
-        inaktiv ersetzt retired inactive replaced decommissioned nein no false"),
+        inaktiv nicht-im-einsatz not-in-use ersetzt retired inactive replaced decommissioned nein no false"),
     ("operating-model", "self-hosted", "onpremise lokal intern selbst eigenes-rz eigener-server"),
     ("operating-model", "saas", "hersteller"),
 ];
@@ -36,6 +43,16 @@ const WORDINGS: &[(&str, &str, &str)] = &[
 pub(super) fn is_one_of(text: &str, list: &str) -> bool {
     let slug = slugify(text);
     list.split(' ').any(|listed| listed == slug)
+}
+
+/// Returns what identifies a status word: its slug, or the word itself if it is a symbol such as `✓`.
+pub(super) fn word_id(word: &str) -> String {
+    let slug = slugify(word);
+    if slug.is_empty() {
+        word.replace('=', "≡")
+    } else {
+        slug
+    }
 }
 
 pub(super) fn is_placeholder(text: &str) -> bool {
@@ -81,16 +98,12 @@ pub(super) fn mentions(text: &str, stems: &str) -> bool {
 
 /// Parses `4.800 €` or `ca. 5000`. Returns the cents, and whether they are an estimate.
 pub(super) fn amount(text: &str) -> Option<(u64, bool)> {
-    let estimated = ["ca.", "ca ", "rd.", "etwa ", "~"]
-        .iter()
-        .find_map(|it| text.strip_prefix(it));
-    let is_free = is_one_of(text, "kostenlos kostenfrei gratis free");
+    if is_one_of(text, "kostenlos kostenfrei gratis free") {
+        return Some((0, false));
+    }
+    let estimated = lenient::estimated(text);
     Some((
-        if is_free {
-            0
-        } else {
-            lenient::cents(estimated.unwrap_or(text))?
-        },
+        lenient::cents(estimated.unwrap_or(text))?,
         estimated.is_some(),
     ))
 }
@@ -105,7 +118,6 @@ pub(super) fn plain(markdown: &str) -> String {
             Event::Start(Tag::Image { .. }) => is_in_image = true,
             Event::End(TagEnd::Image) => is_in_image = false,
             _ if is_in_image => {}
-            Event::InlineHtml(tag) if tag.starts_with("<br") => text.push(' '),
             Event::Text(part) | Event::Code(part) | Event::Html(part) | Event::InlineHtml(part) => {
                 text.push_str(&part);
             }
@@ -118,7 +130,32 @@ pub(super) fn plain(markdown: &str) -> String {
             _ => {}
         }
     }
-    clean_line(&text).text
+    clean_line(&without_tags(&text)).text
+}
+
+/// Removes HTML tags that only format. Others, such as `<Name>`, stay as `‹Name›`, because an entry
+/// must not contain HTML.
+fn without_tags(text: &str) -> String {
+    let mut parts = text.split('<');
+    let mut plain = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        if !part.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '/' | '!' | '?')) {
+            plain += &format!("<{part}");
+            continue;
+        }
+        let element = part
+            .trim_start_matches('/')
+            .split([' ', '>'])
+            .next()
+            .unwrap_or_default();
+        plain += &match part.split_once('>') {
+            Some((_, rest)) if is_one_of(element, INLINE_ELEMENTS) => rest.to_owned(),
+            Some((_, rest)) if is_one_of(element, BLOCK_ELEMENTS) => format!(" {rest}"),
+            Some((tag, rest)) => format!("‹{tag}›{rest}"),
+            None => format!("< {part}"),
+        };
+    }
+    plain
 }
 
 /// Escapes asterisks such as those in `Bürger*innen und Nutzer*innen`, which would mark emphasis.
@@ -190,6 +227,9 @@ fn irregular_date(text: &str) -> Option<Date> {
         [month, year @ 2000..2100] | [year @ 2000..2100, month] => {
             Some(checked_date(year, month, 1)?.last_of_month())
         }
+        [month, year @ 20..100] if text.contains('/') => {
+            Some(checked_date(2000 + year, month, 1)?.last_of_month())
+        }
         [day, month, year @ 0..100] if text.contains('.') => checked_date(2000 + year, month, day),
         // A number above 12 cannot be the month.
         [day @ 13..32, month, year] | [month, day @ 13..32, year] => checked_date(year, month, day),
@@ -215,4 +255,12 @@ pub(super) fn is_person(text: &str) -> bool {
         .split_once(", ")
         .is_some_and(|(last, first)| is_word(last) && is_word(first));
     !person::is_organisation(text) && (is_inverted || person::name_in_text(text).is_some())
+}
+
+/// Whether `text` is nothing but the name of a firm, which may be named after its founder.
+pub(super) fn is_firm(text: &str) -> bool {
+    let has_addition = text.contains([',', ';', ':', '(', '/', '@', '–']) || text.contains(" - ");
+    let has_contact = mentions(text, "herr- herrn- hr- frau- fr- ansprech")
+        || !person::find_phone_numbers(text).is_empty();
+    (person::is_organisation(text) || mentions(text, TRADES)) && !has_addition && !has_contact
 }

@@ -129,7 +129,9 @@ proptest! {
         });
         node.write(&slug, &format!("kind = \"adoption\"\n{}", String::from_iter(lines)));
         let [headings, row] = [facts.iter().map(|it| it.1).collect::<Vec<_>>(), facts.iter().map(|it| it.2.as_str()).collect()].map(|it| it.join(";"));
-        for request in [node.stage(&slug).0, node.table_request(format!("{headings}\n{row}"), &[])] {
+        // Only a table preselects a task.
+        let choices: &[&str] = if value("tasks[0]").is_some() { &[] } else { &["task:2=-"] };
+        for request in [node.stage(&slug).0, node.table_request(format!("{headings}\n{row}"), choices)] {
             let shown = office.runtime.block_on(node.authoring.publish(PublishRequest { dry_run: true, ..request.clone() })).unwrap().data;
             office.runtime.block_on(node.authoring.publish(PublishRequest { shown: Some(shown.shown.clone()), ..request })).unwrap();
             prop_assert_eq!(&take(), &entry);

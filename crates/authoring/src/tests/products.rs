@@ -140,7 +140,7 @@ async fn sensitive_product_details_are_not_published() {
 async fn similarly_named_products_are_not_merged() {
     let [uelzen] = network(["uelzen"]);
     for (address, first, second) in [
-        ("https://microsoft.com", "Windows 10", "Windows 11"),
+        ("https://microsoft.com", "Windows", "Windows Server"),
         ("https://jitsi.org", "Jitsi Meet", "Jitsi"),
     ] {
         let first = adopt(&uelzen, address, titled(first)).await.unwrap();

@@ -148,12 +148,12 @@ impl Office {
         })
     }
 
-    fn by<T>(&self, user: &str, work: impl FnOnce(&dyn Desk) -> T) -> T {
+    pub(super) fn by<T>(&self, user: &str, work: impl FnOnce(&dyn Desk) -> T) -> T {
         self.request(user, &[], work)
     }
 
     /// Saves a new proposal as an approver, and returns its id and its preview.
-    fn propose(
+    pub(super) fn propose(
         &self,
         action: &Action,
         values: &[(&str, &str)],

@@ -11,6 +11,9 @@ const TABLE: &str = "Produkt;Hersteller;Webseite;Zweck;Kosten p.a.\n\
     Rufbus;Heide GmbH;heide.example/rufbus;Fahrten auf Abruf buchen und planen;4.800,00 €\n\
     Kitaplatz;Nord AG;;Plätze in Kindertagesstätten vergeben;900\n";
 
+/// The answer that keeps the uses of earlier tables.
+pub(super) const KEEP: &str = "missing:all=keep";
+
 impl TestNode {
     pub(super) fn table_request(
         &self,
@@ -37,7 +40,7 @@ impl TestNode {
         }
     }
 
-    async fn import(&self, bytes: impl AsRef<[u8]>, choices: &[&str]) -> PublishData {
+    pub(super) async fn import(&self, bytes: impl AsRef<[u8]>, choices: &[&str]) -> PublishData {
         self.authoring
             .publish(self.table_request(bytes, choices))
             .await
@@ -46,7 +49,7 @@ impl TestNode {
     }
 
     /// Returns the value at a dotted `path` in our use of a product, or an empty string.
-    fn value(&self, product: &str, path: &str) -> String {
+    pub(super) fn value(&self, product: &str, path: &str) -> String {
         let fields = toml::Value::from(self.fields(&format!("nutzung-{product}")));
         let value = path
             .split('.')
@@ -57,7 +60,7 @@ impl TestNode {
     }
 
     /// Returns the products that we use, and all that is public about them.
-    fn uses(&self) -> (Vec<String>, String) {
+    pub(super) fn uses(&self) -> (Vec<String>, String) {
         let entries = self
             .authoring
             .sources
@@ -76,7 +79,7 @@ impl TestNode {
     }
 }
 
-async fn county() -> TestNode {
+pub(super) async fn county() -> TestNode {
     let [node] = network(["uelzen"]);
     node.authoring.publish(node.request()).await.unwrap();
     node
@@ -114,7 +117,7 @@ fn ods(rows: &str) -> Vec<u8> {
 
 /// Returns the warnings on the table, its columns and its rows, each with its place. Most of the tables
 /// here have no status, so that warning is omitted.
-fn warnings(data: &PublishData) -> Vec<String> {
+pub(super) fn warnings(data: &PublishData) -> Vec<String> {
     let TableData {
         problems,
         columns,
@@ -124,7 +127,10 @@ fn warnings(data: &PublishData) -> Vec<String> {
     let all = problems
         .iter()
         .chain(columns.iter().flat_map(|it| &it.question))
-        .chain(rows.iter().flat_map(|it| &it.problems));
+        .chain(
+            rows.iter()
+                .flat_map(|row| row.reason.iter().chain(&row.problems)),
+        );
     let all = all
         .filter(|it| it.level != kreisnetz_api::ProblemLevel::Note && it.slug != "table_no_stage");
     all.map(|it| format!("{} {}", it.file, it.slug.trim_start_matches("table_")))
@@ -204,7 +210,7 @@ async fn unit_above_the_headings_needs_a_decision() {
     );
     assert!(!data.changes.is_empty() && !node.uses().1.contains("costs"));
     let table = "Alle Beträge in T€ (netto)\n\nProdukt;Kosten pro Jahr\nRufbus;45\n";
-    assert_eq!(warnings(&node.import(table, &[]).await), ["B unit"]);
+    assert_eq!(warnings(&node.import(table, &[KEEP]).await), ["B unit"]);
     node.import(table, &["B=jährlich, Tsd., netto"]).await;
     assert_eq!(node.value("rufbus", "costs.yearly"), "53550.00");
 }
@@ -240,7 +246,7 @@ async fn reads_what_a_link_shows() {
 async fn hidden_and_struck_rows_need_a_decision() {
     let node = county().await;
     let data = node.import(case("hidden-and-struck-rows.xlsx"), &[]).await;
-    assert_eq!(warnings(&data), ["3 hidden_row", "4 struck_row"]);
+    assert_eq!(warnings(&data), ["3 hidden_row", "4 undecided"]);
     assert_eq!(data.changes.len(), 1);
     assert_eq!(
         node.import(case("hidden-and-struck-rows.xlsx"), &["3=ja"])
@@ -255,7 +261,7 @@ async fn hidden_and_struck_rows_need_a_decision() {
 async fn bad_cell_does_not_cost_its_row() {
     let node = county().await;
     let table = "Name;Vendor;Status;Kosten pro Jahr;Vertragsende;Zweck\n\
-        Eins;A GmbH;produktiv;auf Anfrage;bald;\n\n\
+        Eins;A GmbH;produktiv;auf Anfrage;bald;\nZwei;;aktiv;;;\n\
         ;B GmbH;;;;\n\
         Drei;k. A.;vielleicht;;;Kasse, Fragen an Frau Meier\n\
         EINS;A GmbH;aktiv;;;\n\
@@ -263,20 +269,19 @@ async fn bad_cell_does_not_cost_its_row() {
         Sieben;G;GmbH;;;;\n\
         Acht;H GmbH;seit 2020 stillgelegt;;;\n\
         Neun;I GmbH;aktiv;=SUMME(E4:E12);;\n";
-    let data = node.import(table, &[]).await;
-    assert_eq!(node.uses().0, ["Drei", "Eins", "Neun"]);
+    let data = node.import(table, &["status:vielleicht=geplant"]).await;
+    assert_eq!(node.uses().0, ["Drei", "Eins", "Neun", "Zwei"]);
     assert_eq!(
         warnings(&data),
         [
             "E2 date",
-            "D2 amount",
+            "D2 price_in_words",
             "4 text",
-            "C5 stage",
             "F5 suspect",
-            "6 duplicate",
+            "6 merged",
             "7 ended",
             "8 shifted",
-            "9 not_in_use",
+            "9 undecided",
             "D10 formula"
         ]
     );
@@ -286,7 +291,7 @@ async fn bad_cell_does_not_cost_its_row() {
             && !node.uses().1.contains("Meier")
     );
     assert_eq!(
-        node.import("Produkt\nGimp\n", &[]).await.changes.len(),
+        node.import("Produkt\nGimp\n", &[KEEP]).await.changes.len(),
         1,
         "a name is enough"
     );
@@ -321,7 +326,7 @@ async fn omits_private_data() {
         let data = node
             .import(
                 format!("Name;Firma;{heading}\nEins;A AG;{withheld}\nZwei;B AG;{cleared}\n"),
-                &[],
+                &[KEEP],
             )
             .await;
         assert_eq!(warnings(&data), ["2 private"], "{heading}");
@@ -359,7 +364,7 @@ async fn only_plain_headings_are_read() {
     let data = node
         .import(
             table,
-            &["was=Name", "B=vendor", "Zweck=-", "Kosten=einmalig"],
+            &["was=Name", "B=vendor", "Zweck=-", "Kosten=einmalig", KEEP],
         )
         .await;
     assert_eq!(columns(&data), "name vendor - once");
@@ -494,7 +499,7 @@ async fn reads_merged_cells_formats_and_one_sheet() {
         ["2028-06-30", "4.80", "Nord AG"]
     );
     assert_eq!(
-        node.import(&bytes, &["sheet=Amt 20"]).await.changes[0].reference,
+        node.import(&bytes, &["sheet=Amt 20", KEEP]).await.changes[0].reference,
         "uelzen/nutzung-fuenf"
     );
 }
@@ -689,12 +694,14 @@ async fn amounts_and_dates_are_read_only_if_unambiguous() {
             &[],
         )
         .await;
-    assert_eq!(
-        warnings(&data).len(),
-        2 * cells.len(),
-        "{:?}",
-        warnings(&data)
-    );
+    let common = &data.table.as_ref().unwrap().common;
+    let said_once: Vec<_> = common
+        .iter()
+        .map(|problem| (problem.example.slug.as_str(), problem.rows.len()))
+        .collect();
+    assert_eq!(said_once, [("table_amount", 5), ("table_date", 6)]);
+    assert_eq!(warnings(&data), ["B2 price_in_words"]);
+    assert!(!node.uses().1.contains("yearly") && !node.uses().1.contains("contract"));
     for day in [
         "31.12.27",
         "12/2027",
@@ -724,9 +731,7 @@ async fn amounts_and_dates_are_read_only_if_unambiguous() {
 async fn task_is_suggested_from_the_words_of_its_column() {
     let node = county().await;
     let table = "Name;Hersteller;Aufgabe\nQuxol;Nord AG;Ratsinformationssystem\n";
-    let problems = node.import(table, &[]).await.table.unwrap().problems;
-    assert!(problems.iter().any(|it| it.slug == "table_no_task"));
-    node.import(table, &["suggest=tasks"]).await;
+    node.import(table, &[]).await;
     assert_eq!(node.value("quxol", "tasks"), r#"["sitzungsdienst"]"#);
 }
 

@@ -36,7 +36,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
     };
     let response = open(session).await?.call(&request).await?;
     if let Some(file) = args.file.clone() {
-        let table = sheet::adoptions::sheet(&response.data, session.output.language);
+        let table = sheet::adoptions::sheet(&response.data.items, session.output.language);
         return output_file::write_table(session, file, response.source, &table);
     }
 

@@ -16,7 +16,6 @@ use kreisnetz_entries::template::Template;
 use kreisnetz_home::{SECRET_MODE, write_new};
 use kreisnetz_present::sheet::inventory;
 use kreisnetz_present::wording::task::answer_title;
-use kreisnetz_system::entropy::token;
 
 use super::publish::input::{self, Input};
 use super::publish::{finish, sign};
@@ -180,7 +179,7 @@ async fn write(
     is_complete: bool,
 ) -> Result<u8, Failure> {
     let text = draft_text::with_header(draft);
-    let name = format!("kreisnetz-{}.toml", &token()?[..6]);
+    let name = input::edited_file_name(draft.slug.as_deref())?;
     let create = |path: PathBuf| {
         session
             .as_user(&path, || write_new(&path, SECRET_MODE, text.as_bytes()))
@@ -191,7 +190,7 @@ async fn write(
     let template = if is_complete { None } else { Some(&text) };
     let result = attempt(session, &path, folder, template).await;
 
-    let is_edited = input::read_draft(session, &path).is_ok_and(|saved| saved.text != text);
+    let is_edited = !input::read_draft(session, &path).is_ok_and(|saved| saved.text == text);
     if is_edited && (result.is_err() || session.global.dry_run) {
         session.explain(
             "edit-kept",

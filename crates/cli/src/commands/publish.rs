@@ -7,11 +7,14 @@ use std::path::PathBuf;
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
+use kreisnetz_api::{
+    ApiResponse, ProblemLevel, PublishData, PublishRequest, RowOutcome, TableData, terminal,
+};
 use kreisnetz_authoring::document::Document;
 
 use self::document::Answers;
 use self::input::Input;
+use self::questions::Questions;
 use crate::args::parse_number;
 use crate::client::Client;
 use crate::connect::Node;
@@ -24,6 +27,7 @@ use crate::session::Session;
 
 mod document;
 pub(super) mod input;
+mod questions;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
@@ -69,11 +73,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         input.save_bases(session, &node).await;
     }
 
-    let is_unread = response
-        .data
-        .table
-        .as_ref()
-        .is_some_and(|table| table.rows.iter().all(|row| row.slug.is_none()));
+    let is_unread = response.data.table.as_ref().is_some_and(is_unread);
     let note = closing_note(&args, &response.data, session.screen);
     let handover = finish(session, node, response, &note).await?;
 
@@ -87,6 +87,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     } else {
         Ok(0)
     }
+}
+
+/// Whether nothing of `table` was taken, and not because its rows are meant to stay out.
+fn is_unread(table: &TableData) -> bool {
+    let is_undecided = table
+        .questions
+        .iter()
+        .any(|question| question.answer.is_none());
+    table.count(&[RowOutcome::Unread]) == table.rows.len()
+        || (is_undecided && table.rows.iter().all(|row| row.slug.is_none()))
 }
 
 /// Adds the paths on the command line to `input`. Returns the documents among them, which the user
@@ -150,6 +160,15 @@ pub(super) async fn sign(
     };
 
     let result = input.call(node, &request).await;
+    let is_unanswered = result
+        .as_ref()
+        .is_err_and(|failure| failure.code() == ErrorCode::MissingInput);
+    if is_unanswered
+        && !session.global.json
+        && let Some(table) = plan(node, input).await?.data.table
+    {
+        session.show(&preview::render_questions(&table, session.screen));
+    }
     if result
         .as_ref()
         .is_err_and(|failure| failure.context().contains_key("held_by"))
@@ -179,25 +198,36 @@ async fn review(
     input: &mut Input,
 ) -> Result<String, Failure> {
     let mut planned = plan(client, input).await?;
-    if input.request.table.is_none() || !session.is_interactive() {
-        return confirm(session, planned, "publish-go-on");
+    match &planned.data.table {
+        Some(_) if session.is_interactive() => {}
+        // The node refuses to sign, and names the question.
+        Some(table) if table.is_blocked() => return Ok(planned.data.shown),
+        _ => return confirm(session, planned, "publish-go-on"),
     }
 
-    session.show(&preview::with_warnings(&planned, session.screen));
+    let mut questions = Questions::default();
+    let mut is_shown = false;
     loop {
-        let answer = session.prompt("table-go-on")?;
-        if !answer.contains('=') {
-            return if is_yes(&answer) {
-                Ok(planned.data.shown)
-            } else {
-                Err(ErrorCode::Declined.into())
-            };
-        }
+        let choice = if let Some(choice) = questions.next_answer(session, &planned.data)? {
+            choice
+        } else {
+            if !is_shown {
+                session.show(&preview::with_warnings(&planned, session.screen));
+                is_shown = true;
+            }
+            match session.prompt("table-go-on")? {
+                answer if answer.contains('=') => answer,
+                answer if is_yes(&answer) => return Ok(planned.data.shown),
+                _ => return Err(ErrorCode::Declined.into()),
+            }
+        };
 
-        match replan(client, input, &answer).await {
+        // The preview spells choices as flags.
+        let choice = choice.trim_start_matches("--map ").trim_matches('\'');
+        match replan(client, input, choice).await {
             Ok(changed) => {
                 planned = changed;
-                session.show(&preview::with_warnings(&planned, session.screen));
+                is_shown = false;
             }
             Err(failure) => session.output.failure(&failure),
         }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, TableData, TableRow,
-    terminal,
+    ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, RowOutcome, TableData,
+    TableQuestion, TableRow, TableTopic, terminal,
 };
 use kreisnetz_present::wording::{self, difference, labels, solution};
 use unicode_width::UnicodeWidthStr;
@@ -56,7 +56,10 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
         // A change that comes from a row is shown with that row, and not again below.
         let mut rows = Vec::new();
         for row in &table.rows {
-            let change = row.slug.as_deref().and_then(|slug| changes.remove(slug));
+            let change = match &row.slug {
+                Some(slug) if row.outcome != RowOutcome::Merged => changes.remove(slug.as_str()),
+                _ => None,
+            };
             rows.push((row, change));
         }
         if has_values {
@@ -73,7 +76,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
         text += &problems(&data.problems, screen);
     }
     if let Some(table) = &data.table {
-        text += &render_table(table, data, has_values, screen);
+        text += &render_table(table, has_values, screen);
     }
     text + &lapsing(&data.lapsing, screen)
 }
@@ -207,7 +210,11 @@ fn render_rows(rows: &[(&TableRow, Option<&Change>)], screen: &Screen) -> String
     let rows: Vec<_> = rows
         .iter()
         .copied()
-        .filter(|(row, change)| change.is_some() || !row.problems.is_empty())
+        .filter(|(row, change)| {
+            let has_remark =
+                row.reason.is_some() || !row.problems.is_empty() || !row.overruled.is_empty();
+            has_remark || (change.is_some() && row.outcome != RowOutcome::Confirmed)
+        })
         .collect();
     if rows.is_empty() {
         return String::new();
@@ -241,20 +248,84 @@ fn row_details(row: &TableRow, change: Option<&Change>, screen: &Screen) -> Stri
     text += &problems(&row.problems, screen);
 
     let language = screen.language;
-    for known in &row.known {
-        let key = if known.is_product() {
-            "table-same"
-        } else {
-            "table-listed"
-        };
-        let args = args![
-            "known" => solution::known(language, known),
-            "row" => row.number.to_string(),
-            "ref" => shell_quote(&known.reference),
-        ];
-        text += &hanging(screen, "      ", 8, &language.text(key, &args), None);
+    let mut remarks = wording::table::overruled(language, row);
+    remarks.extend(row.reason.as_ref().map(|reason| reason.text(language)));
+    if row.outcome == RowOutcome::Withdrawn {
+        remarks.push(language.say("table-withdrawal"));
+    }
+    remarks.extend(offers(row, screen));
+    for remark in remarks {
+        text += &hanging(screen, "      ", 8, &remark, None);
     }
     text
+}
+
+/// Returns the other products and the task that a new row may have, each with its flag.
+fn offers(row: &TableRow, screen: &Screen) -> Vec<String> {
+    let language = screen.language;
+    let offer = |key: &str, what: String, choice: &str| {
+        language.text(key, &args!["what" => what, "choice" => shell_quote(choice)])
+    };
+    let product = |address: &str| format!("product:{}={address}", row.number);
+
+    let mut offers = Vec::new();
+    if let Some(address) = &row.as_written {
+        offers.push(offer(
+            "table-as-written",
+            terminal::line(row.name.as_untrusted()),
+            &product(address),
+        ));
+    }
+    for known in &row.known {
+        let what = solution::known(language, known);
+        offers.push(if known.is_product() {
+            offer("table-same", what, &product(&known.reference))
+        } else {
+            offer("table-listed", what, &known.reference)
+        });
+    }
+    if let Some(task) = &row.offered_task {
+        let choice = format!("{}={task}", TableTopic::Task.key(row.number));
+        offers.push(offer("table-task", labels::task(language, task), &choice));
+    }
+    offers
+}
+
+/// Renders the answered questions of an import, and then the open ones with the flags that answer them.
+pub(crate) fn render_questions(table: &TableData, screen: &Screen) -> String {
+    let language = screen.language;
+    let flag = |question: &TableQuestion, value: &str| {
+        format!(
+            "--map {}",
+            shell_quote(&terminal::line(&format!("{}={value}", question.key)))
+        )
+    };
+
+    let mut answered = String::new();
+    let mut open = String::new();
+    for question in &table.questions {
+        let (title, explanation) = wording::table::question(language, question);
+        let mut options = question.options.iter();
+        if let Some(chosen) = options.find(|option| Some(&option.value) == question.answer.as_ref())
+        {
+            let label = wording::table::option(language, question, chosen);
+            let line = format!("{title} → {label} ({})", flag(question, &chosen.value));
+            answered += &hanging(screen, "  ", 4, &line, None);
+            continue;
+        }
+
+        open += &hanging(screen, "  ? ", 4, &title, None);
+        open += &hanging(screen, "    ", 4, &explanation, None);
+        for option in &question.options {
+            let label = wording::table::option(language, question, option);
+            let line = format!("{label}: {}", flag(question, &option.value));
+            open += &hanging(screen, "      ", 8, &line, None);
+        }
+    }
+    if table.missing().next().is_some() {
+        open += &message_line(screen, "table-how-missing", &Args::default());
+    }
+    answered + &open
 }
 
 /// Returns the cells of one row. Only a new entry has its values in the columns.
@@ -278,12 +349,7 @@ fn row_cells(row: &TableRow, change: Option<&Change>, screen: &Screen) -> Vec<St
 }
 
 /// Renders how the columns are read, the open questions and the totals.
-fn render_table(
-    table: &TableData,
-    data: &PublishData,
-    has_details: bool,
-    screen: &Screen,
-) -> String {
+fn render_table(table: &TableData, has_details: bool, screen: &Screen) -> String {
     let mut text = String::new();
     if has_details {
         text.push('\n');
@@ -293,34 +359,53 @@ fn render_table(
             .iter()
             .filter_map(|column| column.question.as_ref());
         text += &problems(questions.chain(&table.problems), screen);
+        for common in &table.common {
+            let rows = screen
+                .language
+                .text("table-common", &args!["count" => common.rows.len()]);
+            text += &problem::line(&common.example, screen);
+            text += &hanging(screen, "    ", 4, &rows, None);
+        }
+        text += &render_questions(table, screen);
         text += &message_line(screen, "table-how", &Args::default());
     }
-    text + &render_totals(table, data, screen)
+    text + &render_totals(table, screen)
 }
 
-/// Renders how many rows are new, changed, unchanged and left out, and how many have warnings.
-fn render_totals(table: &TableData, data: &PublishData, screen: &Screen) -> String {
-    let count = |op| {
-        data.changes
-            .iter()
-            .filter(|change| change.op == op && change.kind == "adoption")
-            .count()
-    };
-    let new = count(Operation::Add);
-    let changed = count(Operation::Change);
-    let read = table.rows.iter().filter(|row| row.slug.is_some()).count();
-    let warned = table
-        .rows
+/// Renders how many rows have each outcome, and how many uses have no row.
+fn render_totals(table: &TableData, screen: &Screen) -> String {
+    let warned = table.rows.iter().filter(|row| {
+        let mut common = table.common.iter();
+        !row.problems.is_empty() || common.any(|common| common.rows.contains(&row.number))
+    });
+    let open = table
+        .questions
         .iter()
-        .filter(|row| row.slug.is_some() && !row.problems.is_empty())
-        .count();
-    let totals = args![
-        "new" => new,
-        "changed" => changed,
-        "unchanged" => read.saturating_sub(new + changed),
-        "left" => table.rows.len() - read,
-        "warned" => warned,
+        .filter(|question| question.answer.is_none());
+    let counts = [
+        ("new", table.count(&[RowOutcome::New])),
+        ("changed", table.count(&[RowOutcome::Changed])),
+        ("unchanged", table.count(&[RowOutcome::Unchanged])),
+        ("confirmed", table.count(&[RowOutcome::Confirmed])),
+        ("merged", table.count(&[RowOutcome::Merged])),
+        ("withdrawn", table.count(&[RowOutcome::Withdrawn])),
+        (
+            "left",
+            table.count(&[RowOutcome::LeftOut, RowOutcome::Unread]),
+        ),
+        ("warned", warned.count()),
+        ("missing", table.missing().count()),
+        ("open", open.count()),
     ];
+
+    let mut parts = Vec::new();
+    for (name, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
+        let label = screen
+            .language
+            .text(&format!("table-count-{name}"), &args!["value" => count]);
+        parts.push(format!("{count} {label}"));
+    }
+    let totals = args!["count" => table.rows.len(), "list" => parts.join(", ")];
     message_line(screen, "table-totals", &totals)
 }
 

@@ -28,13 +28,7 @@ fn lone_county(town: &Town) -> Node {
     let table = town.folder().join("software.csv");
     fs::write(&table, INVENTORY).unwrap();
     let published = node
-        .run(&[
-            "publish",
-            table.to_str().unwrap(),
-            "--starter",
-            "-y",
-            "--map=suggest=tasks",
-        ])
+        .run(&["publish", table.to_str().unwrap(), "--starter", "-y"])
         .ok();
     let said = published.stdout + &published.stderr;
     assert!(

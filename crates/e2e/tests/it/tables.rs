@@ -37,7 +37,7 @@ fn import_suggests_the_products_of_other_counties() {
     run(&[
         "--yes",
         "--map",
-        &format!("2={}", known["ref"].as_str().unwrap()),
+        &format!("product:2={}", known["ref"].as_str().unwrap()),
     ]);
     assert!(second.text_of("nutzung-rufbus").contains("Heide GmbH"));
 }
@@ -70,8 +70,12 @@ fn imports_and_publishes_real_world_spreadsheet() {
         data["table"]["rows"].as_array().unwrap(),
         data["changes"].as_array().unwrap(),
     );
+    let unticked = rows
+        .iter()
+        .filter(|row| row["reason"]["slug"] == "table_sensitive")
+        .count();
     assert!(
-        rows.len() == 141 && changes.len() >= 135,
+        rows.len() == 141 && changes.len() + unticked >= 135,
         "{} changes",
         changes.len()
     );

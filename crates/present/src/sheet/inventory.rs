@@ -36,6 +36,7 @@ fn columns() -> Vec<(&'static str, Vec<&'static str>)> {
         ("Status", terms(&STAGE)),
         ("Kosten pro Jahr in Euro brutto", Vec::new()),
         ("Kosten einmalig in Euro brutto", Vec::new()),
+        ("Im Preis enthalten", Vec::new()),
         ("Dienstleister", Vec::new()),
         ("Betriebsmodell", terms(&OPERATING_MODEL)),
         ("Beschaffung", terms(&PROCUREMENT)),

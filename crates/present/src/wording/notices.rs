@@ -122,14 +122,14 @@ fn other_users(language: Language, item: &InboxItem) -> String {
 
 /// Says when a contract ends, and what other counties state about its subject.
 fn contract(language: Language, item: &InboxItem) -> String {
-    let until = item
-        .reason
-        .as_deref()
-        .and_then(|text| text.parse::<Day>().ok());
+    let until = item.contract_end();
     let values = args![
         "entry" => entry_name(language, item.title.as_ref(), &item.reference),
         "day" => until.map(|until| day(language, until)).unwrap_or_default(),
     ];
+    if until.is_some_and(|until| until < item.at.day()) {
+        return language.text("notice-contract_passed", &values);
+    }
     let mut sentences = vec![language.text("notice-contract_ending", &values)];
 
     if let Some(notice) = &item.contract {

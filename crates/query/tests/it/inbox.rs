@@ -239,7 +239,7 @@ fn user_is_reminded_to_confirm_old_usage_record() {
     assert_eq!(kinds(&world, days_until(334)), [InboxKind::ConfirmDue]);
     assert_eq!(
         inbox(&world, days_until(334))[0].next,
-        "kreisnetz adopt uelzen/kuubu"
+        "kreisnetz publish --confirm"
     );
 }
 

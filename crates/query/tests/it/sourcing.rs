@@ -128,7 +128,7 @@ fn user_is_reminded_to_confirm_old_product_entry() {
             .unwrap()
             .data
             .items;
-        (items.iter()).any(|item| item.next == "kreisnetz adopt coesfeld/nutzung-akte")
+        (items.iter()).any(|item| item.next == "kreisnetz publish --confirm")
     };
     assert!(!is_due(5) && is_due(400));
 }

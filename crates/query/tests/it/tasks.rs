@@ -226,19 +226,14 @@ fn contract_reminds_three_times_with_what_others_state() {
             .into_iter();
         items.find(|it| it.what == InboxKind::ContractEnding)
     };
-    // Day 222 is 30 June 2027.
-    let mut ids = Vec::from_iter(
-        [221, 222, 404, 405, 495, 496, 588, 589].map(|days| reminder(days).map(|it| it.id)),
-    );
-    assert!(
-        ids[0].is_none()
-            && ids[7].is_none()
-            && ids[1] == ids[2]
-            && ids[3] == ids[4]
-            && ids[5] == ids[6]
-    );
-    ids.dedup();
-    assert_eq!(ids.len(), 5);
+    // Day 191 is 30 May 2027.
+    assert!(reminder(190).is_none());
+    let ids = [191, 374, 375, 465, 466, 588].map(|days| reminder(days).unwrap().id);
+    let periods: Vec<_> = ids
+        .chunk_by(|one, next| one == next)
+        .map(<[_]>::len)
+        .collect();
+    assert_eq!(periods, [2, 2, 2]);
 
     let text =
         notices::summary(Language::German, &reminder(300).unwrap(), "").replace('\u{a0}', " ");

@@ -116,6 +116,10 @@ fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
     links.push(link("edit-ours", "/ours"));
     if has_profile {
         links.push(link("edit-profile", "/edit/entries/county"));
+        links.push(link(
+            "edit-title-confirm-all",
+            "/edit/entries/county/confirm",
+        ));
     }
     if class == Class::County {
         links.push(link("edit-title-vouch", "/edit/vouch"));

@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, instant, size};
-use kreisnetz_api::{Operation, ProblemLevel, terminal};
+use kreisnetz_api::{Operation, ProblemLevel, TableData, terminal};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
@@ -11,7 +11,6 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::description::{Description, Difference};
@@ -30,7 +29,7 @@ use kreisnetz_authoring::desk::{
 };
 use kreisnetz_authoring::form_values::public_fields;
 
-/// Number of rows or entries on one page of a preview.
+/// Number of entries on one page of a preview.
 const PAGE_ITEMS: usize = 50;
 /// Maximum number of entries that the confirmation page links to after an approval.
 const LINKED_MAX: usize = 3;
@@ -113,11 +112,15 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
 
     // A changed choice needs a new preview, whichever button was pressed.
     let choices = table::choices(form);
-    if operation == "choose" || !choices.is_empty() {
+    if !choices.is_empty() {
         return match desk.choose(id, choices) {
             Ok(()) => Ok(Outcome::SeeOther(table::back(ui, form))),
             Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
         };
+    }
+
+    if operation == "choose" || table::opened_row(form).is_some() {
+        return Ok(Outcome::SeeOther(table::back(ui, form)));
     }
 
     let confirm = |done: &str| confirmation_href(ui, done, &[]);
@@ -151,6 +154,11 @@ fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failur
         _ => "published",
     };
     let entries = editor.desk.approve(id, digest)?;
+    let done = if done == "imported" && entries.is_empty() {
+        "remembered"
+    } else {
+        done
+    };
     Ok(confirmation_href(editor.ui, done, &entries))
 }
 
@@ -211,19 +219,29 @@ pub(super) fn page(
     } else {
         next_step_key(&preview, is_submitted, user.is_approver)
     };
+    let mut lead = ui.say(lead_key);
+    if ui.parameter("updated").is_some() {
+        lead = format!("{} {lead}", ui.say("edit-table-updated"));
+    }
     let approve_key = match summary.action {
+        Action::Table if preview.changes.is_empty() => "edit-approve-answers",
         Action::Withdraw { .. } => "edit-approve-withdraw",
         _ if summary.editors.contains(&user.name) => "edit-approve-own",
         _ => "edit-approve",
     };
     let has_form = !matches!(summary.action, Action::Confirm { .. } | Action::Undo);
 
-    let all_changes = changes_outside_table(&preview);
+    let all_changes = changes_to_describe(&summary.action, &preview);
     let row_count = preview.table.as_ref().map_or(0, |table| table.rows.len());
-    let paging = Paging::new(ui, &preview, row_count.max(all_changes.len()));
+    let row_pages = row_count.div_ceil(table::PAGE_ROWS);
+    let paging = Paging::new(
+        ui,
+        &preview,
+        row_pages.max(all_changes.len().div_ceil(PAGE_ITEMS)),
+    );
     let changes = all_changes
         .into_iter()
-        .skip(paging.shown().start)
+        .skip(paging.shown(PAGE_ITEMS).start)
         .take(PAGE_ITEMS)
         .map(|change| describe_change(ui, &proposal, change));
 
@@ -246,16 +264,17 @@ pub(super) fn page(
             instant(ui.language, summary.changed, ui.now),
             super::overview::state(ui, &summary.state),
         ],
-        lead: ui.say(lead_key),
+        lead,
         errors,
         warnings: warnings(ui, &proposal, &preview),
         suggestions: suggestions(editor, &proposal),
         comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
-        table: preview.table.as_ref().map(|data| {
-            table::View::new(ui, data, &preview.changes, paging.shown(), paging.number)
-        }),
+        table: preview
+            .table
+            .as_ref()
+            .map(|data| table::View::new(ui, data, paging.shown(table::PAGE_ROWS), paging.number)),
         changes: changes.collect(),
         position: paging.position(ui, preview.changes.len()),
         neighbours: paging.neighbours(ui),
@@ -273,7 +292,9 @@ pub(super) fn page(
 
 /// Returns the key of the message that says what happens next with a valid proposal.
 fn next_step_key(preview: &Preview, is_submitted: bool, is_approver: bool) -> &'static str {
-    if preview.digest.is_none() {
+    if preview.table.as_ref().is_some_and(TableData::is_blocked) {
+        "edit-lead-questions"
+    } else if preview.digest.is_none() {
         "edit-lead-unchanged"
     } else if preview.may_approve {
         "edit-lead-approve"
@@ -286,15 +307,17 @@ fn next_step_key(preview: &Preview, is_submitted: bool, is_approver: bool) -> &'
     }
 }
 
-/// Returns the changes that no row of an uploaded table shows.
-fn changes_outside_table(preview: &Preview) -> Vec<&EntryChange> {
-    let rows = preview.table.iter().flat_map(|table| &table.rows);
-    let in_rows: BTreeSet<_> = rows.filter_map(|row| row.slug.as_deref()).collect();
-    preview
-        .changes
-        .iter()
-        .filter(|change| !in_rows.contains(table::slug(change)))
+/// Returns the changes that need a description. An import and a confirmation list their uses.
+fn changes_to_describe<'a>(action: &Action, preview: &'a Preview) -> Vec<&'a EntryChange> {
+    let lists_uses = matches!(action, Action::Table | Action::Confirm { .. });
+    let changes = preview.changes.iter();
+    changes
+        .filter(|change| !(lists_uses && is_use(change)))
         .collect()
+}
+
+fn is_use(change: &EntryChange) -> bool {
+    change.kind == Kind::Adoption.name()
 }
 
 /// The position in a preview that may have several pages.
@@ -309,10 +332,10 @@ struct Paging<'a> {
 }
 
 impl<'a> Paging<'a> {
-    fn new(ui: &Ui<'_>, preview: &'a Preview, items: usize) -> Self {
+    fn new(ui: &Ui<'_>, preview: &'a Preview, pages: usize) -> Self {
         let digest = preview.digest.as_deref().unwrap_or_default();
         let is_outdated = ui.parameter("of").is_some_and(|of| of != digest);
-        let pages = items.div_ceil(PAGE_ITEMS).max(1);
+        let pages = pages.max(1);
         let wanted: Option<usize> = ui.parameter("page").and_then(|page| page.parse().ok());
         let number = match wanted {
             Some(wanted) if !is_outdated => wanted.clamp(1, pages),
@@ -327,8 +350,8 @@ impl<'a> Paging<'a> {
     }
 
     /// Returns the indices of the items on the current page.
-    fn shown(&self) -> Range<usize> {
-        (self.number - 1) * PAGE_ITEMS..self.number * PAGE_ITEMS
+    fn shown(&self, per_page: usize) -> Range<usize> {
+        (self.number - 1) * per_page..self.number * per_page
     }
 
     fn position(&self, ui: &Ui<'_>, entries: usize) -> Option<String> {
@@ -445,6 +468,11 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
         facts.push(Detail::new(ui.say("edit-affected"), [all]));
     }
 
+    if matches!(summary.action, Action::Confirm { .. }) {
+        let uses = preview.changes.iter().filter(|change| is_use(change));
+        let titles = uses.filter_map(|change| entry_title(ui, &change.values_after));
+        facts.push(Detail::new(ui.say("edit-confirmed-uses"), titles));
+    }
     if let Some(version) = &preview.version_in_use {
         facts.push(Detail::new(
             ui.say("edit-version-in-use"),

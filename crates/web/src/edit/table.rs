@@ -1,4 +1,4 @@
-//! The preview of an uploaded table, in which the user decides how it is read.
+//! The preview of an uploaded table: first its questions, then one line for each row.
 //!
 //! The input `choice.KEY` posts one of the import's choices, and `was.KEY` the value that it showed.
 
@@ -6,52 +6,78 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Problem, TableColumn, TableData, TableRow, terminal};
-use kreisnetz_authoring::desk::{EntryChange, Submission, Values, field_of};
-use kreisnetz_authoring::form_values::public_fields;
+use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::{RowOutcome, TableColumn, TableData, TableQuestion, TableTopic};
+use kreisnetz_authoring::desk::{Submission, Values};
 use kreisnetz_authoring::table::{ENCODINGS, field_names};
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::schema::Field;
+use kreisnetz_entries::task;
 use kreisnetz_present::sheet::inventory;
-use kreisnetz_present::wording::text::line;
-use kreisnetz_present::wording::{self as words, solution};
+use kreisnetz_present::wording as words;
+use kreisnetz_present::wording::text::{join_nonempty, line};
 
-use super::description::Description;
+use self::row::Row;
 use super::editor::Outcome;
 use super::input::text;
-use super::wording::{self, Wording};
+use super::wording;
 use crate::Response;
 use crate::links::Link;
 use crate::ui::Ui;
 
-/// Name of the buttons whose value is one choice, as `KEY=VALUE`.
-const CHOICE: &str = "_choice";
-/// The fields that have a column of their own. One more column shows all others.
-const COLUMNS: [&str; 3] = ["product", "stage", "costs"];
-/// Message keys of the headings: the row number, the [`COLUMNS`], and the column for other fields.
-const HEADINGS: [&str; 5] = [
-    "table-row",
-    "edit-table-product",
-    "edit-table-stage",
-    "edit-table-costs",
-    "edit-table-more",
+mod row;
+
+/// Number of rows on one page. With the questions, their inputs must stay below the limit of a form.
+pub(super) const PAGE_ROWS: usize = 300;
+/// Maximum number of questions on the page. The open ones come first.
+const QUESTIONS_MAX: usize = 300;
+/// Number of answered questions from which on they are folded.
+const ANSWERED_FOLDED: usize = 6;
+/// The choice for a column that is not read, for an empty cell, and for no task.
+const NONE: &str = "-";
+/// The tables of rows, each with its outcomes.
+const SECTIONS: [(&str, &[RowOutcome]); 4] = [
+    ("new", &[RowOutcome::New]),
+    ("changed", &[RowOutcome::Changed, RowOutcome::Withdrawn]),
+    ("left", &[RowOutcome::LeftOut, RowOutcome::Unread]),
+    (
+        "unchanged",
+        &[
+            RowOutcome::Unchanged,
+            RowOutcome::Confirmed,
+            RowOutcome::Merged,
+        ],
+    ),
 ];
-/// The choice for a column that is not read.
-const UNREAD: &str = "-";
 
 pub(super) struct View {
+    pub(super) lead: String,
+    /// The counts of rows, each with its label as the note.
+    pub(super) figures: Vec<Link>,
     /// What the user should know about the whole table.
     pub(super) notes: Vec<String>,
-    /// The choices of sheet and encoding.
-    pub(super) settings: Vec<Select>,
+    pub(super) decisions: Vec<Decision>,
+    /// The answered questions, if there are too many to show at once.
+    pub(super) folded_decisions: Vec<Decision>,
+    /// The headings and the reasons of the withdrawals.
+    pub(super) withdrawals: Vec<(String, String)>,
+    pub(super) sections: Vec<Section>,
+    /// The choices of sheet, encoding and columns.
+    pub(super) layout: Vec<Select>,
+    pub(super) layout_summary: String,
+    pub(super) is_layout_open: bool,
     pub(super) heading_row: u32,
-    pub(super) columns: Vec<Select>,
-    pub(super) has_questions: bool,
-    pub(super) headings: Vec<String>,
-    pub(super) rows: Vec<Row>,
+    pub(super) tasks: Vec<&'static str>,
     pub(super) page: usize,
 }
 
+pub(super) struct Section {
+    pub(super) name: &'static str,
+    pub(super) title: String,
+    pub(super) hint: String,
+    pub(super) is_folded: bool,
+    pub(super) rows: Vec<Row>,
+}
+
+#[derive(Default)]
 pub(super) struct Select {
     pub(super) key: String,
     pub(super) label: String,
@@ -62,65 +88,264 @@ pub(super) struct Select {
     pub(super) options: Vec<(String, String)>,
 }
 
-pub(super) struct Row {
-    pub(super) number: u32,
-    pub(super) outcome: String,
-    pub(super) is_left_out: bool,
-    /// The lines of each cell.
-    pub(super) cells: Vec<Vec<String>>,
-    pub(super) problems: Vec<String>,
-    /// The products that the row may mean, each with its address.
-    pub(super) known: Vec<Link>,
-    pub(super) edit: String,
-    /// The row's cells as inputs, if the user is correcting it.
-    pub(super) inputs: Vec<Select>,
+pub(super) struct Decision {
+    pub(super) select: Select,
+    pub(super) tag: String,
+    pub(super) is_open: bool,
+    /// Whether the number of a row can be typed as the answer.
+    pub(super) takes_row: bool,
 }
 
 impl View {
     /// Describes the rows in the range `shown`, which are on the page with this number.
-    pub(super) fn new(
-        ui: &Ui<'_>,
-        table: &TableData,
-        changes: &[EntryChange],
-        shown: Range<usize>,
-        page: usize,
-    ) -> Self {
+    pub(super) fn new(ui: &Ui<'_>, table: &TableData, shown: Range<usize>, page: usize) -> Self {
+        let sections = sections(ui, table, shown);
+        let mut decisions = decisions(ui, table);
+        let open = decisions.partition_point(|decision| decision.select.value.is_empty());
+        let folded_decisions = if decisions.len() - open >= ANSWERED_FOLDED {
+            decisions.split_off(open)
+        } else {
+            Vec::new()
+        };
+
         let field_options = field_options(ui);
-        let columns = table
-            .columns
-            .iter()
-            .map(|column| column_select(ui, column, &field_options));
-
-        let changes_by_slug: BTreeMap<_, _> = changes
-            .iter()
-            .map(|change| (slug(change), change))
-            .collect();
-        let rows = table.rows.iter().skip(shown.start).take(shown.len());
-        let rows = rows.map(|row| {
-            let change = row
-                .slug
-                .as_deref()
-                .and_then(|slug| changes_by_slug.get(slug).copied());
-            describe_row(ui, table, row, change, page)
-        });
-
-        let notes = table
-            .problems
-            .iter()
-            .map(|problem| wording::problem(ui, problem));
-        let has_questions = table.rows.is_empty()
+        let mut layout = settings(ui, table);
+        for column in &table.columns {
+            layout.push(column_select(ui, column, &field_options));
+        }
+        let is_layout_open = table.rows.is_empty()
             || table.encoding.is_some()
             || table.columns.iter().any(|column| column.question.is_some());
+
+        let lead = match table.previous {
+            Some(at) => ui.text(
+                "edit-table-lead-again",
+                &args!["count" => table.rows.len(), "day" => utc_day(ui.language, at)],
+            ),
+            None => ui.fill("edit-table-lead", table.rows.len()),
+        };
+        let tasks = task::all().iter();
+        let mut tasks: Vec<_> = tasks
+            .map(|task| task.term.label(ui.language.tag()))
+            .collect();
+        tasks.sort_unstable();
+
         Self {
-            notes: notes.collect(),
-            settings: settings(ui, table),
+            lead,
+            figures: figures(ui, table),
+            notes: notes(ui, table),
+            decisions,
+            folded_decisions,
+            withdrawals: withdrawals(ui, table),
+            sections,
+            layout,
+            layout_summary: layout_summary(ui, table),
+            is_layout_open,
             heading_row: table.heading_row,
-            columns: columns.collect(),
-            has_questions,
-            headings: HEADINGS.map(|key| ui.say(key)).into(),
-            rows: rows.collect(),
+            tasks,
             page,
         }
+    }
+}
+
+fn figures(ui: &Ui<'_>, table: &TableData) -> Vec<Link> {
+    let counts = SECTIONS.map(|(name, outcomes)| (name, name, table.count(outcomes)));
+    let missing = ("missing", "decisions", table.missing().count());
+    counts
+        .into_iter()
+        .chain([missing])
+        .filter(|(.., count)| *count > 0)
+        .map(|(name, anchor, count)| {
+            Link::new(count.to_string(), format!("#{anchor}"))
+                .note(ui.fill(&format!("table-count-{name}"), count))
+        })
+        .collect()
+}
+
+fn notes(ui: &Ui<'_>, table: &TableData) -> Vec<String> {
+    // The form keeps the answers to questions that other answers have made needless.
+    let problems = table
+        .problems
+        .iter()
+        .filter(|problem| problem.slug != "table_not_asked");
+    let mut notes: Vec<_> = problems
+        .map(|problem| wording::problem(ui, problem))
+        .collect();
+    for common in &table.common {
+        let rows = ui.text("table-common", &args!["count" => common.rows.len()]);
+        notes.push(format!("{} {rows}", row::problem_text(ui, &common.example)));
+    }
+    notes
+}
+
+fn sections(ui: &Ui<'_>, table: &TableData, shown: Range<usize>) -> Vec<Section> {
+    let mut sections = Vec::new();
+    for (name, outcomes) in SECTIONS {
+        let on_page = table.rows.iter().skip(shown.start).take(shown.len());
+        let rows: Vec<Row> = on_page
+            .filter(|row| outcomes.contains(&row.outcome))
+            .map(|row| Row::new(ui, table, row))
+            .collect();
+        if !rows.is_empty() {
+            sections.push(Section {
+                name,
+                title: ui.fill(&format!("edit-table-section-{name}"), rows.len()),
+                hint: ui.say(&format!("edit-table-hint-{name}")),
+                is_folded: name == "unchanged" && !rows.iter().any(Row::needs_attention),
+                rows,
+            });
+        }
+    }
+    sections
+}
+
+/// Returns the open questions, then one answer for all of each topic, then the answered questions.
+fn decisions(ui: &Ui<'_>, table: &TableData) -> Vec<Decision> {
+    let questions = table.questions.iter();
+    let (open, answered): (Vec<_>, Vec<_>) =
+        questions.partition(|question| question.answer.is_none());
+
+    let mut decisions = Vec::new();
+    for alike in open.chunk_by(|one, other| one.topic == other.topic) {
+        let capacity = QUESTIONS_MAX.saturating_sub(decisions.len());
+        decisions.extend(
+            alike
+                .iter()
+                .take(capacity)
+                .map(|question| decision(ui, table, question)),
+        );
+        decisions.extend(decision_for_all(ui, alike));
+    }
+    let capacity = QUESTIONS_MAX.saturating_sub(decisions.len());
+    decisions.extend(
+        answered
+            .iter()
+            .take(capacity)
+            .map(|question| decision(ui, table, question)),
+    );
+    decisions
+}
+
+fn decision(ui: &Ui<'_>, table: &TableData, question: &TableQuestion) -> Decision {
+    let (label, hint) = words::table::question(ui.language, question);
+    let options = question.options.iter().map(|option| {
+        (
+            option.value.clone(),
+            words::table::option(ui.language, question, option),
+        )
+    });
+    let is_open = question.answer.is_none();
+    let has_free_rows = table.count(&[RowOutcome::New, RowOutcome::LeftOut]) > 0;
+    Decision {
+        select: Select {
+            key: question.key.clone(),
+            label,
+            hint,
+            value: question.answer.clone().unwrap_or_default(),
+            options: options.collect(),
+            ..Select::default()
+        },
+        tag: ui.say(if is_open {
+            "edit-table-tag-open"
+        } else {
+            "edit-table-tag-chosen"
+        }),
+        is_open,
+        takes_row: question.topic == TableTopic::Missing && has_free_rows,
+    }
+}
+
+/// Returns one decision for all of `alike`, which are the open questions of one topic.
+fn decision_for_all(ui: &Ui<'_>, alike: &[&TableQuestion]) -> Option<Decision> {
+    let [first, _, ..] = alike else {
+        return None;
+    };
+    let options = words::table::answers_for_all(ui.language, first);
+    (!options.is_empty()).then(|| Decision {
+        select: Select {
+            key: first.topic.key_for_all(),
+            label: ui.fill("edit-table-all", alike.len()),
+            hint: ui.say("edit-table-all-hint"),
+            options,
+            ..Select::default()
+        },
+        tag: ui.say("edit-table-tag-all"),
+        is_open: false,
+        takes_row: false,
+    })
+}
+
+fn withdrawals(ui: &Ui<'_>, table: &TableData) -> Vec<(String, String)> {
+    let rows = table
+        .rows
+        .iter()
+        .filter(|row| row.outcome == RowOutcome::Withdrawn);
+    rows.map(|row| {
+        let place = words::table::rows(ui.language, &[row.number]);
+        let reason = row
+            .reason
+            .as_ref()
+            .map(|reason| wording::problem(ui, reason));
+        (
+            ui.fill("edit-table-withdrawn", line(&row.name)),
+            join_nonempty([Some(place), reason], ": "),
+        )
+    })
+    .collect()
+}
+
+fn layout_summary(ui: &Ui<'_>, table: &TableData) -> String {
+    let unread = table.columns.iter().filter(|column| column.field.is_none());
+    let unread: Vec<String> = unread.map(|column| line(&column.heading)).collect();
+    let values = args![
+        "read" => table.columns.len() - unread.len(),
+        "count" => unread.len(),
+        "list" => join_nonempty(unread, ", "),
+    ];
+    ui.text("edit-table-columns", &values)
+}
+
+/// Returns the choices that the user has changed in `form`.
+pub(super) fn choices(form: &Submission) -> Values {
+    let with_prefix = |prefix: &'static str| {
+        let fields = form.fields.iter();
+        fields.filter_map(move |(name, value)| Some((name.strip_prefix(prefix)?, value.trim())))
+    };
+    let shown: BTreeMap<_, _> = with_prefix("was.").collect();
+
+    // Several inputs can share a key, like a box and the hidden value that it has without a tick.
+    // The last one with a value counts.
+    let mut posted = BTreeMap::new();
+    for (key, value) in with_prefix("choice.") {
+        if !value.is_empty() || !posted.contains_key(key) {
+            posted.insert(key, value);
+        }
+    }
+
+    let mut choices = Values::new();
+    for (key, value) in posted {
+        if value != shown.get(key).copied().unwrap_or_default() {
+            let value = if value.is_empty() { NONE } else { value };
+            choices.insert(key.to_owned(), value.to_owned());
+        }
+    }
+    if choices.contains_key("sheet") || choices.contains_key("headings") {
+        choices.retain(|key, _| ["sheet", "headings", "encoding"].contains(&key.as_str()));
+    }
+    choices
+}
+
+/// Returns the number of the row whose button "change" was pressed.
+pub(super) fn opened_row(form: &Submission) -> Option<u32> {
+    text(form, "_open").parse().ok()
+}
+
+/// Returns the address of the preview from which `form` was sent.
+pub(super) fn back(ui: &Ui<'_>, form: &Submission) -> String {
+    let page = ("page", text(form, "_page"));
+    match opened_row(form) {
+        Some(row) => ui.href(&ui.path, [page, ("row", &row.to_string())]) + &format!("#row-{row}"),
+        None => ui.href(&ui.path, [page, ("updated", "1")]),
     }
 }
 
@@ -152,7 +377,7 @@ fn settings(ui: &Ui<'_>, table: &TableData) -> Vec<Select> {
 
 /// Returns what a column can be read as, as `(value, label)` pairs.
 fn field_options(ui: &Ui<'_>) -> Vec<(String, String)> {
-    let mut options = vec![(UNREAD.to_owned(), ui.say("table-unread"))];
+    let mut options = vec![(NONE.to_owned(), ui.say("table-unread"))];
     for name in field_names() {
         let label = words::table::field(ui.language, &name);
         options.push((name, label));
@@ -173,7 +398,7 @@ fn column_select(ui: &Ui<'_>, column: &TableColumn, field_options: &[(String, St
     let value = match &column.field {
         Some(field) => field.clone(),
         None if column.question.is_some() => String::new(),
-        None => UNREAD.to_owned(),
+        None => NONE.to_owned(),
     };
     Select {
         key: column.name.clone(),
@@ -183,180 +408,6 @@ fn column_select(ui: &Ui<'_>, column: &TableColumn, field_options: &[(String, St
         value,
         options,
     }
-}
-
-pub(super) fn slug(change: &EntryChange) -> &str {
-    change.reference.rsplit('/').next().unwrap_or_default()
-}
-
-fn describe_row(
-    ui: &Ui<'_>,
-    table: &TableData,
-    row: &TableRow,
-    change: Option<&EntryChange>,
-    page: usize,
-) -> Row {
-    let number = row.number.to_string();
-    let outcome_key = match change {
-        _ if row.slug.is_none() => "edit-table-left-out",
-        None => "edit-table-unchanged",
-        Some(change) if change.values_before.is_empty() => "edit-table-new",
-        Some(_) => "edit-table-changed",
-    };
-    let cells = match change {
-        Some(change) => changed_cells(ui, change),
-        None => name_only_cells(row),
-    };
-    let is_being_corrected = ui.parameter("row") == Some(number.as_str());
-    let inputs = if is_being_corrected {
-        cell_inputs(table, row)
-    } else {
-        Vec::new()
-    };
-
-    let problems = row
-        .problems
-        .iter()
-        .map(|problem| problem_text(ui, problem, &number));
-    let page = page.to_string();
-    let edit = ui.href(
-        &ui.path,
-        [("page", page.as_str()), ("row", number.as_str())],
-    );
-    Row {
-        number: row.number,
-        outcome: ui.say(outcome_key),
-        is_left_out: row.slug.is_none(),
-        cells,
-        problems: problems.collect(),
-        known: known_products(ui, row),
-        edit: format!("{edit}#row-{number}"),
-        inputs,
-    }
-}
-
-/// Returns the lines of each of the [`COLUMNS`], and of the column for the other fields.
-fn changed_cells(ui: &Ui<'_>, change: &EntryChange) -> Vec<Vec<String>> {
-    let wording = Wording {
-        ui,
-        form: Kind::Adoption.name(),
-    };
-    let fields = public_fields(Kind::Adoption);
-
-    let mut cells: Vec<Vec<String>> = Vec::new();
-    for name in COLUMNS {
-        let named = fields.iter().filter(|field| field.name == name);
-        cells.push(
-            named
-                .flat_map(|field| field_lines(wording, change, field))
-                .collect(),
-        );
-    }
-
-    let mut others = Vec::new();
-    for field in &fields {
-        if COLUMNS.contains(&field_of(field.name)) {
-            continue;
-        }
-        let lines = field_lines(wording, change, field);
-        if !lines.is_empty() {
-            others.push(wording.labelled(field.name, field, &lines.join(" ")));
-        }
-    }
-    cells.push(others);
-    cells
-}
-
-/// Returns the cells of a row that changes nothing. All but the first are empty.
-fn name_only_cells(row: &TableRow) -> Vec<Vec<String>> {
-    let mut cells = vec![vec![line(&row.name)]];
-    cells.resize(COLUMNS.len() + 1, Vec::new());
-    cells
-}
-
-/// Describes the new value of `field`, followed by the value that it replaces.
-fn field_lines(wording: Wording<'_>, change: &EntryChange, field: &Field) -> Vec<String> {
-    let describe = |values: &Values| Description { wording, values }.lines(field);
-    let before = describe(&change.values_before);
-    let mut lines = describe(&change.values_after);
-    if !before.is_empty() && before != lines {
-        lines.push(wording.ui.fill("edit-table-before", before.join("; ")));
-    }
-    lines
-}
-
-fn cell_inputs(table: &TableData, row: &TableRow) -> Vec<Select> {
-    let inputs = table.columns.iter().filter_map(|column| {
-        let cell = row.cells.get(&column.name)?;
-        Some(Select {
-            key: format!("{}{}", column.name, row.number),
-            label: line(&column.heading),
-            value: terminal::line(cell.as_untrusted()),
-            hint: String::new(),
-            question: String::new(),
-            options: Vec::new(),
-        })
-    });
-    inputs.collect()
-}
-
-/// Describes a problem of a row, with the column's heading unless it concerns the whole row.
-fn problem_text(ui: &Ui<'_>, problem: &Problem, row_number: &str) -> String {
-    let text = wording::problem(ui, problem);
-    match &problem.key {
-        Some(heading) if problem.file != row_number => {
-            format!("{}: {text}", terminal::line(heading))
-        }
-        _ => text,
-    }
-}
-
-fn known_products(ui: &Ui<'_>, row: &TableRow) -> Vec<Link> {
-    let products = row.known.iter().filter(|known| known.is_product());
-    let links = products.map(|product| {
-        let text = ui.fill("edit-same", solution::known(ui.language, product));
-        Link::new(text, product.reference.clone())
-    });
-    links.collect()
-}
-
-/// Returns the choices that the user has changed in `form`.
-pub(super) fn choices(form: &Submission) -> Values {
-    let posted = form
-        .fields
-        .iter()
-        .filter_map(|(name, value)| Some((name.strip_prefix("choice.")?, value.trim())));
-    let changed = posted.filter(|(key, value)| *value != text(form, &format!("was.{key}")));
-    // A dash is an empty cell, and an empty choice would be none.
-    let mut choices = Values::from_iter(changed.map(|(key, value)| {
-        (
-            key.to_owned(),
-            if value.is_empty() { "-" } else { value }.to_owned(),
-        )
-    }));
-    choices.extend(
-        text(form, CHOICE)
-            .split_once('=')
-            .map(|(key, value)| (key.to_owned(), value.to_owned())),
-    );
-    if choices.contains_key("sheet") || choices.contains_key("headings") {
-        choices.retain(|key, _| ["sheet", "headings", "encoding"].contains(&key.as_str()));
-    }
-    choices
-}
-
-/// Returns the address of the page and the row from which `form` was sent.
-pub(super) fn back(ui: &Ui<'_>, form: &Submission) -> String {
-    let row = text(form, CHOICE)
-        .split('=')
-        .next()
-        .filter(|it| !it.is_empty())
-        .unwrap_or(text(form, "_row"));
-    let anchor = row
-        .parse::<u32>()
-        .map(|row| format!("#row-{row}"))
-        .unwrap_or_default();
-    ui.href(&ui.path, [("page", text(form, "_page"))]) + &anchor
 }
 
 pub(super) fn template() -> Result<Outcome, Failure> {

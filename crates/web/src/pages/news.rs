@@ -140,6 +140,12 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
         return None;
     }
 
+    if item.what == InboxKind::ConfirmDue {
+        return Some(Link::new(
+            ui.say("edit-title-confirm-all"),
+            ui.to("/edit/entries/county/confirm"),
+        ));
+    }
     if item.what == InboxKind::Request {
         return Some(Link::new(
             ui.say("web-action-answer"),
@@ -180,10 +186,8 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             version_changes(ui, &item.reference)?,
             command("web-command-update"),
         ]),
-        InboxKind::ConfirmDue | InboxKind::Continued | InboxKind::NewIdentity => {
-            Some(vec![command("web-command-adopt")])
-        }
-        InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
+        InboxKind::Continued | InboxKind::NewIdentity => Some(vec![command("web-command-adopt")]),
+        InboxKind::ConfirmDue | InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
             ui.say("web-news-command"),
             [item.next.clone()],
         )]),

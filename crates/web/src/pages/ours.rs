@@ -12,6 +12,7 @@ use kreisnetz_api::{
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_present::report::{Report, provider};
+use kreisnetz_present::sheet;
 use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate_words};
 use kreisnetz_present::wording::{adopters, findings, labels, notices};
@@ -120,6 +121,17 @@ fn figures(ui: &Ui<'_>, report: &Report<'_>) -> Vec<Figure> {
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let sheets = report(ui, &load(ui)?).sheets();
     Response::xlsx(&file_name(ui), &sheets, ui.language)
+}
+
+/// Returns our uses as a table that can be imported again.
+pub(crate) fn register(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let items: Vec<_> = load(ui)?.uses.into_iter().map(|own| own.adoption).collect();
+    let name = format!("software-{}", ui.now.day());
+    Response::xlsx(
+        &name,
+        &[sheet::adoptions::sheet(&items, ui.language)],
+        ui.language,
+    )
 }
 
 pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -246,7 +258,7 @@ fn incomplete_use_rows(ui: &Ui<'_>, own: &OwnUse) -> Vec<Vec<Cell>> {
     let slug = reference.split_once('/').map_or("", |(_, slug)| slug);
     let form_link = |parameter: (&str, &str)| {
         let href = ui.form_href(&format!("/edit/entries/{slug}"), parameter);
-        Cell::new(line(&own.title)).link(href)
+        Cell::new(line(&own.adoption.title)).link(href)
     };
 
     let mut rows = Vec::new();
@@ -315,7 +327,7 @@ fn due_use_row(ui: &Ui<'_>, report: &Report<'_>, own: &OwnUse) -> Vec<Cell> {
     };
 
     let mut cells = vec![
-        Cell::new(line(&own.title)).link(ui.entry_href(reference)),
+        Cell::new(line(&own.adoption.title)).link(ui.entry_href(reference)),
         Cell::new(ui.fill(key, day(ui.language, due))),
     ];
     cells.extend(edit_cell(ui, "ours-confirm", reference, "/confirm"));
@@ -387,7 +399,7 @@ fn uses(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
             .map(|cents| labels::euros(language, cents));
         let contract_end = own.contract_until.map(|until| day(language, until));
         let cells = vec![
-            Cell::new(line(&own.title))
+            Cell::new(line(&own.adoption.title))
                 .link(ui.entry_href(&item.adoption_ref))
                 .note(provider(own)),
             Cell::new(capitalize(&stage)).note(join_nonempty(notes, ", ")),

@@ -147,7 +147,7 @@ fn recalled_solution_is_marked_in_every_export_format() {
                 &adopters.unwrap().data,
                 Language::German,
             )),
-            xlsx(sheet::adoptions::sheet(&adoptions, Language::German)),
+            xlsx(sheet::adoptions::sheet(&adoptions.items, Language::German)),
             docx_text(&get("/paper.docx?ref=uelzen/bus")),
             docx_text(&get("/record.docx?q=Rufbus")),
             docx_text(&get("/ours.docx")),

@@ -22,6 +22,11 @@ use crate::session::Session;
 /// Maximum size of the file with the bases. Sufficient for a full catalog.
 const BASES_BYTES_MAX: u64 = 2 << 20;
 
+/// Ends the slug in the name of a file that `edit` or `new` has created.
+const EDITED_MARK: &str = ".kreisnetz-";
+/// Stands for the slug of a new entry in such a name. No slug has capitals.
+const UNNAMED: &str = "NEW";
+
 pub(crate) struct Input {
     pub(crate) request: PublishRequest,
     /// What was noticed while reading the files.
@@ -297,11 +302,20 @@ pub(crate) fn read_draft(session: &mut Session<'_>, path: &Path) -> Result<Draft
     let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
     let text = decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned());
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    Ok(draft_text::from_file(
-        path.display().to_string(),
-        name.strip_suffix(".toml").unwrap_or(&name),
-        text,
-    ))
+    let stem = name.strip_suffix(".toml").unwrap_or(&name);
+    let slug = match stem.rsplit_once(EDITED_MARK) {
+        Some((UNNAMED, _)) => None,
+        Some((slug, _)) => Some(slug),
+        None => Some(stem),
+    };
+    draft_text::from_file(path.display().to_string(), slug, text)
+}
+
+/// Returns a unique name for the file in which the entry `slug`, or a new one, is edited.
+/// [`read_draft`] finds the slug in it again.
+pub(crate) fn edited_file_name(slug: Option<&str>) -> Result<String, Failure> {
+    let slug = slug.unwrap_or(UNNAMED);
+    Ok(format!("{slug}{EDITED_MARK}{}.toml", &token()?[..6]))
 }
 
 /// Converts a `publiccode.yml`.

@@ -10,6 +10,10 @@ use crate::render::screen::Screen;
 
 fn adoption(reference: &str, state: &str) -> AdoptionItem {
     AdoptionItem {
+        title: reference.into(),
+        maker: None,
+        tasks: Vec::new(),
+        operating_model: None,
         notices: Vec::new(),
         reference: reference.into(),
         adoption_ref: "luechow-dannenberg/nachnutzung".into(),
