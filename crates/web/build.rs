@@ -81,6 +81,11 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
     let borders: String = outer
         .map(|(arc, _)| path(&project_arc(*arc as i32)))
         .collect();
+    let edge = counties
+        .iter()
+        .flat_map(|(_, rings)| rings.iter().flatten())
+        .filter(|arc| sides[&arc_index(**arc)].len() == 1);
+    let silhouette = closed_path(edge.map(|arc| project_arc(*arc)).collect());
     let shapes = counties.iter().map(|(ags, rings)| {
         let rings: Vec<Vec<Point>> = rings
             .iter()
@@ -95,13 +100,26 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
         );
         let [x, y] = [0, 1].map(|axis| (min[axis] + size[axis] / 2.0).round());
         let path: String = rings.iter().map(|ring| path(&ring[1..]) + "z").collect();
-        format!("Shape {{ ags: {ags:?}, x: {x}, y: {y}, path: {path:?} }},\n")
+        let ([left, top], [width, height]) = bounds(rings.iter().flatten());
+        format!("Shape {{ ags: {ags:?}, x: {x}, y: {y}, path: {path:?}, view_box: \"{left} {top} {width} {height}\" }},\n")
     });
     let shapes: String = shapes.collect();
     let [width, height] = size.map(|length| (length * zoom).ceil());
     format!(
-        "Geometry {{ land: {land:?}, width: {width}, height: {height}, borders: {borders:?}, shapes: &[{shapes}] }}"
+        "Geometry {{ land: {land:?}, width: {width}, height: {height}, borders: {borders:?}, silhouette: {silhouette:?}, shapes: &[{shapes}] }}"
     )
+}
+
+/// Joins directed `lines` end to start, and returns the rings that they form.
+fn closed_path(mut lines: Vec<Vec<Point>>) -> String {
+    let mut rings = String::new();
+    while let Some(mut ring) = lines.pop() {
+        while let Some(next) = lines.iter().position(|line| line.first() == ring.last()) {
+            ring.extend(lines.swap_remove(next));
+        }
+        rings += &(path(&ring) + "z");
+    }
+    rings
 }
 
 fn arc_index(arc: i32) -> usize {

@@ -150,6 +150,9 @@ pub struct Entry {
     pub reference: String,
     /// The kind, such as `asset`.
     pub kind: String,
+    /// The type of an asset or a report, or `answer` for an offer that answers a question.
+    #[serde(rename = "type")]
+    pub subtype: Option<String>,
     /// The title, in the reader's language if the entry has that translation.
     pub title: UntrustedText,
     /// One or two sentences; `null` for kinds that have no summary.
@@ -229,6 +232,17 @@ impl Entry {
     /// Whether a county can adopt this entry.
     pub fn is_adoptable(&self) -> bool {
         self.is_product() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
+    }
+
+    /// Whether this is a member's work that is not for sale, or a mirror with an open licence.
+    pub fn is_reusable(&self) -> bool {
+        let licence = self.licence.as_ref().map(UntrustedText::as_untrusted);
+        if self.is_outside() {
+            return licence.is_some_and(|licence| {
+                schema::licence::family(licence) != schema::licence::Family::NotOpen
+            });
+        }
+        self.is_adoptable() && licence != Some(schema::licence::PROPRIETARY)
     }
 
     /// Whether this is a product or a mirror, and so not the work of `publisher`.

@@ -106,6 +106,14 @@ fn normalise_number(text: &str) -> Option<String> {
     Some(format!("{}.{fraction}", integer(before)?))
 }
 
+/// Returns the amount in an estimate such as `ca. 5000`, or `None` if `text` is not marked as one.
+pub fn estimated(text: &str) -> Option<&str> {
+    let mut marks = ["ca.", "ca ", "Ca.", "rd.", "etwa ", "~"].into_iter();
+    marks
+        .find_map(|mark| text.strip_prefix(mark))
+        .map(str::trim)
+}
+
 /// Converts a telephone number such as `0581 82-0` to the international format.
 pub fn phone(text: &str) -> String {
     let digits = text

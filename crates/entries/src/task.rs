@@ -20,6 +20,10 @@ pub struct Task {
     pub topic: &'static str,
     /// A value of the vocabulary `section`, or empty.
     section: &'static str,
+    /// Whether every county has the task, listed or not.
+    pub is_duty: bool,
+    /// What the task covers, as a German sentence.
+    pub scope: &'static str,
     /// The words that staff type for the task, separated by semicolons.
     words: &'static str,
 }
@@ -51,13 +55,15 @@ pub fn all() -> &'static [Task] {
     static TASKS: LazyLock<Vec<Task>> = LazyLock::new(|| {
         let rows = include_str!("../data/tasks.tsv").lines().skip(1);
         let tasks = rows.map(|row| match row.split('\t').collect::<Vec<_>>()[..] {
-            [value, de, en, topic, section, _scope, words] => Task {
+            [value, de, en, topic, section, duty, scope, words] => Task {
                 term: Term { value, de, en },
                 topic,
                 section,
+                is_duty: !duty.is_empty(),
+                scope,
                 words,
             },
-            _ => unreachable!("a row of tasks.tsv has seven columns: {row}"),
+            _ => unreachable!("a row of tasks.tsv has eight columns: {row}"),
         });
         tasks.collect()
     });

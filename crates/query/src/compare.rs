@@ -11,6 +11,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
@@ -24,6 +25,10 @@ use crate::{Context, Query};
 
 /// Allowed number of entries in a comparison.
 const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
+
+/// Maximum number of counties that are quoted on one solution.
+const QUOTATIONS_MAX: usize = 3;
+const QUOTATION_CHARS_MAX: usize = 200;
 
 /// One entry's column in a comparison, as `(row key, value)` pairs in display order.
 type Cells = Vec<(&'static str, Option<FactValue>)>;
@@ -100,6 +105,37 @@ impl QueryView {
             (Some(Kind::County), Some(found)) => self.county_cells(found),
             (_, Some(found)) => Ok(self.field_cells(&found.entry)),
         }
+    }
+
+    /// Quotes a few counties on a solution, first those that advise against it.
+    fn experience(&self, found: &Resolved<'_>, lang: &str) -> Result<Vec<String>, Failure> {
+        let Some(solution) = self.solution_of(found) else {
+            return Ok(Vec::new());
+        };
+        let mut reports = self.reports(&solution, lang)?;
+        reports.retain(|report| !report.is_by_maker);
+        reports.sort_by_key(|report| report.recommendation.as_deref() != Some("stop"));
+        let users = self.describe_users(&solution, lang)?;
+
+        let findings = reports
+            .iter()
+            .map(|report| (&report.publisher, &report.text));
+        let experience = users.iter().map(|user| (&user.publisher, &user.experience));
+        let notes = users.iter().map(|user| (&user.publisher, &user.note));
+        let mut voices = BTreeSet::new();
+        let mut quotations = Vec::new();
+        for (publisher, text) in findings.chain(experience).chain(notes) {
+            if let Some(text) = text
+                && quotations.len() < QUOTATIONS_MAX
+                && voices.insert(publisher.voice())
+            {
+                // A quotation mark inside the text could put words into another county's mouth.
+                let text = shorten(text.as_untrusted(), QUOTATION_CHARS_MAX)
+                    .replace(['„', '“', '”', '"'], "'");
+                quotations.push(format!("{}: „{text}“", publisher.name.as_untrusted()));
+            }
+        }
+        Ok(quotations)
     }
 
     fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
@@ -192,6 +228,10 @@ impl QueryView {
             ("in_use", Some(Adoptions(item.adopters))),
             ("used_by", texts(usage.used_by.iter().cloned())),
             ("like_mine", like_mine.map(Counties)),
+            (
+                "experience",
+                texts(self.experience(found, &item.lang)?.into_iter()),
+            ),
             ("year", costs.year.map(FactValue::Price)),
             ("once", costs.once.map(FactValue::Price)),
             ("publisher_costs", costs.publisher.map(FactValue::Costs)),

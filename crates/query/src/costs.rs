@@ -68,7 +68,7 @@ pub(crate) fn price(
 
 /// Returns the users whose amounts count. A municipality speaks for its county only if the county
 /// states no amount.
-fn one_for_each_voice<'a>(users: &[Use<'a>]) -> Vec<Use<'a>> {
+pub(crate) fn one_for_each_voice<'a>(users: &[Use<'a>]) -> Vec<Use<'a>> {
     let mut users = users.to_vec();
     users.retain(|user| {
         user.stage().is_in_use()

@@ -154,6 +154,7 @@ impl QueryView {
         kreisnetz_api::Entry {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
+            subtype: self.subtype(found).map(str::to_owned),
             title: self.title(found, lang),
             summary,
             lang: lang.to_owned(),
@@ -188,6 +189,16 @@ impl QueryView {
         }
     }
 
+    fn subtype(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
+        let row = self.derived.model.row(&found.subject())?;
+        match (row.asset_type, row.report_type) {
+            (Some(asset), _) => Some(asset.value()),
+            (_, Some(report)) => Some(report.value()),
+            _ => (row.kind == Some(kreisnetz_entries::kind::Kind::Offer) && self.is_answer(row))
+                .then_some("answer"),
+        }
+    }
+
     /// Summarises a product. It says nothing that one publisher says without naming that publisher.
     fn product_item(&self, product: &Product<'_>, language: &str) -> kreisnetz_api::Entry {
         let language = text_language(language);
@@ -202,6 +213,7 @@ impl QueryView {
         kreisnetz_api::Entry {
             reference: product.key.to_string(),
             kind: PRODUCTS.to_owned(),
+            subtype: None,
             title: product.name.clone(),
             summary,
             lang: language.tag().to_owned(),

@@ -59,6 +59,7 @@ mod stopped_node;
 mod task_page;
 mod tasks;
 mod usage;
+mod used_software;
 pub mod well_known;
 
 pub use admission::vouch_items;

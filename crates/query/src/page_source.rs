@@ -44,6 +44,13 @@ pub trait PageSource {
     fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure>;
     /// Returns this county's entries and waiting proposals.
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
+    /// Returns up to `limit` solutions that a member introduces or operates.
+    fn used_software(
+        &self,
+        publisher: &str,
+        limit: usize,
+        language: Language,
+    ) -> Result<Vec<kreisnetz_api::UsedSoftware>, Failure>;
     /// Returns the stored pictures of an entry. `publisher` is a publisher id.
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
     /// Returns the URL of another publisher's public page. Only the public page needs it.
@@ -145,6 +152,16 @@ impl PageSource for Context<'_> {
             proposal.author = "".into();
         }
         Ok(entries)
+    }
+
+    fn used_software(
+        &self,
+        publisher: &str,
+        limit: usize,
+        language: Language,
+    ) -> Result<Vec<kreisnetz_api::UsedSoftware>, Failure> {
+        self.catalogs
+            .used_software(publisher, limit, language.tag())
     }
 
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery {

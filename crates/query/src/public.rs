@@ -293,6 +293,15 @@ impl PageSource for PublicView {
         Err(ErrorCode::NotFound.into())
     }
 
+    fn used_software(
+        &self,
+        publisher: &str,
+        limit: usize,
+        language: Language,
+    ) -> Result<Vec<kreisnetz_api::UsedSoftware>, Failure> {
+        self.view.used_software(publisher, limit, language.tag())
+    }
+
     fn open_requests(
         &self,
         limit: usize,

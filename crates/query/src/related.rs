@@ -90,6 +90,7 @@ impl QueryView {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
             title: self.title(found, lang),
+            summary: best_text(entry.summary(), lang),
             publisher: self.membership.publisher(found.known),
             roles: roles.map(|role| (*role).to_owned()).collect(),
             licence: entry

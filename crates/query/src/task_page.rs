@@ -295,7 +295,25 @@ impl QueryView {
         };
         let users = self.closest_users(used.users, county, lang)?;
         let without_task = self.closest_users(used.without_task, county, lang)?;
+
+        let mut reports = self.reports(&used.solution, lang)?;
+        reports.retain(|report| {
+            let mut listed = users.iter().chain(&without_task);
+            listed.any(|user| user.publisher.id == report.publisher.id)
+        });
+        let mirror = used
+            .solution
+            .descriptions()
+            .find(|row| row.mirror.is_some() && !row.is_delisted());
+        let mirror = match mirror {
+            Some(row) => self.live_entry(&row.subject)?,
+            None => None,
+        };
+        let mirror = mirror.map(|mirror| self.item(&mirror, Some(lang)));
+
         Ok(Some(TaskSolution {
+            reports,
+            open_source: mirror.filter(kreisnetz_api::Entry::is_reusable),
             entry: self.summary(&found, Some(lang)),
             costs: self.cost_summary(&found, county, lang),
             more_users: (used.all_users - users.len() - without_task.len()) as u64,
@@ -374,6 +392,11 @@ impl QueryView {
             TaskCount {
                 id: task.id().to_owned(),
                 counties: counties.len() as u64,
+                has_entries: self
+                    .solutions()
+                    .rows_with(&Key::Task(task.id()))
+                    .next()
+                    .is_some(),
                 peers: among_peers.map(name).collect(),
                 is_listed: county.is_some_and(|county| counties.contains(&county.ags())),
             }

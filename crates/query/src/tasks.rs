@@ -125,7 +125,7 @@ impl QueryView {
     }
 
     /// Whether `row` is about a request.
-    fn is_answer(&self, row: &Row) -> bool {
+    pub(super) fn is_answer(&self, row: &Row) -> bool {
         let about = self.solutions().referred_to_by(row);
         about
             .flat_map(|about| about.descriptions())

@@ -10,6 +10,7 @@ const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const COUNTY = 'loerrach'
 const VIEWPORT = { width: 1100, height: 815 }
 const PICTURES = [
+  ['start', 'de', '/'],
   ['search', 'de', '/entries?q=Ehrenamtliche'],
   ['task', 'de', '/tasks/e-akte'],
   ['task', 'en', '/tasks/e-akte'],

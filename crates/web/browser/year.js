@@ -154,11 +154,9 @@ async function offerSolution () {
 
   await anna.fill({
     Kurzbeschreibung: 'Bürgerinnen und Bürger buchen ihren Termin selbst.',
-    'Oder nach Stichwort': 'Termin'
+    'Aufgabe 1': 'Terminvergabe und Aufruf'
   })
   await anna.tick('Software')
-  await anna.press('Suchen: Um welche Aufgabe')
-  await anna.tick('Terminvergabe und Aufruf')
   await anna.unfold('Weitere Angaben')
   await anna.fill({ Version: '1.0' })
   await anna.page.getByLabel('Dateien auswählen').setInputFiles([
@@ -296,7 +294,7 @@ async function remainingTasks (entry) {
   await clara.fill({ Titel: 'Wohngeldantrag online', 'Was möchten wir': 'Einen Antrag ohne Papier.' })
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Bitte wählen Sie eine Aufgabe')
-  await clara.tick('Wohngeld')
+  assert.equal(await clara.page.getByLabel('Aufgabe 1').inputValue(), 'Wohngeld')
   await clara.check('need')
   await clara.press('Weiter zur Vorschau')
   await publish()
@@ -307,15 +305,23 @@ async function remainingTasks (entry) {
   await anna.press('Weiter zur Vorschau')
   await anna.sees('Wohngeldantrag online (Lüchow-Dannenberg)', 'zur Freigabe')
 
+  await clara.page.goto('/')
+  await clara.press('Wohngeldantrag online', 'Frage schließen')
+  await clara.check('closing')
+  await clara.press('Frage schließen')
+  await clara.sees('ist veröffentlicht')
+  await clara.page.goto('/')
+  assert(!(await clara.text()).includes('Wohngeldantrag online'))
+
   await clara.page.goto('/edit/use?q=Kfz-Meister')
   await clara.press('Ein gekauftes Produkt eintragen')
-  await clara.fill({ Hersteller: 'Beispiel GmbH', 'Aus allen Aufgaben': 'Kfz-Zulassung' })
+  await clara.fill({ Hersteller: 'Beispiel GmbH', 'Aufgabe 1': 'Kfz-Zulassung' })
   await clara.check('product')
   await clara.press('Weiter zur Vorschau')
   await publish()
 
   await clara.press('Beitragen', 'Strategie')
-  await clara.fill({ Titel: 'Digitalstrategie 2030', Von: '2026-01-01', 'Aus allen Aufgaben': 'Ehrenamtsbörse' })
+  await clara.fill({ Titel: 'Digitalstrategie 2030', Von: '2026-01-01', 'Aufgabe 1': 'Ehrenamtsbörse' })
   await clara.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Strategie.pdf', mimeType: 'application/pdf', buffer: PDF })
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Strategie.pdf', 'Ehrenamtsbörse')
@@ -327,7 +333,10 @@ async function remainingTasks (entry) {
   await clara.page.getByLabel('Tabelle').setInputFiles({ name: 'Software.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Aktenplan', 'Ohne Namen GmbH')
+  await clara.sees('Kfz-Meister (Beispiel GmbH) steht nicht in der Liste')
   await clara.check('table-preview')
+  await clara.tick('Beibehalten')
+  await clara.press('Vorschau aktualisieren')
   await clara.page.getByText('Spalten gelesen').evaluate(summary => { summary.parentElement.open = true })
   await clara.page.getByLabel('C: Kosten jährlich').selectOption('yearly-net')
   await clara.press('Jetzt veröffentlichen')
@@ -336,7 +345,7 @@ async function remainingTasks (entry) {
 
   await clara.press('Beitragen')
   const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))
-  for (const path of [...kinds, '/edit/entries/county', '/edit/vouch', '/edit/searches']) {
+  for (const path of [...kinds, '/edit/new/report', '/edit/new/service', '/software', '/edit/entries/county', '/edit/vouch', '/edit/searches']) {
     assert((await clara.page.goto(path)).ok(), path)
     await clara.check(path.split('/').at(-1))
   }

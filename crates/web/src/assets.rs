@@ -24,6 +24,7 @@ static ASSETS: &[Asset] = assets! {
     "document.css": "text/css; charset=utf-8",
     "edit.css": "text/css; charset=utf-8",
     "icon.svg": "image/svg+xml",
+    "pages.css": "text/css; charset=utf-8",
     "sans-400.woff2": "font/woff2",
     "sans-600.woff2": "font/woff2",
 };

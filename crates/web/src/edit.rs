@@ -4,6 +4,7 @@
 //! read by `input` and stored by the [`Desk`] before it is validated. `preview` shows the result
 //! and takes the decision.
 
+mod closing;
 mod controls;
 mod description;
 mod editor;
@@ -85,6 +86,7 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         ["searches"] => searches::page(editor),
         ["news"] => crate::pages::news::page(editor.ui).map(Outcome::Page),
         ["use"] if !has_reference => solution::page(editor),
+        ["entries", slug, "close"] => closing::page(editor, slug),
         ["table.xlsx"] => table::template(),
         _ => {
             let action = form_action(editor.ui, segments).ok_or_else(not_found)?;
@@ -127,6 +129,7 @@ fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Out
     match *segments {
         ["proposals", id] => preview::decide(editor, id, form),
         ["proposals", id, "form"] => input::save(editor, id, form),
+        ["entries", slug, "close"] => closing::close(editor, slug),
         ["searches"] => searches::change(editor, form),
         ["news"] => {
             editor.desk.mark_read(input::text(form, "done"))?;

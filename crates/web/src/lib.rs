@@ -9,13 +9,16 @@
 //! reaches a template, which then escapes it.
 
 mod assets;
+mod card;
 mod edit;
 mod exchange;
 mod file_names;
 mod geometry;
+mod icons;
 mod links;
 mod pages;
 mod pictures;
+mod plot;
 mod refusal;
 mod rich_text;
 mod routes;
@@ -23,6 +26,7 @@ pub mod site;
 mod table;
 mod teaser;
 mod ui;
+mod users;
 
 pub use assets::{Asset, asset};
 pub use edit::{Outcome, edit, reject};

@@ -11,15 +11,29 @@ use crate::ui::Ui;
 use kreisnetz_query::Gallery;
 use kreisnetz_query::Picture;
 
-struct Image {
-    src: String,
-    alt: String,
+pub(crate) struct Image {
+    pub(crate) src: String,
+    pub(crate) alt: String,
     caption: Option<String>,
-    width: u32,
-    height: u32,
+    pub(crate) width: u32,
+    pub(crate) height: u32,
 }
 
 impl Image {
+    /// Returns the first screenshot of `entry`.
+    pub(crate) fn cover(ui: &Ui<'_>, entry: &Entry) -> Option<Self> {
+        let alt = ui.text(
+            "web-screenshot",
+            &args!["number" => 1u64, "title" => &entry.title],
+        );
+        Some(Self::new(
+            ui,
+            entry,
+            gallery(ui, entry).screenshots.first()?,
+            alt,
+        ))
+    }
+
     fn new(ui: &Ui<'_>, entry: &Entry, picture: &Picture, alt: String) -> Self {
         let path = format!("{}/{}/{}", publisher_id(entry), slug(entry), picture.name);
         Self {
@@ -32,13 +46,11 @@ impl Image {
     }
 }
 
-/// Template for an entry's logo. Without an image, it shows the entry's initial or nothing.
+/// Template for an entry's logo. Without an image, it shows nothing.
 #[derive(Template)]
 #[template(path = "pictures/logo.html")]
 pub(crate) struct Logo {
     image: Option<Image>,
-    /// The letter to show if the entry has no logo.
-    initial: Option<char>,
 }
 
 impl Logo {
@@ -46,28 +58,12 @@ impl Logo {
         let image = |logo| Image::new(ui, entry, logo, ui.fill("web-logo", &entry.title));
         Self {
             image: gallery.logo.as_ref().map(image),
-            initial: None,
         }
     }
 
-    /// Returns one logo or placeholder per entry.
-    pub(crate) fn list<'e>(ui: &Ui<'_>, entries: impl Iterator<Item = &'e Entry>) -> Vec<Self> {
-        let logo = |entry| (entry, Self::new(ui, entry, &gallery(ui, entry)));
-        let logos: Vec<_> = entries.map(logo).collect();
-        let has_image = logos.iter().any(|(_, logo)| logo.image.is_some());
-        let with_initial = |(entry, logo): (&Entry, Self)| Self {
-            initial: has_image.then(|| initial(&line(&entry.title))),
-            ..logo
-        };
-        logos.into_iter().map(with_initial).collect()
+    pub(crate) fn of(ui: &Ui<'_>, entry: &Entry) -> Self {
+        Self::new(ui, entry, &gallery(ui, entry))
     }
-}
-
-fn initial(title: &str) -> char {
-    let letter = title.chars().find(|letter| letter.is_alphanumeric());
-    letter
-        .and_then(|letter| letter.to_uppercase().next())
-        .unwrap_or('·')
 }
 
 /// The logo and screenshots of an entry. Rendering this template shows only the screenshots.

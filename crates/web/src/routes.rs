@@ -8,11 +8,11 @@ use percent_encoding::percent_decode_str;
 
 use crate::assets::NOTICES;
 use crate::exchange::{Request, Response, Settings};
-use crate::pages::task;
 use crate::pages::{
-    compare, entry, error, files, info, map, news, ours, paper, public, publisher, search, start,
-    status,
+    compare, entry, error, files, info, map, news, ours, paper, public, publisher, register,
+    search, start, status,
 };
+use crate::pages::{task, tasks};
 use crate::ui::Ui;
 
 /// Renders the page or file for `request`, or an error page. May block.
@@ -134,7 +134,7 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["product", _, ..], _) => {
             entry::page(ui, &percent_decode_str(&ui.path[1..]).decode_utf8_lossy())
         }
-        (["tasks"], "") => task::list(ui),
+        (["tasks"], "") => tasks::list(ui),
         (["tasks", id], "") => task::page(ui, id),
         (["compare"], "") => compare::page(ui),
         (["compare"], "xlsx") => compare::workbook(ui),
@@ -148,7 +148,8 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
         (["ours"], "") => ours::page(ui),
-        (["software"], "xlsx") => ours::register(ui),
+        (["software"], "") => register::page(ui),
+        (["software"], "xlsx") => register::workbook(ui),
         (["ours"], "xlsx") => ours::workbook(ui),
         (["ours"], "docx") => ours::document(ui),
         (["status"], "") => status::page(ui),

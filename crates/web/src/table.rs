@@ -40,7 +40,14 @@ pub(crate) struct Cell {
 pub(crate) struct Figure {
     pub(crate) value: String,
     pub(crate) label: String,
-    pub(crate) note: String,
+    /// Where the page lists what is counted. May be empty.
+    pub(crate) href: &'static str,
+}
+
+impl Figure {
+    pub(crate) const fn new(value: String, label: String, href: &'static str) -> Self {
+        Self { value, label, href }
+    }
 }
 
 /// Lines of text under one heading.

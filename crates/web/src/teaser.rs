@@ -4,6 +4,7 @@ use kreisnetz_api::SearchHit;
 use kreisnetz_present::wording::text::line;
 use kreisnetz_present::wording::{costs, labels, notices, solution};
 
+use crate::card::Tag;
 use crate::pictures::Logo;
 use crate::rich_text::Span;
 use crate::ui::Ui;
@@ -12,6 +13,7 @@ pub(crate) struct Teaser {
     pub(crate) reference: String,
     pub(crate) href: String,
     pub(crate) logo: Logo,
+    pub(crate) tag: Tag,
     /// The language of title and summary.
     pub(crate) lang: String,
     pub(crate) title: String,
@@ -25,14 +27,10 @@ pub(crate) struct Teaser {
 
 impl Teaser {
     pub(crate) fn list(ui: &Ui<'_>, hits: &[SearchHit]) -> Vec<Self> {
-        let logos = Logo::list(ui, hits.iter().map(|hit| &hit.entry));
-        let teasers = hits.iter().zip(logos);
-        teasers
-            .map(|(hit, logo)| Self::new(ui, hit, logo))
-            .collect()
+        hits.iter().map(|hit| Self::new(ui, hit)).collect()
     }
 
-    fn new(ui: &Ui<'_>, hit: &SearchHit, logo: Logo) -> Self {
+    fn new(ui: &Ui<'_>, hit: &SearchHit) -> Self {
         let entry = &hit.entry;
         let language = ui.language;
 
@@ -40,19 +38,25 @@ impl Teaser {
             is_strong: true,
             ..Span::plain(&text)
         };
-        let mut facts = vec![
-            Span::plain(&labels::kind(language, &entry.kind)),
-            Span::plain(&solution::origin(language, entry)),
-        ];
+        let mut facts = vec![Span::plain(&solution::origin(language, entry))];
         facts.extend(notices::badges(language, hit).map(strong));
-        facts.push(Span::plain(&costs::brief(language, hit)));
+        let price = costs::headline(language, &hit.usage.costs)
+            .unwrap_or_else(|| costs::brief(language, hit));
+        facts.push(Span::plain(&price));
         facts.push(Span::plain(&labels::mirror(language, entry)));
         facts.retain(|fact| !fact.text.is_empty());
 
+        let href = match (&entry.product, &entry.publisher) {
+            (Some(product), Some(user)) if entry.stage.is_some() => {
+                ui.use_href(&product.reference, user)
+            }
+            _ => ui.entry_href(&entry.reference),
+        };
         Self {
             reference: entry.reference.clone(),
-            href: ui.entry_href(&entry.reference),
-            logo,
+            href,
+            logo: Logo::of(ui, entry),
+            tag: Tag::of_entry(ui, entry),
             lang: entry.lang.clone(),
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, Language, Value, args, instant, integer, utc_day};
+use kreisnetz_api::i18n::{Args, Language, Value, args, integer, utc_day};
 use kreisnetz_api::{
     ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, SearchRequest, ShowData,
     ShowRequest, StatusRequest,
@@ -209,6 +209,15 @@ impl<'a> Ui<'a> {
         self.to(&format!("{folder}/{}", encode_segments(reference)))
     }
 
+    /// Returns the URL of the row that `user` has on the page of `solution`.
+    pub(crate) fn use_href(&self, solution: &str, user: &Publisher) -> String {
+        format!(
+            "{}#use-{}",
+            self.entry_href(solution),
+            encode_segments(&user.slug)
+        )
+    }
+
     /// Returns the members, deduplicated by AGS. If we share a code with another
     /// member, we are the one listed.
     pub(crate) fn distinct_members(&self) -> Vec<&Publisher> {
@@ -378,6 +387,9 @@ impl Ui<'_> {
 
     /// Warns an author if no other node can receive a publication now.
     pub(crate) fn no_peers_warning(&self) -> Option<String> {
+        if self.overview.expected_catalogs <= 1 {
+            return None;
+        }
         let request = StatusRequest { lang: self.lang() };
         let peers = self.source.status(&request).ok()?.data.peers;
         (peers.connected == 0).then(|| self.say("edit-no-peers"))
@@ -391,8 +403,19 @@ impl Ui<'_> {
         self.href("/edit/searches", [("q", words)])
     }
 
+    /// Returns the path of the menu item that this page belongs to.
+    fn section(&self) -> &str {
+        match self.path.split('/').nth(1) {
+            Some("tasks") => "/tasks",
+            Some("publishers") => "/map",
+            Some("ours") => "/software",
+            _ => &self.path,
+        }
+    }
+
     pub(crate) fn menu(&self) -> Vec<Link> {
-        let item = |key, path| Link::new(self.say(key), self.to(path)).current(self.path == path);
+        let item =
+            |key, path| Link::new(self.say(key), self.to(path)).current(self.section() == path);
         if !self.has_county() {
             let entries_key = if self.is_static() {
                 "web-index"
@@ -417,9 +440,9 @@ impl Ui<'_> {
         vec![
             item("web-search", "/entries"),
             item("tasks-title", "/tasks"),
-            item("web-news", "/new").note(news_count),
-            item("ours-title", "/ours"),
             item("web-counties", "/map"),
+            item("web-news", "/new").note(news_count),
+            item("register-title", "/software"),
             if self.can_edit() {
                 item("web-contribute", "/edit/").current(self.path.starts_with("/edit"))
             } else {
@@ -492,11 +515,7 @@ impl Ui<'_> {
         if let Some(exported) = self.public().and_then(|public| public.exported) {
             return self.fill("web-exported", utc_day(self.language, exported));
         }
-        let when = instant(
-            self.language,
-            self.overview.compared_at.unwrap_or(self.now),
-            self.now,
-        );
+        let when = utc_day(self.language, self.overview.compared_at.unwrap_or(self.now));
         let args = args![
             "when" => when,
             "catalogs" => self.overview.catalogs,

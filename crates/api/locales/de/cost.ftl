@@ -3,7 +3,7 @@ cost-by-publisher = { $name } rechnet mit { $costs }
 cost-column-once = Einmalig
 cost-column-per-inhabitant = Je Einwohner
 cost-column-year = Im Jahr
-cost-compared = Die Beträge sind brutto und ohne eigenes Personal. Ein Kreis zählt mit seinen Gemeinden einmal. Schätzungen und Angaben von 0{"\u00A0"}€ gehen in keine Spanne ein.
+cost-compared = Die Beträge sind brutto und ohne eigenes Personal. Ein Kreis zählt mit seinen Gemeinden einmal. Schätzungen und Angaben von 0{"\u00A0"}€ bleiben bei der Preisspanne unberücksichtigt.
 cost-counted-once = es zählt der Betrag von { $name }
 cost-counties =
     laut { $count ->
@@ -19,6 +19,12 @@ cost-days =
 cost-end = Die Angabe { $amount } stammt von { $name }.
 cost-estimated = geschätzt
 cost-estimated-by = { $text } (geschätzt von { $name })
+cost-figure-counties = { $count ->
+        [one] 1 Kreis
+       *[other] { $count } Kreise
+    }
+cost-figure-estimate = geschätzt von { $name }
+cost-figure-zero = Keine gesonderten Kosten
 cost-free = kostenlos (freie Lizenz)
 cost-most-similar = ähnlichster Kreis: { $name } mit { $amount }
 cost-period =

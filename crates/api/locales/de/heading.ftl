@@ -19,6 +19,6 @@ heading-services = Dienste
 heading-similar = Ähnliche Kreise
 heading-size = Im Vergleich
 heading-task = Aufgabe
-heading-task-planned = Das planen auch
+heading-task-planned = Auch geplant von
 heading-task-solutions = Dafür gibt es
 heading-use = Nutzung

@@ -4,6 +4,7 @@ label-about = Betrifft
 label-accessibility = Barrierefreiheit
 label-adoption-provider = Dienstleister
 label-ags = Gebiet
+label-answer = Antwort
 label-asset-costs = Laut Herausgeber
 label-audience = Für
 label-class = Ebene

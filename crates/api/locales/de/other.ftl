@@ -375,7 +375,7 @@ nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-r
 origin-by = { $kind } von { $name }
 origin-default = eingebaut
 origin-listed = { $kind }, eingetragen von { $name }
-origin-updated = Stand { $day }
+origin-updated = aktualisiert am { $day }
 
 other-users = Weitere Nachnutzer: { $mailboxes }
 other-users-none = Postfächer weiterer Nachnutzer sind nicht bekannt.
@@ -437,6 +437,58 @@ refused-not_admitted = sein Herausgeber ist nicht aufgenommen
 refused-signature_invalid = die Signatur stammt nicht vom Herausgeber
 refused-unknown_version = er erfordert eine neuere Version von kreisnetz
 
+register-add = Produkt eintragen
+register-all = Eingesetzte Software
+register-all-lead = Die heruntergeladene Liste können Sie ändern und wieder hochladen.
+register-amounts = Bruttobeträge. Schätzungen, Geplantes und Beendetes zählen nicht zur Summe.
+register-caption = Unsere Software. Die Spaltenköpfe sortieren die Tabelle.
+register-confirm = Stimmt das noch?
+register-confirm-button = Alles noch aktuell
+register-confirm-text = Bitte bestätigen Sie die Angaben einmal im Jahr. Andere Kreise sehen das Datum.
+register-contracts = { $value ->
+        [one] 1 Vertrag
+       *[other] { $value } Verträge
+    }
+register-empty = Noch ist nichts eingetragen. Mit einer Softwareliste sehen Sie hier, wann Verträge enden und was andere Kreise für dieselben Produkte zahlen.
+register-ending = { $value ->
+        [one] endet
+       *[other] enden
+    } binnen 12 Monaten
+register-ends = Wann Verträge enden
+register-ends-lead = Das früheste Ende steht oben.
+register-further = { $value ->
+        [one] Ein weiterer Vertrag steht
+       *[other] { $value } weitere Verträge stehen
+    } in der Tabelle.
+register-in-days = { $value ->
+        [0] heute
+        [one] morgen
+       *[other] in { $value } Tagen
+    }
+register-in-months = { $value ->
+        [one] in 1 Monat
+       *[other] in { $value } Monaten
+    }
+register-in-use = in Betrieb oder Einführung
+register-lead = Was wir einsetzen. Diese Angaben sind öffentlich.
+register-notice = Kündigungsfristen sind nicht berücksichtigt.
+register-others-note = „Andere zahlen“ gilt für dasselbe Produkt; der Umfang kann abweichen.
+register-others-pay = Andere zahlen
+register-ours = Unsere Einträge: was wir teilen und was zu tun ist
+register-past = überschritten
+register-per-inhabitant = je Einwohner
+register-remaining = Restlaufzeit
+register-sum = { $value ->
+        [one] ein Preis
+       *[other] Summe aus { $value } Preisen
+    }
+register-title = Unsere Software
+register-today = Heute
+register-undated = Bei { $value ->
+        [one] einem Eintrag
+       *[other] { $value } Einträgen
+    } fehlt das Datum.
+register-we-pay = Wir zahlen
 report-about = Dieser Bericht enthält keine Schlüssel, keine Kennwörter und keine Adressen aus dem Netz des Kreises. Was so aussieht, ist durch (…) oder (address) ersetzt.
 report-checks = Prüfungen
 report-log = Protokoll, letzte { $count } Zeilen
@@ -491,7 +543,9 @@ sync-done =
     }; Bestand: { $counts }
 
 tasks-all = Alle Aufgaben
-tasks-lead = Wählen Sie eine Aufgabe, um zu sehen, was Kreise dafür einsetzen. Die Zahl gibt an, wie viele Kreise etwas eingetragen haben.
+tasks-empty-too = Auch Aufgaben ohne Einträge anzeigen
+tasks-jump = Zu einem Arbeitsfeld springen
+tasks-lead = Wählen Sie eine Aufgabe, um zu sehen, was sich nachnutzen lässt und was Kreise dafür einsetzen.
 tasks-title = Aufgaben
 
 undo = Rückgängig: { $command }

@@ -27,7 +27,6 @@ paper-retrieved = Die Angaben wurden am { $day } aus kreisnetz, dem gemeinsamen 
 paper-selection = Diese Übersicht stellt die Angaben von Kreisen zu ausgewählten Lösungen für [Aufgabe] zusammen.
 paper-source-period = Angaben { $period }
 paper-sources = Quellen
-paper-sourcing = Beschaffung und Betrieb
 paper-task = Diese Übersicht stellt zusammen, welche Lösungen Kreise für die Aufgabe „{ $task }“ zur Nachnutzung bereitstellen oder selbst nutzen.
 paper-title = Marktübersicht
 paper-used = Nutzung in den Kreisen

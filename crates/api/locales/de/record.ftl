@@ -8,7 +8,7 @@ record-catalogs =
         [one] wurde ein Katalog
        *[other] wurden { $count } Kataloge
     } von Mitgliedern des Netzes.
-record-changed = Stand
+record-changed = Aktualisiert
 record-expired = Abgelaufene Einträge sind nicht mitgezählt ({ $count }).
 record-filter =
     { $name ->

@@ -1,6 +1,9 @@
-task-ask = Andere Kreise fragen
+task-advised-against = { $value } rät ab
+task-closest = Der Größe nach am nächsten
+task-closest-text = { $name } hat { $inhabitants } Einwohner und zahlt für { $product } { $amount } im Jahr, das sind { $share } je Einwohner.
 task-column-counties = Kreise
 task-everything = Alle Einträge zu dieser Aufgabe
+task-for-sale = Angebotene Produkte
 task-inhabitants = { $count } Einwohner
 task-made-by = aus { $name }
 task-mirrors = In Verzeichnissen genannt, ungeprüft
@@ -15,6 +18,7 @@ task-more-users =
        *[other] { $count } weitere Verwaltungen nutzen es für diese oder eine andere Aufgabe.
     }
 task-named = Aufgabe: { $task }
+task-named-none = ohne Angabe einer Aufgabe
 task-next-all = kreisnetz liste { $id }
 task-next-ask = kreisnetz neu Frage --task { $id } --title "…"
 task-next-list = kreisnetz liste aufgaben --all
@@ -22,12 +26,27 @@ task-next-paper = kreisnetz anlage { $id } -o anlage.docx
 task-offered = Zur Aufgabe eingetragen: { $names }.
 task-offers = Hilfsangebote
 task-plans = Wer es plant
-task-record-use = Eintragen, was wir nutzen
+task-plot = Preis im Jahr nach Größe des Kreises
+task-plot-caveat = Die Verträge umfassen Verschiedenes. Den eigenen Preis zeigt erst ein Angebot.
+task-plot-label = Punktdiagramm: { $value } Jahrespreise nach Einwohnerzahl. Alle Werte stehen in der Tabelle darüber.
+task-plot-lead = Jeder Punkt ist ein Preis aus der Tabelle.
+task-products = Produkte im Einsatz
+task-products-lead = Kreise, die uns ähnlich sind, stehen jeweils oben.
 task-reports = Berichte
 task-requests = Offene Fragen
 task-reusable = Lösungen und Material zur Nachnutzung
 task-services = Dienste
 task-similar = ähnlicher Kreis
+task-step-ask-button = Frage stellen
+task-step-ask-text = Ihre Frage erscheint bei allen Kreisen im Netz.
+task-step-ask-title = Andere Kreise fragen
+task-step-paper-button = Marktübersicht erstellen
+task-step-paper-text = Diese Seite als Anlage, mit Datum und Quellen.
+task-step-paper-title = Für Akte und Kreistag
+task-step-use-button = Eintragen, was wir nutzen
+task-step-use-text = Name und Aufgabe genügen. Preis und Erfahrung sind freiwillig.
+task-step-use-title = Sie setzen schon etwas ein?
+task-steps = Wie es weitergeht
 task-unused = Bisher hat kein Kreis eingetragen, was er dafür einsetzt.
 task-used = Dafür setzen Kreise ein
 task-used-by-more =
@@ -35,5 +54,4 @@ task-used-by-more =
         [one] genutzt von { $names } und einer weiteren Verwaltung
        *[other] genutzt von { $names } und { $count } weiteren Verwaltungen
     }
-task-users-caption = Wer { $value } nutzt
 task-without-task = Im Einsatz ohne Angabe einer Aufgabe:

@@ -1,10 +1,13 @@
 ### The pages. In a page of text, each line is a paragraph, and "# " starts a heading.
 
 web-action-all-clear = Entwarnung geben
+web-action-all-users = Alle nutzenden Kreise ansehen
 web-action-answer = Antworten
 web-action-change = Ändern
+web-action-close = Frage schließen
 web-action-compare = Vergleichen
 web-action-confirm = Als aktuell bestätigen
+web-action-download = Herunterladen
 web-action-files = Dateien
 web-action-follow = Unsere Nutzung auf den Nachfolger übertragen
 web-action-recall = Vor einem Fehler warnen (Rückruf)
@@ -14,20 +17,17 @@ web-action-use = Interesse oder Nutzung melden
 web-action-withdraw = Aus dem Katalog zurückziehen
 
 web-actions = Aktionen zu diesem Eintrag
-web-adopters = Nutzende Kreise
+web-adopters = Wer es einsetzt
 web-adopters-caption = Die Angaben stammen von den Kreisen selbst.
 web-all-values = Alle { $value } anzeigen
 web-alone = Bisher nimmt kein anderer Kreis teil. Von der IT erhalten Sie eine Einladung, die Sie an einen Nachbarkreis weitergeben können.
 web-archive-only = nur im ZIP-Archiv
 web-ask = Kontakt
-web-away =
-    { $value ->
-        [0] unser Kreis
-        [one] in unserer Nähe
-       *[other] etwa { $value } km entfernt
-    }
-web-by = Von
+web-by = Herausgeber:
 web-by-topic = Nach Handlungsfeld
+web-card-from = Von { $value }
+web-card-mirror = Aus einer öffentlichen Liste, ungeprüft
+web-card-use = Im Einsatz
 web-changes = Änderungen
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
@@ -52,18 +52,19 @@ web-costs = Kosten
 web-counties = Kreise
 
 web-county = Kreis
-web-county-adopted = { $value ->
-        [one] Lösung
-       *[other] Lösungen
-    } genutzt oder vorgemerkt
+web-county-also-ours = auch bei uns
 web-county-compared = Im Vergleich
-web-county-from-others = Nachnutzungen
+web-county-from-others = Eingesetzte Software
 web-county-key = Amtlicher Schlüssel
-web-county-offers = Einträge aus { $value }
-web-county-ratio = im Vergleich zu uns { $value }
+web-county-no-field = Ohne Angabe einer Aufgabe
+web-county-offers = Weitere Einträge aus { $value }
+web-county-own-service = eigener Dienst
+web-county-reused = nachgenutzt
+web-county-shares = Was { $value } teilt
 web-county-similar = Ähnliche Kreise
 web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
-web-county-uses = Was { $value } nutzt oder erwägt
+web-county-uses = Was { $value } einsetzt
+web-county-uses-lead = Nach Arbeitsfeld und nach eigener Angabe. Die Liste kann unvollständig sein.
 web-county-vouchers = mit Bürgschaft von { $value }
 
 web-density = je km²
@@ -107,7 +108,7 @@ web-error-title-query = Die Suchanfrage ist zu lang
 web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
 
 web-everything = Alle
-web-example-data = – Kein Kreis hat dies veröffentlicht. Lösungen mit Preisen oder Berichten sind erfunden.
+web-example-data = Kein Kreis hat dies veröffentlicht. Lösungen mit Preisen oder Berichten sind erfunden.
 web-exported = Auszug vom { $value }. Spätere Änderungen und Rückrufe sind nicht enthalten.
 
 web-facet-audience = Zielgruppe
@@ -119,17 +120,49 @@ web-facet-publisher = Kreis
 web-facet-task = Aufgabe
 web-facet-topic = Handlungsfeld
 
+web-facet-type = Art
+web-figure-amount = höchstens je Vorhaben
+web-figure-answer-by = letzter Tag für Antworten
+web-figure-answers = { $value ->
+        [0] Noch keine Antwort
+        [one] 1 Antwort
+       *[other] { $value } Antworten
+    }
+web-figure-applications = { $value ->
+        [one] 1 Anwendung
+       *[other] { $value } Anwendungen
+    }
 web-figure-counties =
     { $value ->
         [0] Kein Kreis
         [one] 1 Kreis
        *[other] { $value } Kreise
     }
-web-figure-judged = aus Erprobungen, Evaluationen und Rückmeldungen (einer je Kreis)
+web-figure-deadline = Antragsfrist
+web-figure-deadline-past = Antragsfrist, abgelaufen
+web-figure-entries = { $value ->
+        [one] 1 Eintrag
+       *[other] { $value } Einträge
+    }
+web-figure-funded = aus diesem Programm
+web-figure-judged = aus der Praxis
+web-figure-once = einmalig · { $value }
+web-figure-prices = { $value } Preise
+web-figure-products = { $value ->
+        [one] 1 Produkt
+       *[other] { $value } Produkte
+    }
+web-figure-reported = als eingesetzt gemeldet
 web-figure-reports =
     { $value ->
         [one] 1 Bericht
        *[other] { $value } Berichte
+    }
+web-figure-reusable = zum Nachnutzen
+web-figure-so-far = bisher eingegangen
+web-figure-solutions = { $value ->
+        [one] 1 Lösung
+       *[other] { $value } Lösungen
     }
 web-figure-use =
     { $value ->
@@ -138,18 +171,18 @@ web-figure-use =
        *[other] haben
     } die Lösung in Betrieb
 
+web-figure-yearly = im Jahr · { $value }
 web-file-comparison = vergleich
 web-file-counties = kreise
 web-file-hits = treffer
 web-file-paper = marktuebersicht
 web-file-record = suchvermerk
 
-web-files-and-verification = Dateien und Prüfung
-web-findings = Erfahrungsberichte
+web-findings = Was die Kreise herausgefunden haben
 web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
 web-first-step-link = Eine Unterlage bereitstellen
 web-foot =
-    Stand { $when }: { $catalogs ->
+    Aktualisiert am { $when }: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
     }, gespeichert im eigenen Haus. Lesen ohne Konto und ohne Cookies.
@@ -261,7 +294,6 @@ web-join-contact = An wen Sie sich wenden
 web-join-download = Programm herunterladen
 web-join-it = Für Ihre IT
 web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
-web-join-short = Mitglieder erfahren von neuen Versionen und Rückrufen und können alle anderen Kreise fragen.
 web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
 web-join-text =
     Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
@@ -298,8 +330,7 @@ web-links = Verweise
 web-logo = Logo von { $value }
 
 web-map-all = Alle Kreise im Netz
-web-map-caption = Entfernung in Luftlinie von unserem Kreis
-web-map-distance = Entfernung
+web-map-caption = Die nächstgelegenen Kreise stehen oben
 web-map-ended = Beendet
 web-map-germany = Ganz Deutschland
 web-map-member = Im Netz
@@ -312,10 +343,12 @@ web-map-same = Die Tabelle enthält dieselben Angaben. Hanau ist nur schematisch
 web-map-shows = Inhalt der Karte
 web-map-topic = Kreise mit Einträgen zu „{ $value }“
 web-map-unused = keine Nutzung gemeldet
+web-map-we = Wir
 web-map-who = Wer nutzt { $value }?
 web-map-zoom = Anderer Ausschnitt:
 
 web-menu = Hauptmenü
+web-menu-button = Menü
 web-messages =
     { $value ->
         [one] Nachricht
@@ -387,18 +420,20 @@ web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-ask = Andere Kreise fragen
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
 web-nothing-draft = Frage stellen
+web-nothing-funded = Zu diesem Programm hat noch kein Kreis ein Ergebnis eingetragen.
 web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
 
 web-omitted = Weitere, hier nicht aufgeführt: { $value }
 web-on-map = Auf der Karte
+web-once = { $value } einmalig
 web-only-from = Alle Einträge aus { $value }
-web-operation = Betrieb und Vertrag
 
 web-order-adopters = Verbreitung
 web-order-fresh = Aktualität
 web-order-relevance = Relevanz
 web-order-similar = Nutzung in ähnlichen Kreisen
 
+web-our-entry = Unser Eintrag:
 web-outdated =
     Seit { $days ->
         [one] einem Tag
@@ -414,6 +449,8 @@ web-pick = Zum Vergleich
 web-pick-more = Vormerken und weitersuchen
 web-picked = Für den Vergleich vorgemerkt
 web-pictures-skipped = Nicht als Bild angezeigt: { $value }. Bitte verwenden Sie PNG- oder JPEG-Dateien mit höchstens 1920 × 1080 Bildpunkten.
+web-pin-operating = in Betrieb
+web-pin-preparing = in Vorbereitung
 web-previous = Vorherige Seite
 web-products = Produkte
 web-proven-by =
@@ -431,7 +468,6 @@ web-public-invitation = Einladung als Text
 web-public-lead = Hier zeigen Kreise, welche Software sie einsetzen, was sie kostet und was andere nachnutzen können. Herausgeber dieser Seite: { $value }.
 web-public-legal = Impressum
 web-public-privacy = Datenschutz
-web-public-start = Was Kreise schon gelöst haben
 web-public-text-about =
     Viele Kreise stehen vor denselben Aufgaben. Hier sehen Sie, was sie schon gelöst haben, wer es nutzt, was es dort kostet und wen Sie fragen können.
     # Was Sie hier finden
@@ -494,6 +530,8 @@ web-refused-unavailable = kreisnetz ist ausgelastet oder gestört. Bitte versuch
 
 web-related = Vielleicht verwandt
 web-remove = entfernen
+web-reusable = Zum Nachnutzen
+web-reusable-lead = Von Kreisen erarbeitet oder quelloffen.
 web-runs-on = Kosten und Dateien finden Sie bei der Lösung, mit der dieser Dienst betrieben wird:
 web-screenshot = Bildschirmfoto { $number } zu { $title }
 web-screenshots = Bildschirmfotos
@@ -509,25 +547,33 @@ web-search-expired =
 web-search-label = Wonach suchen Sie?
 web-search-map = { $value } auf der Karte
 web-search-place = Sie suchen nach einem Ort:
+web-search-placeholder = Aufgabe oder Produkt
 web-search-profile = { $value } im Profil
 
+web-shelf-evaluation = Evaluationen
+web-shelf-offer = Hilfsangebote und Antworten
+web-shelf-programme = Förderprogramme und ihre Ergebnisse
+web-shelf-strategy = Strategien
+web-shelf-training-material = Kurse und Lernmaterial
+web-shelf-trial = Erprobungen
 web-signature = { $name } hat diesen Eintrag am { $day } elektronisch signiert. Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
 web-skip = Zum Inhalt
 web-solutions = Lösungen
 web-sorted = Sortieren nach:
-web-stage = Stand
+web-stage = Status
 
-web-start = Was andere Kreise schon gelöst haben
+web-start = Was ein Kreis gebaut hat, können andere nutzen
+web-start-all = Alle ansehen
 web-start-empty = Es ist noch keine Lösung eingetragen.
-web-start-fresh = Zuletzt veröffentlicht
-web-start-hint = Geben Sie eine Aufgabe, ein Produkt oder einen Ort ein, etwa Terminvergabe.
+web-start-examples = Zum Beispiel:
+web-start-lead = Finden Sie Lösungen anderer Kreise, lesen Sie deren Erfahrungen und übernehmen Sie, was passt.
 web-start-members =
     { $value ->
         [one] 1 Mitglied
        *[other] { $value } Mitglieder
     } im Netz
-web-start-tasks = Was Kreise für ihre Aufgaben haben
-web-start-used = Von Kreisen genutzt
+web-start-shelves = Von anderen lernen
+web-start-tasks = Nach Arbeitsfeld
 
 web-starting =
     Die Kataloge der anderen Kreise werden gerade abgerufen. Bisher { $held ->
@@ -553,19 +599,49 @@ web-status-verdict =
     }
 web-status-version = Programmversion
 
-web-step-adopt = Nachnutzen
-web-step-adopt-text = Mit diesem Befehl meldet die IT die Nachnutzung und ruft vorhandene Dateien ab:
-web-step-adopter = { $value } nutzt die Lösung oder führt sie ein:
+web-step-adopter = Aus eigener Erfahrung berichten kann { $value }:
+web-step-author = Auskunft gibt { $value }:
 web-step-closest = Von den nutzenden Kreisen ist uns { $value } nach Größe und Lage am ähnlichsten:
+web-step-command = Befehl für die IT
+web-step-join = Mitmachen
+web-step-join-text = Kreise im Netz erfahren von neuen Versionen und Rückrufen.
+web-step-report = Nutzung melden
+web-step-report-text = Dann erfahren Sie von Neuigkeiten dazu, und andere Kreise finden Sie.
 web-step-talk = Nachfragen
 
-web-steps = Nächste Schritte
+web-step-try = Prüfen und erproben
+web-step-try-text = Geben Sie die Unterlagen an die Fachabteilung, bei Software auch an IT und Datenschutz.
+web-step-visit = Ansehen und prüfen
+web-step-visit-text = Näheres steht auf einer Seite außerhalb von kreisnetz.
+web-steps = So übernehmen Sie es
 web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
 web-table = Als Tabelle (Excel, LibreOffice)
 web-table-first = Die ersten { $value } als Tabelle (Excel, LibreOffice)
 web-task-more = Alle Lösungen, Preise und Kontakte zu dieser Aufgabe
 web-task-named = Aufgabe: { $value }
 web-tasks = Aufgaben und weitere Lösungen
+web-use-source = Zur Meldung
+web-verdict-adapt = Mit Anpassung
+web-verdict-rollout = Empfohlen
+web-verdict-stop = Abgeraten
+web-verdicts-adapt = { $value } { $value ->
+        [one] empfiehlt
+       *[other] empfehlen
+    } es mit Anpassungen
+web-verdicts-rollout = { $value } { $value ->
+        [one] empfiehlt
+       *[other] empfehlen
+    } es
+web-verdicts-stop = { $value } { $value ->
+        [one] rät
+       *[other] raten
+    } ab
 web-verify = Echtheit prüfen
 web-version = Version { $value }
-web-what = Beschreibung
+web-what = { $value ->
+        [request] Die Frage
+        [programme] Das Programm
+        [report] Der Bericht
+       *[other] Beschreibung
+    }
+web-write-to = An { $value } schreiben

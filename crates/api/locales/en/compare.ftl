@@ -5,6 +5,7 @@ compare-assets = Assets
 compare-contact = Contact
 compare-density = Per km²
 compare-evaluations = Evaluators
+compare-experience = Experience
 compare-feedback = Feedback, 1 to 5
 compare-free = Free of charge
 compare-funder = Funder

@@ -19,6 +19,12 @@ cost-days =
 cost-end = { $name } states { $amount }.
 cost-estimated = estimated
 cost-estimated-by = { $text } (estimated by { $name })
+cost-figure-counties = { $count ->
+        [one] 1 county
+       *[other] { $count } counties
+    }
+cost-figure-estimate = estimated by { $name }
+cost-figure-zero = No separate cost
 cost-free = free of charge (free licence)
 cost-most-similar = most similar county: { $name } with { $amount }
 cost-period =

@@ -4,6 +4,7 @@ label-about = About
 label-accessibility = Accessibility
 label-adoption-provider = Provider
 label-ags = Area
+label-answer = answer
 label-asset-costs = Publisher's prices
 label-audience = For
 label-class = Level

@@ -419,6 +419,58 @@ refused-not_admitted = its publisher is not admitted
 refused-signature_invalid = the signature of its head is not its publisher's
 refused-unknown_version = it needs a newer kreisnetz
 
+register-add = Enter a product
+register-all = Software in use
+register-all-lead = You can change the downloaded list and upload it again.
+register-amounts = Gross amounts. The sum leaves out estimates, and what is planned or ended.
+register-caption = Our software. The headings sort the table.
+register-confirm = Is this still right?
+register-confirm-button = All still current
+register-confirm-text = Please confirm these details once a year. Other counties see the date.
+register-contracts = { $value ->
+        [one] 1 contract
+       *[other] { $value } contracts
+    }
+register-empty = Nothing is entered yet. With a list of software, you see here when contracts end and what other counties pay for the same products.
+register-ending = { $value ->
+        [one] ends
+       *[other] end
+    } within 12 months
+register-ends = When contracts end
+register-ends-lead = The earliest end comes first.
+register-further = The table has { $value ->
+        [one] one more contract
+       *[other] { $value } more contracts
+    }.
+register-in-days = { $value ->
+        [0] today
+        [one] tomorrow
+       *[other] in { $value } days
+    }
+register-in-months = { $value ->
+        [one] in 1 month
+       *[other] in { $value } months
+    }
+register-in-use = in operation or being introduced
+register-lead = What we use. These details are public.
+register-notice = Periods of notice are not taken into account.
+register-others-note = “Others pay” is for the same product; the scope may differ.
+register-others-pay = Others pay
+register-ours = Our entries: what we share and what there is to do
+register-past = passed
+register-per-inhabitant = per inhabitant
+register-remaining = Remaining term
+register-sum = { $value ->
+        [one] one price
+       *[other] sum of { $value } prices
+    }
+register-title = Our software
+register-today = Today
+register-undated = { $value ->
+        [one] One entry has
+       *[other] { $value } entries have
+    } no date.
+register-we-pay = We pay
 report-about = This report has no keys, no passwords and no addresses of the county's network. What looked like one is replaced by (…) or (address).
 report-checks = Checks
 report-log = Log, the last { $count } lines
@@ -473,7 +525,9 @@ sync-done =
     }; you have { $counts }
 
 tasks-all = All tasks
-tasks-lead = Choose a task to see what counties use for it. The number says how many counties have listed something.
+tasks-empty-too = Also show tasks without entries
+tasks-jump = Jump to a field of work
+tasks-lead = Choose a task to see what can be reused, and what counties use for it.
 tasks-title = Tasks
 
 undo = Undo: { $command }

@@ -27,7 +27,6 @@ paper-retrieved = The data was retrieved on { $day } from kreisnetz, the shared 
 paper-selection = This overview lists what counties state about selected solutions for [task].
 paper-source-period = statements { $period }
 paper-sources = Sources
-paper-sourcing = Procurement and operation
 paper-task = This overview lists the solutions that counties share or use for the task “{ $task }”.
 paper-title = Market overview
 paper-used = What counties use

@@ -1,10 +1,13 @@
 ### The pages. In a page of text, each line is a paragraph, and "# " starts a heading.
 
 web-action-all-clear = Give the all-clear
+web-action-all-users = See all counties that use it
 web-action-answer = Answer
 web-action-change = Change
+web-action-close = Close the question
 web-action-compare = Compare
 web-action-confirm = Confirm as current
+web-action-download = Download
 web-action-files = Files
 web-action-follow = Move our use to the successor
 web-action-recall = Warn of a defect (recall)
@@ -20,14 +23,11 @@ web-all-values = All { $value }
 web-alone = No other county takes part yet. Ask IT for an invitation that you can send to a neighbouring county.
 web-archive-only = only in the ZIP archive
 web-ask = Whom to ask
-web-away =
-    { $value ->
-        [0] our county
-        [one] next door
-       *[other] about { $value } km from us
-    }
-web-by = By
+web-by = Published by
 web-by-topic = By topic
+web-card-from = From { $value }
+web-card-mirror = From a public list, unchecked
+web-card-use = In use
 web-changes = What has changed
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
@@ -52,18 +52,19 @@ web-costs = What it costs
 web-counties = Counties
 
 web-county = County
-web-county-adopted = { $value ->
-        [one] solution
-       *[other] solutions
-    } used or considered
+web-county-also-ours = we use it too
 web-county-compared = In comparison
-web-county-from-others = Uses from others
+web-county-from-others = Software in use
 web-county-key = Official key
-web-county-offers = What { $value } offers
-web-county-ratio = compared with us, { $value }
+web-county-no-field = No task named
+web-county-offers = More entries from { $value }
+web-county-own-service = own service
+web-county-reused = adopted
+web-county-shares = What { $value } shares
 web-county-similar = Similar counties
 web-county-similar-caption = By population, density and Land; the most similar first.
-web-county-uses = What { $value } uses or considers
+web-county-uses = What { $value } uses
+web-county-uses-lead = By field of work, as reported. The list may be incomplete.
 web-county-vouchers = vouched for by { $value }
 
 web-density = per km²
@@ -107,7 +108,7 @@ web-error-title-query = The query is too long
 web-error-title-withdrawn = This entry was withdrawn
 
 web-everything = Everything
-web-example-data = – Example data: no county has published this. Solutions with prices or reports are invented.
+web-example-data = Example data: no county has published this. Solutions with prices or reports are invented.
 web-exported = This copy was made on { $value }. Later changes and recalls are not included.
 
 web-facet-audience = Audience
@@ -119,17 +120,49 @@ web-facet-publisher = County
 web-facet-task = Task
 web-facet-topic = Field of action
 
+web-facet-type = Type
+web-figure-amount = at most for each project
+web-figure-answer-by = last day for answers
+web-figure-answers = { $value ->
+        [0] No answer yet
+        [one] 1 answer
+       *[other] { $value } answers
+    }
+web-figure-applications = { $value ->
+        [one] 1 application
+       *[other] { $value } applications
+    }
 web-figure-counties =
     { $value ->
         [0] No county
         [one] 1 county
        *[other] { $value } counties
     }
-web-figure-judged = from pilots, evaluations and feedback; one counts per county
+web-figure-deadline = deadline for applications
+web-figure-deadline-past = deadline, passed
+web-figure-entries = { $value ->
+        [one] 1 entry
+       *[other] { $value } entries
+    }
+web-figure-funded = from this programme
+web-figure-judged = from practice
+web-figure-once = once · { $value }
+web-figure-prices = { $value } prices
+web-figure-products = { $value ->
+        [one] 1 product
+       *[other] { $value } products
+    }
+web-figure-reported = reported as in use
 web-figure-reports =
     { $value ->
         [one] 1 report
        *[other] { $value } reports
+    }
+web-figure-reusable = to reuse
+web-figure-so-far = so far
+web-figure-solutions = { $value ->
+        [one] 1 solution
+       *[other] { $value } solutions
     }
 web-figure-use =
     { $value ->
@@ -138,14 +171,14 @@ web-figure-use =
        *[other] have
     } it in operation
 
+web-figure-yearly = a year · { $value }
 web-file-comparison = comparison
 web-file-counties = counties
 web-file-hits = hits
 web-file-paper = market-overview
 web-file-record = search-record
 
-web-files-and-verification = Files and verification
-web-findings = What is reported
+web-findings = What counties have found
 web-first-step = Nothing has been published yet. A concept, a guide or a template that saves other counties work is enough to begin.
 web-first-step-link = Share a document
 web-foot =
@@ -265,7 +298,6 @@ web-join-contact = Whom to write to
 web-join-download = Download the program
 web-join-it = For your IT
 web-join-program = The program runs on Linux; everybody else needs only a browser.
-web-join-short = Members hear of new versions and recalls, and can ask all other counties.
 web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
 web-join-text =
     Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
@@ -302,8 +334,7 @@ web-links = Links
 web-logo = Logo of { $value }
 
 web-map-all = All counties in the network
-web-map-caption = Distance from our county as the crow flies
-web-map-distance = Distance
+web-map-caption = The nearest counties come first
 web-map-ended = Ended
 web-map-germany = All of Germany
 web-map-member = In the network
@@ -316,10 +347,12 @@ web-map-same = The table has the same data. Hanau is drawn schematically.
 web-map-shows = What the map shows
 web-map-topic = Who has something on “{ $value }”?
 web-map-unused = no use reported
+web-map-we = We
 web-map-who = Who uses { $value }?
 web-map-zoom = Another area:
 
 web-menu = Main menu
+web-menu-button = Menu
 web-messages =
     { $value ->
         [one] message
@@ -391,18 +424,20 @@ web-nothing = The search for “{ $value }” found nothing
 web-nothing-ask = Ask other counties
 web-nothing-chosen = There are no hits for this selection
 web-nothing-draft = Draft a request
+web-nothing-funded = No county has listed a result of this programme yet.
 web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
 
 web-omitted = More that are not listed here: { $value }
 web-on-map = On the map
+web-once = { $value } once
 web-only-from = All entries from { $value }
-web-operation = Operation and contract
 
 web-order-adopters = most used
 web-order-fresh = newest
 web-order-relevance = best match
 web-order-similar = used in similar counties
 
+web-our-entry = Our entry:
 web-outdated =
     Not compared with other counties for { $days ->
         [one] a day
@@ -418,6 +453,8 @@ web-pick = Compare
 web-pick-more = Keep and search on
 web-picked = Selected for comparison
 web-pictures-skipped = Not shown as a picture: { $value }. Please use PNG or JPEG files of up to 1920 × 1080 pixels.
+web-pin-operating = in operation
+web-pin-preparing = in preparation
 web-previous = Previous page
 web-products = Products
 web-proven-by =
@@ -435,7 +472,6 @@ web-public-invitation = Invitation as text
 web-public-lead = Here counties show which software they use, what it costs and what others can reuse. This page is run by: { $value }.
 web-public-legal = Legal notice
 web-public-privacy = Privacy
-web-public-start = What counties have already solved
 web-public-text-about =
     Many counties face the same tasks. Here you see what they have already solved, who uses it, what it costs there and whom you can ask.
     # What you find here
@@ -498,6 +534,8 @@ web-refused-unavailable = The service is busy or has a fault. Please try again i
 
 web-related = Perhaps related
 web-remove = remove
+web-reusable = To reuse
+web-reusable-lead = Made by counties, or open source.
 web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
 web-screenshot = Screenshot { $number } of { $title }
 web-screenshots = Screenshots
@@ -513,25 +551,33 @@ web-search-expired =
 web-search-label = What are you looking for?
 web-search-map = { $value } on the map
 web-search-place = You are looking for a place:
+web-search-placeholder = Task or product
 web-search-profile = Profile of { $value }
 
+web-shelf-evaluation = Evaluations
+web-shelf-offer = Offers of help and answers
+web-shelf-programme = Funding programmes and their results
+web-shelf-strategy = Strategies
+web-shelf-training-material = Courses and training material
+web-shelf-trial = Trials
 web-signature = { $name } signed this entry electronically on { $day }. The signature has been verified. It proves the origin, not that the statements are right.
 web-skip = Skip to content
 web-solutions = Solutions
 web-sorted = First:
 web-stage = Stage
 
-web-start = What other counties have already solved
+web-start = What one county has built, others can use
+web-start-all = See all
 web-start-empty = No solution has arrived here yet.
-web-start-fresh = Recently published
-web-start-hint = Enter a task, a product or a place, such as Terminvergabe.
+web-start-examples = For example:
+web-start-lead = Find the solutions of other counties, read their experience, and adopt what fits.
 web-start-members =
     { $value ->
         [one] 1 member
        *[other] { $value } members
     } in the network
-web-start-tasks = What counties have for their tasks
-web-start-used = Used by counties
+web-start-shelves = Learn from others
+web-start-tasks = By field of work
 
 web-starting =
     This node is just getting to know the network. { $held } of { $all } catalogs { $held ->
@@ -557,19 +603,43 @@ web-status-verdict =
     }
 web-status-version = Version of the program
 
-web-step-adopt = Adopt
-web-step-adopt-text = IT reports the adoption, which also fetches the files if there are any:
-web-step-adopter = { $value } uses it or is introducing it:
+web-step-adopter = { $value } can speak from experience:
+web-step-author = { $value } can tell you more:
 web-step-closest = Of its users, { $value } is most like us by size and location:
+web-step-command = Command for IT
+web-step-join = Take part
+web-step-join-text = Counties in the network hear of new versions and recalls.
+web-step-report = Report your use
+web-step-report-text = You then hear news about it, and other counties find you.
 web-step-talk = Ask
 
-web-steps = Next steps
+web-step-try = Check and try
+web-step-try-text = Pass the files to the department, and for software also to IT and data protection.
+web-step-visit = Look and check
+web-step-visit-text = A page outside kreisnetz has the details.
+web-steps = How to adopt it
 web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
 web-table = As a table (Excel, LibreOffice)
 web-table-first = The first { $value } as a table (Excel, LibreOffice)
 web-task-more = All solutions, prices and contacts for this task
 web-task-named = Task: { $value }
 web-tasks = Tasks and other solutions
+web-use-source = The signed entry
+web-verdict-adapt = With changes
+web-verdict-rollout = Recommended
+web-verdict-stop = Advised against
+web-verdicts-adapt = { $value } { $value ->
+        [one] recommends
+       *[other] recommend
+    } it with changes
+web-verdicts-rollout = { $value } in favour
+web-verdicts-stop = { $value } against
 web-verify = How to check that this is true
 web-version = Version { $value }
-web-what = What it is
+web-what = { $value ->
+        [request] The question
+        [programme] The programme
+        [report] The report
+       *[other] Description
+    }
+web-write-to = Write to { $value }

@@ -15,7 +15,23 @@ pub struct Costs {
     pub covers: Option<UntrustedText>,
 }
 
+/// Divides a yearly amount among `inhabitants`, rounded to cents. Returns `None` if either is zero.
+pub fn cents_per_inhabitant(cents: u64, inhabitants: u64) -> Option<u64> {
+    if cents == 0 {
+        return None;
+    }
+    cents
+        .saturating_add(inhabitants / 2)
+        .checked_div(inhabitants)
+}
+
 impl Costs {
+    /// Returns the yearly amount if it counts in ranges and sums: it is neither an estimate nor 0 €.
+    pub fn paid_yearly(&self) -> Option<u64> {
+        self.year_cents
+            .filter(|cents| *cents > 0 && !self.is_estimate)
+    }
+
     pub const fn has_amount(&self) -> bool {
         self.year_cents.is_some() || self.once_cents.is_some()
     }

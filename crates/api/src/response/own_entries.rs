@@ -18,6 +18,7 @@ pub struct OwnEntries {
     /// Number of other counties that adopted any of this county's entries, by adoption stage. Each
     /// county is counted once, under the stage of its most advanced adoption.
     pub counties: AdoptionCounts,
+    pub inhabitants: Option<u64>,
     /// Changes that staff have proposed, oldest first.
     pub proposals: Vec<ProposalItem>,
 }
@@ -42,10 +43,40 @@ pub struct OwnUse {
     pub adoption: AdoptionItem,
     /// Last day of the contract.
     pub contract_until: Option<crate::Day>,
+    /// What other counties pay for the same solution.
+    pub others_pay: Option<PerInhabitant>,
     /// Whether the yearly confirmation of use is due.
     pub is_due: bool,
     /// Whether the adoption of a product names no task.
     pub lacks_task: bool,
     /// A solution with more users that the product may be.
     pub suggestion: Option<crate::KnownSolution>,
+}
+
+/// The range of yearly prices for each inhabitant, rounded to cents.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub struct PerInhabitant {
+    pub lowest_cents: u64,
+    pub highest_cents: u64,
+    pub counties: u64,
+}
+
+/// Something that a publisher introduces or operates, for its page.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct UsedSoftware {
+    /// The reference of the solution.
+    pub reference: String,
+    pub title: crate::UntrustedText,
+    pub task: Option<&'static kreisnetz_entries::task::Task>,
+    pub origin: SoftwareOrigin,
+    /// Whether the reader's county, if it is another one, uses it too.
+    pub is_also_ours: bool,
+}
+
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum SoftwareOrigin {
+    OwnService,
+    /// The work of another member.
+    Reused,
+    Product,
 }

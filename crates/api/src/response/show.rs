@@ -146,7 +146,7 @@ pub struct ContactInfo {
     /// Name of the office to contact.
     pub role: UntrustedText,
     pub email: UntrustedText,
-    /// Phone number in international format.
+    /// Phone number, as it was typed.
     pub phone: Option<UntrustedText>,
     /// URL of the office's web page. The node never fetches it.
     pub url: Option<UntrustedText>,

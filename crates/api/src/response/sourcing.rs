@@ -26,6 +26,7 @@ pub struct Related {
     pub reference: String,
     pub kind: String,
     pub title: UntrustedText,
+    pub summary: Option<UntrustedText>,
     pub publisher: Publisher,
     /// The types of document among its files: any of `impact-assessment`, `tender`, `contract` and
     /// `accessibility-report`.

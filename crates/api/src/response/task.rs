@@ -33,6 +33,10 @@ pub struct TaskSolution {
     pub without_task: Vec<Adopter>,
     /// Number of further users, for this or another task.
     pub more_users: u64,
+    /// The reports about the solution by the users that are listed, newest first.
+    pub reports: Vec<crate::ReportInfo>,
+    /// For a product, a directory's entry that gives it an open licence.
+    pub open_source: Option<Entry>,
 }
 
 /// The entries of one sort that name a task.
@@ -79,6 +83,8 @@ pub struct TaskCount {
     pub peers: Vec<UntrustedText>,
     /// Whether the compared county is among them.
     pub is_listed: bool,
+    /// Whether any entry names the task, also a mirror or a question.
+    pub has_entries: bool,
 }
 
 impl TaskData {
@@ -101,10 +107,12 @@ impl TaskData {
 
 impl TasksData {
     /// Returns the tasks for which the peers list something and the compared county does not, the most
-    /// common first. Catch-all tasks are left out.
+    /// common first. Catch-all tasks and the duties of every county are left out.
     pub fn of_others(&self) -> Vec<&TaskCount> {
-        let is_specific =
-            |id| kreisnetz_entries::task::by_id(id).is_some_and(|task| !task.is_general());
+        let is_specific = |id| {
+            kreisnetz_entries::task::by_id(id)
+                .is_some_and(|task| !task.is_general() && !task.is_duty)
+        };
         let mut items: Vec<_> = self
             .items
             .iter()

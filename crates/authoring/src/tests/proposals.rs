@@ -451,7 +451,7 @@ fn forms_accept_what_offices_type() {
     assert_eq!(
         typed.map(|(name, _)| office.values("county")[name].clone()),
         [
-            "+49581820",
+            "(0581) 82-0",
             "amt@uelzen.example",
             "https://www.uelzen.example"
         ]
@@ -461,10 +461,7 @@ fn forms_accept_what_offices_type() {
         r#"contact = { role = "Amt", email = "amt@uelzen.example", phone = "0581 82-0" }"#;
     office.node.write("bus", &format!("{SERVICE}{contact}"));
     office.publish_drafts();
-    assert_eq!(
-        office.values("bus")["contact.phone"],
-        office.values("county")["contact.phone"]
-    );
+    assert_eq!(office.values("bus")["contact.phone"], "0581 82-0");
 }
 
 #[test]

@@ -81,6 +81,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
             ..AdoptionCounts::default()
         },
         evaluations: 0,
+        subtype: None,
         files: None,
     }
 }

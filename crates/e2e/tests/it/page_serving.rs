@@ -222,7 +222,7 @@ fn downloads_files_hosted_by_other_nodes() {
     full.wait_ready();
     wait_known(&[reader, full]);
     let entry = curl(reader, "/entries/uelzen/kuubu?lang=en", &[]);
-    let list = curl(reader, entry.link("/files"), &[]);
+    let list = curl(reader, entry.link("/files?"), &[]);
     let link = list.link("gro%C3%9F.bin");
     let file = curl(reader, link, &[]);
     assert!(

@@ -362,7 +362,7 @@ fn lenient_text(shape: &Shape, text: &str) -> Option<Converted> {
         Shape::Term(vocabulary) => text_value(value_of(vocabulary, text)),
         Shape::Spdx => text_value(licence::canonical(text.trim()).as_deref().unwrap_or(text)),
         Shape::FilePath => text_value(trim_file_path(text)),
-        Shape::Phone => text_value(&lenient::phone(text)),
+        Shape::Phone => text_value(text.trim()),
         Shape::Email => text_value(&text.to_lowercase()),
         Shape::Url => text_value(&lenient::url(text)),
         Shape::Ags | Shape::CountyAgs if text.contains(char::is_alphabetic) => {

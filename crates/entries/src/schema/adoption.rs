@@ -46,7 +46,7 @@ pub(super) const ADOPTION: Schema = Schema {
             "Produkt, wenn es dafür keinen Eintrag gibt",
             "product, if it has no entry",
         ),
-        Field::required("stage", Shape::Term(&STAGE), "Stand", "stage"),
+        Field::required("stage", Shape::Term(&STAGE), "Status", "stage"),
         Field::optional("since", Shape::PastDate, "seit", "since"),
         Field::optional(
             "provider",

@@ -35,7 +35,7 @@ pub(super) const ASSET: Schema = Schema {
             "Art der Lösung",
             "type of asset",
         ),
-        Field::optional("state", Shape::Term(&SOLUTION_STATE), "Stand", "state"),
+        Field::optional("state", Shape::Term(&SOLUTION_STATE), "Status", "state"),
         Field::optional(
             "licence",
             Shape::Spdx,

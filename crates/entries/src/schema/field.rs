@@ -92,7 +92,7 @@ pub enum Shape {
     Url,
     /// The email address of an office.
     Email,
-    /// An international telephone number.
+    /// A telephone number, as it was typed.
     Phone,
     /// A file path relative to the draft's folder.
     FilePath,

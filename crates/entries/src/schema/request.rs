@@ -12,7 +12,7 @@ pub(super) const REQUEST: Schema = Schema {
     expiry: Some("deadline"),
     overview: &["deadline"],
     body: &[
-        Field::optional("state", Shape::Term(&REQUEST_STATE), "Stand", "state"),
+        Field::optional("state", Shape::Term(&REQUEST_STATE), "Status", "state"),
         Field::optional("deadline", Shape::Date, "Antworten bis", "deadline"),
         FILES,
         MANIFEST,

@@ -14,7 +14,7 @@ pub(super) const SERVICE: Schema = Schema {
     facets: &[Facet::field("audience")],
     overview: &["url", "audience", "uses"],
     body: &[
-        Field::optional("state", Shape::Term(&SOLUTION_STATE), "Stand", "state"),
+        Field::optional("state", Shape::Term(&SOLUTION_STATE), "Status", "state"),
         Field::optional("url", Shape::Url, "Adresse", "address"),
         Field::optional(
             "audience",

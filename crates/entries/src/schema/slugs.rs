@@ -89,7 +89,7 @@ problems! {
     BAD_VERSION = "bad_version" ["actual"] "Invalid version.";
     BAD_URL = "bad_url" ["actual"] "Invalid HTTP or HTTPS URL.";
     BAD_EMAIL = "bad_email" ["actual"] "Invalid email address.";
-    BAD_PHONE = "bad_phone" ["actual"] "Invalid international phone number.";
+    BAD_PHONE = "bad_phone" ["actual"] "Invalid phone number.";
     BAD_AGS = "bad_ags" ["actual"] "Invalid AGS.";
     UNKNOWN_AGS = "unknown_ags" ["actual"] "The AGS matches no known county.";
     BAD_DIGEST = "bad_digest" ["actual"] "Not an id of 64 hex digits.";

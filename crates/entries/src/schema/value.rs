@@ -101,7 +101,7 @@ impl<'a> Check<'a> {
                 slug::BAD_VERSION,
             ),
             Shape::Url => (scalar::is_url(value), slug::BAD_URL),
-            Shape::Phone => (person::is_phone(value), slug::BAD_PHONE),
+            Shape::Phone => (is_written_phone(value), slug::BAD_PHONE),
             Shape::FilePath => (
                 value.parse::<crate::path::SafePath>().is_ok(),
                 slug::BAD_PATH,
@@ -368,4 +368,10 @@ const fn tree_type_name(tree: &Tree) -> &'static str {
         Tree::List(_) => "list",
         Tree::Map(_) => "table",
     }
+}
+
+/// Whether `text` is a telephone number in German or international notation.
+fn is_written_phone(text: &str) -> bool {
+    const BYTES_MAX: usize = 30;
+    text.len() <= BYTES_MAX && person::is_phone(&crate::lenient::phone(text))
 }

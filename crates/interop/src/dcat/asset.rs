@@ -247,7 +247,7 @@ fn add_contact_point(graph: &mut Graph, iri: &str, contact: &Contact<'_>) {
     if let Some(email) = contact.email() {
         graph.link(&point, vcard::HAS_EMAIL, &format!("mailto:{email}"));
     }
-    if let Some(phone) = contact.phone() {
+    if let Some(phone) = contact.phone().map(kreisnetz_entries::lenient::phone) {
         graph.link(&point, vcard::HAS_TELEPHONE, &format!("tel:{phone}"));
     }
 }

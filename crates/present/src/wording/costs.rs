@@ -60,17 +60,47 @@ pub fn price(language: Language, period: Period, price: &Price) -> String {
     }
 }
 
+/// Words a price for a figure or a table: the amount, and who or how many state it.
+pub fn figure(language: Language, price: &Price) -> (String, String) {
+    let counties = |count: u64| language.text("cost-figure-counties", &args!["count" => count]);
+    match price {
+        Price::Range(paid) => {
+            let source = match paid.counties {
+                1 => line(&paid.lowest.name),
+                count => counties(count),
+            };
+            (
+                range(language, paid.lowest.cents, paid.highest.cents),
+                source,
+            )
+        }
+        Price::Estimate(estimate) => (
+            labels::euros(language, estimate.cents),
+            language.text("cost-figure-estimate", &args!["name" => &estimate.name]),
+        ),
+        Price::Zero(count) => (language.say("cost-figure-zero"), counties(*count)),
+    }
+}
+
+/// Formats the first price that users state, such as "3.900–5.100 € im Jahr · 2 Kreise".
+pub fn headline(language: Language, costs: &CostSummary) -> Option<String> {
+    let (period, price) = prices(costs).next()?;
+    let (amount, source) = figure(language, price);
+    Some(format!("{} · {source}", period.append_to(language, amount)))
+}
+
+/// Formats a range of amounts, or the one amount if its ends are equal.
+pub fn range(language: Language, lowest_cents: u64, highest_cents: u64) -> String {
+    if lowest_cents == highest_cents {
+        return labels::euros(language, lowest_cents);
+    }
+    let ends = args!["lowest" => labels::amount(language, lowest_cents), "highest" => labels::amount(language, highest_cents)];
+    language.text("cost-range", &ends)
+}
+
 fn paid(language: Language, period: Period, range: &PriceRange) -> String {
     let is_one_amount = range.lowest.cents == range.highest.cents;
-    let amount = if is_one_amount {
-        labels::euros(language, range.lowest.cents)
-    } else {
-        let ends = args![
-            "lowest" => labels::amount(language, range.lowest.cents),
-            "highest" => labels::amount(language, range.highest.cents),
-        ];
-        language.text("cost-range", &ends)
-    };
+    let amount = self::range(language, range.lowest.cents, range.highest.cents);
     let amount = period.append_to(language, amount);
     if range.counties == 1 {
         let args = args!["text" => amount, "name" => &range.lowest.name];
@@ -262,19 +292,29 @@ fn row(language: Language, user: &Adopter) -> Row<'_> {
 
 /// Returns the yearly amount for each inhabitant, rounded to cents. `None` for an amount of 0 €.
 pub(crate) fn cents_per_inhabitant(user: &Adopter) -> Option<u64> {
-    let cents = user.costs.year_cents.filter(|cents| *cents > 0)?;
-    let inhabitants = user.inhabitants?;
-    cents
-        .saturating_add(inhabitants / 2)
-        .checked_div(inhabitants)
+    kreisnetz_api::cents_per_inhabitant(user.costs.year_cents?, user.inhabitants?)
 }
 
 fn per_inhabitant(language: Language, user: &Adopter) -> Option<String> {
     let cents = cents_per_inhabitant(user)?;
-    if cents == 0 {
-        return Some(format!("< {}", labels::euros(language, 1)));
+    Some(small_range(language, cents, cents))
+}
+
+/// Like [`range`], for amounts per inhabitant. Whole euros keep their cents, so that a column aligns.
+pub fn small_range(language: Language, lowest_cents: u64, highest_cents: u64) -> String {
+    let amount = |cents: u64| with_fraction(language, cents / 100, &format!("{:02}", cents % 100));
+    let lowest = amount(lowest_cents.max(1));
+    let text = if lowest_cents == highest_cents {
+        language.text("money", &args!["amount" => lowest])
+    } else {
+        language.text(
+            "cost-range",
+            &args!["lowest" => lowest, "highest" => amount(highest_cents)],
+        )
+    };
+    if lowest_cents == 0 {
+        format!("< {text}")
+    } else {
+        text
     }
-    // Whole euros keep their cents, so that a column aligns.
-    let amount = with_fraction(language, cents / 100, &format!("{:02}", cents % 100));
-    Some(language.text("money", &args!["amount" => amount]))
 }

@@ -7,8 +7,8 @@ use kreisnetz_entries::vocabulary::RECOMMENDATION;
 use super::labels;
 use super::text::{join_nonempty, line, quoted, truncate_words};
 
-/// Summarises a report under the type that its author chose. Quotes up to `max` characters.
-pub fn finding(language: Language, report: &ReportInfo, max: usize) -> String {
+/// Names the type and the author of a report, and the service that it is about.
+pub fn origin(language: Language, report: &ReportInfo) -> String {
     let key = if report.is_by_maker {
         "finding-by-maker"
     } else {
@@ -22,11 +22,16 @@ pub fn finding(language: Language, report: &ReportInfo, max: usize) -> String {
     let service = report.service.as_ref();
     let service =
         service.map(|title| language.text("finding-on-service", &args!["title" => title]));
+    join_nonempty([Some(origin), service], ", ")
+}
+
+/// Summarises a report under the type that its author chose. Quotes up to `max` characters.
+pub fn finding(language: Language, report: &ReportInfo, max: usize) -> String {
     let recommendation = report
         .recommendation
         .as_ref()
         .map(|value| labels::inline(&RECOMMENDATION, language, value));
-    let source = [Some(origin), service, recommendation];
+    let source = [Some(origin(language, report)), recommendation];
 
     let text = quoted(language, report.text.as_ref().unwrap_or(&report.title), max);
     format!("{}: {text}", join_nonempty(source, ", "))

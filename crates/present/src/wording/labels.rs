@@ -207,3 +207,14 @@ pub fn format_contact(contact: &ContactInfo) -> String {
         ", ",
     )
 }
+
+/// Returns the most exact word for what `entry` is, such as "Leitfaden" or "Antwort".
+pub fn sort(language: Language, entry: &Entry) -> String {
+    use kreisnetz_entries::vocabulary::{ASSET_TYPE, REPORT_TYPE};
+    match entry.subtype.as_deref() {
+        Some("answer") => language.say("label-answer"),
+        Some(value) if entry.is_adoptable() => term(&ASSET_TYPE, language, value),
+        Some(value) => term(&REPORT_TYPE, language, value),
+        None => kind(language, &entry.kind),
+    }
+}

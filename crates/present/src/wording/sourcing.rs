@@ -11,7 +11,7 @@ use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Contract, Related, ShowData};
 
 /// Maximum length of a quoted answer.
-const ANSWER_CHARS_MAX: usize = 1_200;
+pub const ANSWER_CHARS_MAX: usize = 1_200;
 
 /// Describes how to obtain a solution. Lists up to `max` related entries under each heading.
 pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
@@ -53,7 +53,7 @@ fn procedures_in_use(language: Language, data: &ShowData) -> String {
 }
 
 /// Returns the key of the heading under which an entry of `shown_kind` lists `item`.
-fn related_heading(shown_kind: &str, item: &Related) -> &'static str {
+pub fn related_heading(shown_kind: &str, item: &Related) -> &'static str {
     match (shown_kind.parse(), item.kind.parse()) {
         (Ok(Kind::Programme), _) => "heading-funded",
         (Ok(Kind::Request), _) => "heading-answers",
@@ -87,7 +87,15 @@ fn related(language: Language, item: &Related) -> String {
             quoted(language, text, ANSWER_CHARS_MAX)
         );
     }
+    format!(
+        "{} ({})",
+        line(&item.title),
+        related_details(language, item)
+    )
+}
 
+/// Names the publisher of a related entry, and its terms.
+pub fn related_details(language: Language, item: &Related) -> String {
     let roles = item
         .roles
         .iter()
@@ -109,11 +117,7 @@ fn related(language: Language, item: &Related) -> String {
             .map(|licence| labels::licence(language, licence.as_untrusted())),
     ];
 
-    format!(
-        "{} ({})",
-        line(&item.title),
-        join_nonempty(details.into_iter().chain(roles), ", ")
-    )
+    join_nonempty(details.into_iter().chain(roles), ", ")
 }
 
 /// Returns the label of the procurement procedure.

@@ -58,7 +58,7 @@ pub(super) enum Widget {
     Flag,
     /// A search box for picking an entry. The search results are offered as choices.
     Search,
-    /// Checkboxes for the chosen and the suggested tasks, a search box, and a menu of all tasks.
+    /// One box for each task, which completes what is typed.
     Tasks,
     /// A value that cannot be edited but can be removed, such as a picked entry.
     Fixed,
@@ -310,35 +310,25 @@ impl<'a> Builder<'a> {
             .into_iter()
             .map(|row| format!("tasks[{row}]"))
             .collect();
-        let chosen: Vec<_> = stored.iter().map(|name| self.value(name)).collect();
-
-        let mut offered = Vec::new();
-        if let Some(words) = ui.parameter(tasks::FILTER) {
-            offered = tasks::matching(words);
-            words.clone_into(&mut control.value);
-            control.note = self.search_note(offered.len());
-        } else if chosen.is_empty()
+        let mut ids: Vec<&str> = stored.iter().map(|name| self.value(name)).collect();
+        if ids.is_empty()
             && let Some(suggested) = tasks::suggestion(ui, values)
         {
-            offered.push(suggested);
-            control.note.push_str(&ui.say("edit-task-suggested"));
+            ids.push(suggested.id());
+            control.note = ui.say("edit-task-suggested");
         }
-        let unchosen = offered
-            .into_iter()
-            .map(|task| task.id())
-            .filter(|id| !chosen.contains(id));
+        if ids.is_empty() || ui.parameter("add") == Some("tasks") {
+            ids.push("");
+        }
 
-        for (row, id) in chosen.iter().copied().chain(unchosen).enumerate() {
+        for (row, id) in ids.into_iter().enumerate() {
             control.choices.push(Choice {
                 name: format!("tasks[{row}]"),
-                value: id.to_owned(),
-                label: labels::task(ui.language, id),
-                is_chosen: row < chosen.len(),
+                value: labels::task(ui.language, id),
+                label: ui.fill("edit-task-number", row + 1),
+                is_chosen: true,
             });
         }
-
-        // The menu of all tasks fills the row after the checkboxes.
-        control.name = format!("tasks[{}]", control.choices.len());
         self.shown.extend(stored);
         self.push(control, Widget::Tasks);
     }

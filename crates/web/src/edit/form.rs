@@ -187,11 +187,20 @@ pub(super) fn page(
         .iter()
         .any(|control| control.has_focus || !control.error.is_empty());
 
+    let is_strategy = proposal
+        .values
+        .get("type")
+        .is_some_and(|name| name == "strategy");
+    let title = match action {
+        Action::New { .. } if is_strategy => ui.say("edit-title-strategy"),
+        _ => wording::title(ui, action, is_short),
+    };
+
     let id = &summary.id;
     let page = Page {
         ui,
         user: editor.user_name(),
-        title: wording::title(ui, action, is_short),
+        title,
         intro: wording::intro(ui, action, is_short),
         question: question_text,
         subject: subject.as_ref().map(|data| subject_link(ui, data)),

@@ -10,7 +10,7 @@ use super::controls::PICK;
 use super::editor::{Editor, Outcome};
 use super::form::{self, Mistake};
 use super::layout::Layout;
-use super::tasks::FILTER;
+use super::tasks;
 use super::wording;
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{
@@ -82,9 +82,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         return form::page(editor, &proposal, is_short, &mistakes, 422);
     }
 
-    Ok(Outcome::SeeOther(next_href(
-        editor, form, &proposal, button,
-    )))
+    Ok(Outcome::SeeOther(next_href(editor, &proposal, button)))
 }
 
 /// Returns the posted values of `fields`, without removed rows and repeated tasks.
@@ -95,7 +93,24 @@ fn values_to_store(form: &Submission, fields: &BTreeSet<String>, button: Button<
         values.retain(|name, _| !is_within(name, button.target));
     }
 
-    // A task may be both ticked and chosen from the menu.
+    for name in ["costs.yearly", "costs.once"] {
+        if let Some(amount) = values
+            .get(name)
+            .and_then(|text| kreisnetz_entries::lenient::estimated(text))
+        {
+            values.insert(name.to_owned(), amount.to_owned());
+            values.insert("costs.estimate".to_owned(), "true".to_owned());
+        }
+    }
+
+    for (_, text) in values
+        .iter_mut()
+        .filter(|(name, _)| field_of(name) == "tasks")
+    {
+        if let Some(task) = tasks::typed(text) {
+            task.id().clone_into(text);
+        }
+    }
     let mut seen_tasks = BTreeSet::new();
     values.retain(|name, id| field_of(name) != "tasks" || seen_tasks.insert(id.clone()));
     renumber(&values)
@@ -118,31 +133,21 @@ fn missing_main_field(ui: &Ui<'_>, layout: &Layout, proposal: &Proposal) -> Opti
 }
 
 /// Returns the URL to which `button` leads once the form is stored.
-fn next_href(
-    editor: &Editor<'_>,
-    form: &Submission,
-    proposal: &Proposal,
-    button: Button<'_>,
-) -> String {
+fn next_href(editor: &Editor<'_>, proposal: &Proposal, button: Button<'_>) -> String {
     let Button { verb, target } = button;
     let id = &proposal.summary.id;
     let is_short = editor.is_short();
-    let task_words = text(form, FILTER);
     let back = |parameters: &[(&str, &str)]| editor.form_href(id, is_short, parameters);
 
     match verb {
-        "add" if target == "tasks" => back(&[("at", target)]),
+        "add" if target == "tasks" => back(&[("add", target), ("at", target)]),
         "add" => {
             let row = format!("{target}[{}]", next_row(&proposal.values, target));
             back(&[("add", target), ("at", row.as_str())])
         }
-        "find" => back(&[("find", target), ("at", target), (FILTER, task_words)]),
+        "find" => back(&[("find", target), ("at", target)]),
         "remove" | "upload" => back(&[("at", field_of(target))]),
         "save" => back(&[("saved", "1")]),
-        // Enter in the search box for tasks presses the button for the preview.
-        _ if !task_words.is_empty() && rows(&proposal.values, "tasks").is_empty() => {
-            back(&[("at", "tasks"), (FILTER, task_words)])
-        }
         _ => editor.preview_href(id, is_short),
     }
 }

@@ -86,9 +86,9 @@ impl Layout {
             Kind::Asset => "title summary description tasks state version licence files",
             Kind::Service => "title summary tasks url uses state",
             Kind::Adoption => {
-                "product.name product.vendor tasks summary stage costs.yearly costs.once costs.estimate"
+                "product.name product.vendor tasks summary stage costs.yearly costs.once contract_until"
             }
-            Kind::Report => "title type about tasks description recommendation files",
+            Kind::Report => "title type about tasks summary recommendation description files",
             Kind::Request if is_new => "title tasks description",
             Kind::Request => "title tasks description deadline state",
             Kind::Offer => "title about tasks description form paid",
@@ -136,7 +136,7 @@ impl Layout {
         more.retain(|field| !["about", "product"].contains(&field_of(field.name)));
         let mut first = take(
             &mut more,
-            "tasks stage costs.yearly costs.once costs.estimate experience",
+            "tasks stage costs.yearly costs.once contract_until experience",
         );
         require(&mut first, "tasks");
         first.extend(["update", "despite_recall"].map(|name| field(name, Shape::Bool, Optional)));

@@ -21,10 +21,14 @@ use kreisnetz_authoring::desk::{Action, LogEvent, LogRecord, State, Summary};
 const LISTED_MAX: usize = 20;
 
 /// For each main task: the kind of entry that it creates, its name in message keys, and its path.
-const MAIN_TASKS: [(Kind, &str, &str); 3] = [
-    (Kind::Asset, "solution", "/edit/new/asset"),
+/// The most frequent comes first.
+const MAIN_TASKS: [(Kind, &str, &str); 6] = [
     (Kind::Adoption, "use", "/edit/use"),
     (Kind::Request, "need", "/edit/new/request"),
+    (Kind::Asset, "solution", "/edit/new/asset"),
+    (Kind::Report, "report", "/edit/new/report"),
+    (Kind::Adoption, "table", "/edit/table"),
+    (Kind::Service, "service", "/edit/new/service"),
 ];
 
 #[derive(Template)]
@@ -38,7 +42,7 @@ struct Start<'a> {
     warning: Option<String>,
     /// Whether the last action was an import.
     can_undo: bool,
-    /// Links for starting the three main tasks.
+    /// Links for starting the main tasks.
     tasks: Vec<Link>,
     proposals: Table,
     others: Vec<Link>,
@@ -111,7 +115,6 @@ fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
     let mut links = Vec::new();
     if may_write(class, Kind::Adoption) {
         links.push(link("edit-title-adoption", "/edit/new/adoption"));
-        links.push(link("edit-title-table", "/edit/table"));
     }
     links.push(link("edit-ours", "/ours"));
     if has_profile {

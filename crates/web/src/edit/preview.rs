@@ -163,7 +163,7 @@ fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failur
 }
 
 /// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
-fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> String {
+pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> String {
     // The first use also publishes the county's profile.
     let shown: Vec<_> = entries
         .iter()

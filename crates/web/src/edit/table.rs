@@ -10,7 +10,6 @@ use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{RowOutcome, TableColumn, TableData, TableQuestion, TableTopic};
 use kreisnetz_authoring::desk::{Submission, Values};
 use kreisnetz_authoring::table::{ENCODINGS, field_names};
-use kreisnetz_entries::task;
 use kreisnetz_present::sheet::inventory;
 use kreisnetz_present::wording as words;
 use kreisnetz_present::wording::text::{join_nonempty, line};
@@ -124,12 +123,6 @@ impl View {
             ),
             None => ui.fill("edit-table-lead", table.rows.len()),
         };
-        let tasks = task::all().iter();
-        let mut tasks: Vec<_> = tasks
-            .map(|task| task.term.label(ui.language.tag()))
-            .collect();
-        tasks.sort_unstable();
-
         Self {
             lead,
             figures: figures(ui, table),
@@ -142,7 +135,7 @@ impl View {
             layout_summary: layout_summary(ui, table),
             is_layout_open,
             heading_row: table.heading_row,
-            tasks,
+            tasks: super::tasks::labels(ui),
             page,
         }
     }

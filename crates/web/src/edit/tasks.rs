@@ -3,15 +3,9 @@
 use kreisnetz_api::KnownRequest;
 use kreisnetz_authoring::desk::Values;
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::text::slugify;
 use kreisnetz_query::suggest_task;
 
 use crate::ui::Ui;
-
-/// Name of the input, and of the URL parameter, with the words that filter the list.
-pub(super) const FILTER: &str = "_words";
-/// Maximum number of tasks that are offered for the words of the filter.
-const MATCHES_MAX: usize = 9;
 
 /// Returns the request for suggestions on the product in a form.
 pub(super) fn product(values: &Values) -> Option<KnownRequest> {
@@ -35,16 +29,17 @@ pub(super) fn suggestion(ui: &Ui<'_>, values: &Values) -> Option<&'static Task> 
     texts.find_map(|name| suggest_task(values.get(name)?))
 }
 
-/// Returns the task that `words` suggest, and those that have them in a label or a word.
-pub(super) fn matching(words: &str) -> Vec<&'static Task> {
-    let best = suggest_task(words);
-    let wanted = slugify(words);
-    let contains = |task: &&Task| {
-        let mut texts = task.term.words().chain(task.words());
-        !wanted.is_empty()
-            && Some(*task) != best
-            && texts.any(|text| slugify(text).contains(&wanted))
-    };
-    let others = task::all().iter().filter(contains);
-    best.into_iter().chain(others).take(MATCHES_MAX).collect()
+/// Returns the task that the user has picked from the list, or else the one that her words suggest.
+pub(super) fn typed(text: &str) -> Option<&'static Task> {
+    task::by_label(text).or_else(|| suggest_task(text))
+}
+
+/// Returns the labels of all tasks, sorted.
+pub(super) fn labels(ui: &Ui<'_>) -> Vec<&'static str> {
+    let mut labels: Vec<_> = task::all()
+        .iter()
+        .map(|task| task.term.label(ui.language.tag()))
+        .collect();
+    labels.sort_unstable();
+    labels
 }

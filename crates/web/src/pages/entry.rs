@@ -2,24 +2,29 @@
 
 mod actions;
 mod fields;
+mod first_screen;
 mod usage;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{args, utc_day};
-use kreisnetz_api::{
-    Adopter, ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning,
-};
+use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
+use kreisnetz_entries::task::{self, TASKS_MAX};
+use kreisnetz_entries::text::shorten;
 use kreisnetz_present::wording::entry::age_warnings;
 use kreisnetz_present::wording::recalls;
+use kreisnetz_present::wording::sourcing::ANSWER_CHARS_MAX;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_present::wording::{self, findings, labels};
 
+use self::first_screen::FirstScreen;
+use self::usage::Usage;
+use crate::card::Tag;
 use crate::exchange::Response;
-use crate::links::{Link, external_host};
+use crate::links::{Link, external_host, mailto};
 use crate::pictures::Pictures;
 use crate::rich_text::{self, Block, Span};
-use crate::table::{Detail, Figure, Table};
+use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
 /// Maximum number of items in each list on the page, such as the list of files.
@@ -35,7 +40,9 @@ struct Page<'a> {
     ui: &'a Ui<'a>,
     data: &'a ShowData,
     notices: Vec<Notice>,
-    kicker: String,
+    /// The first tasks, above the title.
+    crumbs: Vec<Link>,
+    first: FirstScreen,
     /// `None` for a product or a mirror.
     author: Option<Link>,
     meta: Vec<String>,
@@ -43,18 +50,16 @@ struct Page<'a> {
     /// Recalling and withdrawing, which stand apart from the other actions.
     grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
-    figures: Vec<Figure>,
     description: Vec<Block>,
     fields: fields::Fields,
-    /// Details on how to obtain the solution.
-    sourcing: Vec<Detail>,
-    adopters: Table,
-    costs: Table,
+    /// Answers, results, offers or papers, each list with its heading.
+    related: Vec<(String, Vec<Related>)>,
+    usage: Usage,
     /// The tasks, each with the other solutions for it.
     tasks: Vec<Detail>,
     findings: Vec<Finding>,
-    /// Whom to contact about adopting the entry. `None` if this county cannot adopt it.
-    contact: Option<Vec<Detail>>,
+    /// How to adopt the entry.
+    steps: Vec<Step>,
     files_summary: Option<String>,
     files: super::files::FileList<'a>,
     pictures: Pictures,
@@ -83,7 +88,23 @@ impl Notice {
     }
 }
 
+struct Step {
+    title: String,
+    text: String,
+    button: Link,
+    /// What the IT department runs instead, if staff cannot edit.
+    command: Option<String>,
+}
+
+struct Related {
+    link: Link,
+    summary: Option<String>,
+    /// The text of an answer.
+    text: Vec<Block>,
+}
+
 struct Finding {
+    verdict: Option<Tag>,
     text: String,
     source: Link,
     /// Lines of context for the finding, such as its limits.
@@ -103,10 +124,9 @@ impl Page<'_> {
         }
     }
 
-    /// Whether the user must use the command line to report an adoption, because editing in the
-    /// browser is unavailable.
-    fn needs_command(&self) -> bool {
-        self.ui.has_county() && !self.ui.can_edit()
+    /// Whether the related entries are the point of the page: answers, or the results of a programme.
+    fn leads_with_related(&self) -> bool {
+        matches!(self.data.entry.kind.as_str(), "request" | "programme")
     }
 
     fn json_href(&self) -> String {
@@ -126,46 +146,48 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
     let data = &response.data;
     let language = ui.language;
     let entry = &data.entry;
-    let kicker = [
-        Some(labels::kind(language, &entry.kind)),
-        wording::entry::asset_type(language, data),
-        Some(labels::tasks(language, entry)),
-    ];
+    let tasks = entry
+        .tasks
+        .iter()
+        .filter_map(|id| task::by_id(id))
+        .take(TASKS_MAX);
+    let crumbs =
+        tasks.map(|task| Link::new(task.term.label(language.tag()), ui.entry_href(task.id())));
     let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
-    let (grave_actions, writing_actions) =
-        actions::writing(ui, data).into_iter().partition(is_grave);
+    let files = super::files::FileList::of_entry(ui, data, LISTED_MAX);
+    let download = files_summary.as_ref().and(files.download());
+    let links = links(ui, data);
+    let steps = steps(ui, data, download, links.first());
+    let (grave_actions, writing_actions) = actions::own(ui, data).into_iter().partition(is_grave);
 
     Response::html(&Page {
         ui,
         data,
         notices: notices(ui, &response),
-        kicker: join_nonempty(kicker, " · "),
+        crumbs: crumbs.collect(),
+        first: FirstScreen::new(ui, data, download, !steps.is_empty()),
         author: entry
             .author()
             .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
         meta: meta(ui, entry),
         writing_actions,
         grave_actions,
-        reading_actions: actions::reading(ui, data, files_summary.is_some()),
-        figures: usage::figures(ui, data),
+        reading_actions: actions::reading(ui, data),
         description: data
             .description
             .iter()
             .flat_map(|text| rich_text::blocks(text.as_untrusted()))
             .collect(),
         fields: fields::Fields::new(ui, data),
-        sourcing: sourcing(ui, data),
+        related: related(ui, data),
         tasks: linked(ui, &wording::solution::tasks(language, data, LISTED_MAX)),
-        adopters: usage::adopter_table(ui, data),
-        costs: usage::cost_table(ui, data),
+        usage: Usage::new(ui, data),
         findings: finding_list(ui, data),
-        contact: entry
-            .is_offered()
-            .then(|| contact(ui, data).into_iter().collect()),
+        steps,
         files_summary,
-        files: super::files::FileList::of_entry(ui, data, LISTED_MAX),
+        files,
         pictures: Pictures::new(ui, data),
-        links: links(ui, data),
+        links,
         signature: signature(ui, data).unwrap_or_default(),
     })
 }
@@ -187,6 +209,10 @@ fn meta(ui: &Ui<'_>, entry: &Entry) -> Vec<String> {
         meta.push(ui.fill("web-version", version));
     }
     meta.extend(wording::entry::state(language, entry));
+    // Otherwise the figure of the users has this.
+    if entry.adopters.running() == 0 {
+        meta.push(wording::adopters::other_counts(language, entry.adopters));
+    }
     if !entry.is_product() {
         meta.push(labels::updated(language, entry.updated.day()));
     }
@@ -279,19 +305,6 @@ fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
     Some(Notice::new("plain", ui.say("web-runs-on")).link(Some(asset)))
 }
 
-/// Returns the details on how to obtain the solution. URLs are not turned into links, because the
-/// texts come from third parties.
-fn sourcing(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
-    let mut facts = wording::sourcing::facts(ui.language, data, LISTED_MAX);
-    facts.extend(wording::sourcing::notes(
-        ui.language,
-        data,
-        LISTED_MAX,
-        usize::MAX,
-    ));
-    linked(ui, &facts)
-}
-
 /// Groups `facts` by heading, and links those that refer to an entry.
 fn linked(ui: &Ui<'_>, facts: &[wording::Fact]) -> Vec<Detail> {
     let spans = |fact: &wording::Fact| match &fact.see {
@@ -307,64 +320,137 @@ fn linked(ui: &Ui<'_>, facts: &[wording::Fact]) -> Vec<Detail> {
         .collect()
 }
 
-fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
-    // Every county is quoted once before any county is quoted again.
-    let (first, further) = data.findings();
-    let mut list = Vec::new();
-    list.extend(first.into_iter().map(|report| report_finding(ui, report)));
-    list.extend(
-        data.all_adopters()
-            .filter_map(|adopter| experience_finding(ui, adopter)),
-    );
-    list.extend(further.into_iter().map(|report| report_finding(ui, report)));
-    list
-}
-
-fn report_finding(ui: &Ui<'_>, report: &ReportInfo) -> Finding {
-    let scope = findings::scope(ui.language, report, FINDING_CHARS_MAX);
-    let omitted = findings::omitted(ui.language, report);
-    Finding {
-        text: capitalize(&findings::finding(ui.language, report, FINDING_CHARS_MAX)),
-        source: Link::new(line(&report.title), ui.entry_href(&report.reference)),
-        notes: scope.into_iter().chain(omitted).collect(),
-    }
-}
-
-fn experience_finding(ui: &Ui<'_>, adopter: &Adopter) -> Option<Finding> {
-    let experience = adopter.experience.as_ref()?;
-    let stage = wording::adopters::stage(ui.language, adopter.stage, adopter.since);
-    Some(Finding {
-        text: quoted(ui.language, experience, FINDING_CHARS_MAX),
-        source: Link::new(
-            line(&adopter.publisher.name),
-            ui.entry_href(&adopter.adoption_ref),
-        ),
-        notes: vec![stage],
-    })
-}
-
-/// Returns the contact details of the adopter most similar to our county. Falls back to those of
-/// the entry's publisher.
-fn contact(ui: &Ui<'_>, data: &ShowData) -> Option<Detail> {
-    if ui.has_county()
-        && let Some(adopter) = data.closest_adopter()
-        && let Some(contact) = &adopter.contact
-    {
-        let key = match adopter.distance {
-            Some(_) => "web-step-closest",
-            None => "web-step-adopter",
+fn related(ui: &Ui<'_>, data: &ShowData) -> Vec<(String, Vec<Related>)> {
+    let mut groups: Vec<(String, Vec<Related>)> = Vec::new();
+    for item in data.related_list.iter().take(LISTED_MAX) {
+        let href = ui.entry_href(&item.reference);
+        let related = match &item.text {
+            Some(text) => Related {
+                link: Link::new(line(&item.publisher.name), href),
+                text: rich_text::blocks(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
+                summary: None,
+            },
+            None => Related {
+                link: Link::new(line(&item.title), href)
+                    .note(wording::sourcing::related_details(ui.language, item)),
+                text: Vec::new(),
+                summary: item.summary.as_ref().map(line),
+            },
         };
-        return Some(Detail::contact(
-            ui.fill(key, &adopter.publisher.name),
-            contact,
-        ));
-    }
 
-    let contact = data.contact.as_ref()?;
-    Some(Detail::contact(
-        full_name(data.entry.publisher.as_ref()?),
-        contact,
-    ))
+        let heading = ui.say(wording::sourcing::related_heading(&data.entry.kind, item));
+        match groups.iter_mut().find(|(other, _)| *other == heading) {
+            Some((_, group)) => group.push(related),
+            None => groups.push((heading, vec![related])),
+        }
+    }
+    groups
+}
+
+/// Quotes every county once before any county is quoted again.
+fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
+    let (first, further) = data.findings();
+    first
+        .into_iter()
+        .chain(further)
+        .map(|report| finding(ui, report))
+        .collect()
+}
+
+fn finding(ui: &Ui<'_>, report: &ReportInfo) -> Finding {
+    let language = ui.language;
+    let scope = findings::scope(language, report, FINDING_CHARS_MAX);
+    let source = capitalize(&findings::origin(language, report));
+    Finding {
+        verdict: Tag::of_report(ui, report),
+        text: quoted(
+            language,
+            report.text.as_ref().unwrap_or(&report.title),
+            FINDING_CHARS_MAX,
+        ),
+        source: Link::new(source, ui.entry_href(&report.reference)),
+        notes: scope
+            .into_iter()
+            .chain(findings::omitted(language, report))
+            .collect(),
+    }
+}
+
+/// Explains how to adopt the entry. `website` is where to go if it has no files to `download`.
+fn steps(
+    ui: &Ui<'_>,
+    data: &ShowData,
+    download: Option<&Link>,
+    website: Option<&Link>,
+) -> Vec<Step> {
+    let step = |name: &str, button: Link| Step {
+        title: ui.say(&format!("web-step-{name}")),
+        text: ui.say(&format!("web-step-{name}-text")),
+        button,
+        command: None,
+    };
+
+    let mut steps = Vec::new();
+    if data.entry.is_offered() {
+        steps.extend(contact_step(ui, data));
+        if let Some(link) = download {
+            steps.push(step(
+                "try",
+                Link::new(ui.say("web-action-download"), link.href.clone()),
+            ));
+        } else if let Some(link) = website {
+            steps.push(step("visit", Link::new(&link.note, link.href.clone())));
+        }
+        if ui.is_public() {
+            steps.push(step(
+                "join",
+                Link::new(ui.say("web-join-title"), ui.to("/join")),
+            ));
+        }
+    }
+    if let Some(button) = actions::report_use(ui, data) {
+        let mut report = step("report", button);
+        if !ui.can_edit() && data.entry.is_offered() {
+            report.command = Some(ui.fill("web-command-adopt", &data.entry.reference));
+        }
+        steps.push(report);
+    }
+    steps
+}
+
+/// Names the user that is most similar to our county, or else the entry's author.
+fn contact_step(ui: &Ui<'_>, data: &ShowData) -> Option<Step> {
+    let (key, publisher, contact) = match data.closest_adopter() {
+        Some(user)
+            if ui.has_county()
+                && let Some(contact) = &user.contact =>
+        {
+            let key = if user.distance.is_some() {
+                "web-step-closest"
+            } else {
+                "web-step-adopter"
+            };
+            (key, &user.publisher, contact)
+        }
+        _ => (
+            "web-step-author",
+            data.entry.author()?,
+            data.contact.as_ref()?,
+        ),
+    };
+    let text = [
+        ui.fill(key, &publisher.name),
+        labels::format_contact(contact),
+    ];
+    Some(Step {
+        title: ui.say("web-step-talk"),
+        text: join_nonempty(text, " "),
+        button: Link::new(
+            ui.fill("web-write-to", &publisher.name),
+            mailto(contact.email.as_untrusted()),
+        ),
+        command: None,
+    })
 }
 
 fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {

@@ -92,6 +92,11 @@ impl<'a> FileList<'a> {
         list.with_archive(reference, counts.count, counts.bytes)
     }
 
+    /// Returns the link that gets everything: the archive, the only file, or the page that has them.
+    pub(crate) fn download(&self) -> Option<&Link> {
+        self.files.last().map(|(link, _)| link)
+    }
+
     /// Shows the labels of the `listed` files that have one, and moves their paths to the notes.
     fn use_labels(&mut self, data: &ShowData, listed: &[File]) {
         for ((link, _), file) in self.files.iter_mut().zip(listed) {

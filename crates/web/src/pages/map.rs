@@ -54,6 +54,7 @@ struct MapItem {
     publisher: Publisher,
     role: Role,
     fact: String,
+    /// The distance from our county, by which the list is sorted.
     kilometres: Option<u64>,
 }
 
@@ -141,12 +142,8 @@ fn zoom_links(ui: &Ui<'_>, geometry: &Geometry, areas: &[Area<'_>]) -> Vec<Link>
 }
 
 fn table(ui: &Ui<'_>, view: &View) -> Table {
-    // Distances are measured from the own county.
-    let count = if ui.has_county() { 3 } else { 2 };
-    let columns = |cells: [Cell; 3]| -> Vec<Cell> { cells.into_iter().take(count).collect() };
-
     let rows = view.places.iter().enumerate().map(|(index, place)| {
-        let [name, land, fact, distance] = place.texts(ui);
+        let [name, land, fact] = place.texts();
         let name = if view.is_numbered(place) {
             format!("{}. {name}", index + 1)
         } else {
@@ -155,14 +152,14 @@ fn table(ui: &Ui<'_>, view: &View) -> Table {
         let name = Cell::new(name)
             .link(ui.publisher_href(&place.publisher))
             .note(land);
-        let cells = columns([name, Cell::new(fact), Cell::new(distance)]);
+        let cells = vec![name, Cell::new(fact)];
         Row::new(cells, place.publisher.admission == Admission::Own)
     });
 
-    let [name, _, fact, distance] = view.headings(ui).map(Cell::new);
+    let [name, _, fact] = view.headings(ui).map(Cell::new);
     Table {
         caption: ui.say_ours("web-map-caption", "web-counties"),
-        headings: columns([name, fact, distance.numeric()]),
+        headings: vec![name, fact],
         rows: rows.collect(),
     }
 }
@@ -170,20 +167,17 @@ fn table(ui: &Ui<'_>, view: &View) -> Table {
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let view = View::new(ui)?;
     let rows = view.places.iter().map(|place| {
-        let [name, land, fact, _] = place.texts(ui).map(sheet::Cell::text);
+        let [name, land, fact] = place.texts().map(sheet::Cell::text);
         let fact = place.fact.parse().map_or(fact, sheet::Cell::Number);
-        let distance = place
-            .kilometres
-            .map_or(sheet::Cell::Empty, sheet::Cell::Number);
+
         let ags = sheet::Cell::text(place.publisher.ags.as_deref().unwrap_or_default());
-        vec![name, ags, land, fact, distance]
+        vec![name, ags, land, fact]
     });
 
-    let [name, land, fact, distance] = view.headings(ui);
-    let distance = format!("{distance} (km)");
+    let [name, land, fact] = view.headings(ui);
     let sheet = Sheet {
         name: ui.say("web-counties"),
-        headings: vec![name, ui.say("sheet-ags"), land, fact, distance],
+        headings: vec![name, ui.say("sheet-ags"), land, fact],
         rows: rows.collect(),
     };
     Response::xlsx(&ui.say("web-file-counties"), &[sheet], ui.language)
@@ -350,13 +344,13 @@ impl View {
         self.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
     }
 
-    fn headings(&self, ui: &Ui<'_>) -> [String; 4] {
+    fn headings(&self, ui: &Ui<'_>) -> [String; 3] {
         let fact = if self.entry.is_some() {
             "web-stage"
         } else {
             "web-entries"
         };
-        ["web-county", "web-facet-land", fact, "web-map-distance"].map(|key| ui.say(key))
+        ["web-county", "web-facet-land", fact].map(|key| ui.say(key))
     }
 }
 
@@ -374,11 +368,7 @@ impl MapItem {
         }
     }
 
-    fn texts(&self, ui: &Ui<'_>) -> [String; 4] {
-        let distance = self
-            .kilometres
-            .filter(|km| *km > 0)
-            .map(|km| format!("{} km", ui.number(km)));
+    fn texts(&self) -> [String; 3] {
         [
             line(&self.publisher.name),
             self.publisher
@@ -387,13 +377,12 @@ impl MapItem {
                 .map(labels::land)
                 .unwrap_or_default(),
             self.fact.clone(),
-            distance.unwrap_or_default(),
         ]
     }
 }
 
 /// Returns the distance between the centres of two counties, rounded up to 10 km.
-pub(super) fn distance_km(one: &Publisher, other: &Publisher) -> Option<u64> {
+fn distance_km(one: &Publisher, other: &Publisher) -> Option<u64> {
     Some(
         county_of(one)?
             .distance_km(county_of(other)?)?

@@ -9,13 +9,11 @@ use kreisnetz_api::i18n::{day, utc_day};
 use kreisnetz_api::{
     Entry, Freshness, InboxItem, InboxKind, Moment, OwnEntries, OwnUse, ProposalItem, Publisher,
 };
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::State;
-use kreisnetz_present::report::{Report, provider};
-use kreisnetz_present::sheet;
+use kreisnetz_present::report::Report;
 use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate_words};
-use kreisnetz_present::wording::{adopters, findings, labels, notices};
+use kreisnetz_present::wording::{adopters, findings, labels};
 
 use super::news::Message;
 use crate::exchange::Response;
@@ -29,9 +27,6 @@ const OVERVIEW_ROWS: usize = 6;
 const PAGE_ROWS: usize = 30;
 /// Maximum length of a quotation or a message.
 const TEXT_CHARS_MAX: usize = 200;
-/// Number of leading figures that are informative even if zero: the offers, and the counties that
-/// operate them.
-const FIGURES_ALWAYS_SHOWN: usize = 2;
 
 /// The content of a table: the message keys of its column headings, and its rows.
 type Rows = (Vec<&'static str>, Vec<Vec<Cell>>);
@@ -39,10 +34,9 @@ type Builder = fn(&Ui<'_>, &Report<'_>) -> Rows;
 
 /// The page's lists in display order, each with its name and builder. The name is used in `?list=`
 /// and in message keys.
-const LISTS: [(&str, Builder); 7] = [
+const LISTS: [(&str, Builder); 6] = [
     ("waiting", waiting),
     ("old", old),
-    ("uses", uses),
     ("offers", offers),
     ("adopters", adoptions),
     ("findings", reports),
@@ -99,39 +93,21 @@ fn overview_lists(ui: &Ui<'_>, report: &Report<'_>) -> Vec<List> {
     LISTS
         .into_iter()
         .map(|(name, build)| List::beginning(ui, name, build(ui, report)))
-        // An empty list of uses says how to begin.
-        .filter(|list| !list.table.rows.is_empty() || list.name == "uses")
+        .filter(|list| !list.table.rows.is_empty())
         .collect()
 }
 
 fn figures(ui: &Ui<'_>, report: &Report<'_>) -> Vec<Figure> {
-    let mut figures = Vec::new();
-    for (index, (label, count)) in report.figures().into_iter().enumerate() {
-        if index < FIGURES_ALWAYS_SHOWN || count > 0 {
-            figures.push(Figure {
-                value: ui.number(count),
-                label,
-                note: String::new(),
-            });
-        }
-    }
-    figures
+    let counts = report.figures().into_iter();
+    counts
+        .filter(|(_, count)| *count > 0)
+        .map(|(label, count)| Figure::new(ui.number(count), label, ""))
+        .collect()
 }
 
 pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
     let sheets = report(ui, &load(ui)?).sheets();
     Response::xlsx(&file_name(ui), &sheets, ui.language)
-}
-
-/// Returns our uses as a table that can be imported again.
-pub(crate) fn register(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let items: Vec<_> = load(ui)?.uses.into_iter().map(|own| own.adoption).collect();
-    let name = format!("software-{}", ui.now.day());
-    Response::xlsx(
-        &name,
-        &[sheet::adoptions::sheet(&items, ui.language)],
-        ui.language,
-    )
 }
 
 pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -142,7 +118,7 @@ fn file_name(ui: &Ui<'_>) -> String {
     format!("{}-{}", ui.say("ours-file"), ui.now.day())
 }
 
-fn load(ui: &Ui<'_>) -> Result<OwnEntries, Failure> {
+pub(super) fn load(ui: &Ui<'_>) -> Result<OwnEntries, Failure> {
     if !ui.has_county() {
         return Err(Failure::new(ErrorCode::NotFound));
     }
@@ -208,8 +184,10 @@ fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
     let entries = report.entries;
     let mut rows = Vec::new();
     for item in &ui.overview.news {
-        // Due confirmations have a list of their own.
-        if item.what.needs_decision() && item.what != InboxKind::ConfirmDue {
+        // Due confirmations have a list of their own, and contracts are in the register.
+        if item.what.needs_decision()
+            && !matches!(item.what, InboxKind::ConfirmDue | InboxKind::ContractEnding)
+        {
             rows.push(decision_row(ui, item));
         }
     }
@@ -358,7 +336,7 @@ fn adoptions(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
         let stage = adopters::stage(ui.language, item.stage, item.since);
         vec![
             Cell::new(line(&item.publisher.name))
-                .link(ui.entry_href(&item.adoption_ref))
+                .link(ui.use_href(&entry.reference, &item.publisher))
                 .note(report.title(entry)),
             Cell::new(capitalize(&stage)).note(report.caveats(item)),
             Cell::new(capitalize(&report.experience(item, TEXT_CHARS_MAX / 2))),
@@ -382,39 +360,6 @@ fn reports(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
     });
     let headings = vec!["column-entry", "column-updated", "ours-column-finding"];
     (headings, rows.collect())
-}
-
-fn uses(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
-    let language = ui.language;
-    let rows = report.entries.uses.iter().map(|own| {
-        let item = &own.adoption;
-        let stage = adopters::stage(language, item.stage, item.since);
-        let notes = [
-            notices::provider_state(language, item),
-            (item.newer && item.stage != Stage::Ended).then(|| ui.say("inbox-what-new_version")),
-        ];
-        let cost = item
-            .costs
-            .year_cents
-            .map(|cents| labels::euros(language, cents));
-        let contract_end = own.contract_until.map(|until| day(language, until));
-        let cells = vec![
-            Cell::new(line(&own.adoption.title))
-                .link(ui.entry_href(&item.adoption_ref))
-                .note(provider(own)),
-            Cell::new(capitalize(&stage)).note(join_nonempty(notes, ", ")),
-            Cell::new(cost.unwrap_or_default()),
-            Cell::new(contract_end.unwrap_or_default()),
-        ];
-        (cells, &item.adoption_ref)
-    });
-    let headings = vec![
-        "compare-title",
-        "column-stage",
-        "ours-column-year",
-        "ours-column-contract",
-    ];
-    editable(ui, headings, rows)
 }
 
 fn others(ui: &Ui<'_>, report: &Report<'_>) -> Rows {

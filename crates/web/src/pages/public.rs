@@ -12,7 +12,7 @@ use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{labels, solution};
 use kreisnetz_query::page_source::PublicSource;
 
-use super::{search, task};
+use super::{search, tasks};
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments, mailto};
 use crate::ui::Ui;
@@ -88,7 +88,7 @@ pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, F
 pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
     let (mut links, omitted) = entry_links(ui)?;
     for item in &ui.source.tasks(&TasksRequest::default())?.data.items {
-        links.push(task::link(ui, item).note(ui.say("heading-task")));
+        links.push(tasks::link(ui, item).note(ui.say("heading-task")));
     }
     links.sort_by_cached_key(|link| slugify(&link.text));
 

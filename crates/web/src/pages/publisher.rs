@@ -6,19 +6,28 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{
     Admission, Publisher, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
+    SoftwareOrigin, UsedSoftware,
 };
 use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_entries::vocabulary::TOPIC;
 use kreisnetz_present::wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_present::wording::{heads, labels, related};
 
+use crate::card::Card;
 use crate::exchange::Response;
-use crate::links::Link;
+use crate::geometry::{self, Geometry, Shape};
+use crate::icons;
+use crate::links::{Link, mailto};
 use crate::table::{Cell, Detail, Figure, Row, Table};
 use crate::teaser::Teaser;
 use crate::ui::{Ui, county_of, full_name};
 
-/// Maximum number of entries per list.
-const ROWS_MAX: u64 = 8;
+/// Maximum number of its own entries that are shown.
+const ENTRIES_MAX: u64 = 18;
+/// Maximum number of solutions in use that are shown.
+const SOFTWARE_MAX: usize = 200;
+/// Maximum number of solutions that are named for a similar county.
+const TITLES_MAX: usize = 8;
 /// Maximum number of vouching counties that are named.
 const VOUCHERS_MAX: usize = 5;
 
@@ -32,11 +41,33 @@ struct Page<'a> {
     summary: Option<(&'a str, String)>,
     warning: Option<String>,
     figures: Vec<Figure>,
-    /// Two lists of entries, each with its heading.
-    lists: [(String, Vec<Teaser>); 2],
+    short_name: String,
+    meta: Vec<String>,
+    /// The outline of the county, and its place in `germany`.
+    shapes: Option<(&'static Shape, &'static Shape)>,
+    germany: &'static Geometry,
+    cards: Vec<Card>,
+    software: Vec<Field>,
+    /// The entries that are no cards, with their heading.
+    lists: [(String, Vec<Teaser>); 1],
+    contact: Option<Link>,
     everything: Link,
     details: Vec<Detail>,
     similar: Table,
+}
+
+/// The software in one field of work.
+struct Field {
+    title: String,
+    icon: &'static str,
+    tiles: Vec<Tile>,
+}
+
+struct Tile {
+    /// The solution, with its task as the note.
+    link: Link,
+    is_reusable: bool,
+    remark: Option<String>,
 }
 
 pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
@@ -53,19 +84,25 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
 
     let profile = ui.profile(publisher);
     let profile = profile.as_ref();
-    let offered = offered_by(ui, publisher)?;
-    let adopted = adopted_by(ui, publisher)?;
+    let offered = offered_by(ui, publisher)?.items.into_iter();
+    let (shared, others): (Vec<_>, Vec<_>) = offered.partition(|hit| hit.entry.is_reusable());
+    let software = ui
+        .source
+        .used_software(&publisher.id, SOFTWARE_MAX, ui.language)?;
 
-    let mut figures = size_figures(ui, publisher, profile);
-    figures.extend(entry_figures(ui, &data, offered.total, adopted.total));
     let summary = profile.and_then(|profile| {
         let text = profile.entry.summary.as_ref()?;
         Some((profile.entry.lang.as_str(), line(text)))
     });
-    let list = |key: &str, results: &SearchData| {
-        let heading = ui.fill(key, &publisher.name);
-        (heading, Teaser::list(ui, &results.items))
-    };
+    let contact = profile
+        .and_then(|profile| profile.contact.as_ref())
+        .map(|contact| {
+            Link::new(
+                ui.fill("web-write-to", &publisher.name),
+                mailto(contact.email.as_untrusted()),
+            )
+            .note(labels::format_contact(contact))
+        });
 
     Response::html(&Page {
         ui,
@@ -73,20 +110,103 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         name: full_name(publisher),
         summary,
         warning: conflict_notice(ui, &data),
-        figures,
-        lists: [
-            list("web-county-offers", &offered),
-            list("web-county-uses", &adopted),
-        ],
+        figures: figures(ui, shared.len(), software.len()),
+        short_name: line(&publisher.name),
+        meta: meta(ui, &data, profile),
+        shapes: geometry::outline(publisher).zip(geometry::place(publisher)),
+        germany: geometry::germany(),
+        cards: shared.iter().map(|hit| Card::of_hit(ui, hit)).collect(),
+        software: by_field(ui, publisher, software),
+        lists: [(
+            ui.fill("web-county-offers", &publisher.name),
+            Teaser::list(ui, &others),
+        )],
+        contact,
         everything: Link::new(
             ui.fill("web-only-from", &publisher.name),
             ui.href("/entries", [("publisher", publisher.slug.as_str())]),
         ),
-        details: details(ui, &data, profile),
+        details: details(ui, &data),
         similar: profile
             .map(|profile| similar(ui, profile))
             .unwrap_or_default(),
     })
+}
+
+fn figures(ui: &Ui<'_>, shared: usize, used: usize) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if shared > 0 {
+        figures.push(Figure::new(
+            ui.fill("web-figure-solutions", shared),
+            ui.say("web-figure-reusable"),
+            "#shared",
+        ));
+    }
+    if used > 0 {
+        figures.push(Figure::new(
+            ui.fill("web-figure-applications", used),
+            ui.say("web-figure-reported"),
+            "#software",
+        ));
+    }
+    figures
+}
+
+/// Returns the short facts below the name.
+fn meta(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<String> {
+    let size = profile.and_then(|profile| profile.size);
+    let listed = county_of(&data.publisher).map(|county| county.population());
+
+    let mut meta = Vec::new();
+    if let Some(count) = size.map(|size| size.population).or(listed) {
+        meta.push(ui.text("task-inhabitants", &args!["count" => ui.number(count)]));
+    }
+    if let Some(size) = size {
+        meta.push(format!(
+            "{} {}",
+            ui.number(size.density.round() as u64),
+            ui.say("web-density")
+        ));
+    }
+    if let Some(head) = data.heads.first() {
+        meta.push(labels::updated(ui.language, head.issued.day()));
+    }
+    meta
+}
+
+/// Groups `software` by field of work. What has no task comes last.
+fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut software: Vec<UsedSoftware>) -> Vec<Field> {
+    software.sort_by_cached_key(|used| (used.origin, line(&used.title).to_lowercase()));
+    let tile = |used: &UsedSoftware| {
+        let remark = match used.origin {
+            SoftwareOrigin::OwnService => Some("web-county-own-service"),
+            SoftwareOrigin::Reused => Some("web-county-reused"),
+            SoftwareOrigin::Product => used.is_also_ours.then_some("web-county-also-ours"),
+        };
+        let task = used
+            .task
+            .map_or("", |task| task.term.label(ui.language.tag()));
+        Tile {
+            link: Link::new(line(&used.title), ui.use_href(&used.reference, publisher)).note(task),
+            is_reusable: used.origin != SoftwareOrigin::Product,
+            remark: remark.map(|key| ui.say(key)),
+        }
+    };
+
+    let fields = TOPIC.values().map(Some).chain([None]).map(|topic| {
+        let within = software
+            .iter()
+            .filter(|used| used.task.map(|task| task.topic) == topic);
+        Field {
+            title: match topic {
+                Some(topic) => capitalize(&labels::term(&TOPIC, ui.language, topic)),
+                None => ui.say("web-county-no-field"),
+            },
+            icon: icons::of_topic(topic.unwrap_or_default()),
+            tiles: within.map(tile).collect(),
+        }
+    });
+    fields.filter(|field| !field.tiles.is_empty()).collect()
 }
 
 fn offered_by(ui: &Ui<'_>, publisher: &Publisher) -> Result<SearchData, Failure> {
@@ -94,69 +214,11 @@ fn offered_by(ui: &Ui<'_>, publisher: &Publisher) -> Result<SearchData, Failure>
     let request = SearchRequest {
         publisher: vec![publisher.id.clone()],
         kind: kinds.chain([OTHER_KINDS]).map(str::to_owned).collect(),
-        ..most_used_request(ui)
-    };
-    Ok(ui.source.search(&request)?.data)
-}
-
-fn adopted_by(ui: &Ui<'_>, publisher: &Publisher) -> Result<SearchData, Failure> {
-    let request = SearchRequest {
-        adopted_by: Some(publisher.id.clone()),
-        ..most_used_request(ui)
-    };
-    Ok(ui.source.search(&request)?.data)
-}
-
-fn most_used_request(ui: &Ui<'_>) -> SearchRequest {
-    SearchRequest {
         sort: Some("adopters".to_owned()),
-        ..ui.search_request(ROWS_MAX)
-    }
-}
-
-/// Returns the population and density of a county, as far as they are known.
-fn size_figures(ui: &Ui<'_>, publisher: &Publisher, profile: Option<&ShowData>) -> Vec<Figure> {
-    let figure = |value: u64, key: &str, note: String| Figure {
-        value: ui.number(value),
-        label: ui.say(key),
-        note,
+        without_facets: true,
+        ..ui.search_request(ENTRIES_MAX)
     };
-
-    if let Some(size) = profile.and_then(|profile| profile.size) {
-        let [population_ratio, density_ratio] = related::ratios(ui.language, size);
-        let population_note = ui.fill("web-county-ratio", population_ratio);
-        vec![
-            figure(size.population, "web-inhabitants", population_note),
-            figure(size.density.round() as u64, "web-density", density_ratio),
-        ]
-    } else if let Some(county) = county_of(publisher) {
-        vec![figure(
-            county.population(),
-            "web-inhabitants",
-            String::new(),
-        )]
-    } else {
-        Vec::new()
-    }
-}
-
-fn entry_figures(ui: &Ui<'_>, data: &PublisherData, offered: u64, adopted: u64) -> [Figure; 2] {
-    let updated = data
-        .heads
-        .first()
-        .map(|head| labels::updated(ui.language, head.issued.day()));
-    [
-        Figure {
-            value: ui.number(offered),
-            label: ui.say("web-entries"),
-            note: updated.unwrap_or_default(),
-        },
-        Figure {
-            value: ui.number(adopted),
-            label: ui.fill("web-county-adopted", adopted),
-            note: String::new(),
-        },
-    ]
+    Ok(ui.source.search(&request)?.data)
 }
 
 /// Returns the line above the name: the federal state, the admission, and any inactivity.
@@ -186,7 +248,7 @@ fn conflict_notice(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
     Some(ui.text("publisher-conflict", &args))
 }
 
-fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<Detail> {
+fn details(ui: &Ui<'_>, data: &PublisherData) -> Vec<Detail> {
     let mut admission = vec![labels::admission(ui.language, data.publisher.admission)];
     let names = data.path.vouchers.iter().map(|voucher| line(&voucher.name));
     let vouchers = format_list(ui.language, names, VOUCHERS_MAX);
@@ -195,15 +257,11 @@ fn details(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec
     }
     let check_digits = [data.check_digits.clone(), ui.say("web-check-digits-use")];
 
-    let mut details = Vec::new();
-    if let Some(contact) = profile.and_then(|profile| profile.contact.as_ref()) {
-        details.push(Detail::contact(ui.say("heading-contact"), contact));
-    }
-    details.extend([
+    let mut details = vec![
         Detail::new(ui.say("web-county-key"), data.publisher.ags.clone()),
         Detail::new(ui.say("web-map-member"), admission),
         Detail::new(ui.say("web-check-digits"), check_digits),
-    ]);
+    ];
     if let Some(conflict) = &data.conflict {
         for fact in heads::conflict(ui.language, &conflict.heads) {
             details.push(Detail::new(fact.name, [fact.text]));
@@ -240,7 +298,7 @@ fn similar(ui: &Ui<'_>, profile: &ShowData) -> Table {
 
 /// Joins the titles of the first few `references`, with an ellipsis if there are more.
 fn first_titles(ui: &Ui<'_>, references: &[String]) -> String {
-    let max = ROWS_MAX as usize;
+    let max = TITLES_MAX;
     let links = references
         .iter()
         .take(max)

@@ -207,6 +207,10 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
     for kind in others {
         tabs.push(tab(plural_label(ui, &kind.value), &kind.value, kind.count));
     }
+    // With one kind, its tab would only repeat the first.
+    if tabs.len() <= 2 && chosen.is_none() {
+        tabs.clear();
+    }
     Ok(tabs)
 }
 

@@ -1,150 +1,203 @@
-//! The start page.
+//! The start page: the search and the network, what can be reused, and ways to the rest.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use askama::Template;
-use kreisnetz_api::Entry;
-use kreisnetz_api::TasksRequest;
-use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{SearchHit, SearchRequest, TasksData};
-use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::task::{self, Task};
-use kreisnetz_present::wording::{notices, text};
-use std::cmp::Reverse;
+use kreisnetz_api::i18n::utc_day;
+use kreisnetz_api::{Entry, SearchHit, SearchRequest, TasksData, TasksRequest};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::LEVEL;
+use kreisnetz_present::wording::notices;
+use kreisnetz_present::wording::text::{join_nonempty, line};
 
 use super::news::Message;
+use super::tasks::{self, FieldOfWork};
+use crate::card::{Card, Tag};
 use crate::exchange::Response;
-use crate::geometry::{Geometry, MAPS, Shape};
+use crate::geometry::{self, Geometry, Shape};
 use crate::links::Link;
-use crate::teaser::Teaser;
 use crate::ui::Ui;
 
-/// Number of rows per list.
-const ROWS: usize = 3;
-/// Maximum number of tasks listed.
-const TASKS_MAX: usize = 12;
-
-/// Maximum number of open requests listed.
-const NEEDS_MAX: usize = 5;
-/// Maximum number of hits that are examined for one list.
-const HITS_MAX: u64 = 60;
+const CARDS_MAX: usize = 6;
+/// Number of hits among which the cards are chosen.
+const CANDIDATES: u64 = 24;
+const FIELDS_MAX: usize = 12;
+/// Maximum number of items in the short lists: examples, tasks of a field, news and questions.
+const LISTED_MAX: usize = 3;
+/// Maximum number of members that are drawn with their outlines. Dots take a tenth of the bytes.
+const OUTLINES_MAX: usize = 60;
+/// The entries that nobody would find by guessing a word, as facets with their values.
+const SHELVES: [(&str, &str); 6] = [
+    ("type", "training-material"),
+    ("type", "trial"),
+    ("type", "evaluation"),
+    ("type", "strategy"),
+    ("kind", "programme"),
+    ("kind", "offer"),
+];
 
 #[derive(Template)]
 #[template(path = "start.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
-    title: String,
-
+    examples: Vec<Link>,
     germany: &'static Geometry,
     members: Vec<&'static Shape>,
-    news: Vec<Message>,
-    needs: Vec<Entry>,
-    /// The most common tasks.
-    tasks: Vec<Link>,
+    own: Option<&'static Shape>,
+    cards: Vec<Card>,
+    /// The URL of the list of all assets and services.
+    all_reusable: String,
+    fields: Vec<FieldOfWork<'a>>,
     /// Number of tasks for which only similar counties list something.
     others: usize,
-    /// Two lists of entries, each with its heading.
-    lists: [(String, Vec<Teaser>); 2],
-}
-
-impl Page<'_> {
-    fn is_empty(&self) -> bool {
-        self.lists.iter().all(|(_, teasers)| teasers.is_empty())
-    }
-
-    fn all_needs(&self) -> String {
-        let parameters = [("kind", "request"), ("sort", "fresh")];
-        self.ui.href("/entries", parameters)
-    }
-}
-
-/// Returns the top search hits, skipping entries that are no longer maintained.
-fn supported_hits(ui: &Ui<'_>, mut request: SearchRequest) -> Result<Vec<SearchHit>, Failure> {
-    let mut hits = Vec::new();
-    while hits.len() < ROWS && request.offset < HITS_MAX {
-        let results = ui.source.search(&request)?.data;
-        let is_supported = |hit: &SearchHit| notices::unsupported_badge(ui.language, hit).is_none();
-        hits.extend(results.items.into_iter().filter(is_supported));
-        request.offset += ROWS as u64;
-        if request.offset >= results.total {
-            break;
-        }
-    }
-    hits.truncate(ROWS);
-    Ok(hits)
+    shelves: Vec<Link>,
+    news: Vec<Message>,
+    /// The open questions, each with the number of its answers.
+    questions: Vec<(Link, Tag)>,
+    all_questions: String,
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let tasks = ui.source.tasks(&TasksRequest::default())?.data;
-    let needs = ui.source.open_requests(NEEDS_MAX, ui.language)?;
-    let used = supported_hits(ui, used_request(ui))?;
-    let fresh = supported_hits(ui, solutions_request(ui, "fresh"))?;
-
-    let title_key = if ui.has_county() {
-        "web-start"
-    } else {
-        "web-public-start"
-    };
-    let germany = &MAPS[0];
-    let members = ui
-        .overview
-        .members
-        .iter()
-        .filter_map(|member| germany.shape(member.ags.as_ref()?));
-    let news = ui.overview.news.iter().take(ROWS);
+    let fields = busiest_fields(ui, &tasks);
+    let questions = ui.source.open_requests(LISTED_MAX, ui.language)?;
+    let news = ui.overview.news.iter().take(LISTED_MAX);
 
     Response::html(&Page {
         ui,
-        title: ui.say(title_key),
-        germany,
-        members: members.collect(),
-        news: news.map(|item| Message::new(ui, item)).collect(),
-        needs,
-        tasks: common_tasks(ui, &tasks),
+        examples: fields
+            .iter()
+            .filter_map(|field| example(ui, field))
+            .take(LISTED_MAX)
+            .collect(),
+        germany: geometry::germany(),
+        members: ui
+            .overview
+            .members
+            .iter()
+            .filter_map(geometry::place)
+            .collect(),
+        own: ui.overview.own.as_ref().and_then(geometry::place),
+        cards: reusable(ui)?
+            .iter()
+            .map(|hit| Card::of_hit(ui, hit))
+            .collect(),
+        all_reusable: ui.href("/entries", [("kind", "asset"), ("kind", "service")]),
+        fields,
         others: tasks.of_others().len(),
-        lists: [
-            (ui.say("web-start-used"), Teaser::list(ui, &used)),
-            (ui.say("web-start-fresh"), Teaser::list(ui, &fresh)),
-        ],
+        shelves: shelves(ui)?,
+        news: news.map(|item| Message::new(ui, item)).collect(),
+        questions: questions
+            .iter()
+            .map(|entry| question(ui, entry))
+            .collect::<Result<_, _>>()?,
+        all_questions: ui.href("/entries", [("kind", "request"), ("sort", "fresh")]),
     })
 }
 
-fn solutions_request(ui: &Ui<'_>, order: &str) -> SearchRequest {
-    let kinds = schema::names(|schema| schema.listing == Listing::Start);
-    SearchRequest {
-        kind: kinds.into_iter().map(str::to_owned).collect(),
-        sort: Some(order.to_owned()),
-        without_facets: true,
-        ..ui.search_request(ROWS as u64)
+/// Returns the most used works of members that are still maintained, one of each author first.
+/// Mirrors fill the places left.
+fn reusable(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
+    // Only a member's own work has a level.
+    let by_members = LEVEL.values().map(|level| format!("level={level}"));
+    let mut hits: Vec<SearchHit> = Vec::new();
+    for facet in [by_members.collect(), Vec::new()] {
+        let request = SearchRequest {
+            kind: vec![Kind::Asset.to_string(), Kind::Service.to_string()],
+            facet,
+            sort: Some("adopters".to_owned()),
+            without_facets: true,
+            ..ui.search_request(CANDIDATES)
+        };
+        let mut authors = BTreeSet::new();
+        let found = ui.source.search(&request)?.data.items.into_iter();
+        let (first, further): (Vec<_>, Vec<_>) = found
+            .partition(|hit| authors.insert(hit.entry.author().map(|author| author.id.clone())));
+
+        for hit in first.into_iter().chain(further) {
+            let is_new = hits
+                .iter()
+                .all(|other| other.entry.reference != hit.entry.reference);
+            if is_new
+                && hit.entry.is_reusable()
+                && notices::unsupported_badge(ui.language, &hit).is_none()
+            {
+                hits.push(hit);
+            }
+            if hits.len() == CARDS_MAX {
+                return Ok(hits);
+            }
+        }
     }
+    Ok(hits)
 }
 
-/// Returns a search for the solutions and products that some county uses.
-fn used_request(ui: &Ui<'_>) -> SearchRequest {
-    let order = if ui.has_county() {
-        "similar"
-    } else {
-        "adopters"
-    };
-    let mut request = solutions_request(ui, order);
-    request.kind.push(PRODUCTS.to_owned());
-    request.min_adopters = Some(1);
-    request
-}
-
-/// Returns links to the tasks for which the most counties list something, general tasks last.
-fn common_tasks(ui: &Ui<'_>, tasks: &TasksData) -> Vec<Link> {
-    let mut common: Vec<_> = tasks
-        .items
-        .iter()
-        .filter(|item| item.counties > 0)
-        .collect();
-    common.sort_by_key(|item| {
-        let is_general = task::by_id(&item.id).is_some_and(Task::is_general);
-        (is_general, Reverse(item.counties))
+/// Returns the fields of work in which counties list most, each with its most common tasks.
+fn busiest_fields<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldOfWork<'a>> {
+    let mut fields = tasks::fields_of_work(ui, data);
+    fields.sort_by_key(|field| {
+        let counties: u64 = field.tasks.iter().map(|task| task.counties).sum();
+        (field.is_general, Reverse((counties, field.tasks.len())))
     });
-    common
-        .into_iter()
-        .take(TASKS_MAX)
-        .map(|item| super::task::link(ui, item))
-        .collect()
+    fields.truncate(FIELDS_MAX);
+    for field in &mut fields {
+        field.tasks.sort_by_key(|task| Reverse(task.counties));
+        field.tasks.truncate(LISTED_MAX);
+    }
+    fields
+}
+
+/// Returns a word that staff would type for the most common task of `field`.
+fn example(ui: &Ui<'_>, field: &FieldOfWork<'_>) -> Option<Link> {
+    let task = task::by_id(&field.tasks.first()?.id)?;
+    let word = match ui.language.tag() {
+        "de" => task.words().next()?,
+        tag => task.term.label(tag),
+    };
+    Some(Link::new(word, ui.entry_href(task.id())))
+}
+
+/// Returns links to those [`SHELVES`] that have entries.
+fn shelves(ui: &Ui<'_>) -> Result<Vec<Link>, Failure> {
+    // A static site cannot filter its list.
+    if ui.is_static() {
+        return Ok(Vec::new());
+    }
+
+    let kinds = [Kind::Asset, Kind::Report, Kind::Programme, Kind::Offer];
+    let request = SearchRequest {
+        kind: kinds.map(|kind| kind.to_string()).into(),
+        ..ui.search_request(0)
+    };
+    let facets = ui.source.search(&request)?.data.facets;
+
+    let links = SHELVES.into_iter().filter_map(|(facet, value)| {
+        let found = facets
+            .get(facet)?
+            .iter()
+            .find(|counted| counted.value == value)?;
+        let link = Link::new(
+            ui.say(&format!("web-shelf-{value}")),
+            ui.href("/entries", [(facet, value)]),
+        );
+        Some(link.note(ui.fill("web-figure-entries", found.count)))
+    });
+    Ok(links.collect())
+}
+
+fn question(ui: &Ui<'_>, entry: &Entry) -> Result<(Link, Tag), Failure> {
+    let answers = ui.show(&entry.reference)?.data.related_list.len();
+    let origin = [
+        entry.publisher_name().map(line),
+        Some(utc_day(ui.language, entry.updated)),
+    ];
+    let link = Link::new(line(&entry.title), ui.entry_href(&entry.reference));
+    let tag = Tag {
+        class: if answers == 0 { "warn" } else { "plain" },
+        text: ui.fill("web-figure-answers", answers),
+    };
+    Ok((link.note(join_nonempty(origin, " · ")), tag))
 }

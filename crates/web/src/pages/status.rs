@@ -56,7 +56,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .map(|(value, key)| Figure {
                 value,
                 label: ui.say(key),
-                note: String::new(),
+                href: "",
             })
             .into(),
         details: vec![

@@ -1,23 +1,25 @@
-//! The page of a task, and the list of all tasks with what similar counties have.
+//! The page of a task: what can be reused, then what counties have bought, then what to do next.
+
+use std::collections::BTreeSet;
 
 use askama::Template;
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    Admission, Adopter, ContactInfo, TaskCount, TaskData, TaskRequest, TaskSolution, TasksData,
-    TasksRequest, args,
-};
-use kreisnetz_entries::task::by_heading;
-use kreisnetz_present::wording::text::{format_list, join_nonempty, line};
-use kreisnetz_present::wording::{costs, labels, task};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Admission, TaskData, TaskGroupKind, TaskRequest, TaskSolution, args};
+use kreisnetz_entries::county;
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line};
+use kreisnetz_present::wording::{costs, labels, task as wording};
 
 use crate::Response;
-use crate::links::{Link, mailto};
-use crate::table::{Cell, Row, Table};
+use crate::card::Card;
+use crate::links::Link;
+use crate::plot::{MARKS, POINTS_MIN, Plot, Point};
+use crate::table::Figure;
 use crate::teaser::Teaser;
-use crate::ui::Ui;
+use crate::ui::{Ui, county_of};
+use crate::users::{Columns, UserRow};
 
-/// Maximum number of counties named for one task.
-const NAMES_MAX: usize = 4;
 /// Maximum number of solutions in the link to their comparison.
 const COMPARED_MAX: usize = 4;
 
@@ -25,23 +27,44 @@ const COMPARED_MAX: usize = 4;
 #[template(path = "task.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
-    data: &'a TaskData,
+    task: &'static Task,
     title: String,
-    actions: Vec<Link>,
+    field_of_work: String,
+    figures: Vec<Figure>,
+    is_unused: bool,
+    cards: Vec<Card>,
+    products: Vec<Product>,
+    columns: Columns,
+    comparison: Option<String>,
+    plot: Option<Plot>,
+    /// A sentence on the price of the county whose size is closest to the reader's.
+    closest: Option<String>,
     /// The other entries, each list with its heading.
     lists: Vec<(String, Vec<Teaser>)>,
     /// A link to the search for all entries, if the page leaves some out.
     everything: Option<Link>,
+    /// What the reader can do next: names in message keys, and their URLs.
+    actions: Vec<(&'static str, String)>,
 }
 
-#[derive(Template)]
-#[template(path = "tasks.html")]
-struct List<'a> {
-    ui: &'a Ui<'a>,
-    /// Sentences on the compared county and its peers.
-    comparison: Vec<String>,
-    others: Table,
-    headings: Vec<(&'static str, Vec<Link>)>,
+/// A group of rows in the table.
+struct Product {
+    link: Link,
+    /// Its mark in the plot, if products are told apart there.
+    mark: Option<usize>,
+    origin: String,
+    price: String,
+    rows: Vec<UserRow>,
+    omitted: String,
+}
+
+/// A yearly amount of the table that counts in the range and the plot.
+struct Paid<'a> {
+    /// The position of its product in the table.
+    product: usize,
+    row: costs::Row<'a>,
+    inhabitants: u64,
+    cents: u64,
 }
 
 pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
@@ -51,172 +74,242 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         lang: ui.lang(),
     };
     let data = &ui.source.task(&request)?.data;
+    let task = task::by_id(&data.id).ok_or(ErrorCode::NotFound)?;
 
-    let lists = data.groups.iter().map(|group| {
-        let heading = task::group_heading(ui.language, group.what);
-        (heading, Teaser::list(ui, &group.items))
-    });
+    let (cards, lists) = cards_and_lists(ui, data);
+    let bought: Vec<_> = data
+        .used
+        .iter()
+        .filter(|solution| !solution.entry.is_reusable())
+        .collect();
+    let mut products: Vec<_> = bought
+        .iter()
+        .map(|solution| product(ui, solution))
+        .collect();
+
+    // The products of a catch-all task cannot replace each other.
+    let prices = if task.is_general() {
+        Vec::new()
+    } else {
+        prices(ui, &bought)
+    };
+    let compared = match &request.like {
+        Some(name) => county::find_by_prefix(name).ok(),
+        None => ui.overview.own.as_ref().and_then(county_of),
+    };
+    let own_size = compared.map(|county| county.population());
+    let plot = plot(&prices, &mut products, own_size);
+
     let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
     let everything = has_more.then(|| {
-        let href = ui.href("/entries", [("task", data.id.as_str())]);
+        let href = ui.href("/entries", [("task", task.id())]);
         Link::new(ui.say("task-everything"), href)
+    });
+    let comparison = (data.used.len() > 1 && !ui.is_static()).then(|| {
+        let compared = data.used.iter().take(COMPARED_MAX);
+        ui.href(
+            "/compare",
+            compared.map(|solution| ("ref", solution.entry.reference.as_str())),
+        )
     });
 
     Response::html(&Page {
         ui,
-        data,
+        task,
         title: labels::task(ui.language, &data.id),
-        actions: actions(ui, data),
-        lists: lists.collect(),
+        field_of_work: capitalize(
+            task.heading()
+                .map_or("", |term| term.label(ui.language.tag())),
+        ),
+        figures: figures(ui, cards.len(), products.len(), &prices),
+        is_unused: !data.has_solution(),
+        columns: Columns::of(products.iter().flat_map(|product| &product.rows)),
+        closest: own_size.and_then(|size| closest(ui, &prices, &products, size)),
+        cards,
+        products,
+        comparison,
+        plot,
+        lists,
         everything,
+        actions: actions(ui, data),
     })
 }
 
-fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<Link> {
-    let id = data.id.as_str();
-    let mut links = Vec::new();
-    if ui.has_county() {
-        let form = |key: &str, path: &str| Link::new(ui.say(key), ui.form_href(path, ("task", id)));
-        links.push(form("task-ask", "/edit/new/request"));
-        links.push(form("task-record-use", "/edit/new/adoption"));
+/// Returns what can be reused, and the other entries that are not in use.
+fn cards_and_lists(ui: &Ui<'_>, data: &TaskData) -> (Vec<Card>, Vec<(String, Vec<Teaser>)>) {
+    let mut cards: Vec<_> = data
+        .used
+        .iter()
+        .filter_map(|solution| card(ui, solution))
+        .collect();
+    let mut lists = Vec::new();
+    for group in &data.groups {
+        let hits = group.items.iter().cloned();
+        let (reusable, others): (Vec<_>, Vec<_>) =
+            hits.partition(|hit| hit.entry.is_reusable() && group.what != TaskGroupKind::Plans);
+        cards.extend(reusable.iter().map(|hit| Card::of_hit(ui, hit)));
+
+        let heading = match group.what {
+            TaskGroupKind::Reusable => ui.say("task-for-sale"),
+            what => wording::group_heading(ui.language, what),
+        };
+        lists.push((heading, Teaser::list(ui, &others)));
     }
-    if data.used.len() > 1 && !ui.is_static() {
-        let compared = data.used.iter().take(COMPARED_MAX);
-        let references = compared.map(|solution| ("ref", solution.entry.reference.as_str()));
-        let href = ui.href("/compare", references);
-        links.push(Link::new(ui.say("web-action-compare"), href));
+    (cards, lists)
+}
+
+/// Returns the card of a solution in use, if it can be reused.
+fn card(ui: &Ui<'_>, solution: &TaskSolution) -> Option<Card> {
+    let entry = solution.open_source.as_ref().unwrap_or(&solution.entry);
+    if !entry.is_reusable() {
+        return None;
+    }
+    let operators = solution
+        .users
+        .iter()
+        .filter(|user| user.stage == Stage::Operation);
+    let names: Vec<_> = operators.map(|user| user.publisher.name.clone()).collect();
+    let mut reports = solution.reports.iter();
+    let against = reports.find(|report| report.recommendation.as_deref() == Some("stop"));
+
+    let card = Card::new(ui, entry, &solution.costs, &names);
+    Some(
+        card.warning(against.map(|report| ui.fill("task-advised-against", &report.publisher.name))),
+    )
+}
+
+fn product(ui: &Ui<'_>, solution: &TaskSolution) -> Product {
+    let entry = &solution.entry;
+    let describe =
+        |row: &costs::Row<'_>| UserRow::for_task(ui, row, &entry.reference, &solution.reports);
+    let mut rows: Vec<_> = costs::rows(ui.language, &solution.users)
+        .iter()
+        .map(describe)
+        .collect();
+    for row in &costs::rows(ui.language, &solution.without_task) {
+        let mut row = describe(row);
+        row.county.note = join_nonempty([row.county.note, ui.say("task-named-none")], ", ");
+        rows.push(row);
+    }
+
+    Product {
+        link: Link::new(line(&entry.title), ui.entry_href(&entry.reference)),
+        mark: None,
+        origin: wording::origin(ui.language, solution),
+        price: costs::headline(ui.language, &solution.costs).unwrap_or_default(),
+        rows,
+        omitted: wording::omitted_users(ui.language, solution),
+    }
+}
+
+fn prices<'a>(ui: &Ui<'_>, bought: &[&'a TaskSolution]) -> Vec<Paid<'a>> {
+    let mut prices = Vec::new();
+    for (product, solution) in bought.iter().enumerate() {
+        for users in [&solution.users, &solution.without_task] {
+            for row in costs::rows(ui.language, users) {
+                if row.has_amount()
+                    && let Some(cents) = row.user.costs.paid_yearly()
+                    && let Some(inhabitants) = row.user.inhabitants
+                {
+                    prices.push(Paid {
+                        product,
+                        row,
+                        inhabitants,
+                        cents,
+                    });
+                }
+            }
+        }
+    }
+    prices
+}
+
+/// Plots `prices`, and gives the `products` their marks.
+fn plot(prices: &[Paid<'_>], products: &mut [Product], own_size: Option<u64>) -> Option<Plot> {
+    let plotted: BTreeSet<usize> = prices.iter().map(|paid| paid.product).collect();
+    if plotted.len() <= MARKS && prices.len() >= POINTS_MIN {
+        for (mark, product) in plotted.into_iter().enumerate() {
+            products[product].mark = Some(mark);
+        }
+    }
+    let points = prices.iter().map(|paid| Point {
+        name: line(&paid.row.user.publisher.name),
+        inhabitants: paid.inhabitants,
+        cents: paid.cents,
+        mark: products[paid.product].mark.unwrap_or(0),
+    });
+    Plot::new(points.collect(), own_size)
+}
+
+fn closest(ui: &Ui<'_>, prices: &[Paid<'_>], products: &[Product], size: u64) -> Option<String> {
+    let others = prices
+        .iter()
+        .filter(|paid| paid.row.user.publisher.admission != Admission::Own);
+    let paid = others.min_by_key(|paid| paid.inhabitants.abs_diff(size))?;
+    let values = args![
+        "name" => &paid.row.user.publisher.name,
+        "inhabitants" => &paid.row.inhabitants,
+        "product" => &products[paid.product].link.text,
+        "amount" => &paid.row.year,
+        "share" => &paid.row.per_inhabitant,
+    ];
+    Some(ui.text("task-closest-text", &values))
+}
+
+fn figures(ui: &Ui<'_>, reusable: usize, products: usize, prices: &[Paid<'_>]) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if reusable > 0 {
+        figures.push(Figure::new(
+            ui.fill("web-figure-solutions", reusable),
+            ui.say("web-figure-reusable"),
+            "#reusable",
+        ));
+    }
+    if products > 0 {
+        figures.push(Figure::new(
+            ui.fill("web-figure-products", products),
+            ui.say("web-figure-reported"),
+            "#used",
+        ));
+    }
+
+    let amounts = || prices.iter().map(|paid| paid.cents);
+    if let Some((lowest, highest)) = amounts().min().zip(amounts().max()) {
+        let source = match prices {
+            [only] => line(&only.row.user.publisher.name),
+            _ => ui.fill("web-figure-prices", prices.len()),
+        };
+        figures.push(Figure::new(
+            costs::range(ui.language, lowest, highest),
+            ui.fill("web-figure-yearly", source),
+            "#used",
+        ));
+    }
+    figures
+}
+
+fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {
+    let id = data.id.as_str();
+    let mut actions = Vec::new();
+    if ui.has_county() {
+        actions.push(("ask", ui.form_href("/edit/new/request", ("task", id))));
     }
     if data.has_solution() && !ui.is_public() {
-        let href = ui.href("/paper", [("ref", id)]);
-        links.push(Link::new(ui.say("web-paper"), href));
+        actions.push(("paper", ui.href("/paper", [("ref", id)])));
     }
-    links
+    if ui.has_county() {
+        actions.push(("use", ui.form_href("/edit/new/adoption", ("task", id))));
+    }
+    actions
 }
 
 impl Page<'_> {
-    fn users(&self, solution: &TaskSolution, users: &[Adopter]) -> Table {
-        let ui = self.ui;
-        let mut headings = vec![ui.heading("web-county")];
-        headings.extend(costs::FIGURE_HEADINGS.map(|key| ui.heading(key).numeric()));
-        let texts = ["cost-covers", "label-adoption-provider", "web-ask"];
-        headings.extend(texts.map(|key| ui.heading(key)));
-
-        let rows = costs::rows(ui.language, users);
-        Table {
-            caption: ui.fill("task-users-caption", &solution.entry.title),
-            headings,
-            rows: rows.iter().map(|row| user_row(ui, row)).collect(),
-        }
-        .without_empty_columns()
+    fn euros(&self, cents: &u64) -> String {
+        labels::euros(self.ui.language, *cents)
     }
 
-    fn omitted_users(&self, solution: &TaskSolution) -> String {
-        task::omitted_users(self.ui.language, solution)
+    /// Returns the heading, the explanation or the button of one of the `actions`.
+    fn action_text(&self, name: &str, part: &str) -> String {
+        self.ui.say(&format!("task-step-{name}-{part}"))
     }
-
-    fn has_amounts(&self) -> bool {
-        let mut used = self.data.used.iter();
-        used.any(|solution| solution.costs.has_price())
-    }
-}
-
-fn user_row(ui: &Ui<'_>, row: &costs::Row<'_>) -> Row {
-    let user = row.user;
-    let county = ui
-        .publisher_cell(&user.publisher)
-        .note(task::user_note(ui.language, user));
-    let provider = user.contract.provider.as_ref().map(line);
-
-    let mut cells = vec![county];
-    cells.extend(row.figures().map(Cell::new));
-    cells.push(Cell::new(&row.note));
-    cells.push(Cell::new(provider.unwrap_or_default()));
-    cells.push(user.contact.as_ref().map(contact_cell).unwrap_or_default());
-    Row::new(cells, user.publisher.admission == Admission::Own)
-}
-
-fn contact_cell(contact: &ContactInfo) -> Cell {
-    let details = [contact.phone.as_ref().map(line), Some(line(&contact.email))];
-    Cell::new(line(&contact.role))
-        .link(mailto(contact.email.as_untrusted()))
-        .note(join_nonempty(details, ", "))
-}
-
-/// Returns a link to a task, with the number of counties that list something for it.
-pub(crate) fn link(ui: &Ui<'_>, item: &TaskCount) -> Link {
-    let href = ui.href(
-        &format!("/tasks/{}", item.id),
-        ui.parameter("like").map(|it| ("like", it)),
-    );
-    let count = (item.counties > 0).then(|| ui.number(item.counties));
-    Link::new(labels::task(ui.language, &item.id), href).note(count.unwrap_or_default())
-}
-
-pub(crate) fn list(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let request = TasksRequest {
-        like: ui.parameter("like").map(str::to_owned),
-    };
-    let data = match ui.source.tasks(&request) {
-        Ok(response) => response.data,
-        // The county is typed by hand, so a wrong name must not end in an error page.
-        Err(failure) if request.like.is_some() => return list_without_comparison(ui, &failure),
-        Err(failure) => return Err(failure),
-    };
-
-    let others = data.of_others();
-    let mut comparison = Vec::new();
-    comparison.extend(task::comparison(ui.language, &data));
-    if let Some(county) = &data.county
-        && !data.peers.is_empty()
-    {
-        let key = if others.is_empty() {
-            "others-none"
-        } else {
-            "others-lead"
-        };
-        comparison.push(ui.text(key, &args!["county" => county]));
-    }
-
-    Response::html(&List {
-        ui,
-        comparison,
-        others: others_table(ui, &others),
-        headings: links_by_heading(ui, &data),
-    })
-}
-
-/// Renders the list of tasks, with the reason why the requested county cannot be compared.
-fn list_without_comparison(ui: &Ui<'_>, reason: &Failure) -> Result<Response, Failure> {
-    let data = ui.source.tasks(&TasksRequest::default())?.data;
-    Response::html(&List {
-        ui,
-        comparison: vec![reason.message(ui.language)],
-        others: others_table(ui, &[]),
-        headings: links_by_heading(ui, &data),
-    })
-}
-
-/// Builds the table of the tasks for which only similar counties list something.
-fn others_table(ui: &Ui<'_>, others: &[&TaskCount]) -> Table {
-    let rows = others.iter().map(|item| {
-        let Link { text, href, .. } = link(ui, item);
-        let peers = format_list(ui.language, item.peers.iter().map(line), NAMES_MAX);
-        Row::new(vec![Cell::new(text).link(href), Cell::new(peers)], false)
-    });
-    Table {
-        caption: ui.say("others-title"),
-        headings: vec![ui.heading("heading-task"), ui.heading("others-column")],
-        rows: rows.collect(),
-    }
-}
-
-/// Groups the links to all tasks. Relies on `data` listing them in the order of [`by_heading`].
-fn links_by_heading(ui: &Ui<'_>, data: &TasksData) -> Vec<(&'static str, Vec<Link>)> {
-    let mut items = data.items.iter();
-    let mut groups = Vec::new();
-    for (heading, tasks) in by_heading(ui.language.tag()) {
-        let links = items.by_ref().take(tasks.len()).map(|item| link(ui, item));
-        groups.push((heading, links.collect()));
-    }
-    groups
 }

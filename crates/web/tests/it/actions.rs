@@ -9,7 +9,7 @@ const KUUBU: &str = "/entries/uelzen/kuubu";
 
 fn forms(site: &Site, address: &str) -> Vec<String> {
     let page = site.page(address, "en");
-    let buttons = page.all(".toolbar a").into_iter();
+    let buttons = page.all("main a").into_iter();
     buttons
         .filter_map(|link| Some((link.attribute("href")?.strip_prefix("/edit")?, &link.text)))
         .map(|(path, text)| format!("{text}: {path}"))

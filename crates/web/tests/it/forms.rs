@@ -4,6 +4,7 @@ use kreisnetz_authoring::desk::{Edit, Submission, Values, field_of};
 use kreisnetz_authoring::form_values::{to_draft, to_values};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, Origin, SetBy, Shape};
+use kreisnetz_entries::task;
 use kreisnetz_testworld::entries::product_use;
 use kreisnetz_testworld::world::UELZEN;
 use serde_json::{Value, json};
@@ -128,10 +129,13 @@ fn untouched_form_changes_nothing() {
         // The desk failed, so the input must still be in the form.
         let shown = untouched(&page).into_iter();
         let shown = Values::from_iter(shown.map(|(name, text)| (name, text.replace('\r', ""))));
-        assert!(
-            values.iter().all(|(name, text)| shown[name] == *text),
-            "{kind}"
-        );
+        for (name, text) in &values {
+            let expected = match task::by_id(text) {
+                Some(task) if field_of(name) == "tasks" => task.term.label("de"),
+                _ => text,
+            };
+            assert_eq!(shown[name], expected, "{kind} {name}");
+        }
     }
 }
 
@@ -217,24 +221,26 @@ fn use_form_asks_for_the_task_and_suggests_one() {
     let site = Site::new(&world, 0).with_forms();
     let offered = |query: &str| {
         let page = site.page(&format!("/edit/new/adoption?{query}"), "de");
-        assert!(page.text.contains("Wofür setzen wir es ein?") && page.all("optgroup").len() > 18);
-        let boxes = page.all("input").into_iter().filter(|it| {
-            it.attribute("name")
-                .is_some_and(|name| name.starts_with("tasks["))
-        });
-        Vec::from_iter(boxes.map(|it| {
-            (
-                it.attribute("value").unwrap().to_owned(),
-                it.attribute("checked").is_some(),
-            )
-        }))
+        assert!(page.text.contains("Wofür setzen wir es ein?"));
+        assert_eq!(page.all("#tasks option").len(), task::all().len());
+        let fields: Values = untouched(&page).into_iter().collect();
+        fields["tasks[0]"].clone()
     };
-    assert_eq!(offered("title=meldoo"), []);
+    assert_eq!(offered("title=Zweierlei"), "");
     assert_eq!(
         offered("title=Mein+Abfallkalender"),
-        [("abfallkalender".to_owned(), false)]
+        "Abfallkalender und Abfall-App"
     );
-    assert_eq!(offered("_words=Schlagloch")[0].0, "maengelmelder");
+}
+
+#[test]
+fn use_form_takes_a_keyword_and_an_estimate() {
+    let world = World::with_kuubu();
+    let site = Site::new(&world, 0).with_forms();
+    let typed = [("tasks[0]", "Schlagloch"), ("costs.yearly", "ca. 5000")];
+    let (edit, _) = post(&site, "/edit/new/adoption", &typed);
+    let stored = ["tasks[0]", "costs.yearly", "costs.estimate"].map(|name| &edit.values[name]);
+    assert_eq!(stored, ["maengelmelder", "5000", "true"]);
 }
 
 #[test]

@@ -18,6 +18,7 @@ mod invariants;
 mod names;
 mod office;
 mod ours;
+mod prices;
 mod public;
 mod routes;
 mod site;

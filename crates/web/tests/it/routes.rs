@@ -81,7 +81,7 @@ fn facet_counts_equal_the_number_of_hits() {
         "/entries",
         "/entries?q=ehrenamt",
         "/entries?kind=service&topic=community",
-        "/entries?proven=1",
+        "/entries?proven=1&kind=solution",
         "/entries?q=ehrenamt&kind=solution",
     ] {
         let page = site.page(address, "de");
@@ -113,11 +113,14 @@ fn total_equals_the_sum_of_the_tab_counts() {
                 .map(number)
                 .collect()
         };
-        let all = counts("");
+        let all = counts("solution");
         assert_eq!(all[0], all[1..].iter().sum::<usize>(), "{words}");
-        for kind in ["solution", "service", "report"] {
+        for kind in ["service", "report"] {
             assert_eq!(counts(kind), all, "{words} {kind}");
         }
+        // Hits of one kind need no tabs.
+        let expected = if all.len() > 2 { all } else { Vec::new() };
+        assert_eq!(counts(""), expected, "{words}");
     }
 }
 

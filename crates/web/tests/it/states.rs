@@ -244,8 +244,17 @@ fn limits_reference_lookups_per_page() {
 }
 
 #[test]
-fn publishing_without_peers_says_so() {
+fn network_of_one_misses_no_peers() {
     let mut world = World::new(COESFELD, &[COESFELD]);
+    world.publish(COESFELD, vec![kuubu("1")]);
+    let site = Site::new(&world, 0).with_forms();
+    let page = site.page("/entries/coesfeld/kuubu?done=created", "de");
+    assert!(!page.text.contains("kein anderer Kreis verbunden"));
+}
+
+#[test]
+fn publishing_without_peers_says_so() {
+    let mut world = World::new(COESFELD, &[COESFELD, UELZEN]);
     world.publish(COESFELD, vec![kuubu("1")]);
     assert_page_contains(
         &Site::new(&world, 0).with_forms(),

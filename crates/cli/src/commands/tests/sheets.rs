@@ -75,7 +75,7 @@ fn workbook_preserves_cell_types() {
         column(&sheet, &Language::German.say("sheet-year-highest")),
         [Data::Float(5_100.5)]
     );
-    let Data::DateTime(updated) = &column(&sheet, "Stand")[0] else {
+    let Data::DateTime(updated) = &column(&sheet, "Aktualisiert")[0] else {
         panic!("expected a date cell")
     };
     assert_eq!(updated.to_ymd_hms_milli(), (2026, 11, 11, 0, 0, 0, 0));

@@ -1,7 +1,6 @@
-//! The buttons below the title of an entry.
+//! What a reader can do with an entry, besides its main button.
 
 use kreisnetz_api::{Admission, Freshness, ShowData};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::vocabulary::Stage;
 
@@ -10,15 +9,12 @@ use crate::pages::search::SOLUTIONS;
 use crate::ui::Ui;
 
 /// Returns the buttons for read-only actions, such as comparing.
-pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link> {
+pub(super) fn reading(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let entry = &data.entry;
     let this = ("ref", entry.reference.as_str());
     let mut links = Vec::new();
     if entry.is_offered() && !ui.is_public() {
         links.push(Link::new(ui.say("web-paper"), ui.href("/paper", [this])));
-    }
-    if has_files {
-        links.push(Link::new(ui.say("web-action-files"), "#files".to_owned()));
     }
 
     let is_comparable =
@@ -31,41 +27,31 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData, has_files: bool) -> Vec<Link
     links
 }
 
-/// Returns the buttons that open an editing form, the most likely one first.
-pub(super) fn writing(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+/// Returns the button that reports or changes our use of the entry.
+pub(super) fn report_use(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     let entry = &data.entry;
-    let mut links = Vec::new();
-    if !ui.has_county() {
-        return links;
-    }
     // We can both adopt and change a mirror that we have published.
-    let is_published_here = entry.is_own();
-    if !is_published_here || entry.is_outside() {
-        links.extend(foreign(ui, data));
+    if !ui.has_county() || (entry.is_own() && !entry.is_outside()) {
+        return None;
     }
-    if is_published_here {
-        links.extend(own(ui, data));
-    }
-    links
-}
-
-fn foreign(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
-    let this = ("ref", data.entry.reference.as_str());
-    let link = |key, path| Link::new(ui.say(key), ui.form_href(path, this));
-    if data.entry.kind == Kind::Request.name() {
-        return vec![link("web-action-answer", "/edit/answer")];
-    }
-    let mut adopters = data.all_adopters();
-    if adopters.any(|adopter| adopter.publisher.admission == Admission::Own) {
-        vec![link("web-action-update", "/edit/use")]
-    } else if data.entry.is_offered() {
-        vec![link("web-action-use", "/edit/use")]
+    let key = if data
+        .all_adopters()
+        .any(|adopter| adopter.publisher.admission == Admission::Own)
+    {
+        "web-action-update"
+    } else if entry.is_offered() {
+        "web-action-use"
     } else {
-        Vec::new()
-    }
+        return None;
+    };
+    Some(Link::new(
+        ui.say(key),
+        ui.form_href("/edit/use", ("ref", &entry.reference)),
+    ))
 }
 
-fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+/// Returns the buttons that change one of our entries.
+pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let entry = &data.entry;
     let Some(schema) = schema::by_name(&entry.kind) else {
         return Vec::new();
@@ -74,6 +60,7 @@ fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
         return Vec::new();
     };
     if !ui.can_edit()
+        || !entry.is_own()
         || schema.listing == Listing::Hidden
         || entry.freshness == Freshness::Withdrawn
     {

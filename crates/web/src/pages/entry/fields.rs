@@ -1,7 +1,7 @@
 //! Kind-specific fields of an entry, with references rendered as links.
 
 use kreisnetz_api::{Entry, ShowData};
-use kreisnetz_present::wording::{Fact, fields, solution};
+use kreisnetz_present::wording::{Fact, costs, fields, solution};
 use serde_json::Value;
 
 use crate::links::external_host;
@@ -34,6 +34,11 @@ impl Fields {
             requirements = body.remove("requirements").unwrap_or_default();
         }
 
+        // The first screen shows these.
+        for name in ["deadline", "amount", "recommendation"] {
+            body.remove(name);
+        }
+
         let body_facts = fields::all(language, &entry.kind, &body);
         let (aside_facts, mut main_facts) = if entry.is_adoptable() {
             (body_facts, Vec::new())
@@ -49,6 +54,14 @@ impl Fields {
         let mut aside = linker.details(&aside_facts);
         let main = linker.details(&main_facts);
         explain_licence(ui, entry, &mut aside);
+        let expected = costs::expected(language, &data.costs, entry.publisher_name());
+        if expected.is_some()
+            && aside
+                .iter()
+                .all(|detail| detail.name != ui.say("web-costs"))
+        {
+            aside.push(Detail::new(ui.say("web-costs"), expected));
+        }
         if let Some(contact) = &data.contact {
             aside.push(Detail::contact(ui.say("heading-contact"), contact));
         }

@@ -1,131 +1,113 @@
-//! Key figures, adopter table and cost table of an entry.
+//! The table and the map of a solution's users.
 
-use kreisnetz_api::i18n::{args, utc_day};
-use kreisnetz_api::{Admission, Adopter, AdoptionCounts, ContactInfo, ShowData};
-use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_api::i18n::{args, day, utc_day};
+use kreisnetz_api::{Adopter, ShowData};
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_present::wording::text::{capitalize, quoted};
 use kreisnetz_present::wording::{adopters, costs, sourcing};
 
-use crate::links::mailto;
-use crate::pages::map::distance_km;
-use crate::table::{Cell, Figure, Row, Table};
+use crate::geometry::{self, Geometry, Shape};
 use crate::ui::Ui;
+use crate::users::{Columns, UserRow};
 
-/// Returns the key figures that are known for an entry.
-pub(super) fn figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
-    if data.entry.kind != "asset" && data.entry.adopters == AdoptionCounts::default() {
-        return Vec::new();
+/// Maximum length of a user's note or experience. Its entry has the whole text.
+const TEXT_CHARS_MAX: usize = 600;
+
+pub(super) struct Usage {
+    pub(super) rows: Vec<Row>,
+    pub(super) columns: Columns,
+    pub(super) germany: &'static Geometry,
+    pub(super) operating: Vec<&'static Shape>,
+    pub(super) preparing: Vec<&'static Shape>,
+    pub(super) own: Option<&'static Shape>,
+}
+
+pub(super) struct Row {
+    /// The slug of the user, which makes the row's anchor.
+    pub(super) slug: String,
+    pub(super) user: UserRow,
+    pub(super) stage: String,
+    /// The fields that have no column. They are folded.
+    pub(super) details: Vec<String>,
+    pub(super) experience: Option<String>,
+    /// The URL of the signed entry, with its files and, if it is ours, its actions.
+    pub(super) source: String,
+}
+
+impl Usage {
+    /// Lists those who have the solution, the most similar first, and then the others.
+    pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
+        let mut rows = Vec::new();
+        for priced in costs::rows_of_entry(ui.language, data) {
+            rows.push(Row::new(ui, priced.user, UserRow::new(ui, &priced)));
+        }
+        for user in data.all_adopters().filter(|user| !user.stage.is_in_use()) {
+            rows.push(Row::new(ui, user, UserRow::without_price(ui, user)));
+        }
+
+        let places = |stages: &[Stage]| {
+            let users = data
+                .all_adopters()
+                .filter(|user| stages.contains(&user.stage));
+            users
+                .filter_map(|user| geometry::place(&user.publisher))
+                .collect()
+        };
+        Self {
+            columns: Columns::of(rows.iter().map(|row| &row.user)),
+            rows,
+            germany: geometry::germany(),
+            operating: places(&[Stage::Operation]),
+            preparing: places(&[Stage::Interest, Stage::Introduction]),
+            own: ui.overview.own.as_ref().and_then(geometry::place),
+        }
     }
-    [
-        use_figure(ui, data.entry.adopters),
-        cost_figure(ui, data),
-        report_figure(ui, data),
-    ]
-    .into_iter()
-    .flatten()
-    .collect()
 }
 
-fn use_figure(ui: &Ui<'_>, counts: AdoptionCounts) -> Option<Figure> {
-    (counts != AdoptionCounts::default()).then(|| Figure {
-        value: ui.fill("web-figure-counties", counts.running()),
-        label: ui.fill("web-figure-use", counts.running()),
-        note: adopters::other_counts(ui.language, counts),
-    })
-}
+impl Row {
+    fn new(ui: &Ui<'_>, adopter: &Adopter, user: UserRow) -> Self {
+        let language = ui.language;
+        let dated = match adopter.confirmed {
+            Some(confirmed) => ui.text(
+                "ours-confirmed-on",
+                &args!["day" => day(language, confirmed)],
+            ),
+            None => ui.text(
+                "origin-updated",
+                &args!["day" => utc_day(language, adopter.updated)],
+            ),
+        };
+        let details = [
+            adopters::operating_model(language, adopter),
+            Some(sourcing::contract(language, &adopter.contract)),
+            adopter
+                .effort_days
+                .map(|days| ui.text("cost-days", &args!["count" => days])),
+            adopter
+                .version
+                .as_ref()
+                .map(|version| ui.fill("web-version", version)),
+            adopter
+                .note
+                .as_ref()
+                .map(|note| quoted(language, note, TEXT_CHARS_MAX)),
+            Some(dated),
+        ];
+        let details = details
+            .into_iter()
+            .flatten()
+            .filter(|text| !text.is_empty());
 
-fn cost_figure(ui: &Ui<'_>, data: &ShowData) -> Option<Figure> {
-    let mut lines =
-        costs::summary(ui.language, &data.costs, data.entry.publisher_name()).into_iter();
-    let first = lines.next()?;
-    // The source of an amount follows it in parentheses, and is too long for a headline.
-    let (value, source) = first.split_at(first.find(" (").unwrap_or(first.len()));
-    Some(Figure {
-        value: value.to_owned(),
-        label: source.trim().to_owned(),
-        note: join_nonempty(lines, "; "),
-    })
-}
-
-fn report_figure(ui: &Ui<'_>, data: &ShowData) -> Option<Figure> {
-    let (reports, _) = data.findings();
-    (!reports.is_empty()).then(|| Figure {
-        value: ui.fill("web-figure-reports", reports.len()),
-        label: ui.say("web-figure-judged"),
-        note: String::new(),
-    })
-}
-
-pub(super) fn adopter_table(ui: &Ui<'_>, data: &ShowData) -> Table {
-    let rows = data.all_adopters().map(|adopter| adopter_row(ui, adopter));
-    Table {
-        caption: ui.say("web-adopters-caption"),
-        headings: ["web-county", "web-stage", "web-operation", "web-ask"]
-            .map(|key| ui.heading(key))
-            .into(),
-        rows: rows.collect(),
+        Self {
+            slug: adopter.publisher.slug.clone(),
+            user,
+            stage: adopters::stage(language, adopter.stage, adopter.since),
+            details: details.map(|text| capitalize(&text)).collect(),
+            experience: adopter
+                .experience
+                .as_ref()
+                .map(|text| quoted(language, text, TEXT_CHARS_MAX)),
+            source: ui.entry_href(&adopter.adoption_ref),
+        }
     }
-    .without_empty_columns()
-}
-
-fn adopter_row(ui: &Ui<'_>, adopter: &Adopter) -> Row {
-    let language = ui.language;
-    let own = ui.overview.own.as_ref();
-    let distance = own
-        .and_then(|own| distance_km(own, &adopter.publisher))
-        .map(|km| ui.fill("web-away", km));
-    let effort = adopter
-        .effort_days
-        .map(|days| ui.text("cost-days", &args!["count" => days]));
-
-    let county = ui
-        .publisher_cell(&adopter.publisher)
-        .note(distance.unwrap_or_default());
-    let stage = Cell::new(adopters::stage(language, adopter.stage, adopter.since))
-        .link(ui.entry_href(&adopter.adoption_ref))
-        .note(effort.unwrap_or_default());
-    let operation = Cell::new(adopters::operating_model(language, adopter).unwrap_or_default())
-        .note(sourcing::contract(language, &adopter.contract));
-    let contact = adopter
-        .contact
-        .as_ref()
-        .map(contact_cell)
-        .unwrap_or_default();
-
-    let is_ours = adopter.publisher.admission == Admission::Own;
-    Row::new(vec![county, stage, operation, contact], is_ours)
-}
-
-fn contact_cell(contact: &ContactInfo) -> Cell {
-    let details = [Some(line(&contact.email)), contact.phone.as_ref().map(line)];
-    Cell::new(line(&contact.role))
-        .link(mailto(contact.email.as_untrusted()))
-        .note(join_nonempty(details, ", "))
-}
-
-pub(super) fn cost_table(ui: &Ui<'_>, data: &ShowData) -> Table {
-    if !data.costs.has_price() {
-        return Table::default();
-    }
-
-    let mut headings = vec![ui.heading("column-county")];
-    headings.extend(costs::FIGURE_HEADINGS.map(|key| ui.heading(key).numeric()));
-    let texts = ["cost-covers", "label-adoption-provider", "record-changed"];
-    headings.extend(texts.map(|key| ui.heading(key)));
-
-    let row = |row: &costs::Row<'_>| {
-        let provider = row.user.contract.provider.as_ref().map(line);
-        let mut cells = vec![Cell::new(line(&row.user.publisher.name))];
-        cells.extend(row.figures().map(Cell::new));
-        cells.push(Cell::new(&row.note));
-        cells.push(Cell::new(provider.unwrap_or_default()));
-        cells.push(Cell::new(utc_day(ui.language, row.user.updated)));
-        Row::new(cells, false)
-    };
-    let rows = costs::rows_of_entry(ui.language, data);
-    Table {
-        caption: ui.say("cost-compared"),
-        headings,
-        rows: rows.iter().map(row).collect(),
-    }
-    .without_empty_columns()
 }

@@ -21,9 +21,10 @@ const PROVEN_PARAMETER: &str = "proven";
 pub(crate) const SOLUTIONS: &str = "solution";
 
 /// Maps URL parameters to index facets.
-const FACETS: [(&str, &str); 7] = [
+const FACETS: [(&str, &str); 8] = [
     ("task", "task"),
     ("topic", "topic"),
+    ("type", "type"),
     (PROVEN_PARAMETER, MIN_ADOPTERS),
     ("publisher", "publisher"),
     ("land", "land"),

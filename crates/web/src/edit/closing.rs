@@ -1,0 +1,63 @@
+//! Closes one of our questions with one button. Its page is the preview, since only the state changes.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_authoring::desk::{Action, Edit, Proposal};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::State;
+
+use super::editor::{Editor, Outcome};
+use super::preview::confirmation_href;
+use super::wording;
+use crate::ui::Ui;
+
+#[derive(Template)]
+#[template(path = "edit/closing.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    question: String,
+}
+
+pub(super) fn page(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let question = wording::proposal_title(ui, &start(editor, slug)?.summary);
+    Outcome::html(200, &Page { ui, question })
+}
+
+/// Publishes the change, or submits it if this user may not approve it.
+pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> {
+    let desk = editor.desk;
+    let Proposal { summary, seen, .. } = start(editor, slug)?;
+    let id = summary.id;
+    desk.save(&Edit {
+        id: id.clone(),
+        action: summary.action,
+        kind: summary.kind,
+        seen,
+        fields: ["state".to_owned()].into(),
+        values: [("state".to_owned(), State::Closed.value().to_owned())].into(),
+    })?;
+
+    let preview = desk.preview(&id)?;
+    let href = match preview.digest {
+        Some(digest) if preview.may_approve => {
+            confirmation_href(editor.ui, "published", &desk.approve(&id, &digest)?)
+        }
+        Some(_) => {
+            desk.submit(&id)?;
+            confirmation_href(editor.ui, "submitted", &[])
+        }
+        // The preview says why there is nothing to publish.
+        None => editor.preview_href(&id, false),
+    };
+    Ok(Outcome::SeeOther(href))
+}
+
+fn start(editor: &Editor<'_>, slug: &str) -> Result<Proposal, Failure> {
+    let slug = slug.to_owned();
+    let proposal = editor.desk.start(&Action::Change { slug })?;
+    if proposal.summary.kind != Kind::Request.name() {
+        return Err(ErrorCode::NotFound.into());
+    }
+    Ok(proposal)
+}

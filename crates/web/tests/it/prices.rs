@@ -1,0 +1,131 @@
+//! Prices and contracts on the page of a task and in the register.
+
+use kreisnetz_catalog::Change;
+use kreisnetz_testworld::entries::{product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::scenarios::products::world;
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN};
+use serde_json::json;
+
+use super::html::Element;
+use super::site::{Site, local_links};
+
+fn bought(name: &str, task: &str, euros: u64) -> Change {
+    let change = product_use(&name.to_lowercase(), name, "Nord", Some(euros));
+    with_envelope(change, "tasks", tree(&json!([task])))
+}
+
+fn texts<'a>(page: &'a Element, selector: &str) -> Vec<&'a str> {
+    let found = page.all(selector).into_iter();
+    found.map(|element| element.text.trim()).collect()
+}
+
+/// Returns the page of `task`, for which each of `counties` states a price.
+fn task_page(task: &str, counties: &[&str]) -> Element {
+    let mut world = world();
+    for (county, euros) in counties.iter().zip([1_000, 2_000, 3_000]) {
+        world.publish(county, vec![bought("Akte", task, euros)]);
+    }
+    Site::new(&world, 1).page(&format!("/tasks/{task}"), "de")
+}
+
+#[test]
+fn plot_starts_with_three_prices() {
+    let two = task_page("e-akte", &[UELZEN, LUECHOW]);
+    assert!(two.all(".chart").is_empty());
+    let three = task_page("e-akte", &[UELZEN, LUECHOW, COESFELD]);
+    assert_eq!(three.all(".chart .label").len(), 3);
+    assert!(three.one(".top").text.contains("1.000–3.000"));
+}
+
+#[test]
+fn catch_all_task_has_no_range_and_no_plot() {
+    let page = task_page("sonstiges", &[UELZEN, LUECHOW, COESFELD]);
+    assert!(page.all(".chart").is_empty());
+    assert!(!page.one(".top").text.contains('€'));
+}
+
+#[test]
+fn link_to_a_use_leads_to_its_row() {
+    let mut world = world();
+    world.publish(UELZEN, vec![bought("Akte", "e-akte", 1_000)]);
+    let site = Site::new(&world, 1);
+    let task = site.page("/tasks/e-akte", "de");
+
+    let link = task
+        .all(".users a")
+        .into_iter()
+        .find(|link| link.text == "Uelzen");
+    let (address, id) = link
+        .unwrap()
+        .attribute("href")
+        .unwrap()
+        .split_once('#')
+        .unwrap();
+    let product = site.page(address, "de");
+    assert!(product.one(&format!("#{id}")).text.contains("1.000"));
+}
+
+#[test]
+fn experience_is_on_the_task_page_and_in_the_comparison() {
+    let verdict = "Wir würden es nicht wieder kaufen";
+    let regretted = with_envelope(
+        bought("Akte", "e-akte", 1_000),
+        "description",
+        tree(&json!({ "de": verdict })),
+    );
+    let mut world = world();
+    world.publish(UELZEN, vec![regretted, bought("Mappe", "e-akte", 2_000)]);
+    let site = Site::new(&world, 1);
+
+    let task = site.page("/tasks/e-akte", "de");
+    assert!(task.text.contains(verdict));
+    let comparison = local_links(&task).find(|link| link.starts_with("/compare"));
+    assert!(site.page(comparison.unwrap(), "de").text.contains(verdict));
+}
+
+#[test]
+fn register_leads_with_the_next_end_and_can_be_sorted() {
+    let ending = |name, euros, day: &str| {
+        with_field(
+            bought(name, "e-akte", euros),
+            "contract_until",
+            tree(&json!(day)),
+        )
+    };
+    let mut world = world();
+    world.publish(
+        COESFELD,
+        vec![
+            bought("Akte", "e-akte", 2_000),
+            ending("Mappe", 3_000, "2031-12-31"),
+            ending("Ordner", 1_000, "2030-12-31"),
+        ],
+    );
+    let site = Site::new(&world, 1);
+
+    let page = site.page("/software", "de");
+    assert_eq!(texts(&page, ".timeline tbody th"), ["Ordner", "Mappe"]);
+    assert_eq!(
+        texts(&page, ".sortable tbody th a"),
+        ["Ordner", "Mappe", "Akte"]
+    );
+    assert!(page.one("tfoot").text.contains("6.000"));
+    let by_cost = site.page("/software?sort=cost", "de");
+    assert_eq!(
+        texts(&by_cost, ".sortable tbody th a"),
+        ["Mappe", "Akte", "Ordner"]
+    );
+}
+
+#[test]
+fn register_compares_only_the_same_product() {
+    let mut world = world();
+    world.publish(COESFELD, vec![bought("Akte", "e-akte", 1_000)]);
+    world.publish(UELZEN, vec![bought("Mappe", "e-akte", 9_000)]);
+    let page = Site::new(&world, 1).page("/software", "de");
+    assert!(page.all(".others").is_empty());
+
+    world.publish(LUECHOW, vec![bought("Akte", "e-akte", 9_000)]);
+    let page = Site::new(&world, 1).page("/software", "de");
+    assert!(page.one(".others").text.contains("1 Kreis"));
+}
