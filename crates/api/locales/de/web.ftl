@@ -611,6 +611,8 @@ web-step-talk = Nachfragen
 
 web-step-try = Prüfen und erproben
 web-step-try-text = Geben Sie die Unterlagen an die Fachabteilung, bei Software auch an IT und Datenschutz.
+web-step-update = Angaben aktuell halten
+web-step-update-text = Unser Kreis ist bereits eingetragen. Bitte melden Sie, wenn sich Status, Preis oder Vertrag ändern.
 web-step-visit = Ansehen und prüfen
 web-step-visit-text = Näheres steht auf einer Seite außerhalb von kreisnetz.
 web-steps = So übernehmen Sie es

@@ -615,6 +615,8 @@ web-step-talk = Ask
 
 web-step-try = Check and try
 web-step-try-text = Pass the files to the department, and for software also to IT and data protection.
+web-step-update = Keep our details current
+web-step-update-text = Our county is already listed. Please report when the status, price or contract changes.
 web-step-visit = Look and check
 web-step-visit-text = A page outside kreisnetz has the details.
 web-steps = How to adopt it

@@ -409,7 +409,12 @@ fn steps(
         }
     }
     if let Some(button) = actions::report_use(ui, data) {
-        let mut report = step("report", button);
+        let name = if actions::is_used_by_us(data) {
+            "update"
+        } else {
+            "report"
+        };
+        let mut report = step(name, button);
         if !ui.can_edit() && data.entry.is_offered() {
             report.command = Some(ui.fill("web-command-adopt", &data.entry.reference));
         }

@@ -34,10 +34,7 @@ pub(super) fn report_use(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     if !ui.has_county() || (entry.is_own() && !entry.is_outside()) {
         return None;
     }
-    let key = if data
-        .all_adopters()
-        .any(|adopter| adopter.publisher.admission == Admission::Own)
-    {
+    let key = if is_used_by_us(data) {
         "web-action-update"
     } else if entry.is_offered() {
         "web-action-use"
@@ -48,6 +45,11 @@ pub(super) fn report_use(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
         ui.say(key),
         ui.form_href("/edit/use", ("ref", &entry.reference)),
     ))
+}
+
+pub(super) fn is_used_by_us(data: &ShowData) -> bool {
+    let mut adopters = data.all_adopters();
+    adopters.any(|adopter| adopter.publisher.admission == Admission::Own)
 }
 
 /// Returns the buttons that change one of our entries.
