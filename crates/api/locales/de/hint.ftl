@@ -53,6 +53,7 @@ hint-encoding_invalid-entry_files = die Gründe nennt: kreisnetz zeige { $ref }
 
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
 hint-exists-site = diese Datei stammt aus keinem früheren Export; verschieben Sie sie, oder nennen Sie einen anderen Ordner
+hint-exists-site_link = Der Export folgt keinen symbolischen Links. Entfernen Sie den Link, oder wählen Sie einen anderen Ordner
 hint-exists-yes = mit --yes ersetzen
 
 hint-expectation_failed = kreisnetz veröffentlichen --dry-run

@@ -53,6 +53,7 @@ hint-encoding_invalid-entry_files = for the reasons: kreisnetz show { $ref }
 
 hint-exists = choose another name, or edit what is there
 hint-exists-site = no earlier export wrote this file; move it away, or name another folder
+hint-exists-site_link = the export follows no symbolic link; remove the link, or choose another folder
 hint-exists-yes = replace it with --yes
 
 hint-expectation_failed = kreisnetz publish --dry-run

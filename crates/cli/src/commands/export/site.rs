@@ -79,6 +79,7 @@ struct FileList(File);
 
 impl FileList {
     fn lock(folder: &Path) -> io::Result<Self> {
+        reject_links(folder, Path::new(LIST))?;
         let file = File::options()
             .read(true)
             .append(true)
@@ -144,6 +145,9 @@ fn install(
     list: &mut FileList,
 ) -> io::Result<()> {
     let earlier = list.read()?;
+    for path in paths.union(&earlier) {
+        reject_links(folder, path)?;
+    }
     let mut added = paths.difference(&earlier).map(|path| folder.join(path));
     if let Some(foreign) = added.find(|path| path.symlink_metadata().is_ok()) {
         return Err(io::Error::other(
@@ -167,6 +171,19 @@ fn install(
 
     list.0.set_len(0)?;
     list.append(paths)
+}
+
+/// Fails if `path` in `folder` leads through a symbolic link, which could point outside.
+fn reject_links(folder: &Path, path: &Path) -> io::Result<()> {
+    let mut reached = folder.to_owned();
+    for component in path.components() {
+        reached.push(component);
+        if reached.is_symlink() {
+            let failure = Failure::new(ErrorCode::Exists).hint("site_link");
+            return Err(io::Error::other(failure.with("path", reached.display())));
+        }
+    }
+    Ok(())
 }
 
 /// Deletes the file `path` in `folder`, and the folders that this leaves empty. Their names could
@@ -214,4 +231,44 @@ fn render(response: &ApiResponse<SiteData>, screen: &Screen) -> String {
         args!["folder" => folder, "files" => *files, "size" => size(screen.language, *bytes)];
     marked_line(screen, Mark::Success, "site-done", &values)
         + &message_line(screen, "site-next", &values)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::symlink;
+
+    use super::*;
+
+    fn export(path: &str, folder: &Path) -> Result<(), Failure> {
+        let mut archive = tar::Builder::new(Vec::new());
+        for path in [path, SITE_RECORD] {
+            let mut header = tar::Header::new_gnu();
+            header.set_size(0);
+            header.set_mode(PLAIN_MODE);
+            archive.append_data(&mut header, path, io::empty()).unwrap();
+        }
+        write(&archive.into_inner().unwrap()[..], folder).map(drop)
+    }
+
+    #[test]
+    fn nothing_behind_a_symbolic_link_is_touched() {
+        for (link, target, next) in [
+            ("tasks", "", "tasks/a.html"),
+            ("tasks", "", "index.html"),
+            (LIST, "a.html", "index.html"),
+        ] {
+            let outside = tempfile::tempdir().unwrap();
+            let victim = outside.path().join("a.html");
+            fs::write(&victim, "foreign").unwrap();
+
+            let site = tempfile::tempdir().unwrap();
+            export("tasks/a.html", site.path()).unwrap();
+            fs::rename(site.path().join(link), site.path().join("moved")).unwrap();
+            symlink(outside.path().join(target), site.path().join(link)).unwrap();
+
+            let result = export(next, site.path());
+            assert_eq!(fs::read_to_string(victim).unwrap(), "foreign");
+            assert_eq!(result.unwrap_err().code(), ErrorCode::Exists);
+        }
+    }
 }
