@@ -35,6 +35,7 @@ task-products-lead = Kreise, die uns ähnlich sind, stehen jeweils oben.
 task-reports = Berichte
 task-requests = Offene Fragen
 task-reusable = Lösungen und Material zur Nachnutzung
+task-selection = Diese Seite und ihre Zahlen umfassen nur eine Auswahl.
 task-services = Dienste
 task-similar = ähnlicher Kreis
 task-step-ask-button = Frage stellen

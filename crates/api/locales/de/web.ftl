@@ -623,6 +623,7 @@ web-task-more = Alle Lösungen, Preise und Kontakte zu dieser Aufgabe
 web-task-named = Aufgabe: { $value }
 web-tasks = Aufgaben und weitere Lösungen
 web-use-source = Zur Meldung
+web-users-all = Alle { $value } Verwaltungen anzeigen
 web-verdict-adapt = Mit Anpassung
 web-verdict-rollout = Empfohlen
 web-verdict-stop = Abgeraten

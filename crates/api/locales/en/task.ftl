@@ -35,6 +35,7 @@ task-products-lead = Counties that resemble ours come first.
 task-reports = Reports
 task-requests = Open questions
 task-reusable = Solutions and material to reuse
+task-selection = This page and its figures cover only a selection.
 task-services = Services
 task-similar = similar county
 task-step-ask-button = Ask a question

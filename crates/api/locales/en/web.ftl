@@ -627,6 +627,7 @@ web-task-more = All solutions, prices and contacts for this task
 web-task-named = Task: { $value }
 web-tasks = Tasks and other solutions
 web-use-source = The signed entry
+web-users-all = Show all { $value } administrations
 web-verdict-adapt = With changes
 web-verdict-rollout = Recommended
 web-verdict-stop = Advised against
