@@ -218,7 +218,7 @@ mod tests {
 
     #[test]
     fn label_without_a_free_place_is_omitted() {
-        let dots = plot(6, 0).unwrap().dots;
+        let dots = plot(6, 1).unwrap().dots;
         let anchors: Vec<_> = dots
             .iter()
             .filter_map(|dot| Some(dot.labels.first()?.anchor))

@@ -46,11 +46,11 @@ fn use_with(costs: &Value) -> Change {
 #[test]
 fn lone_amount_is_named_with_its_county() {
     let world = world(&[(UELZEN, None), (COESFELD, Some(990_000))]);
-    for view in views(&world) {
-        assert!(
-            view.contains("(laut Coesfeld)") && !view.contains("Angaben von Uelzen"),
-            "{view}"
-        );
+    let [page, paper] = views(&world);
+    assert_contains(&page, &["990.000 €</b> im Jahr · Coesfeld"]);
+    assert_contains(&paper, &["(laut Coesfeld)"]);
+    for view in [page, paper] {
+        assert!(!view.contains("Angaben von Uelzen"), "{view}");
     }
 }
 
@@ -61,10 +61,11 @@ fn three_counties_give_a_range_and_a_row_each() {
         (LOERRACH, Some(4_800)),
         (COESFELD, Some(990_000)),
     ]);
-    for view in views(&world) {
-        let expected = ["3.900–990.000 € im Jahr", "laut 3 Kreisen", "4.800 €"];
-        assert_contains(&view, &expected);
-        assert_contains(&view, &["92.572", "0,04 €"]);
+    let [page, paper] = views(&world);
+    assert_contains(&page, &["3.900–990.000 €</b> im Jahr · 3 Kreise"]);
+    assert_contains(&paper, &["3.900–990.000 € im Jahr", "laut 3 Kreisen"]);
+    for view in [page, paper] {
+        assert_contains(&view, &["4.800 €", "92.572", "0,04 €"]);
     }
     assert_eq!(
         search(&world.view(9), "Terminus").data.items[0].usage.costs,
@@ -81,10 +82,18 @@ fn price_by_inhabitant_leads_to_the_similar_county_and_to_no_budget() {
     }
 
     let task_page = page_in("de", &world, 9, &format!("/tasks/{TASK}")).replace('\u{a0}', " ");
-    for view in views(&world).into_iter().chain([task_page]) {
-        let similar = "ähnlichster Kreis: Uelzen mit 38.850 €";
-        assert_contains(&view, &["38.850–96.600 € im Jahr", similar]);
-        assert_eq!(view.matches("0,42 €").count(), 3, "{view}");
+    let [page, paper] = views(&world);
+    for (view, similar, shares) in [
+        (page, "Uelzen nach Größe und Lage am ähnlichsten", 3),
+        (paper, "ähnlichster Kreis: Uelzen mit 38.850 €", 3),
+        (
+            task_page,
+            "Uelzen hat 92.500 Einwohner und zahlt für Terminus 38.850 €",
+            4,
+        ),
+    ] {
+        assert_contains(&view, &["38.850–96.600 €", similar]);
+        assert_eq!(view.matches("0,42 €").count(), shares, "{view}");
         // The middle amount is that of a large county, and stands only in its row.
         assert_eq!(view.matches("91.140").count(), 1, "{view}");
     }
@@ -121,14 +130,16 @@ fn zero_is_shown_with_its_explanation_and_is_no_end_of_a_range() {
         world.publish(ags, vec![use_with(&flat_fee)]);
     }
     assert_eq!(show(&world, PRODUCT).costs.year, Some(Price::Zero(2)));
-    for view in views(&world) {
-        assert_contains(&view, &["keine gesonderten laufenden Kosten"]);
-    }
+    let [page, paper] = views(&world);
+    assert_contains(&page, &["Keine gesonderten Kosten</b> im Jahr"]);
+    assert_contains(&paper, &["keine gesonderten laufenden Kosten"]);
 
     world.publish(COESFELD, vec![use_with(&json!({ "yearly": 480_000 }))]);
     assert_eq!(ends(&world), (4_800, 4_800, 1));
-    for view in views(&world) {
-        assert_contains(&view, &["4.800 € im Jahr", "(laut Coesfeld)"]);
+    let [page, paper] = views(&world);
+    assert_contains(&page, &["4.800 €</b> im Jahr · Coesfeld"]);
+    assert_contains(&paper, &["4.800 € im Jahr", "(laut Coesfeld)"]);
+    for view in [page, paper] {
         assert_eq!(view.matches("Pauschale des").count(), 2, "{view}");
     }
 }
@@ -138,9 +149,9 @@ fn estimate_is_marked_and_is_no_end_of_a_range() {
     let mut world = world(&[]);
     let estimate = json!({ "yearly": 10_000, "estimate": true });
     world.publish(UELZEN, vec![use_with(&estimate)]);
-    for view in views(&world) {
-        assert_contains(&view, &["100 € im Jahr", "(geschätzt von Uelzen)"]);
-    }
+    let [page, paper] = views(&world);
+    assert_contains(&page, &["100 €</b> im Jahr · geschätzt von Uelzen"]);
+    assert_contains(&paper, &["100 € im Jahr", "(geschätzt von Uelzen)"]);
 
     for (ags, cents) in [(COESFELD, 480_000), (LOERRACH, 510_000)] {
         world.publish(ags, vec![use_with(&json!({ "yearly": cents }))]);

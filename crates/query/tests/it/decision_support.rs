@@ -58,7 +58,7 @@ fn overview_includes_key_facts_in_both_formats() {
                 "Hilfe im Alltag",
                 "personenbezogene Daten",
                 "Version 2.1.0",
-                "Landkreis Uelzen, Stand 20.11.2026",
+                "Landkreis Uelzen, aktualisiert am 20.11.2026",
             ],
         );
         for absent in ["uelzen/", "coesfeld/", "Beschluss", "veranschlagt"] {

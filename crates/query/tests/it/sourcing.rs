@@ -39,9 +39,6 @@ fn page_paper_and_sheet_include_procurement_details() {
     let world = product_world();
     let catalogs = world.view(5);
     let page = super::output::page(&world, 5, &format!("/{PRODUCT}")).to_lowercase();
-    for expected in DETAILS {
-        assert!(page.contains(expected), "{expected} is missing in {page}");
-    }
 
     let data = catalogs.paper(&PaperRequest {
         references: vec![PRODUCT.to_owned()],
@@ -50,9 +47,14 @@ fn page_paper_and_sheet_include_procurement_details() {
     let overview = Paper::market_overview(&data.unwrap().data, Language::English);
     let overview = overview.markdown().to_lowercase();
     // The procedure stands in the row of each user.
+    assert_eq!(page.matches("framework contract").count(), 2);
     assert_eq!(overview.matches("framework contract").count(), 2);
     for expected in DETAILS.iter().filter(|text| !text.starts_with("framework")) {
         assert!(overview.contains(expected), "{expected} in {overview}");
+        // The page gives what stands in brackets a line of its own.
+        for part in expected.split(['(', ')']) {
+            assert!(page.contains(part.trim()), "{part} in {page}");
+        }
     }
 
     let adopters = catalogs.adopters(&AdoptersRequest {

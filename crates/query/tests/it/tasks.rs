@@ -80,7 +80,7 @@ fn page_gives_each_user_with_size_and_price() {
         "Dafür setzen Kreise ein",
         "92.572",
         "3.900 €",
-        "zur Nachnutzung",
+        "Zum Nachnutzen",
         "Leitfaden",
     ] {
         assert!(page.contains(expected), "{expected} in {page}");

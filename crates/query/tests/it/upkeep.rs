@@ -73,8 +73,9 @@ fn assert_notice_everywhere(world: &World, day: u64, what: InboxKind, words: &st
 
 fn is_listed_as_used(world: &World, day: u64) -> bool {
     let start = page(world, day, "/");
-    let (_, lists) = start.split_once("Used by counties").unwrap_or_default();
-    lists.contains("/uelzen/kuubu")
+    let (_, lists) = start.split_once("To reuse").unwrap_or_default();
+    let (cards, _) = lists.split_once("</section>").unwrap_or_default();
+    cards.contains("/uelzen/kuubu")
 }
 
 #[test]
