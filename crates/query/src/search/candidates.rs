@@ -148,8 +148,7 @@ impl QueryView {
     ) -> Vec<Candidate<'a>> {
         let solutions = self.solutions();
         let products = solutions
-            .products(|_| true)
-            .filter(|product| product.descriptions().any(&is_wanted))
+            .products_with(&is_wanted)
             .map(|product| Candidate::new(product, LISTED));
 
         let rows = self.derived.model.rows().chain(recalled);

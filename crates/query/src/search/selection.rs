@@ -127,11 +127,8 @@ impl<'a> Selector<'a> {
 
     /// Whether `row` may become a hit or count for a facet.
     pub(super) fn may_count(&self, row: &Row) -> bool {
-        match self.judge_row(row) {
-            Verdict::Passes => true,
-            Verdict::FailsOnly(_) => self.counts_facets,
-            Verdict::Fails => false,
-        }
+        let tolerated = if self.counts_facets { 1 } else { 0 };
+        self.failed_facets(row).nth(tolerated).is_none() && !self.is_ruled_out(row)
     }
 
     pub(super) fn select<'c>(&self, candidates: Vec<Candidate<'c>>) -> Selection<'c> {
@@ -168,22 +165,33 @@ impl<'a> Selector<'a> {
 
     /// Applies the filters that concern what one entry says.
     fn judge_row(&self, row: &Row) -> Verdict<'a> {
-        let filters = self.filters;
-        let lacks_files = filters.has.contains(&Has::Files) && !row.has_files;
-        if lacks_files || self.is_too_old(row) {
+        if self.is_ruled_out(row) {
             return Verdict::Fails;
         }
 
-        let mut verdict = Verdict::Passes;
-        if !row.has_listed_kind() && !filters.facets.contains_key(KIND) {
-            verdict = Verdict::FailsOnly(KIND);
+        let mut failed = self.failed_facets(row);
+        match (failed.next(), failed.next()) {
+            (None, _) => Verdict::Passes,
+            (Some(facet), None) => Verdict::FailsOnly(facet),
+            (Some(_), Some(_)) => Verdict::Fails,
         }
-        for (facet, wanted) in &filters.facets {
-            if !self.has_any(row, facet, wanted) {
-                verdict = verdict.and(Verdict::FailsOnly(facet));
-            }
-        }
-        verdict
+    }
+
+    /// Whether `row` fails a filter that is not a facet.
+    fn is_ruled_out(&self, row: &Row) -> bool {
+        let lacks_files = self.filters.has.contains(&Has::Files) && !row.has_files;
+        lacks_files || self.is_too_old(row)
+    }
+
+    /// Returns the facets whose filters `row` fails. Each filter runs only when it is reached.
+    fn failed_facets<'r>(&'r self, row: &'r Row) -> impl Iterator<Item = &'a str> + use<'a, 'r> {
+        let facets = &self.filters.facets;
+        let is_unlisted = !row.has_listed_kind() && !facets.contains_key(KIND);
+        let failed = facets
+            .iter()
+            .filter(move |(facet, wanted)| !self.has_any(row, facet, wanted))
+            .map(|(facet, _)| facet.as_str());
+        is_unlisted.then_some(KIND).into_iter().chain(failed)
     }
 
     fn is_too_old(&self, row: &Row) -> bool {

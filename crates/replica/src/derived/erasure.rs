@@ -26,8 +26,13 @@ pub fn is_erased(reader: &StoreReader, (publisher, slug): &Subject) -> Result<bo
 
 impl MembershipView {
     /// Whether an entry is blocked, by itself or with its whole catalog.
-    pub fn blocks(&self, (publisher, slug): &Subject) -> bool {
-        self.charter.blocks_entry(publisher, slug) || self.blocks_catalog(publisher)
+    pub fn blocks(&self, subject: &Subject) -> bool {
+        self.blocks_entry(subject) || self.blocks_catalog(&subject.0)
+    }
+
+    /// Whether an entry is blocked by itself.
+    pub fn blocks_entry(&self, (publisher, slug): &Subject) -> bool {
+        self.charter.blocks_entry(publisher, slug)
     }
 
     /// The own catalog is never blocked as a whole.

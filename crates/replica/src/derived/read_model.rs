@@ -65,7 +65,7 @@ impl ReadModel {
 
     /// Returns the product that an entry names.
     pub fn product_of(&self, subject: &Subject) -> Option<&ProductKey> {
-        Some(&self.row(subject)?.product.as_ref()?.key)
+        self.row(subject)?.product_key()
     }
 
     /// Returns the entries that some row refers to.

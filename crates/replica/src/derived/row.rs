@@ -144,6 +144,10 @@ impl Row {
         &self.subject.0
     }
 
+    pub fn product_key(&self) -> Option<&ProductKey> {
+        Some(&self.product.as_ref()?.key)
+    }
+
     pub fn has_task(&self, task: &Task) -> bool {
         self.tasks.iter().any(|named| named.id() == task.id())
     }

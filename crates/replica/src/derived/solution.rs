@@ -45,8 +45,9 @@ impl<'a> Solutions<'a> {
 
     /// Whether `row` is a member's or ours, is not blocked, and has not moved to a successor.
     pub fn is_visible(self, row: &Row) -> bool {
+        // No blocked publisher is a member, so only the entry itself can be blocked.
         self.membership.is_member_or_own(row.publisher())
-            && !self.membership.blocks(&row.subject)
+            && !self.membership.blocks_entry(&row.subject)
             && !self.derived.is_continued(&row.subject)
     }
 
@@ -72,6 +73,22 @@ impl<'a> Solutions<'a> {
             .filter(move |(key, _)| is_wanted(key))
             .map(move |(key, rows)| self.solution(SolutionId::Product(key), rows))
             .filter(Solution::is_listed)
+    }
+
+    /// Returns the products that have a wanted [description](Solution::descriptions), sorted by name
+    /// and vendor.
+    pub fn products_with(
+        self,
+        is_wanted: impl Fn(&Row) -> bool,
+    ) -> impl Iterator<Item = Solution<'a>> {
+        let products = self.derived.model.products();
+        products
+            .filter(move |(key, rows)| {
+                // Most lists want few rows, and visibility costs most to check.
+                let mut wanted = rows.iter().filter(|row| is_wanted(row));
+                wanted.any(|row| row.product_key() == Some(key) && self.is_visible(row))
+            })
+            .map(move |(key, rows)| self.solution(SolutionId::Product(key), rows))
     }
 
     /// Returns the product that the entry `subject` names, or else that entry. It need not exist.
@@ -163,7 +180,7 @@ impl<'a> Solution<'a> {
         let all = self.all;
         own.into_iter()
             .chain(rows.iter())
-            .filter(move |row| row.product.as_ref().map(|named| &*named.key) == key)
+            .filter(move |row| row.product_key() == key)
             .filter(move |row| all.is_visible(row))
     }
 

@@ -167,25 +167,28 @@ fn shelves(ui: &Ui<'_>) -> Result<Vec<Link>, Failure> {
         return Ok(Vec::new());
     }
 
-    let kinds = [Kind::Asset, Kind::Report, Kind::Programme, Kind::Offer];
-    let request = SearchRequest {
-        kind: kinds.map(|kind| kind.to_string()).into(),
-        ..ui.search_request(0)
-    };
-    let facets = ui.source.search(&request)?.data.facets;
+    let mut links = Vec::new();
+    for (facet, value) in SHELVES {
+        let mut request = SearchRequest {
+            without_facets: true,
+            ..ui.search_request(0)
+        };
+        match facet {
+            "kind" => request.kind = vec![value.to_owned()],
+            _ => {
+                request.kind = vec![Kind::Asset.to_string(), Kind::Report.to_string()];
+                request.facet = vec![format!("{facet}={value}")];
+            }
+        }
 
-    let links = SHELVES.into_iter().filter_map(|(facet, value)| {
-        let found = facets
-            .get(facet)?
-            .iter()
-            .find(|counted| counted.value == value)?;
-        let link = Link::new(
-            ui.say(&format!("web-shelf-{value}")),
-            ui.href("/entries", [(facet, value)]),
-        );
-        Some(link.note(ui.fill("web-figure-entries", found.count)))
-    });
-    Ok(links.collect())
+        let count = ui.source.search(&request)?.data.total;
+        if count > 0 {
+            let label = ui.say(&format!("web-shelf-{value}"));
+            let link = Link::new(label, ui.href("/entries", [(facet, value)]));
+            links.push(link.note(ui.fill("web-figure-entries", count)));
+        }
+    }
+    Ok(links)
 }
 
 fn question(ui: &Ui<'_>, entry: &Entry) -> Result<(Link, Tag), Failure> {
