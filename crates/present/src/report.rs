@@ -57,7 +57,7 @@ impl<'a> Report<'a> {
             ("ours-count-reused", reused as u64),
             ("ours-count-products", products as u64),
         ]
-        .map(|(key, count)| (self.language.say(key), count))
+        .map(|(key, count)| (self.language.text(key, &args!["count" => count]), count))
     }
 
     /// Returns the adopters of this county's entries, each paired with the entry.

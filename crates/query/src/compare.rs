@@ -242,7 +242,10 @@ impl QueryView {
             field("maintained_until"),
             ("contact", email.map(text)),
             ("updated", updated.map(Time)),
-            ("evaluations", Some(Number(item.evaluations))),
+            (
+                "evaluations",
+                (item.evaluations > 0).then_some(Number(item.evaluations)),
+            ),
         ])
     }
 

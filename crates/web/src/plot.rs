@@ -10,6 +10,8 @@ pub(crate) const POINTS_MIN: usize = 3;
 pub(crate) const MARKS: usize = 3;
 /// Number of points from which on dots are small and translucent, and have no labels.
 const CROWDED: usize = 40;
+/// The share of the points that the horizontal axis of a crowded plot reaches at least.
+const CROWDED_SHOWN_PERCENT: usize = 95;
 /// Maximum number of steps on an axis.
 const STEPS_MAX: u64 = 5;
 /// The vertical positions of the highest grid line and of the axis, in pixels.
@@ -44,6 +46,8 @@ pub(crate) struct Plot {
     pub(crate) here: Option<(u64, f64)>,
     pub(crate) dots: Vec<Dot>,
     pub(crate) is_crowded: bool,
+    /// Number of points that lie beyond the horizontal axis.
+    pub(crate) omitted: usize,
 }
 
 pub(crate) struct Dot {
@@ -110,22 +114,26 @@ impl Strip {
 
 impl Plot {
     /// Returns `None` if there are too few points. `own_size` is the inhabitants of the reader's county.
-    pub(crate) fn new(points: Vec<Point>, own_size: Option<u64>) -> Option<Self> {
+    pub(crate) fn new(mut points: Vec<Point>, own_size: Option<u64>) -> Option<Self> {
         if points.len() < POINTS_MIN {
             return None;
         }
-        let sizes = Axis::reaching(
-            points
-                .iter()
-                .map(|point| point.inhabitants)
-                .chain(own_size)
-                .max()?,
-        );
+        let is_crowded = points.len() >= CROWDED;
+        let mut counts: Vec<_> = points.iter().map(|point| point.inhabitants).collect();
+        counts.sort_unstable();
+        let total = counts.len();
+        if is_crowded {
+            // One city of millions would squeeze all counties against the axis.
+            counts.truncate(total * CROWDED_SHOWN_PERCENT / 100);
+        }
+        let sizes = Axis::reaching(counts.into_iter().chain(own_size).max()?);
+        points.retain(|point| sizes.fraction(point.inhabitants) <= 1.0);
+        let omitted = total - points.len();
+
         let prices = Axis::reaching(points.iter().map(|point| point.cents).max()?);
         let x = |inhabitants| (sizes.fraction(inhabitants) * 1000.0).round() / 10.0;
         let y = |cents| (BOTTOM - prices.fraction(cents) * (BOTTOM - TOP)).round();
 
-        let is_crowded = points.len() >= CROWDED;
         let mut places = BTreeSet::new();
         let dots = points.into_iter().map(|point| Dot {
             is_stacked: !places.insert((point.inhabitants, point.cents)),
@@ -148,6 +156,7 @@ impl Plot {
             here: own_size.map(|count| (count, x(count))),
             dots,
             is_crowded,
+            omitted,
         })
     }
 }
@@ -224,6 +233,22 @@ mod tests {
             .filter_map(|dot| Some(dot.labels.first()?.anchor))
             .collect();
         assert_eq!(anchors, ["start", "end", "middle", "middle"]);
+    }
+
+    #[test]
+    fn one_large_city_does_not_stretch_a_crowded_plot() {
+        let sizes = (0..299)
+            .map(|index| 50_000 + index * 1_000)
+            .chain([3_700_000]);
+        let points = sizes.map(|inhabitants| Point {
+            name: String::new(),
+            inhabitants,
+            cents: 450_000,
+            mark: 0,
+        });
+        let plot = Plot::new(points.collect(), None).unwrap();
+        assert_eq!(plot.columns.last(), Some(&(400_000, 100.0)));
+        assert_eq!(plot.omitted, 1);
     }
 
     #[test]

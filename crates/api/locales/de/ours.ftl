@@ -12,12 +12,36 @@ ours-column-statement = Angabe
 ours-column-unconfirmed = Kreise mit unbestätigtem Betrieb
 ours-confirm = Bestätigen
 ours-confirmed-on = bestätigt am { $day }
-ours-count-offers = Lösungen und Materialien, die wir anbieten
-ours-count-preparing = Weitere mit Interesse oder in Vorbereitung
-ours-count-products = Produkte im Einsatz
-ours-count-reused = Lösungen anderer, die wir betreiben
-ours-count-running = Andere Kreise, die davon etwas betreiben
-ours-count-unconfirmed = Weitere, deren Bestätigung über ein Jahr alt ist
+ours-count-offers =
+    { $count ->
+        [one] Lösung oder Material, das wir anbieten
+       *[other] Lösungen und Materialien, die wir anbieten
+    }
+ours-count-preparing =
+    { $count ->
+        [one] Weiterer mit Interesse oder in Vorbereitung
+       *[other] Weitere mit Interesse oder in Vorbereitung
+    }
+ours-count-products =
+    { $count ->
+        [one] Produkt im Einsatz
+       *[other] Produkte im Einsatz
+    }
+ours-count-reused =
+    { $count ->
+        [one] Lösung anderer, die wir betreiben
+       *[other] Lösungen anderer, die wir betreiben
+    }
+ours-count-running =
+    { $count ->
+        [one] Anderer Kreis, der davon etwas betreibt
+       *[other] Andere Kreise, die davon etwas betreiben
+    }
+ours-count-unconfirmed =
+    { $count ->
+        [one] Weiterer, dessen Bestätigung über ein Jahr alt ist
+       *[other] Weitere, deren Bestätigung über ein Jahr alt ist
+    }
 ours-download = Softwareliste herunterladen
 ours-empty-adopters = Bisher hat kein anderer Kreis eine Nachnutzung gemeldet.
 ours-empty-findings = Bisher hat keine andere Stelle einen Bericht veröffentlicht.

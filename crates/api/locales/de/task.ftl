@@ -28,8 +28,13 @@ task-offers = Hilfsangebote
 task-plans = Wer es plant
 task-plot = Preis im Jahr nach Größe des Kreises
 task-plot-caveat = Die Verträge umfassen Verschiedenes. Den eigenen Preis zeigt erst ein Angebot.
-task-plot-label = Punktdiagramm: { $value } Jahrespreise nach Einwohnerzahl. Alle Werte stehen in der Tabelle darüber.
+task-plot-label = Punktdiagramm: { $value } Jahrespreise nach Einwohnerzahl. Alle Werte stehen in der Tabelle.
 task-plot-lead = Jeder Punkt ist ein Preis aus der Tabelle.
+task-plot-omitted =
+    { $value ->
+        [one] Der Preis eines deutlich größeren Kreises steht nur in der Tabelle.
+       *[other] { $value } Preise deutlich größerer Kreise stehen nur in der Tabelle.
+    }
 task-products = Produkte im Einsatz
 task-products-lead = Kreise, die uns ähnlich sind, stehen jeweils oben.
 task-reports = Berichte

@@ -584,12 +584,25 @@ web-starting =
 web-status = Technischer Betrieb
 web-status-checks = Befunde (Näheres für die IT: „kreisnetz status“)
 web-status-compared = Letzter Abgleich
+web-status-entries =
+    { $value ->
+        [one] Eintrag
+       *[other] Einträge
+    }
 web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „kreisnetz recover --stolen“ aus, andernfalls „kreisnetz acknowledge“.
-web-status-members = Mitglieder im Netz
+web-status-members =
+    { $value ->
+        [one] Mitglied im Netz
+       *[other] Mitglieder im Netz
+    }
 web-status-moved = Unser Kreis veröffentlicht jetzt von einem anderen Rechner aus. Dieser Rechner signiert nichts mehr.
 web-status-network = Netz
 web-status-never = steht aus
-web-status-peers = Verbindungen zu anderen Knoten
+web-status-peers =
+    { $value ->
+        [one] Verbindung zu einem anderen Knoten
+       *[other] Verbindungen zu anderen Knoten
+    }
 web-status-signed = Unser Katalog wurde zuletzt signiert am
 web-status-verdict =
     Der Knoten ist das Programm, das diese Seite in unserem Haus bereitstellt. { $value ->

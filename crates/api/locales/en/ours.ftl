@@ -12,12 +12,36 @@ ours-column-statement = Item
 ours-column-unconfirmed = Counties operating it, unconfirmed
 ours-confirm = Confirm
 ours-confirmed-on = confirmed on { $day }
-ours-count-offers = Solutions and materials that we offer
-ours-count-preparing = Others that are interested or preparing
-ours-count-products = Products in use
-ours-count-reused = Solutions of others that we operate
-ours-count-running = Other counties that operate any of them
-ours-count-unconfirmed = Others whose confirmation is over a year old
+ours-count-offers =
+    { $count ->
+        [one] Solution or material that we offer
+       *[other] Solutions and materials that we offer
+    }
+ours-count-preparing =
+    { $count ->
+        [one] Other that is interested or preparing
+       *[other] Others that are interested or preparing
+    }
+ours-count-products =
+    { $count ->
+        [one] Product in use
+       *[other] Products in use
+    }
+ours-count-reused =
+    { $count ->
+        [one] Solution of others that we operate
+       *[other] Solutions of others that we operate
+    }
+ours-count-running =
+    { $count ->
+        [one] Other county that operates any of them
+       *[other] Other counties that operate any of them
+    }
+ours-count-unconfirmed =
+    { $count ->
+        [one] Other whose confirmation is over a year old
+       *[other] Others whose confirmation is over a year old
+    }
 ours-download = Download the list of software
 ours-empty-adopters = No other county has reported an adoption so far.
 ours-empty-findings = Nobody else has published a report so far.

@@ -28,8 +28,13 @@ task-offers = Offers of help
 task-plans = Who plans it
 task-plot = Yearly price by size of county
 task-plot-caveat = The contracts cover different things. Only a quote shows your own price.
-task-plot-label = Scatter plot: { $value } yearly prices by inhabitants. All values are in the table above.
+task-plot-label = Scatter plot: { $value } yearly prices by inhabitants. All values are in the table.
 task-plot-lead = Each dot is a price from the table.
+task-plot-omitted =
+    { $value ->
+        [one] One price of a much larger county is only in the table.
+       *[other] { $value } prices of much larger counties are only in the table.
+    }
 task-products = Products in use
 task-products-lead = Counties that resemble ours come first.
 task-reports = Reports

@@ -588,12 +588,25 @@ web-starting =
 web-status = State of the node
 web-status-checks = Findings (details for IT: “kreisnetz status”)
 web-status-compared = comparison with others
+web-status-entries =
+    { $value ->
+        [one] Entry
+       *[other] Entries
+    }
 web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “kreisnetz recover --stolen”. Otherwise run “kreisnetz acknowledge”.
-web-status-members = Members of the network
+web-status-members =
+    { $value ->
+        [one] Member of the network
+       *[other] Members of the network
+    }
 web-status-moved = Our county now publishes from another machine. This one signs nothing.
 web-status-network = Network
 web-status-never = pending
-web-status-peers = Connections to others
+web-status-peers =
+    { $value ->
+        [one] Connection to another node
+       *[other] Connections to other nodes
+    }
 web-status-signed = Our catalog was last signed on
 web-status-verdict =
     The node is the program that serves this page on our premises. { $value ->

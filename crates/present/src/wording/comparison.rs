@@ -4,7 +4,11 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue, VocabularyTerm};
 use kreisnetz_entries::vocabulary::STATE;
 
+use super::text::format_list;
 use super::{fields, labels, value};
+
+/// Maximum number of users that a column names.
+const USERS_MAX: usize = 8;
 
 /// A localised row of the comparison table, with one value and one display text per compared entry.
 #[derive(Clone, Debug)]
@@ -45,6 +49,10 @@ impl<'a> Row<'a> {
             (None, _) => missing_text(language, data, key, entry),
             (Some(FactValue::Json(json)), Some((_, field))) => {
                 fields::phrase(language, key, field, json)
+            }
+            (Some(FactValue::List(names)), _) if key == "used_by" => {
+                let names = names.iter().map(|name| value::text(language, name));
+                format_list(language, names, USERS_MAX)
             }
             (Some(cell), _) => value::text(language, cell),
         };
@@ -93,6 +101,7 @@ fn missing_text(language: Language, data: &CompareData, key: &str, entry: &Entry
     match key {
         "free" | "publisher_costs" => "–".to_owned(),
         "used_by" => language.say("use-nobody"),
+        "evaluations" => "0".to_owned(),
         "once" | "year" if is_free(data, entry) => language.say("cost-free"),
         _ => language.say("not-stated"),
     }

@@ -221,7 +221,7 @@ fn offered_by(ui: &Ui<'_>, publisher: &Publisher) -> Result<SearchData, Failure>
     Ok(ui.source.search(&request)?.data)
 }
 
-/// Returns the line above the name: the federal state, the admission, and any inactivity.
+/// Returns the line above the name: the federal state, and what is unusual about the member.
 fn kicker(ui: &Ui<'_>, data: &PublisherData) -> String {
     let silence = data.silent_since.map(|since| {
         let key = if data.has_left {
@@ -231,9 +231,11 @@ fn kicker(ui: &Ui<'_>, data: &PublisherData) -> String {
         };
         ui.text(key, &args!["day" => utc_day(ui.language, since)])
     });
+    let admission = data.publisher.admission;
+    let is_ordinary = matches!(admission, Admission::Founding | Admission::Admitted);
     let parts = [
         data.publisher.land.as_deref().map(labels::land),
-        Some(labels::admission(ui.language, data.publisher.admission)),
+        (!is_ordinary).then(|| labels::admission(ui.language, admission)),
         silence,
     ];
     join_nonempty(parts, " · ")

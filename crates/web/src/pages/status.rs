@@ -34,11 +34,12 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         || ui.say("web-status-never"),
         |at| ago(ui.language, at, ui.now),
     );
-    let figures = [
-        (ui.number(status.members.admitted), "web-status-members"),
-        (ui.number(status.peers.connected), "web-status-peers"),
-        (ui.number(status.replica.entries), "web-entries"),
-        (reconciled, "web-status-compared"),
+    let counted = |count, key| Figure::new(ui.number(count), ui.fill(key, count), "");
+    let figures = vec![
+        counted(status.members.admitted, "web-status-members"),
+        counted(status.peers.connected, "web-status-peers"),
+        counted(status.replica.entries, "web-status-entries"),
+        Figure::new(reconciled, ui.say("web-status-compared"), ""),
     ];
 
     let alarm = match (status.keys.moved, status.keys.foreign_heads.count) {
@@ -52,13 +53,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         verdict: ui.fill("web-status-verdict", failed.len()),
         alarm,
         foreign_heads: foreign_heads(ui, &status.keys.foreign_heads),
-        figures: figures
-            .map(|(value, key)| Figure {
-                value,
-                label: ui.say(key),
-                href: "",
-            })
-            .into(),
+        figures,
         details: vec![
             Detail::new(ui.say("web-status-checks"), failed),
             Detail::new(ui.say("web-status-network"), [status.network.name]),

@@ -9,6 +9,8 @@ use crate::rich_text::{self, Block, Span};
 use crate::table::Detail;
 use crate::ui::Ui;
 
+/// Maximum number of the counties' descriptions of one product.
+const STATEMENTS_MAX: usize = 5;
 /// Maximum number of references resolved per page.
 const LOOKUPS_MAX: usize = 64;
 
@@ -45,7 +47,7 @@ impl Fields {
         } else {
             (Vec::new(), body_facts)
         };
-        main_facts.extend(solution::statements(language, data, super::LISTED_MAX));
+        main_facts.extend(solution::statements(language, data, STATEMENTS_MAX));
 
         let mut linker = Linker {
             ui,
