@@ -1,6 +1,6 @@
 //! The libp2p layer: transports, connection limits, gossip and streams.
 //!
-//! No other crate uses libp2p's network types. The logic lives in I/O-free state machines
+//! Other crates use only libp2p's keys, ids and addresses. The logic lives in I/O-free state machines
 //! ([`reputation`], [`anchors`], `accept_rate`, the dial rules) that take the time as an argument and
 //! are called by thin behaviours. Replication is implemented in `protocol/`; this crate only moves,
 //! counts and limits bytes.
