@@ -79,7 +79,7 @@ def alone(text):
         links = {link for link in re.findall(r'(?:href|src)="([^"#]+)', page) if ":" not in link}
         assert links
         expect("%PDF", f"{CURL} --fail {front}entries/uelzen/konzept/files/konzept.pdf", seconds=0)
-        for link in {*links, "catalogs.bundle"}:
+        for link in {*links, "catalogs.bin"}:
             assert urljoin(front, link).startswith(front), link
             sh(f"{CURL} --fail --output /dev/null '{urljoin(front, link)}'")
 

@@ -22,6 +22,8 @@ impl Pace {
     pub(crate) const UNSTORABLE: Self = Self::new(RETRY_MS_MIN, ROUND_MS);
     /// For something that may be unreadable, or not exist at all.
     pub(crate) const RARELY: Self = Self::new(1_000, HOUR_MS);
+    /// For something that a neighbour may get at any time, without offering it.
+    pub(crate) const UNOFFERED: Self = Self::new(1_000, ROUND_MS);
     /// For handing a catalog that lost a fork to its publisher.
     pub(crate) const HANDBACK: Self = Self::new(OFFER_MS_MIN, DAY_MS);
 

@@ -12,6 +12,7 @@ mod identities;
 mod inquiries;
 mod later_versions;
 mod lists;
+mod missing_entries;
 mod needs;
 mod offers;
 mod responses;
@@ -29,6 +30,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Admission, Conflict, Rank, Ranked};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, PublisherId, Voice};
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::SeedableRng;
@@ -83,6 +85,7 @@ pub struct Engine<P> {
     guessed_identities: BTreeSet<PublisherId>,
     followed: Followed<P>,
     handbacks: Handbacks,
+    missing_entries: BTreeMap<Digest, (PublisherId, Slug)>,
     is_intake_open: bool,
     /// The publishers whose catalog was stored since the last view. The next one may still lack it.
     stored_since_view: BTreeSet<PublisherId>,
@@ -131,6 +134,7 @@ impl<P: Clone + Ord> Engine<P> {
             guessed_identities: BTreeSet::new(),
             followed: Followed::new(),
             handbacks: Handbacks::default(),
+            missing_entries: BTreeMap::new(),
             is_intake_open: true,
             stored_since_view: BTreeSet::new(),
 

@@ -27,6 +27,8 @@ pub const RELAY_AT_ONCE_PEERS: usize = 3;
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Maximum size of a frame, excluding its four-byte length prefix.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
+/// Maximum number of single entries in one request.
+pub const ENTRIES_PER_REQUEST: usize = 64;
 /// Maximum size of a request. It must leave room for one signed head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 pub const BATCH_CATALOGS_MAX: usize = 64;

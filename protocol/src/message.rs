@@ -15,6 +15,7 @@ use flate2::{Compression, Decompress, FlushDecompress, Status};
 use kreisnetz_catalog::{
     CONFLICT_BYTES_MAX, Fingerprint, FrontierItem, HEAD_BYTES_MAX, Leaf, Rank,
 };
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::cose::STATEMENT_BYTES_MAX;
 use kreisnetz_identity::{Digest, NetworkId, PublisherId, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -26,8 +27,8 @@ pub(crate) use self::codec::{body, peek};
 use crate::buckets::Buckets;
 use crate::limits::{
     BATCH_CATALOGS_MAX, BUCKETS, CHANGE_BYTES_MAX, CHARTER_DIGESTS_MAX, CHARTERS_PER_FRAME,
-    DIAL_BACK_ADDRESSES_MAX, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME, GOSSIP_MESSAGE_BYTES_MAX,
-    GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX,
+    DIAL_BACK_ADDRESSES_MAX, ENTRIES_PER_REQUEST, FRAME_BYTES_MAX, FRONTIER_ITEMS_PER_FRAME,
+    GOSSIP_MESSAGE_BYTES_MAX, GOSSIP_RECEIVED_BYTES_MAX, LEAVES_PER_FRAME, REQUEST_BYTES_MAX,
 };
 use crate::session::RateClass;
 use crate::small_delta::SmallDelta;
@@ -60,6 +61,10 @@ messages! {
         /// Requests a publisher's inception.
         3 => Identity { publisher: PublisherId },
             policy = (RateClass::Identity, Access::Anyone);
+        /// Requests single entries of the stored catalogs.
+        5 => Entries(wanted: Vec<(PublisherId, Slug)>),
+            if (1..=ENTRIES_PER_REQUEST).contains(&wanted.len()),
+            policy = (RateClass::Delta, Access::Anyone);
         /// Requests the hash of each bucket of the peer's frontier.
         9 => Fingerprints,
             policy = (RateClass::Frontier, Access::Anyone);
@@ -121,7 +126,7 @@ messages! {
         3 => Inception(inception: Vec<u8>), if inception.len() <= STATEMENT_BYTES_MAX;
         /// A chunk of a delta's leaves, sorted by slug across all chunks.
         4 => Leaves(leaves: Vec<Leaf>), if leaves.len() <= LEAVES_PER_FRAME;
-        /// A chunk of a delta's encoded entries.
+        /// A chunk of a delta's encoded entries, or the response to a request for single ones.
         5 => Entries(entries: Vec<Vec<u8>>);
         /// The responder does not have the requested data, or has nothing newer.
         6 => Absent, bytes <= REQUEST_BYTES_MAX;
@@ -149,6 +154,7 @@ impl Plain for BatchPart {}
 impl Plain for Buckets {}
 impl Plain for DialBackResult {}
 impl Plain for Hello {}
+impl Plain for Slug {}
 
 impl Response {
     /// Whether a frame has a type that this version does not know. Readers skip such frames.
@@ -380,6 +386,10 @@ mod tests {
                 since: None,
             },
             Request::Identity { publisher },
+            Request::Entries(vec![
+                (publisher, "x".repeat(64).parse().unwrap());
+                ENTRIES_PER_REQUEST
+            ]),
             Request::Fingerprints,
             Request::Batch(vec![(publisher, None)]),
             Request::Batch(vec![(publisher, since); BATCH_CATALOGS_MAX]),

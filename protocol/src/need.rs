@@ -15,6 +15,8 @@ pub(crate) enum Need {
     Loser(Digest),
     /// We have a fork of the neighbour's own catalog, with this head.
     Handback(Digest),
+    /// We lack entries whose block has ended. The neighbour may have them.
+    Entries,
     /// We are no member, and the neighbour's county may want to vouch for us.
     Introduction,
 }
@@ -61,7 +63,11 @@ impl Need {
             Self::Identity(publisher) | Self::Catalog(publisher) | Self::Conflict(publisher) => {
                 Some(publisher)
             }
-            Self::Charter | Self::Loser(_) | Self::Handback(_) | Self::Introduction => None,
+            Self::Charter
+            | Self::Loser(_)
+            | Self::Handback(_)
+            | Self::Entries
+            | Self::Introduction => None,
         }
     }
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Conflict, Delta, Head, Position, Rank, Since};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, Identity, PublisherId, Verified};
 
 use crate::{RequestId, StreamToken};
@@ -20,6 +21,9 @@ pub enum StoreRead {
         /// stored catalog is older than this.
         since: Since,
     },
+    /// The current versions of single entries, to be encoded with
+    /// [`ResponseFrames::entries`](crate::ResponseFrames::entries).
+    Entries(Vec<(PublisherId, Slug)>),
     /// A catalog that lost a fork, streamed as [`DeltaFrames`](crate::DeltaFrames).
     Loser {
         publisher: PublisherId,
@@ -88,6 +92,8 @@ pub enum Output<P> {
         /// The engine's chain of charter versions, including the new ones received from a peer.
         chain: Arc<Chain>,
     },
+    /// Store encoded entries that the [`View`](crate::View) lists as missing. Then send a new view.
+    StoreEntries { entries: Vec<Vec<u8>> },
     /// Store the proof that a publisher has signed two conflicting catalogs. It replaces any
     /// earlier proof for that publisher.
     StoreConflict { conflict: Box<Conflict> },

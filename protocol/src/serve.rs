@@ -43,6 +43,16 @@ impl ResponseFrames {
         vec![Response::Batch(fitting.collect()).encode()]
     }
 
+    /// Encodes the first frame that `entries` fill, or *absent* if there are none.
+    pub fn entries(mut entries: impl Iterator<Item = Vec<u8>>) -> Vec<Vec<u8>> {
+        let mut body = DeltaFrames::entries();
+        match entries.find_map(|entry| body.push(entry)) {
+            Some(full) => vec![full],
+            None if body.pending.is_empty() => Self::absent(),
+            None => vec![body.flush()],
+        }
+    }
+
     /// Encodes a publisher's inception as a response.
     pub fn identity(inception: &[u8]) -> Vec<Vec<u8>> {
         vec![Response::Inception(inception.to_vec()).encode()]

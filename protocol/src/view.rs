@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Admission, Chain, Head};
-use kreisnetz_identity::{PublisherId, Signed};
+use kreisnetz_entries::Slug;
+use kreisnetz_identity::{Digest, PublisherId, Signed};
 
 use crate::{Knowledge, NodeOwners};
 
@@ -26,6 +27,8 @@ pub struct View<P> {
     pub followed: BTreeMap<PublisherId, BTreeSet<P>>,
     /// The heads of the stored catalogs that lost a fork.
     pub losers: Vec<Signed<Head>>,
+    /// The entries that the store lacks because they were blocked earlier, by digest.
+    pub missing_entries: BTreeMap<Digest, (PublisherId, Slug)>,
     /// Whether there is room for other publishers' catalogs.
     pub is_intake_open: bool,
 }
@@ -41,6 +44,7 @@ impl<P> View<P> {
             wanted_identities: Vec::new(),
             followed: BTreeMap::new(),
             losers: Vec::new(),
+            missing_entries: BTreeMap::new(),
             is_intake_open: true,
         }
     }

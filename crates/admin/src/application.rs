@@ -8,12 +8,11 @@ use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Application, AskedMember, InitData};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, PLAIN_MODE, identity_file, replace};
-use kreisnetz_identity::{Identity, Timestamp};
+use kreisnetz_identity::Identity;
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_protocol::{Request, Response};
-use kreisnetz_query::{StoppedNode, Voucher};
 use kreisnetz_replica::outbound;
 
 const MAIL_FILE: &str = "buergschaft.txt";
@@ -26,34 +25,28 @@ const SUBMIT_TIMEOUT: Duration = Duration::from_secs(8);
 /// Maximum number of nodes tried for one member.
 const NODES_MAX: usize = 2;
 
-/// Asks existing members to vouch for this county.
-///
-/// Writes the request e-mail to a file, and sends our identity to the members' nodes. Returns
-/// `None` if the county is already a member.
+/// Asks `vouchers` to vouch for this county: writes the request e-mail to a file, and sends our
+/// identity to their nodes.
 ///
 /// # Errors
 ///
-/// `home_in_use`, `store_damaged`, or an error writing the e-mail.
+/// An error reading the identity or writing the e-mail.
 pub fn prepare(
     loaded: &LoadedConfig,
     data: &InitData,
-    now: Timestamp,
-) -> Result<Option<Application>, Failure> {
+    vouchers: Vec<AskedMember>,
+) -> Result<Application, Failure> {
     let home = Home::new(loaded.home());
-    let Some(vouchers) = StoppedNode::open(&home, &loaded.config, now)?.vouchers_to_ask()? else {
-        return Ok(None);
-    };
-
     let identity = identity_file::read(&home.identity())?;
     let mail = mail(&identity, data, &loaded.config.node.contact, &vouchers);
     let path = home.resolve(MAIL_FILE);
     replace(&path, PLAIN_MODE, mail.as_bytes())?;
 
-    Ok(Some(Application {
+    Ok(Application {
         members: submit(loaded, &identity, vouchers)?,
         mail,
         file: path.display().to_string(),
-    }))
+    })
 }
 
 /// Parses an applicant's identity from an argument of the `vouch` command. Ignores line breaks and
@@ -72,10 +65,8 @@ pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
     })
 }
 
-fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[Voucher]) -> String {
-    let mailboxes = vouchers
-        .iter()
-        .filter_map(|voucher| voucher.member.email.as_ref());
+fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[AskedMember]) -> String {
+    let mailboxes = vouchers.iter().filter_map(|voucher| voucher.email.as_ref());
     let mailboxes: Vec<_> = mailboxes.map(|mailbox| mailbox.as_untrusted()).collect();
     let args = args![
         "addresses" => mailboxes.join(", "),
@@ -104,11 +95,13 @@ fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[Voucher
 fn submit(
     loaded: &LoadedConfig,
     identity: &Identity,
-    vouchers: Vec<Voucher>,
+    vouchers: Vec<AskedMember>,
 ) -> Result<Vec<AskedMember>, Failure> {
     let rules = outbound::dial_rules(loaded)?;
     let request = Request::Introduce(identity.bytes().to_vec()).encode();
-    let ask = async |Voucher { member, nodes }| {
+    let ask = async |member: AskedMember| {
+        let addresses = member.addresses.iter();
+        let nodes = Contact::merged(addresses.filter_map(|address| Contact::parse(address).ok()));
         let attempts = nodes.iter().take(NODES_MAX);
         let attempts = attempts
             .map(|node| tokio::time::timeout(SUBMIT_TIMEOUT, submit_to(&rules, node, &request)));

@@ -26,16 +26,14 @@ pub fn describe(chain: &Chain) -> CharterData {
 /// # Errors
 ///
 /// - `usage` for the first version of a charter
-/// - `import_invalid` if a preceding version is missing or some content cannot be displayed
+/// - `import_invalid` if the preceding version is missing or some content cannot be displayed
 /// - `expectation_failed` if `chain` conflicts with the node's charter
 pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
     let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
-    if chain.predecessors().is_empty() {
+    if chain.predecessor().is_none() {
         return refuse(ErrorCode::Usage, "charter_first");
     }
-    // The signature would also approve a missing predecessor, but the trustee has not seen that
-    // predecessor's changes.
-    if chain.approvals().len() < chain.predecessors().len() {
+    if chain.approval().is_none() {
         return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
     }
     if !chain.is_well_formed_proposal() {
@@ -78,10 +76,10 @@ pub fn sign(
     Ok(())
 }
 
-/// Returns the trustee of a preceding version who owns `sheet`.
+/// Returns the trustee of the preceding version who owns `sheet`.
 fn trustee_of(chain: &Chain, sheet: &RecoverySheet) -> Result<Arc<Identity>, Failure> {
-    let approvals = chain.approvals();
-    let trustee = approvals
+    let approval = chain.approval();
+    let trustee = approval
         .iter()
         .flat_map(|approval| &approval.predecessor.trustees)
         .find(|trustee| owns(&trustee.identity, sheet));

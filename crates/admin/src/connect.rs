@@ -3,23 +3,22 @@
 
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::{Home, Scratch, charter_file, io_failure, open_file, reader};
+use kreisnetz_home::{Home, Scratch, io_failure, open_file, reader};
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::{DialRules, display_address};
-use kreisnetz_net::https::download;
+use kreisnetz_net::https::{download, final_url};
 use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::outbound;
 
 /// URL path at which a county's website serves the invitation.
-const PAGE_PATH: &str = "/invitation";
+const PAGE_PATH: &str = "/invitation.txt";
 const PAGE_BYTES_MAX: u64 = 4096;
 
 /// Where an invitation came from.
@@ -53,6 +52,13 @@ pub fn base_url(url: &str) -> &str {
     ["/index.html", "/", "/join", PAGE_PATH]
         .iter()
         .fold(url, |url, end| url.strip_suffix(end).unwrap_or(url))
+}
+
+/// Returns the base URL of the page to which `url` redirects, if it is another one.
+pub async fn moved_to(loaded: &LoadedConfig, url: &str) -> Option<String> {
+    let target = final_url(outbound::proxy(loaded).ok()?, url).await.ok()?;
+    let moved = base_url(&target);
+    (moved != base_url(url)).then(|| moved.to_owned())
 }
 
 /// Builds an invitation from the node addresses in `charter`. Returns `None` if there are none.
@@ -132,31 +138,6 @@ impl Network {
             contacts: Vec::new(),
             private_ranges: Vec::new(),
         })
-    }
-
-    /// Returns the charter of an existing home if it is neither an earlier nor a later version of this
-    /// network's. A common ancestor is not enough, since retired trustees can fork from it.
-    ///
-    /// # Errors
-    ///
-    /// `network_mismatch` if the home's charter cannot be replaced: only an invitation that the user
-    /// has typed names its charter.
-    pub fn other_charter(
-        &self,
-        home: &Home,
-        is_typed: bool,
-    ) -> Result<Option<Arc<Chain>>, Failure> {
-        let own = charter_file::load(home)?;
-        if own.contains(&self.charter.digest()) || self.charter.contains(&own.digest()) {
-            return Ok(None);
-        }
-        if is_typed && own.network() == self.charter.network() {
-            return Ok(Some(own));
-        }
-        Err(Failure::new(ErrorCode::NetworkMismatch)
-            .detail("connect")
-            .with("home", home.root().display())
-            .with("name", &self.charter.name))
     }
 
     /// Returns a copy of `loaded` that also allows dialling the contacts' private IP addresses.

@@ -324,7 +324,9 @@ fn canonicalise_prefix(path: &Path) -> Result<PathBuf, Failure> {
 
 /// Checks that an initialised home already has the requested identity.
 fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome, Failure> {
-    let identity = store::own_identity(home)?;
+    // The node may be running, and then has the store.
+    let identity = kreisnetz_home::identity_file::read(&home.identity())
+        .or_else(|_| store::own_identity(home))?;
     let differs = |field: &str| {
         Failure::new(ErrorCode::AlreadyInitialised)
             .with("home", home.root().display())

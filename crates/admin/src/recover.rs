@@ -141,13 +141,13 @@ pub fn run(
         operator.prompt_key(number)
     })?;
 
-    let catalogs = Catalogs::fetch(&inputs)?;
+    let catalogs = Catalogs::fetch(&home, &inputs)?;
     let is_stolen = request.stolen || (catalogs.is_suspicious() && operator.was_key_stolen()?);
     let (source, base) = choose_base(
         &inputs.local_state,
         catalogs.from_file.as_ref(),
         &catalogs.fetched,
-        request.offline,
+        request.offline || request.from.is_some(),
         is_stolen,
     )?;
 
@@ -242,7 +242,13 @@ impl Inputs {
         )?;
         let identity = match known {
             Some(identity) => identity,
-            None => find_identity(&request.sheets[0], file.as_ref(), &peers, &charter)?,
+            None => find_identity(
+                &request.sheets[0],
+                &local_state,
+                file.as_ref(),
+                &peers,
+                &charter,
+            )?,
         };
         charter_file::require_network(&charter, identity.network())?;
         Ok(Self {
@@ -263,12 +269,26 @@ struct Catalogs<'a> {
 }
 
 impl<'a> Catalogs<'a> {
-    fn fetch(inputs: &'a Inputs) -> Result<Self, Failure> {
-        let from_file = match &inputs.file {
+    fn fetch(home: &Home, inputs: &'a Inputs) -> Result<Self, Failure> {
+        let mut from_file = match &inputs.file {
             Some(file) => Some(file.catalog(&inputs.identity)?),
             None => None,
         };
-        let fetched = inputs.peers.fetch(&inputs.identity);
+
+        let mut fetched = inputs.peers.fetch(&inputs.identity);
+        let mut members_copies = vec![fetched.catalog];
+        if home.is_reader() && !inputs.local_state.is_damaged {
+            members_copies.push(local::readers_copy(home, &inputs.identity)?);
+        }
+        // A bundle that is ahead of the home is the network's view, and may have a thief's work.
+        if let (Some(SourceFile::Bundle(_)), Some(ours)) =
+            (&inputs.file, &inputs.local_state.catalog)
+        {
+            members_copies.push(from_file.take_if(|file| file.head.rank() > ours.head.rank()));
+        }
+        let members_copies = members_copies.into_iter().flatten();
+        fetched.catalog = members_copies.max_by_key(|catalog| catalog.head.rank());
+
         Ok(Self {
             local_state: &inputs.local_state,
             from_file,
@@ -387,8 +407,14 @@ impl Recovery<'_> {
         if self.has_recalls {
             response = response.warn("recover_recalls", None);
         }
-        if fetched.responded == 0 {
+        let has_bundle = matches!(self.inputs.file, Some(SourceFile::Bundle(_)));
+        if fetched.catalog.is_none() && !has_bundle {
+            response = response.warn("recover_no_copy", None);
+        } else if fetched.responded == 0 {
             response = response.warn("recover_offline", None);
+        }
+        if self.catalogs.from_file.is_some() && self.source != CatalogSource::File {
+            response = response.warn("recover_file_older", None);
         }
         if fetched.has_missed_newer(&self.catalogs.all()) {
             response = response.warn("recover_missed_newer", None);
@@ -464,14 +490,24 @@ fn known_identity(
         .cloned())
 }
 
-/// Searches a bundle or the network for the identity that a recovery key belongs to.
+/// Searches the store, and then a bundle or the network, for the identity of a recovery key.
 fn find_identity(
     sheet: &RecoverySheet,
+    local_state: &LocalState,
     file: Option<&SourceFile>,
     peers: &Peers,
     charter: &Chain,
 ) -> Result<Identity, Failure> {
     let root = sheet.key.root_key().public();
+    let stored = local_state
+        .derived
+        .iter()
+        .flat_map(|derived| derived.publishers.values());
+    let mut stored = stored.map(|known| &*known.identity);
+    if let Some(identity) = stored.find(|identity| identity.root_keys().contains(&root)) {
+        return Ok(identity.clone());
+    }
+
     let found = match file {
         Some(file) => file.find_identity(&root)?,
         None => peers.find_identity(&root, charter.network())?,
@@ -521,19 +557,26 @@ pub(crate) fn root_keys<'a>(
     Ok(roots)
 }
 
-/// Chooses the catalog that the recovery starts from.
+/// Chooses the catalog that the recovery starts from: the newest one that no thief may have signed.
 fn choose_base<'a>(
     local_state: &'a LocalState,
     from_file: Option<&'a Catalog>,
     fetched: &'a Fetched,
-    offline: bool,
+    may_be_alone: bool,
     is_stolen: bool,
 ) -> Result<(CatalogSource, Option<&'a Catalog>), Failure> {
-    if from_file.is_some() {
+    if from_file.is_some() && (is_stolen || local_state.trusted.is_some()) {
         return Ok((CatalogSource::File, from_file));
     }
 
-    let ours = local_state.catalog.as_ref();
+    let copies = [
+        (CatalogSource::Home, local_state.catalog.as_ref()),
+        (CatalogSource::File, from_file),
+    ];
+    let (own_source, ours) = copies
+        .into_iter()
+        .max_by_key(|(_, copy)| copy.map(|catalog| catalog.head.rank()))
+        .unwrap_or((CatalogSource::None, None));
     let is_newer =
         |theirs: &&Catalog| ours.is_none_or(|ours| theirs.head.rank() > ours.head.rank());
     let newer = fetched.catalog.as_ref().filter(is_newer);
@@ -548,11 +591,11 @@ fn choose_base<'a>(
     if local_state.trusted.is_some() && !has_new_epoch {
         return Ok((CatalogSource::Trusted, local_state.trusted.as_ref()));
     }
-    if fetched.queried > 0 && fetched.responded == 0 {
+    if fetched.queried > 0 && fetched.responded == 0 && !may_be_alone {
         return Err(remote::unreachable(
             fetched.queried,
             fetched.private_address,
-            ours.is_some(),
+            ours.is_some() || newer.is_some(),
         ));
     }
 
@@ -560,10 +603,10 @@ fn choose_base<'a>(
     // during an alarm.
     let distrusts_newer = (local_state.has_key || is_stolen) && !has_new_epoch;
     match (ours, newer) {
-        (Some(ours), Some(_)) if distrusts_newer => Ok((CatalogSource::Home, Some(ours))),
+        (Some(ours), Some(_)) if distrusts_newer => Ok((own_source, Some(ours))),
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
-        (Some(ours), None) => Ok((CatalogSource::Home, Some(ours))),
-        (None, None) if offline => Ok((CatalogSource::None, None)),
+        (Some(ours), None) => Ok((own_source, Some(ours))),
+        (None, None) if may_be_alone => Ok((CatalogSource::None, None)),
         (None, None) => {
             let detail = if fetched.queried == 0 {
                 "no_addresses"

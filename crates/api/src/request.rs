@@ -65,6 +65,8 @@ endpoints! {
         TrustRequest => ApiResponse<TrustData>, Route::get("/v1/trust/{county}");
         /// Returns an invitation for `kreisnetz connect`.
         InvitationRequest => ApiResponse<crate::InvitationData>, Route::get("/v1/invitation");
+        /// Lists the members that this county should ask for a vouch.
+        VouchersRequest => ApiResponse<crate::VouchersData>, Route::get("/v1/vouchers");
         /// Describes the current charter.
         CharterRequest => ApiResponse<CharterData>, Route::get("/v1/charter");
         /// Describes a publisher and the versions of its catalog.
@@ -148,7 +150,7 @@ endpoints! {
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();
         /// Exports the public page as plain files, in a tar archive.
-        SiteRequest => Tar, Route::post("/v1/export/site").body(Body::None).long();
+        SiteRequest => Tar, Route::post("/v1/export/site").long();
         /// Verifies a bundle of up to 8 GiB and stores its newer catalogs.
         ImportRequest => ApiResponse<ImportData>, Route::post("/v1/import").body(Body::Bundle);
         /// Fetches an asset's files from peers. Reports the progress in JSON Lines.
@@ -160,9 +162,18 @@ endpoints! {
 #[serde(default, deny_unknown_fields)]
 pub struct SyncRequest {}
 
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+/// The settings under `web` that a site uses. A running node may have read older ones.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct SiteRequest {}
+pub struct SiteRequest {
+    pub lang: String,
+    pub download_url: String,
+    pub legal_notice: String,
+    pub privacy_statement: String,
+}
+
+/// The member of an exported site's archive that names the publishers which its bundle omits.
+pub const SITE_OMITTED: &str = ".omitted";
 
 /// The last member of an exported site's archive. It belongs in the home, not in the site.
 pub const SITE_RECORD: &str = ".record";
@@ -338,6 +349,10 @@ pub struct PeersRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct InvitationRequest {}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct VouchersRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -714,7 +729,7 @@ pub struct TrustRequest {
 #[serde(default, deny_unknown_fields)]
 #[schemars(extend("required" = ["county", "rule"]))]
 pub struct SetTrustRequest {
-    /// The publisher's slug, municipality code (AGS), name or id.
+    /// The publisher's slug, municipality code (AGS), name or id. With `/SLUG`, one of its entries.
     pub county: String,
     /// The decision about the publisher: `allow`, `block`, `ignore` or `forget`.
     #[schemars(with = "String", transform = one_of(["allow", "block", "ignore", "forget"]))]

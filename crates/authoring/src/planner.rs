@@ -369,6 +369,12 @@ impl<'a> Planner<'a> {
             let value = fields.get(key)?;
             value.get(part).unwrap_or(value).as_str()
         };
+        // These titles may name a person, and a slug remains after its entry is erased.
+        let kind = text("kind", "").and_then(|kind| kind.parse().ok());
+        if let Some(kind @ (Kind::Request | Kind::Offer | Kind::Report)) = kind {
+            return self.free_slug(&format!("{} {}", kind.label("de"), self.today()));
+        }
+
         let about = text("about", "").and_then(|about| about.parse::<Reference>().ok());
         let title = text("title", "de").or_else(|| text("title", "en"));
         let name = match (title, about) {

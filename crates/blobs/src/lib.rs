@@ -52,6 +52,6 @@ pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
 pub use scan_error::ScanError;
 pub use store::{
     Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, Retention,
-    RoomError, SliceError, read_complete, read_manifest, stored_path,
+    RoomError, SliceError, read_all, read_complete, read_manifest, stored_path,
 };
 pub use write_error::WriteError;

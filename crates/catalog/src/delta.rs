@@ -232,6 +232,15 @@ impl VerifiedUpdate {
     }
 }
 
+impl Leaf {
+    /// Whether `bytes` are a well-formed entry, and the one that this leaf names.
+    pub fn names_entry(&self, bytes: &[u8]) -> bool {
+        self.entry().is_some_and(|(digest, length)| {
+            check_entry(self, length, bytes).is_ok() && digest == Digest::of(bytes)
+        })
+    }
+}
+
 fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogError> {
     let invalid = || CatalogError::InvalidEntry(leaf.slug().clone());
     if bytes.len() as u64 != length {

@@ -3,6 +3,7 @@
 //! The CLI downloads the files from the node, verifies their SHA-256 and writes them itself, so the
 //! node needs no access to the folder.
 
+use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -11,12 +12,15 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptersRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, Warning,
+    AdoptersRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
+    TrustRequest, Warning,
 };
-use kreisnetz_blobs::{Export, ExportError};
-use kreisnetz_entries::manifest::Manifest;
-use kreisnetz_home::Home;
+use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, stored_path};
+use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_entries::reference::Reference;
+use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_replica::bundle::chunks::into_failure;
+use kreisnetz_web::site::page_of;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
@@ -51,7 +55,16 @@ pub(crate) async fn fetch(
     if let Some(bar) = bar {
         bar.finish(&mut session.output, fetched.is_ok());
     }
-    fetched
+
+    let site = session.config().network.site.trim_end_matches('/');
+    fetched.map_err(|failure| match failure.code() {
+        ErrorCode::NoHolder if !site.is_empty() => {
+            let name = failure.context().get("ref").unwrap_or(&request.reference);
+            let url = format!("{site}/{}", page_of(name));
+            failure.hint("site").with("url", url)
+        }
+        _ => failure,
+    })
 }
 
 /// Returns a warning if the entry `reference` was recalled.
@@ -90,12 +103,99 @@ pub(crate) async fn export(
         return Err(Failure::new(ErrorCode::HashMismatch));
     }
 
+    let source = Source::Node {
+        client: client.clone(),
+        runtime: Handle::current(),
+        fetched: Box::new(fetched.clone()),
+    };
+    write_folder(session, source, manifest, to).await
+}
+
+/// The adopted files of an erased or blocked entry. The node hands them to nobody, but whoever can
+/// read its home can save them: the erasure may be the work of a thief.
+pub(crate) struct HiddenCopy {
+    reference: String,
+    manifest: Manifest,
+}
+
+impl HiddenCopy {
+    /// Looks for the copy of the entry `name`, if `refusal` says that the entry or its version is gone.
+    pub(crate) async fn find(
+        session: &Session<'_>,
+        client: &Client,
+        name: &str,
+        refusal: &Failure,
+    ) -> Option<Self> {
+        let is_gone = matches!(refusal.code(), ErrorCode::Withdrawn | ErrorCode::Blocked);
+        if !is_gone && refusal.code() != ErrorCode::NotFound {
+            return None;
+        }
+        let name = refusal.context().get("ref").map_or(name, String::as_str);
+        let reference: Reference = name.parse().ok()?;
+        let county = reference.publisher()?.to_owned();
+        let publisher = client
+            .call(&TrustRequest { county })
+            .await
+            .ok()?
+            .data
+            .publisher;
+
+        let folder = Home::new(session.home()).blobs();
+        let mut records = read_all(&folder).ok()?.into_iter();
+        let (id, _) = records.find(|(_, kept)| {
+            kept.retention.purpose == Purpose::Adopted
+                && (is_gone || kept.retention.is_erased)
+                && kept.set.publisher.to_string() == publisher.id
+                && kept.set.slug == *reference.slug()
+        })?;
+        Some(Self {
+            reference: format!("{}/{}", publisher.slug, reference.slug()),
+            manifest: read_manifest(&folder, &id).ok()??,
+        })
+    }
+
+    pub(crate) fn describe(&self, dry_run: bool) -> FetchData {
+        let files = self
+            .manifest
+            .files()
+            .iter()
+            .map(|file| kreisnetz_api::File {
+                path: file.path().as_str().into(),
+                size_bytes: file.size(),
+                sha256: hex::encode(file.sha256()),
+                blake3: hex::encode(file.blake3()),
+                held_bytes: file.size(),
+            });
+        FetchData {
+            reference: self.reference.clone(),
+            version: None,
+            entry: None,
+            manifest: Some(self.manifest.digest().to_string()),
+            dry_run,
+            files: files.collect(),
+            total_bytes: self.manifest.bytes(),
+            fetched_bytes: 0,
+            resumed_bytes: self.manifest.bytes(),
+            holders: Vec::new(),
+            to: None,
+        }
+    }
+
+    pub(crate) async fn export(self, session: &mut Session<'_>, to: &Path) -> Result<(), Failure> {
+        write_folder(session, Source::Home, self.manifest, to).await
+    }
+}
+
+async fn write_folder(
+    session: &mut Session<'_>,
+    source: Source,
+    manifest: Manifest,
+    to: &Path,
+) -> Result<(), Failure> {
     let total = manifest.bytes();
     let written = Arc::new(AtomicU64::new(0));
     let writer = FolderWriter {
-        client: client.clone(),
-        runtime: Handle::current(),
-        fetched: fetched.clone(),
+        source,
         home: Home::new(session.home()),
         folder: to.to_owned(),
         written: Arc::clone(&written),
@@ -114,11 +214,19 @@ pub(crate) async fn export(
     result
 }
 
+/// Where an export reads the files.
+enum Source {
+    Node {
+        client: Client,
+        runtime: Handle,
+        fetched: Box<FetchData>,
+    },
+    Home,
+}
+
 /// The blocking part of an export.
 struct FolderWriter {
-    client: Client,
-    runtime: Handle,
-    fetched: FetchData,
+    source: Source,
     home: Home,
     folder: PathBuf,
     /// Total size of the files that are complete in the folder.
@@ -135,16 +243,33 @@ impl FolderWriter {
         self.written.store(present_bytes, Ordering::Relaxed);
 
         for file in missing {
-            let request = FileRequest {
-                reference: self.fetched.reference.clone(),
-                entry: self.fetched.entry.clone(),
-                path: file.path().as_str().to_owned(),
-            };
-            let source = self.runtime.block_on(self.client.file(&request))?;
+            let source = self.open(file)?;
             self.as_user(|| export.write(file, source))?;
             self.written.fetch_add(file.size(), Ordering::Relaxed);
         }
         self.as_user(|| export.finish())
+    }
+
+    fn open(&self, file: &ManifestFile) -> Result<Box<dyn Read>, Failure> {
+        match &self.source {
+            Source::Node {
+                client,
+                runtime,
+                fetched,
+            } => {
+                let request = FileRequest {
+                    reference: fetched.reference.clone(),
+                    entry: fetched.entry.clone(),
+                    path: file.path().as_str().to_owned(),
+                };
+                Ok(Box::new(runtime.block_on(client.file(&request))?))
+            }
+            Source::Home => {
+                let path = stored_path(&self.home.blobs(), file);
+                let stored = open_file(&path).map_err(|error| io_failure(&path, &error))?;
+                Ok(Box::new(stored))
+            }
+        }
     }
 
     /// Runs `work` on the folder with the user's rights.

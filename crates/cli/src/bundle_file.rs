@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
 use std::path::Path;
 
+use kreisnetz_api::Day;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
 use kreisnetz_bundle::{Bundle, BundleReport, Integrity, VerifyError};
@@ -13,6 +14,7 @@ use kreisnetz_home::{AtomicFile, io_failure, open_file};
 use kreisnetz_node::download;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use kreisnetz_replica::outbound;
+use kreisnetz_system::clock::moment_of;
 use kreisnetz_web::site::BUNDLE_PATH;
 use tempfile::NamedTempFile;
 
@@ -35,6 +37,8 @@ pub(crate) fn is_url(text: &str) -> bool {
 pub(crate) struct Download {
     file: NamedTempFile,
     _scratch: Scratch,
+    /// The day on which the newest catalog of a site was signed.
+    pub(crate) newest: Option<Day>,
 }
 
 impl Download {
@@ -56,6 +60,7 @@ impl Download {
         Ok(Self {
             file,
             _scratch: scratch,
+            newest: None,
         })
     }
 
@@ -69,7 +74,11 @@ impl Download {
         let bundle = Self::start(loaded, &url).await?;
         let (file, _) = open(bundle.path())?;
         match Bundle::verify(BufReader::new(file), None) {
-            Ok(report) if report.is_valid() => Ok(bundle),
+            Ok(report) if report.is_valid() => {
+                let issued = report.catalogs.iter().map(|catalog| catalog.head.issued);
+                let newest = issued.max().map(|issued| moment_of(issued).day());
+                Ok(Self { newest, ..bundle })
+            }
             _ => Err(Failure::new(ErrorCode::HashMismatch)
                 .detail("site")
                 .hint("site")

@@ -429,7 +429,8 @@ mod tests {
     async fn download_from_a_frozen_node_fails() {
         let home = tempfile::tempdir().unwrap();
         let (client, _read, _control) = fake_node(home.path());
-        assert_eq!(client.site().await.unwrap_err(), node_stuck());
+        let request = kreisnetz_api::SiteRequest::default();
+        assert_eq!(client.site(&request).await.unwrap_err(), node_stuck());
     }
 
     #[tokio::test]

@@ -125,7 +125,7 @@ impl Invocation<'_, '_> {
 }
 
 /// Runs a command on a single-threaded runtime.
-pub(crate) fn block_on(command: impl Future<Output = Result<u8, Failure>>) -> Result<u8, Failure> {
+pub(crate) fn block_on<T>(command: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
     Builder::new_current_thread()
         .enable_all()
         .build()

@@ -5,7 +5,7 @@ use kreisnetz_catalog::Chain;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     if let Ok(chain) = Chain::parse(bytes) {
-        let _ = chain.approvals();
+        let _ = chain.approval();
         assert_eq!(Chain::parse(&chain.encode()), Ok(chain));
     }
 });

@@ -1,5 +1,5 @@
-//! The local policy in `policy.toml`: allowed and blocked publishers, and an optional stricter
-//! vouch quorum. It is not shared with other nodes.
+//! The local policy in `policy.toml`: allowed and blocked publishers, hidden entries, and an optional
+//! stricter vouch quorum. It is not shared with other nodes.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{LocalRule, TrustData};
 use kreisnetz_catalog::admission::{Policy, QUORUM};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 use serde::Deserialize;
 use toml_edit::{Array, DocumentMut};
@@ -43,7 +44,7 @@ struct PolicyFile {
     /// Hex IDs of the publishers that are admitted without vouches.
     #[serde(default)]
     allow: BTreeSet<String>,
-    /// Publishers that are never admitted.
+    /// Publishers that are never admitted, and entries that are hidden, as `ID/SLUG`.
     #[serde(default)]
     block: BTreeSet<String>,
     /// Publishers whose membership requests are hidden.
@@ -129,27 +130,31 @@ pub fn undo_command(before: &TrustData) -> Option<String> {
         LocalRule::Allowed => "allow",
         LocalRule::Blocked => "block",
     };
-    Some(format!("kreisnetz trust {} --{rule}", before.publisher.id))
+    Some(format!("kreisnetz trust {} --{rule}", key_of(before)))
 }
 
-/// Saves a decision in the policy file, and returns the new policy.
+/// Returns how the policy file names the publisher or the entry that `data` is about.
+pub fn key_of(data: &TrustData) -> String {
+    match &data.entry {
+        Some(slug) => format!("{}/{slug}", data.publisher.id),
+        None => data.publisher.id.clone(),
+    }
+}
+
+/// Saves a decision about `key`, as returned by [`key_of`], and returns the new policy.
 ///
 /// # Errors
 ///
 /// `permission_denied`, `disk_full`, or an error from [`read`], in which case nothing is written.
-pub fn decide(path: &Path, publisher: PublisherId, decision: Decision) -> Result<Policy, Failure> {
-    let (policy, text) = plan(path, publisher, decision)?;
+pub fn decide(path: &Path, key: &str, decision: Decision) -> Result<Policy, Failure> {
+    let (policy, text) = plan(path, key, decision)?;
     crate::replace(path, 0o600, text.as_bytes())?;
     Ok(policy)
 }
 
 /// Applies `decision` to the policy in memory only. Returns the new policy and the new text of the
 /// policy file.
-pub fn plan(
-    path: &Path,
-    publisher: PublisherId,
-    decision: Decision,
-) -> Result<(Policy, String), Failure> {
+pub fn plan(path: &Path, key: &str, decision: Decision) -> Result<(Policy, String), Failure> {
     read(path)?;
     let invalid = |reason: String| {
         Failure::new(ErrorCode::ConfigInvalid)
@@ -164,20 +169,15 @@ pub fn plan(
         Err(error) => return Err(io_failure(path, &error)),
     };
 
-    let text = apply_decision(&text, publisher, decision).map_err(invalid)?;
+    let text = apply_decision(&text, key, decision).map_err(invalid)?;
     let (policy, _) = parse(&text).map_err(invalid)?;
     Ok((policy, text))
 }
 
-fn apply_decision(
-    text: &str,
-    publisher: PublisherId,
-    decision: Decision,
-) -> Result<String, String> {
+fn apply_decision(text: &str, key: &str, decision: Decision) -> Result<String, String> {
     let mut document: DocumentMut = text
         .parse()
         .map_err(|error: toml_edit::TomlError| error.to_string())?;
-    let id = publisher.to_string();
 
     // The latest decision wins, so remove the id from conflicting lists.
     let (add_to, remove_from): (Option<&str>, &[&str]) = match decision {
@@ -188,10 +188,10 @@ fn apply_decision(
     };
 
     for list in remove_from {
-        remove_from_list(&mut document, list, &id)?;
+        remove_from_list(&mut document, list, key)?;
     }
     if let Some(list) = add_to {
-        remove_from_list(&mut document, list, &id)?.push(id.as_str());
+        remove_from_list(&mut document, list, key)?.push(key);
     }
     Ok(document.to_string())
 }
@@ -227,12 +227,22 @@ fn parse(text: &str) -> Result<(Policy, BTreeSet<String>), String> {
         ));
     }
 
+    let (entries, publishers): (BTreeSet<_>, _) =
+        file.block.into_iter().partition(|key| key.contains('/'));
+    let hidden: Result<Vec<_>, _> = entries.iter().map(|key| parse_entry(key)).collect();
     let policy = Policy::default()
         .with_quorum(quorum)
         .allowing(parse_ids(&file.allow)?)
-        .blocking(parse_ids(&file.block)?);
+        .blocking(parse_ids(&publishers)?)
+        .hiding(hidden?);
     parse_ids(&file.ignored)?;
     Ok((policy, file.ignored))
+}
+
+fn parse_entry(key: &str) -> Result<(PublisherId, Slug), String> {
+    let (id, slug) = key.split_once('/').unwrap_or_default();
+    let entry = id.parse().ok().zip(slug.parse().ok());
+    entry.ok_or_else(|| format!("\"{key}\" is not an id of 64 hex digits, a slash and a slug"))
 }
 
 fn parse_ids(texts: &BTreeSet<String>) -> Result<Vec<PublisherId>, String> {
@@ -280,7 +290,7 @@ mod tests {
         let path = folder.path().join("policy.toml");
         let luechow: PublisherId = "ab".repeat(32).parse().unwrap();
         std::fs::write(&path, "# our own rule\nquorum = 5\n").unwrap();
-        let decide = |decision| super::decide(&path, luechow, decision);
+        let decide = |decision| super::decide(&path, &luechow.to_string(), decision);
         assert!(decide(Decision::Block).unwrap().blocks(&luechow));
         let allowed = decide(Decision::Allow).unwrap();
         assert!(allowed.allows(&luechow) && !allowed.blocks(&luechow) && allowed.quorum() == 5);

@@ -85,7 +85,8 @@ pub struct DialRules {
     private_ranges: Arc<[IpNet]>,
     ourselves: Arc<BTreeSet<SocketAddr>>,
     proxy: Proxy,
-    is_unrestricted: bool,
+    allows_any_ip: bool,
+    allows_any_port: bool,
 }
 
 impl DialRules {
@@ -106,7 +107,15 @@ impl DialRules {
     /// Creates rules for a URL that the user has typed, which may name any host and port.
     pub(super) fn unrestricted() -> Self {
         Self {
-            is_unrestricted: true,
+            allows_any_ip: true,
+            ..Self::public_web()
+        }
+    }
+
+    /// Creates rules for the target of a redirect, which may be any port of a public host.
+    pub(super) fn public_web() -> Self {
+        Self {
+            allows_any_port: true,
             ..Self::default()
         }
     }
@@ -181,11 +190,10 @@ impl DialRules {
 
     /// Checks whether a socket address may be dialled.
     pub(super) fn check_socket(&self, socket: SocketAddr) -> Result<(), Refusal> {
-        if self.is_unrestricted {
-            return Ok(());
+        if !self.allows_any_port {
+            check_port(socket.port())?;
         }
-        check_port(socket.port())?;
-        if !is_public(socket.ip()) && !self.is_private_range(socket.ip()) {
+        if !self.allows_any_ip && !is_public(socket.ip()) && !self.is_private_range(socket.ip()) {
             return Err(Refusal::NotPublic(socket.ip()));
         }
         if self.ourselves.contains(&socket) {

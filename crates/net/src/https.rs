@@ -30,7 +30,7 @@ mod visit;
 pub use certificate::{CertificateProblem, Untrusted};
 pub(super) use client::Web;
 pub use client::{Hello, HttpsError};
-pub use download::download;
+pub use download::{download, final_url};
 pub use forwarded::WebServers;
 pub(super) use transport::HttpTransport;
 pub(super) use visit::visit;

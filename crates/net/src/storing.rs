@@ -29,6 +29,8 @@ pub enum StoreJob {
         /// The current charter, followed by the new versions that a peer sent.
         chain: Arc<Chain>,
     },
+    /// Store encoded entries whose block has ended.
+    Entries { entries: Vec<Vec<u8>> },
     /// Store the evidence that a publisher has signed two conflicting versions of its catalog.
     Conflict { conflict: Box<Conflict> },
     /// Check a head for conflicts with the stored versions.

@@ -4,6 +4,7 @@
 //! content, so it must still be escaped for HTML.
 
 pub mod adopters;
+pub mod charter;
 pub mod comparison;
 pub mod costs;
 pub mod difference;

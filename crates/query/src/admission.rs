@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
@@ -14,6 +14,7 @@ use kreisnetz_catalog::admission::{
     Membership, MembershipReason, UnmetRequirement, VOUCHES_RECOMMENDED, VouchStatus,
 };
 use kreisnetz_entries::{Slug, Vouch};
+use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Class, PublisherId};
 
 use super::{Context, HomeView, Query, QueryView};
@@ -82,12 +83,22 @@ impl QueryView {
         Ok(())
     }
 
-    /// Returns a publisher's fingerprint and its status in the local trust policy.
-    pub fn trust(&self, county: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
+    /// Returns a publisher's fingerprint, and the local policy for it or for its entry `COUNTY/SLUG`.
+    pub fn trust(&self, name: &str, file: String) -> Result<ApiResponse<TrustData>, Failure> {
+        let (county, slug) = split_entry(name);
         let known = self.any_publisher(county)?;
         let id = known.identity.publisher();
         let policy = self.membership.register.policy();
-        let local = match (policy.blocks(&id), policy.allows(&id)) {
+
+        let mut rules = (policy.blocks(&id), policy.allows(&id));
+        if let Some(slug) = &slug {
+            let is_hidden = policy.hidden().contains(&(id, slug.clone()));
+            if !is_hidden && self.reader.leaf(&id, slug).map_err(read_failure)?.is_none() {
+                return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
+            }
+            rules = (is_hidden, false);
+        }
+        let local = match rules {
             (true, _) => LocalRule::Blocked,
             (false, true) => LocalRule::Allowed,
             (false, false) => LocalRule::None,
@@ -96,6 +107,7 @@ impl QueryView {
         Ok(self.respond(TrustData {
             dry_run: false,
             publisher: self.membership.publisher(known),
+            entry: slug.map(|slug| slug.to_string()),
             check_digits: id.check_digits().to_string(),
             own_check_digits: self
                 .own()
@@ -369,12 +381,22 @@ impl Query for TrustRequest {
         let mut response = context
             .catalogs
             .trust(&self.county, policy.display().to_string())?;
-        response.data.ignored = policy::ignored(policy)?.contains(&response.data.publisher.id);
+        response.data.ignored = policy::ignored(policy)?.contains(&policy::key_of(&response.data));
         Ok(response)
     }
 
     fn publisher_to_look_up(&self) -> Option<&str> {
-        Some(&self.county)
+        let (county, _) = split_entry(&self.county);
+        Some(county)
+    }
+}
+
+/// Splits `COUNTY/SLUG`. Any other text names a publisher, and may contain a slash too.
+fn split_entry(name: &str) -> (&str, Option<Slug>) {
+    let (county, slug) = name.split_once('/').unwrap_or_default();
+    match slug.parse() {
+        Ok(slug) => (county, Some(slug)),
+        Err(_) => (name, None),
     }
 }
 

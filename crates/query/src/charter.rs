@@ -1,5 +1,6 @@
 //! Answers charter queries and plans charter updates. The caller stores the updates.
 
+mod messages;
 mod proposal;
 pub mod report;
 
@@ -16,7 +17,7 @@ use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_identity::PublisherId;
 
-use super::{Context, Query, QueryView};
+use super::{Context, Query, QueryView, RuntimeStatus};
 use kreisnetz_home::charter_file::{self, Update};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
@@ -63,19 +64,8 @@ impl QueryView {
         &self,
         request: &CharterProposal,
     ) -> Result<ApiResponse<CharterData>, Failure> {
-        let merged = request
-            .merge
-            .as_deref()
-            .map(|contents| self.decode(contents))
-            .transpose()?;
         let published = |id: &PublisherId| self.published_addresses(id);
-        let chain = proposal::propose(
-            &self.derived,
-            &self.membership,
-            request,
-            merged.as_ref(),
-            published,
-        )?;
+        let chain = proposal::propose(&self.derived, &self.membership, request, published)?;
         self.require_entries(request)?;
 
         let data = CharterData {
@@ -136,8 +126,8 @@ impl QueryView {
         Ok(chain)
     }
 
-    /// Checks that the entries to be blocked exist, since a block cannot be undone. Skips
-    /// references that specify the publisher by id.
+    /// Checks that the entries to be blocked exist. Skips references that specify the publisher by
+    /// id, since its catalog may not have arrived yet.
     fn require_entries(&self, request: &CharterProposal) -> Result<(), Failure> {
         for reference in &request.block {
             let Some((name, slug)) = reference.split_once('/') else {
@@ -208,12 +198,13 @@ impl QueryView {
             changes: Vec::new(),
             lapsing: Vec::new(),
             other_identity: self.has_other_trustee_with_own_ags(chain),
+            is_only_member: self.membership.is_alone(),
         };
         if relation != CharterRelation::Held {
             effect.by_hand = needs_confirmation(relation, chain);
             effect.lapsing = names.lapsing_under(chain);
-            // The description already lists the changes from each direct predecessor.
-            let is_predecessor = chain.predecessors().contains(&current.digest());
+            // The description already lists the changes from the predecessor.
+            let is_predecessor = chain.predecessor() == Some(current.digest());
             if charter_file::is_founded(current) && !is_predecessor {
                 effect.changes = names.changes(current, chain);
             }
@@ -281,10 +272,16 @@ impl QueryView {
         }
     }
 
-    pub(super) fn check_charter(&self, checks: &mut Checks) {
-        if let Some(rival) = self.membership.charter.rival() {
-            let digits = rival.check_digits().to_string();
-            let args = args!["version" => rival.number(), "digits" => digits];
+    pub(super) fn check_charter(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
+        if let Some(rival) = self.membership.charter.rival()
+            && let Some(node) = node
+            && !node.network.on_other_charter.is_empty()
+        {
+            let args = args![
+                "names" => self.names(&node.network.on_other_charter),
+                "version" => rival.number(),
+                "digits" => rival.check_digits().to_string(),
+            ];
             checks.report(CheckId::CharterRival, &args);
         }
 
@@ -315,14 +312,14 @@ impl QueryView {
 }
 
 fn relation(current: &Chain, file: &Chain) -> CharterRelation {
-    if current.contains(&file.digest()) {
+    if file.leads_to(current) {
         return CharterRelation::Held;
     }
     let mut reached = current.clone();
     reached.extend(file.versions().cloned());
     if reached.digest() == file.digest() {
         CharterRelation::Successor
-    } else if file.predecessors().contains(&reached.digest()) {
+    } else if file.predecessor() == Some(reached.digest()) {
         CharterRelation::Proposal
     } else if file.digests().any(|digest| current.contains(&digest)) {
         CharterRelation::Fork
@@ -331,14 +328,10 @@ fn relation(current: &Chain, file: &Chain) -> CharterRelation {
     }
 }
 
-/// Checks that enough trustees have signed the charter in `chain`. Returns the first approval that
-/// is short of signatures, if any.
-///
-/// A new charter needs a majority of the previous charter's trustees. A merge of two charters needs
-/// a majority of the trustees of each.
+/// Returns the approval of the current version of `chain`, if it is short of a majority.
 fn missing_approval(chain: &Chain) -> Option<Approval<'_>> {
-    let mut approvals = chain.approvals().into_iter();
-    approvals.find(|approval| approval.signers.len() < approval.needed)
+    let approval = chain.approval()?;
+    (approval.signers.len() < approval.needed).then_some(approval)
 }
 
 fn require_majority(chain: &Chain) -> Result<(), Failure> {

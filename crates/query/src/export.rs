@@ -62,14 +62,17 @@ impl QueryView {
         request: &ExportRequest,
         guard: impl Send + 'static,
     ) -> Result<Export, Failure> {
-        let plan = self.export_plan(request)?;
-        Ok(start_export(
+        Ok(self.export_planned(self.export_plan(request)?, guard))
+    }
+
+    pub(super) fn export_planned(&self, plan: ExportPlan, guard: impl Send + 'static) -> Export {
+        start_export(
             self.reader.clone(),
             self.membership.charter.clone(),
             plan,
             self.source,
             self.as_of,
             guard,
-        ))
+        )
     }
 }

@@ -77,7 +77,7 @@ impl QueryView {
 
         check_proposals(&mut checks, damaged_proposals);
         self.check_site(&mut checks, home);
-        self.check_charter(&mut checks);
+        self.check_charter(&mut checks, context.node);
         self.check_version(&mut checks, context.node);
         self.check_load(&mut checks, context.node);
         check_disk(&mut checks, disk, context.disk_free_min);

@@ -130,6 +130,7 @@ impl QueryView {
 
         items.extend(self.confirmation_message());
         items.extend(self.recall_messages(lang)?);
+        items.extend(self.charter_messages());
 
         if let Ok(own) = self.own() {
             self.add_own_entry_messages(own, lang, &mut items)?;
@@ -140,7 +141,7 @@ impl QueryView {
             (
                 item.what,
                 item.contract_end(),
-                Reverse(item.at),
+                Reverse((item.charter_version(), item.at)),
                 item.id.clone(),
             )
         });
@@ -154,7 +155,8 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Adds what is too expensive to look up for every page: `about_title`, `contact` and `contract`.
+    /// Adds what is too expensive to look up for every page: `about_title`, `contact`, `contract` and
+    /// `charter`.
     pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
         for item in items {
             let about = item
@@ -162,7 +164,9 @@ impl QueryView {
                 .as_deref()
                 .and_then(|reference| self.find(reference).ok());
             item.about_title = about.as_ref().map(|found| self.name(found, lang));
-            if item.what == InboxKind::ContractEnding {
+            if item.what.is_about_charter() {
+                item.charter = self.charter_notice(item);
+            } else if item.what == InboxKind::ContractEnding {
                 item.contract = about
                     .as_ref()
                     .and_then(Resolved::as_entry)
@@ -510,6 +514,7 @@ impl QueryView {
             recall: None,
             text: None,
             contract: None,
+            charter: None,
             successor: None,
             stage: None,
             reason: None,

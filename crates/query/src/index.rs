@@ -39,7 +39,11 @@ impl QueryView {
         let index = self.index.ensure_open()?;
         let has_caught_up = index.catch_up();
 
-        let blocked = self.membership.charter.blocked_entries.iter();
+        let blocked = self
+            .membership
+            .charter
+            .blocked_entries
+            .union(self.membership.hidden());
         let query = Query {
             text: text.to_owned(),
             allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),

@@ -6,24 +6,26 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus};
+use kreisnetz_api::{
+    ApiResult, AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus, VouchersData,
+    VouchersRequest,
+};
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Class, Digest, Identity, PublisherId};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_system::clock::midnight;
 
-use super::{HomeView, QueryView};
+use super::{Context, HomeView, Query, QueryView};
 
 /// Maximum number of vouch requests in the inbox. Prevents flooding with fake identities.
 const REQUESTS_MAX: usize = 5;
 
-/// A member that could vouch for us.
-#[derive(Clone, Debug)]
-pub struct Voucher {
-    pub member: AskedMember,
-    pub nodes: Vec<Contact>,
+impl Query for VouchersRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<VouchersData> {
+        let members = context.catalogs.vouchers_to_ask()?;
+        Ok(context.catalogs.respond(VouchersData { members }))
+    }
 }
 
 /// A member county that could vouch for a newcomer.
@@ -38,7 +40,7 @@ struct Candidate {
 
 impl QueryView {
     /// Returns the members that could vouch for us, or `None` if we are already a member.
-    pub fn vouchers_to_ask(&self) -> Result<Option<Vec<Voucher>>, Failure> {
+    fn vouchers_to_ask(&self) -> Result<Option<Vec<AskedMember>>, Failure> {
         let own = &self.own()?.identity;
         let admission = &self.membership.admission;
         if admission.membership(&own.publisher()).is_member() {
@@ -49,25 +51,19 @@ impl QueryView {
         vouchers.collect::<Result<_, _>>().map(Some)
     }
 
-    fn voucher(&self, candidate: &Candidate) -> Result<Voucher, Failure> {
+    fn voucher(&self, candidate: &Candidate) -> Result<AskedMember, Failure> {
         let slug = Kind::County.name().parse().map_err(Failure::internal)?;
         let profile = self.live_entry(&(candidate.id, slug))?;
         let mut addresses = self.published_addresses(&candidate.id)?;
         if let Some(trustee) = self.membership.charter.trustee(&candidate.id) {
             addresses.extend(trustee.addresses.iter().cloned());
         }
-        Ok(Voucher {
-            member: AskedMember {
-                name: candidate.county.full_name(),
-                land: candidate.county.land().to_owned(),
-                email: profile.and_then(|found| Some(found.entry.contact()?.email()?.into())),
-                notified: false,
-            },
-            nodes: Contact::merged(
-                addresses
-                    .iter()
-                    .filter_map(|address| Contact::parse(address).ok()),
-            ),
+        Ok(AskedMember {
+            name: candidate.county.full_name(),
+            land: candidate.county.land().to_owned(),
+            email: profile.and_then(|found| Some(found.entry.contact()?.email()?.into())),
+            addresses,
+            notified: false,
         })
     }
 

@@ -66,7 +66,6 @@ pub use admission::vouch_items;
 pub use context::{Context, Query};
 pub use home_view::HomeView;
 pub use inbox::READ_IDS_KEY;
-pub use joining::Voucher;
 pub use known::EstablishedProduct;
 pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
 pub use public::{Offer, PublicView, PublicViews};

@@ -52,7 +52,8 @@ impl QueryView {
             .max()
     }
 
-    /// Returns the open messages that are recent or need a decision.
+    /// Returns the open messages that are recent or need a decision. Those about the charter are for
+    /// the administrator, not for the staff.
     fn news(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (mut news, _) = self.messages(lang)?;
         let recalled = self.recalled_in_use()?;
@@ -62,7 +63,7 @@ impl QueryView {
                 item.what == InboxKind::Recall && recalled.contains(&item.reference);
             let is_open = !item.read || is_active_recall;
             let is_recent = self.as_of.unix() - item.at.unix() <= NEWS_SECONDS;
-            is_open && (is_recent || item.what.needs_decision())
+            is_open && !item.what.is_about_charter() && (is_recent || item.what.needs_decision())
         });
         Ok(news)
     }

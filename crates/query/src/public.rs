@@ -3,6 +3,7 @@
 //! A [`PublicView`] has no own county and knows only the publishers that are members without the
 //! local allowlist. It has no access to the home, the settings or the network.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -124,7 +125,8 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let blocked = local.register.referenced_publishers().into_iter();
     let policy = Policy::default()
         .with_quorum(local.register.policy().quorum())
-        .blocking(blocked.filter(|id| local.is_blocked(id)));
+        .blocking(blocked.filter(|id| local.is_blocked(id)))
+        .hiding(local.hidden().iter().cloned());
     let mut register = Register::clone(&local.register);
     register.set_policy(policy);
     let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
@@ -147,9 +149,45 @@ impl PublicView {
         Some(self.view.membership.publisher(known))
     }
 
-    /// Starts writing the members' catalogs as a bundle.
+    /// Starts writing the members' catalogs as a bundle, except those with a hidden entry.
     pub fn export(&self) -> Result<Export, Failure> {
-        self.view.export(&ExportRequest::default(), ())
+        let omitted = self.omitted_publishers()?;
+        let mut plan = self.view.export_plan(&ExportRequest::default())?;
+        plan.publishers.retain(|id| !omitted.contains(id));
+        Ok(self.view.export_planned(plan, ()))
+    }
+
+    /// Returns the slugs of the members that [`Self::export`] omits.
+    pub fn omitted_from_bundle(&self) -> Result<Vec<String>, Failure> {
+        let omitted = self.omitted_publishers()?;
+        let known = omitted
+            .iter()
+            .filter_map(|id| self.view.derived.publisher(id));
+        Ok(known.map(|known| known.slug()).collect())
+    }
+
+    /// Returns the publishers of hidden entries, since a signed catalog is only valid with all of its
+    /// entries, and the members that depend on their vouches.
+    fn omitted_publishers(&self) -> Result<BTreeSet<PublisherId>, Failure> {
+        let mut publishers = BTreeSet::new();
+        for (publisher, slug) in self.view.membership.hidden() {
+            let leaf = self
+                .view
+                .reader
+                .leaf(publisher, slug)
+                .map_err(read_failure)?;
+            if leaf.is_some_and(|leaf| leaf.entry().is_some()) {
+                publishers.insert(*publisher);
+            }
+        }
+
+        let membership = &self.view.membership;
+        let mut register = Register::clone(&membership.register);
+        for publisher in &publishers {
+            register.set_vouches(*publisher, []);
+        }
+        publishers.extend(membership.admission.lapsed_in(&register.admit()));
+        Ok(publishers)
     }
 
     /// Returns the text of [`Home::site_record`](kreisnetz_home::Home::site_record) for a site that

@@ -98,7 +98,11 @@ impl QueryView {
         version: Option<&str>,
         lang: &str,
     ) -> Result<Vec<Found>, Failure> {
-        if self.membership.blocks(subject) {
+        // A county that hides an entry may still use it.
+        let membership = &self.membership;
+        if membership.blocks_catalog(&subject.0)
+            || membership.charter.blocked_entries.contains(subject)
+        {
             return Ok(Vec::new());
         }
 

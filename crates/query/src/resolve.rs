@@ -263,7 +263,8 @@ impl QueryView {
         };
 
         let subject = (known.identity.publisher(), reference.slug().clone());
-        if self.membership.blocks(&subject) {
+        // The county keeps its own blocked entries.
+        if subject.0 != self.membership.own && self.membership.blocks(&subject) {
             return Ok(true);
         }
         if !kreisnetz_replica::derived::erasure::is_erased(&self.reader, &subject)? {

@@ -23,8 +23,9 @@ impl QueryView {
         let mut record = String::new();
         for (id, _) in self.searched() {
             for leaf in self.reader.leaves(id).map_err(read_failure)? {
-                if leaf.entry().is_some() {
-                    let recalls = self.active_recalls(&(*id, leaf.slug().clone()));
+                let subject = (*id, leaf.slug().clone());
+                if leaf.entry().is_some() && !self.membership.blocks(&subject) {
+                    let recalls = self.active_recalls(&subject);
                     record += &format!("{id} {} {recalls}\n", leaf.slug());
                 }
             }

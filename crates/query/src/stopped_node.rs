@@ -62,11 +62,6 @@ impl StoppedNode {
         Ok(response)
     }
 
-    /// Returns the members that could vouch for us, or `None` if we are already a member.
-    pub fn vouchers_to_ask(&self) -> Result<Option<Vec<crate::Voucher>>, Failure> {
-        self.read(QueryView::vouchers_to_ask)
-    }
-
     fn read<T>(&self, read: impl FnOnce(&QueryView) -> Result<T, Failure>) -> Result<T, Failure> {
         query_store(&self.home, || read(&self.catalogs))
     }

@@ -1,11 +1,15 @@
 //! The view of the replica that the replication engine works from.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_identity::Digest;
 use kreisnetz_protocol::{Knowledge, View};
+use kreisnetz_store::{ReadError, StoreReader};
 use libp2p::PeerId;
 
 use crate::address_book::AddressBook;
+use crate::derived::{Derived, MembershipView, Subject};
 
 /// Reads what the node holds now. Blocking.
 pub fn read(book: &AddressBook) -> View<PeerId> {
@@ -24,6 +28,12 @@ pub fn read(book: &AddressBook) -> View<PeerId> {
         Vec::new()
     });
 
+    let missing = missing_entries(&store_view.reader, &derived, &membership);
+    let missing_entries = missing.unwrap_or_else(|error| {
+        tracing::error!(event = "integrity_failed", %error, "the omitted entries could not be read");
+        BTreeMap::new()
+    });
+
     View {
         knowledge: Knowledge::new(network, identities, heads, conflicts),
         charter: Some(Arc::clone(&membership.charter)),
@@ -36,6 +46,26 @@ pub fn read(book: &AddressBook) -> View<PeerId> {
             .collect(),
         followed: book.providers(),
         losers,
+        missing_entries,
         is_intake_open: true,
     }
+}
+
+/// Returns the members' entries that have not returned since their block ended, by digest.
+fn missing_entries(
+    reader: &StoreReader,
+    derived: &Derived,
+    membership: &MembershipView,
+) -> Result<BTreeMap<Digest, Subject>, ReadError> {
+    let mut missing = BTreeMap::new();
+    let blocked = &membership.charter.blocked_entries;
+    for (publisher, slug) in derived.omitted.difference(blocked) {
+        if membership.is_member_or_own(publisher)
+            && let Some(leaf) = reader.omitted_leaf(publisher, slug)?
+            && let Some((digest, _)) = leaf.entry()
+        {
+            missing.insert(digest, (*publisher, slug.clone()));
+        }
+    }
+    Ok(missing)
 }

@@ -1,55 +1,17 @@
-//! Deletes blocked entries, and the catalogs of former members.
+//! Deletes the catalogs of former members.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use redb::{ReadableTable, WriteTransaction};
 
-use crate::alarm;
-use crate::rows::decode_leaf;
 use crate::rows::{blocked_slugs, leaf_range, mask_blocked, read_leaves, stored_head};
-use crate::tables::{BLOCKED, CONFLICTS, FORMER, HEAD_HISTORY, HEADS, LAST_OWN, LEAVES, LOSERS};
+use crate::tables::{BLOCKED, CONFLICTS, FORMER, HEAD_HISTORY, HEADS, LEAVES, LOSERS};
 use crate::{ReadError, StorageError, Store, StoreReader, database, entries, erasure, superseded};
 
 impl Store {
-    /// Permanently blocks entries and deletes all their versions. Returns the newly blocked
-    /// entries.
-    ///
-    /// # Errors
-    ///
-    /// If storage fails. Nothing is written.
-    pub fn block_entries(
-        &mut self,
-        blocked: &BTreeSet<(PublisherId, Slug)>,
-    ) -> Result<Vec<(PublisherId, Slug)>, StorageError> {
-        let transaction = database::begin_write(self.database())?;
-        let mut added = Vec::new();
-        for (publisher, slug) in blocked {
-            let key = (publisher.as_bytes(), slug.as_str());
-            if transaction.open_table(BLOCKED)?.insert(key, ())?.is_none() {
-                added.push((*publisher, slug.clone()));
-            }
-        }
-
-        let mut has_bytes = false;
-        for batch in added.chunk_by(|(a, _), (b, _)| a == b) {
-            let (publisher, _) = &batch[0];
-            let slugs = batch.iter().map(|(_, slug)| slug.clone()).collect();
-            delete_entries(&transaction, publisher, &slugs)?;
-            has_bytes |= stored_head(&transaction, publisher)?.is_some();
-        }
-        if has_bytes {
-            erasure::require_rewrite(&transaction)?;
-        }
-
-        if !added.is_empty() {
-            transaction.commit()?;
-        }
-        Ok(added)
-    }
-
     /// Deletes a publisher's catalog and returns its slugs. The identity and the pinned versions are kept.
     ///
     /// Returns `None` for a missing catalog and for this node's own catalog.
@@ -104,19 +66,6 @@ impl Store {
 }
 
 impl StoreReader {
-    /// Whether the charter blocks an entry that its publisher has not withdrawn.
-    pub fn is_blocked_but_live(
-        &self,
-        publisher: &PublisherId,
-        slug: &Slug,
-    ) -> Result<bool, ReadError> {
-        let leaves = self.begin()?.open_table(LEAVES)?;
-        let leaf = leaves.get((publisher.as_bytes(), slug.as_str()))?;
-        let leaf = leaf.map(|leaf| decode_leaf(leaf.value())).transpose()?;
-        Ok(leaf.is_some_and(|leaf| leaf.entry().is_some())
-            && self.blocked_slugs(publisher)?.contains(slug))
-    }
-
     /// Returns the former members with a stored catalog, and when each membership ended.
     pub fn former_members(&self) -> Result<BTreeMap<PublisherId, Timestamp>, ReadError> {
         let mut former = BTreeMap::new();
@@ -127,26 +76,6 @@ impl StoreReader {
         }
         Ok(former)
     }
-}
-
-fn delete_entries(
-    transaction: &WriteTransaction,
-    publisher: &PublisherId,
-    slugs: &BTreeSet<Slug>,
-) -> Result<(), StorageError> {
-    if stored_head(transaction, publisher)?.is_none() {
-        return Ok(());
-    }
-
-    erasure::detach(transaction, publisher, slugs)?;
-    if erasure::is_own(transaction, publisher)? {
-        alarm::drop_lost(transaction, slugs)?;
-        superseded::omit(transaction, LAST_OWN, publisher, slugs)?;
-    }
-
-    let mut live = read_leaves(&transaction.open_table(LEAVES)?, publisher)?;
-    live.retain(|leaf| leaf.entry().is_some() && slugs.contains(leaf.slug()));
-    entries::release(transaction, &live)
 }
 
 fn remove_rows(

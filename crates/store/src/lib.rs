@@ -29,6 +29,7 @@ mod alarm;
 mod apply;
 mod base;
 mod batch;
+mod blocks;
 mod conflicts;
 mod database;
 mod deletion;

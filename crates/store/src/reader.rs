@@ -89,6 +89,10 @@ impl StoreReader {
         Ok(self)
     }
 
+    pub(crate) fn hidden_entries(&self) -> &BTreeSet<(PublisherId, Slug)> {
+        &self.hidden.entries
+    }
+
     /// Returns the network this store belongs to.
     pub const fn network(&self) -> NetworkId {
         self.network

@@ -90,8 +90,8 @@ fn copy_tables(from: &ReadTransaction, to: &WriteTransaction) -> Result<(), Stor
     }
     copy_all!(
         BLOCKED CONFLICTS ENTRIES ENTRY_PLACES FORMER HEADS HEAD_HISTORY IDENTITIES
-        KEPT LAST_OWN LEAVES LOSERS LOST META OWN_HEADS
-        PEER_MEMORY  TRUSTED
+        KEPT LAST_OWN LEAVES LOSERS LOST META OWN_BLOCKED OWN_HEADS
+        PEER_MEMORY TRUSTED
     );
     if from.list_tables()?.count() != to.list_tables()?.count() {
         return Err(StorageError::corrupt(

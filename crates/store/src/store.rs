@@ -11,8 +11,8 @@ use redb::{Database, StorageBackend};
 use crate::open::require_current_layout;
 use crate::tables::{
     BLOCKED, CONFLICTS, ENTRIES, ENTRY_PLACES, FORMAT, FORMER, HEAD_HISTORY, HEADS, IDENTITIES,
-    LAST_OWN, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN, OWN_HEADS,
-    PEER_MEMORY, TRUSTED,
+    LAST_OWN, LEAVES, LOSERS, LOST, META, META_FORMAT, META_NETWORK, META_OWN, OWN_BLOCKED,
+    OWN_HEADS, PEER_MEMORY, TRUSTED,
 };
 use crate::{
     ApplyOutcome, Base, OpenError, PinnedVersion, Rejection, StorageError, StoreReader, WriteBatch,
@@ -287,6 +287,7 @@ fn initialise(database: &Database, network: NetworkId) -> Result<(), StorageErro
     transaction.open_table(TRUSTED)?;
     transaction.open_table(LOST)?;
     transaction.open_table(BLOCKED)?;
+    transaction.open_table(OWN_BLOCKED)?;
     transaction.open_table(LAST_OWN)?;
     transaction.open_table(FORMER)?;
     pins::create_table(&transaction)?;

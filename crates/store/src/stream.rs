@@ -1,6 +1,6 @@
 //! Streams a catalog or delta from a consistent snapshot, in bounded memory, for sending to a peer.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_catalog::{Head, Leaf};
 use kreisnetz_entries::Slug;
@@ -23,6 +23,8 @@ pub struct DeltaStream {
     scan: Scan,
     next: usize,
     omitted: BTreeSet<Slug>,
+    /// The entries to include although their slug is in `omitted`.
+    included: BTreeMap<Digest, Vec<u8>>,
     /// Keeps the database file open, even if the store is rewritten while the stream is in use.
     _database: DatabaseHandle,
 }
@@ -83,8 +85,18 @@ impl DeltaStream {
             scan: Scan::default(),
             next: 0,
             omitted,
+            included: BTreeMap::new(),
             _database: database,
         })
+    }
+
+    /// Makes the stream yield `entries`, given by digest, although they are blocked.
+    #[must_use]
+    pub fn including(self, entries: BTreeMap<Digest, Vec<u8>>) -> Self {
+        Self {
+            included: entries,
+            ..self
+        }
     }
 
     /// Returns whether the stream contains all requested entries.
@@ -139,10 +151,14 @@ impl Iterator for DeltaStream {
         loop {
             let leaf = self.leaves.get(self.next)?;
             self.next += 1;
-            if let Some((digest, _)) = leaf.entry()
-                && !self.omitted.contains(leaf.slug())
-            {
+            let Some((digest, _)) = leaf.entry() else {
+                continue;
+            };
+            if !self.omitted.contains(leaf.slug()) {
                 return Some(self.read(&digest));
+            }
+            if let Some(bytes) = self.included.remove(&digest) {
+                return Some(Ok(bytes));
             }
         }
     }

@@ -38,9 +38,14 @@ pub(crate) type Version = (Id, &'static str, Id);
 /// Pinned entry versions. They are kept because our adoptions or evaluations refer to them.
 pub(crate) const KEPT: TableDefinition<'_, Version, ()> = TableDefinition::new("kept_entries_1");
 
-/// The blocked entries, as (publisher, slug) pairs. A block is permanent.
+/// The entries whose bytes the store omits, as (publisher, slug) pairs: those that the charter blocks,
+/// and those that have not been fetched again since their block ended.
 pub(crate) const BLOCKED: TableDefinition<'_, (Id, &str), ()> =
     TableDefinition::new("blocked_entries_1");
+
+/// Maps the slug of each blocked entry in this node's own catalog to the encoded entry.
+pub(crate) const OWN_BLOCKED: TableDefinition<'_, &str, &[u8]> =
+    TableDefinition::new("own_blocked_1");
 
 /// The own catalog as it was when the alarm was raised, by (publisher, head digest). Backups use it.
 pub(crate) const LAST_OWN: TableDefinition<'_, (Id, Id), SupersededRow<'_>> =
@@ -102,7 +107,7 @@ pub(crate) const META_OWN: &str = "own";
 pub(crate) const META_REFERENCES: &str = "references";
 
 /// Current layout version.
-pub const FORMAT: u64 = 4;
+pub const FORMAT: u64 = 5;
 
 /// Maximum number of heads retained per remote publisher.
 pub const HISTORY_HEADS_MAX: usize = 64;

@@ -7,11 +7,15 @@ use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::Digest;
 use percent_encoding::percent_decode_str;
 
-/// Extensions of the attachments that neither a web host nor a browser runs.
-const HARMLESS: [&str; 25] = [
-    "csv", "docx", "gif", "gz", "jpeg", "jpg", "json", "md", "mp3", "mp4", "odp", "ods", "odt",
-    "pdf", "png", "pptx", "tar", "tgz", "toml", "txt", "webp", "xlsx", "yaml", "yml", "zip",
+/// Extensions of the attachments that neither a web host nor a browser runs, and that IIS serves
+/// without being configured for them.
+const HARMLESS: [&str; 17] = [
+    "csv", "docx", "gif", "gz", "jpeg", "jpg", "json", "mp3", "mp4", "pdf", "png", "pptx", "tar",
+    "tgz", "txt", "xlsx", "zip",
 ];
+
+/// Names that Windows reserves for devices, also with one digit, and folders that IIS hides.
+const RESERVED: [&str; 7] = ["aux", "bin", "com", "con", "lpt", "nul", "prn"];
 
 /// Maximum length of the readable part of a file name.
 const NAME_BYTES_MAX: usize = 64;
@@ -32,9 +36,16 @@ pub(crate) fn relative_link(from: &str, to: &str) -> String {
 /// Returns the relative path of the file for a URL path. Only its last part contains a dot.
 pub(crate) fn file_of(path: &str) -> String {
     let mut folders = segments(path);
+    // IIS does not serve WebP, and a browser knows a picture by its content.
+    if path.starts_with("/pictures/")
+        && let Some(name) = folders.last_mut().filter(|name| !is_harmless(name))
+    {
+        name.push_str(".png");
+    }
+
     // The name of a product and the version in a reference may contain a dot.
     let is_file = |last: &mut String| {
-        let is_ours = [".atom", ".bundle", ".css", ".svg", ".woff2"]
+        let is_ours = [".atom", ".bin", ".css", ".svg", ".woff2"]
             .iter()
             .any(|extension| last.ends_with(extension));
         (is_ours || is_harmless(last)) && !path.starts_with("/product/")
@@ -43,8 +54,6 @@ pub(crate) fn file_of(path: &str) -> String {
 
     let name = match file.as_ref().and_then(|file| file.rsplit_once('.')) {
         Some((stem, extension)) => format!("{}.{extension}", plain_name(stem)),
-        // `connect` asks for this path.
-        None if path == "/invitation" => return "invitation".to_owned(),
         None => "index.html".to_owned(),
     };
 
@@ -58,7 +67,10 @@ fn plain_name(text: &str) -> String {
     let is_plain = text
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
-    if is_plain && (1..=NAME_BYTES_MAX).contains(&text.len()) {
+    let lowercase = text.to_ascii_lowercase();
+    let stem = lowercase.trim_end_matches(|last: char| last.is_ascii_digit());
+    let is_reserved = RESERVED.contains(&stem) || lowercase.starts_with("app_");
+    if is_plain && !is_reserved && (1..=NAME_BYTES_MAX).contains(&text.len()) {
         return text.to_owned();
     }
 
@@ -92,6 +104,15 @@ mod tests {
             relative_link("/tasks/gis.atom", "/entries/uelzen/kuubu/files/a.pdf"),
             "../entries/uelzen/kuubu/files/a.pdf"
         );
+    }
+
+    #[test]
+    fn names_suit_iis() {
+        assert!(file_of("/pictures/uelzen/kuubu/a.webp").ends_with(".png"));
+        for reserved in ["bin", "NUL", "com1", "App_Data"] {
+            let file = file_of(&format!("/entries/uelzen/kuubu/files/{reserved}/a.pdf"));
+            assert!(!file.contains(&format!("/{reserved}/")), "{file}");
+        }
     }
 
     proptest! {

@@ -83,7 +83,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
         (["entries"], "atom") => public::feed(ui, None),
         (["tasks", id], "atom") => public::feed(ui, Some(id)),
         (["join"], "") => public::join(ui, source),
-        (["invitation"], "") => public::invitation(source),
+        (["invitation"], "txt") => public::invitation(source),
         (["robots"], "txt") => Ok(public::robots(ui)),
         (["sitemap"], "xml") => public::sitemap(ui, source),
         (["opensearch"], "xml") => public::open_search(ui),

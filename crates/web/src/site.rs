@@ -15,7 +15,12 @@ use crate::routes::public_response;
 use crate::ui::Ui;
 
 /// Where a site has the signed catalogs.
-pub const BUNDLE_PATH: &str = "/catalogs.bundle";
+pub const BUNDLE_PATH: &str = "/catalogs.bin";
+
+/// Returns the path of an entry's page within a site.
+pub fn page_of(reference: &str) -> String {
+    file_of(&format!("/entries/{reference}"))
+}
 
 /// The content of one file of a site. The caller has to read all but `Bytes`.
 #[derive(Debug)]

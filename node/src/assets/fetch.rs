@@ -151,6 +151,10 @@ impl Assets {
             if !has_no_holder || Instant::now() >= deadline {
                 return result;
             }
+            // Without a connection, there is no steward to wait for.
+            if self.connected_nodes().await.is_empty() {
+                return result;
+            }
 
             let slug = &asset.subject.1;
             tracing::info!(event = "files_awaited", %slug, "no steward has the new files yet; will ask again");

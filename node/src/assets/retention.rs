@@ -19,6 +19,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::{Audience, FileSet, Kept, Purpose, Retention};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_entries::vocabulary::Stage;
@@ -43,8 +44,15 @@ const PAUSE_MIN: Duration = Duration::from_millis(50);
 /// The purpose of a copy that this node keeps without being a steward. It ranks behind all stewards.
 const EXTRA_COPY: Purpose = Purpose::Stewarded { position: u8::MAX };
 
-/// Each member's assets, with the head that they were read from.
-pub(super) type AssetCache = BTreeMap<PublisherId, (Rank, Vec<AssetFiles>)>;
+/// Each member's assets, with the state of its catalog when they were read.
+pub(super) type AssetCache = BTreeMap<PublisherId, (CatalogState, Vec<AssetFiles>)>;
+
+/// A catalog's head and its blocked entries. A block begins and ends without a new head.
+#[derive(Debug, Eq, PartialEq)]
+pub(super) struct CatalogState {
+    head: Rank,
+    blocked: BTreeSet<Slug>,
+}
 
 /// The inputs of `Assets::decide`, read from the catalogs once per round.
 struct Facts {
@@ -59,8 +67,8 @@ struct Facts {
 struct OwnAdoptions {
     /// The adopted versions, each with whether it is public that we use it.
     sets: BTreeMap<Digest, bool>,
-    /// The adopted entries whose version is unknown or no longer stored.
-    unreadable: BTreeSet<Subject>,
+    /// The adopted entries whose version is no longer stored, or unknown (`None`).
+    unreadable: BTreeMap<Subject, Option<Digest>>,
     /// The entries of which we keep a version that is not publicly adopted.
     private: BTreeSet<Subject>,
 }
@@ -321,7 +329,7 @@ impl Assets {
             let version = derived.versions.digest(adoption);
             let asset = version.and_then(|entry| self.files_of(adoption.target.0, &entry));
             let Some(asset) = asset else {
-                found.unreadable.insert(adoption.target.clone());
+                found.unreadable.insert(adoption.target.clone(), version);
                 continue;
             };
 
@@ -393,16 +401,23 @@ impl Assets {
         if standing.is_own && facts.is_alarmed && !before.is_copy() {
             return Some(before);
         }
-        if standing.is_own && before == Purpose::Own && self.is_blocked_but_live(set) {
+        // The files from a backup count as requested until their first round.
+        let was_current = before == Purpose::Own || standing.requested_since.is_some();
+        if standing.is_own && was_current && self.is_signed(set) {
             return Some(Purpose::Own);
         }
 
         let OwnAdoptions {
             sets, unreadable, ..
         } = &facts.adoptions;
+        let version = unreadable.get(&(set.publisher, set.slug.clone()));
+        // An entry may be erased before the first round after its adoption.
+        let is_just_adopted = standing.is_erased
+            && standing.requested_since.is_some()
+            && version.is_some_and(Option::is_some);
         let is_adopted = sets.contains_key(id)
-            || (before == Purpose::Adopted
-                && unreadable.contains(&(set.publisher, set.slug.clone())));
+            || (before == Purpose::Adopted && version.is_some())
+            || is_just_adopted;
         is_adopted.then_some(Purpose::Adopted)
     }
 
@@ -466,20 +481,17 @@ impl Assets {
             || self.leaf_of(set).is_some_and(|leaf| leaf.is_erased())
     }
 
-    /// Whether the charter blocks the set's entry, and its publisher has not withdrawn it.
-    fn is_blocked_but_live(&self, set: &FileSet) -> bool {
-        let view = &self.store_view;
-        let FileSet {
-            publisher, slug, ..
-        } = set;
-
-        // A charter is in force before the store has applied its blocks.
-        if view.membership().charter.blocks_entry(publisher, slug) && self.is_current(set) {
-            return true;
-        }
-        view.reader
-            .is_blocked_but_live(publisher, slug)
-            .unwrap_or(true)
+    /// Whether the signed catalog still has the set's entry, even if it is blocked.
+    fn is_signed(&self, set: &FileSet) -> bool {
+        let is_omitted = || {
+            let omitted = self
+                .store_view
+                .reader
+                .omitted_leaf(&set.publisher, &set.slug);
+            omitted.map_or(true, |leaf| leaf.is_some())
+        };
+        // A block may begin or end between two reads.
+        self.is_current(set) || is_omitted() || self.is_current(set)
     }
 
     /// Whether the stored catalog of its publisher names the set.
@@ -512,28 +524,30 @@ impl Assets {
         known
             .retain(|id, _| derived.publishers.contains_key(id) && membership.is_member_or_own(id));
 
+        let mut blocked: BTreeMap<_, BTreeSet<Slug>> = BTreeMap::new();
+        for (id, slug) in derived.omitted.union(&membership.charter.blocked_entries) {
+            blocked.entry(id).or_default().insert(slug.clone());
+        }
+
         for (id, publisher) in &derived.publishers {
             let Some(head) = publisher.head.as_ref().map(Ranked::rank) else {
                 continue;
             };
-            if !membership.is_member_or_own(id)
-                || known.get(id).is_some_and(|(held, _)| *held == head)
-            {
+            let state = CatalogState {
+                head,
+                blocked: blocked.remove(id).unwrap_or_default(),
+            };
+            let is_current = known.get(id).is_some_and(|(held, _)| *held == state);
+            if is_current || !membership.is_member_or_own(id) {
                 continue;
             }
-            match self.assets_of(id) {
-                Some(assets) => {
-                    known.insert(*id, (head, assets));
-                }
-                None => {
-                    tracing::warn!(publisher = %id, "the assets of a publisher could not be read")
-                }
-            }
-        }
 
-        // The charter can block an entry without a change of head.
-        for (_, assets) in known.values_mut() {
-            assets.retain(|asset| !membership.blocks(&asset.subject));
+            let Some(mut assets) = self.assets_of(id) else {
+                tracing::warn!(publisher = %id, "the assets of a publisher could not be read");
+                continue;
+            };
+            assets.retain(|asset| !state.blocked.contains(&asset.subject.1));
+            known.insert(*id, (state, assets));
         }
     }
 

@@ -21,6 +21,7 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use kreisnetz_home::charter_file::Update;
+use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::storage::{StorageHandle, StorageStopped, StoreView, WriteGroup};
 
 /// Maximum number of response frames read ahead from the store.
@@ -125,6 +126,9 @@ async fn submit(
             StoreJob::Charter { chain } => {
                 tasks.spawn(store_charter(storage.clone(), chain));
             }
+            StoreJob::Entries { entries } => {
+                tasks.spawn(store_entries(storage.clone(), entries));
+            }
             StoreJob::Conflict { conflict } => {
                 tasks.spawn(store_conflict(storage.clone(), conflict));
             }
@@ -169,6 +173,13 @@ async fn store_catalog(
     let outcome = storage.put(delta).await.unwrap_or(StoreOutcome::Failed);
     // The network may have abandoned the pull. The catalog stays stored regardless.
     let _ = reply.send(outcome);
+    None
+}
+
+async fn store_entries(storage: StorageHandle, entries: Vec<Vec<u8>>) -> Option<Arc<Identity>> {
+    if let Err(failure) = storage.restore_entries(entries).await {
+        tracing::warn!(event = "entries_not_stored", %failure, "unblocked entries were not stored, and will be fetched again");
+    }
     None
 }
 
@@ -250,11 +261,22 @@ impl CatalogServer {
                 let read = |identity: &Identity| self.delta(identity, since);
                 self.send_catalog(&publisher, since, read, frames);
             }
+            StoreRead::Entries(wanted) => {
+                let entries = wanted.iter().filter_map(|subject| self.read_entry(subject));
+                send_all(frames, ResponseFrames::entries(entries));
+            }
             StoreRead::Loser { publisher, head } => {
                 let read = |identity: &Identity| reader.loser(identity, &head);
                 self.send_catalog(&publisher, Since::Start, read, frames);
             }
         }
+    }
+
+    /// Reads the current version of an entry. Returns `None` if it is withdrawn, blocked or unreadable.
+    fn read_entry(&self, (publisher, slug): &Subject) -> Option<Vec<u8>> {
+        let reader = &self.store_view.reader;
+        let (digest, _) = reader.leaf(publisher, slug).ok()??.entry()?;
+        reader.entry(&digest).ok()?
     }
 
     /// Reads a catalog's changes since `since` for a batch response. Returns `None` if they are

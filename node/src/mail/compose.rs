@@ -55,7 +55,12 @@ impl Composer {
             .map_or("", |section| section.heading.as_str());
         let values = args!["first" => first, "more" => sections.len().saturating_sub(1)];
         let subject = self.language.text("mail-subject-alert", &values);
-        self.message(Audience::Staff, &subject, sections)
+        let audience = if items.iter().all(|item| item.what.is_about_charter()) {
+            Audience::Admins
+        } else {
+            Audience::Staff
+        };
+        self.message(audience, &subject, sections)
     }
 
     pub(super) fn digest(&self, sections: Vec<Section>) -> Message {
@@ -123,10 +128,15 @@ impl Composer {
         let values = args!["what" => item.what.name(), "county" => county];
 
         let details = self.item_details(item);
+        let next = if item.what.is_about_charter() {
+            item.next.clone()
+        } else {
+            self.entry_link(&item.reference)
+        };
         Section {
             heading: language.text("mail-heading", &values),
             details: details.iter().map(|detail| defang(detail)).collect(),
-            next: Some(self.entry_link(&item.reference)),
+            next: Some(next),
             origin: Some(Origin::Inbox(item.id.clone())),
         }
     }

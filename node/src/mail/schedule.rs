@@ -335,6 +335,8 @@ const fn is_urgent(kind: InboxKind) -> bool {
             | InboxKind::RecallOther
             | InboxKind::AllClear
             | InboxKind::Blocked
+            | InboxKind::Charter
+            | InboxKind::RivalCharter
             | InboxKind::PublisherReturned
             | InboxKind::FilesChanged
             | InboxKind::ContractEnding

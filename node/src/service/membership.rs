@@ -2,12 +2,12 @@
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, CharterData, CharterOperation, Publisher, SetTrustRequest, TrustData, TrustRequest,
+    Admission, ApiResult, CharterData, CharterOperation, Publisher, SetTrustRequest, TrustData,
+    TrustRequest,
 };
 use kreisnetz_catalog::CHAIN_BYTES_MAX;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_home::policy::{self, Decision};
-use kreisnetz_identity::PublisherId;
 
 use super::{BODY_BYTES_MAX, Handler, Node};
 
@@ -33,17 +33,10 @@ impl Handler for SetTrustRequest {
             county: self.county,
         };
         let before = node.query(query.clone()).await?;
-        let id: PublisherId = before
-            .data
-            .publisher
-            .id
-            .parse()
-            .map_err(|_| Failure::internal("invalid publisher id"))?;
-        if id == node.store_view.membership().own {
-            return Err(Failure::new(ErrorCode::Usage).detail("vouch_self"));
-        }
+        require_applicable(&before.data, decision)?;
 
-        let mut lapsing = lapsing_members(node, id, decision).await?;
+        let key = policy::key_of(&before.data);
+        let mut lapsing = lapsing_members(node, key.clone(), decision).await?;
         lapsing.retain(|other| other.id != before.data.publisher.id);
 
         let mut response = if self.dry_run {
@@ -51,7 +44,7 @@ impl Handler for SetTrustRequest {
             decision.preview(&mut preview.data);
             preview
         } else {
-            apply_decision(node, id, decision).await?;
+            apply_decision(node, key, decision).await?;
             node.query(query).await?
         };
         response.data.dry_run = self.dry_run;
@@ -62,30 +55,43 @@ impl Handler for SetTrustRequest {
     }
 }
 
-/// Returns the publishers that would lose their membership through a decision about `id`.
+fn require_applicable(about: &TrustData, decision: Decision) -> Result<(), Failure> {
+    let usage = Failure::new(ErrorCode::Usage);
+    let is_own = about.publisher.admission == Admission::Own;
+    match (&about.entry, decision) {
+        (None, _) if is_own => Err(usage.detail("vouch_self")),
+        (Some(slug), _) if is_own => {
+            Err(usage.detail("hide_own").hint("hide_own").with("slug", slug))
+        }
+        (Some(_), Decision::Allow | Decision::Ignore) => Err(usage.detail("allow_entry")),
+        _ => Ok(()),
+    }
+}
+
+/// Returns the publishers that would lose their membership through a decision about `key`.
 async fn lapsing_members(
     node: &Node,
-    id: PublisherId,
+    key: String,
     decision: Decision,
 ) -> Result<Vec<Publisher>, Failure> {
     let path = policy::path(&node.home);
     let view = node.store_view.clone();
     let lapsing = tokio::task::spawn_blocking(move || {
-        let (policy, _) = policy::plan(&path, id, decision)?;
+        let (policy, _) = policy::plan(&path, &key, decision)?;
         let change = |register: &mut Register| register.set_policy(policy);
         Ok::<_, Failure>(view.membership().lapsing(&view.derived(), change))
     });
     lapsing.await.map_err(Failure::internal)?
 }
 
-/// Writes a decision about `id` to the policy file, and recomputes the membership.
-async fn apply_decision(node: &Node, id: PublisherId, decision: Decision) -> Result<(), Failure> {
+/// Writes a decision about `key` to the policy file, and recomputes the membership.
+async fn apply_decision(node: &Node, key: String, decision: Decision) -> Result<(), Failure> {
     let path = policy::path(&node.home);
     let storage = node.storage.clone();
     // Run in a separate task: a client disconnect cancels this future, but once the policy is
     // written, it must also be applied.
     let applying = tokio::spawn(async move {
-        let decide = move || policy::decide(&path, id, decision);
+        let decide = move || policy::decide(&path, &key, decision);
         let policy = tokio::task::spawn_blocking(decide).await;
         storage.admit(policy.map_err(Failure::internal)??).await
     });

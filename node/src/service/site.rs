@@ -3,8 +3,9 @@
 use std::io::{self, Read, Seek, Write};
 use std::sync::Arc;
 
-use kreisnetz_api::SITE_RECORD;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{SITE_OMITTED, SITE_RECORD, SiteRequest};
+use kreisnetz_home::config::Web;
 use kreisnetz_home::{PLAIN_MODE, io_failure, open_file};
 use kreisnetz_query::{PublicView, PublicViews, QueryView};
 use kreisnetz_replica::bundle::chunks::{ChunkReader, into_failure};
@@ -23,11 +24,22 @@ impl Node {
     }
 
     /// Writes the site from one snapshot. Blocking.
-    pub(crate) fn write_site(&self, output: impl Write) -> Result<(), Failure> {
+    pub(crate) fn write_site(
+        &self,
+        request: SiteRequest,
+        output: impl Write,
+    ) -> Result<(), Failure> {
         let now = self.now();
         let view = PublicViews::offering(self.assets.clone())
             .of(QueryView::from_node(&self.store_view, now))?;
-        let settings = public_settings(&self.web_config(), &view, Some(moment_of(now)));
+        let web = Web {
+            lang: request.lang,
+            download_url: request.download_url,
+            legal_notice: request.legal_notice,
+            privacy_statement: request.privacy_statement,
+            ..self.web_config()
+        };
+        let settings = public_settings(&web, &view, Some(moment_of(now)));
 
         let mut archive = tar::Builder::new(output);
         let mut append = |path: &str, content: &mut dyn Read, size| {
@@ -52,6 +64,8 @@ impl Node {
             }
         })?;
 
+        let omitted = view.omitted_from_bundle()?.join("\n");
+        append(SITE_OMITTED, &mut omitted.as_bytes(), omitted.len() as u64)?;
         let record = view.site_record()?;
         append(SITE_RECORD, &mut record.as_bytes(), record.len() as u64)?;
         archive

@@ -1,9 +1,10 @@
 //! Exchanges charter versions with peers whose greeting advertises a different charter.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use kreisnetz_catalog::{Chain, Charter, CharterError};
-use kreisnetz_identity::Digest;
+use kreisnetz_identity::{Digest, PublisherId};
 
 use super::Engine;
 use crate::limits::{
@@ -70,6 +71,18 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn has_other_charter(&self, neighbour: &Neighbour) -> bool {
         let is_unknown = |prefix| !self.charters.has_version(prefix);
         self.charters.chain.is_some() && neighbour.charter().is_some_and(is_unknown)
+    }
+
+    /// Returns the members whose connected nodes follow a charter that ours does not lead to.
+    pub fn on_other_charter(&self) -> BTreeSet<PublisherId> {
+        let mut members = BTreeSet::new();
+        for (peer, neighbour) in &self.neighbours {
+            if neighbour.is_charter_exhausted && self.has_other_charter(neighbour) {
+                let owners = self.owners.of(peer);
+                members.extend(owners.filter(|owner| self.is_other_member(owner)));
+            }
+        }
+        members
     }
 
     /// Whether `peer` may be asked now. Verifying a response is expensive, so only one member and

@@ -61,9 +61,10 @@ impl<P: Clone + Ord> Engine<P> {
         true
     }
 
-    fn inquiry(&self, need: Need) -> Option<Request> {
+    fn inquiry(&mut self, need: Need) -> Option<Request> {
         match need {
             Need::Charter => self.charter_request(),
+            Need::Entries => self.entries_request(),
             Need::Identity(publisher) => Some(Request::Identity { publisher }),
             Need::Conflict(publisher) => Some(Request::Conflict { publisher }),
             Need::Handback(head) => Some(Request::Offer(self.handbacks.head(&head)?.to_vec())),
@@ -88,6 +89,7 @@ impl<P: Clone + Ord> Engine<P> {
             (Need::Conflict(publisher), Response::Conflict(bytes)) => {
                 self.conflict_received(peer, publisher, &bytes)?;
             }
+            (Need::Entries, Response::Entries(entries)) => self.entries_received(entries),
             (Need::Handback(head), Response::End) => self.handbacks.merged(&head),
             (Need::Introduction, Response::End) => {}
             (_, response) => return Flow::declined(&response),
@@ -114,10 +116,11 @@ impl<P: Clone + Ord> Engine<P> {
         self.retry(peer, need, pace, not_before);
     }
 
-    /// Returns the pace of a need that hands something to the peer. It is repeated even after a
-    /// success, because the peer may lose what it got.
+    /// Returns the pace of a need that does not depend on an offer. It is repeated whatever the answer,
+    /// because the peer may lose what it got, or get what it lacked.
     fn own_pace(&self, need: Need) -> Option<Pace> {
         match need {
+            Need::Entries => Some(Pace::UNOFFERED),
             Need::Handback(_) => Some(Pace::HANDBACK),
             Need::Introduction => Some(Pace {
                 first_ms: INTRODUCTION_MS_MIN,

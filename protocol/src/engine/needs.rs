@@ -74,6 +74,9 @@ impl<P: Clone + Ord> Engine<P> {
                 needs.push((Need::Handback(head), Lane::Inquiry));
             }
         }
+        if !self.missing_entries.is_empty() && self.is_known_node(peer) {
+            needs.push((Need::Entries, Lane::Inquiry));
+        }
         if self.own().is_some_and(|own| !self.is_member(&own)) {
             needs.push((Need::Introduction, Lane::Inquiry));
         }

@@ -60,6 +60,7 @@ impl<P: Clone + Ord> Engine<P> {
             Request::Delta { publisher, since } => {
                 self.handle_delta_request(peer, stream, publisher, since)
             }
+            Request::Entries(wanted) => self.handle_entries_request(stream, wanted),
             Request::Batch(wanted) => self.handle_batch_request(peer, stream, wanted),
             Request::Identity { publisher } => {
                 let frames = match self.identity(&publisher) {
@@ -168,7 +169,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Whether a stored catalog must not be served. That of a lapsed member is, for its `recover`.
-    fn is_hidden(&self, publisher: &PublisherId) -> bool {
+    pub(super) fn is_hidden(&self, publisher: &PublisherId) -> bool {
         self.admission.membership(publisher) == Membership::Blocked
             && self.own() != Some(*publisher)
     }

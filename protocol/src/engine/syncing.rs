@@ -21,7 +21,7 @@ use crate::requests::{Pool, Purpose};
 pub struct SyncStatus {
     /// The newer data that each peer claims to have.
     pub peers: Vec<PeerOffer>,
-    /// Number of connected peers that we have not reconciled with yet.
+    /// Number of connected peers that we have not reconciled with, or asked for missing entries, yet.
     pub awaited: usize,
     /// Whether a catalog is being received from a peer that has not failed during this sync.
     pub is_receiving: bool,
@@ -79,6 +79,14 @@ impl<P: Clone + Ord> Engine<P> {
         if compared.len() < SYNC_PEERS_MAX {
             status.awaited = awaited.len();
         }
+        let may_have_entries = |neighbour: &Neighbour| {
+            let next = neighbour.retries.get(Need::Entries);
+            next.is_some_and(|next| next.failures == 0)
+        };
+        let unasked = compared
+            .iter()
+            .filter(|(_, neighbour)| may_have_entries(neighbour));
+        status.awaited += unasked.count();
 
         for (peer, neighbour) in compared.iter().take(SYNC_PEERS_MAX) {
             let mut offer = self.offer_of(neighbour);

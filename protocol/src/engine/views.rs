@@ -18,6 +18,8 @@ impl<P: Clone + Ord> Engine<P> {
         let admitted = view.admission.lapsed_in(&self.admission);
         let has_readmitted = admitted.iter().any(|id| self.knowledge.head(id).is_some());
 
+        let misses_other_entries = view.missing_entries != self.missing_entries;
+
         let stored = view.knowledge.clone();
         let added = self.adopt_identities(&stored);
         self.adopt_wishes(view);
@@ -50,6 +52,9 @@ impl<P: Clone + Ord> Engine<P> {
             if is_new_charter {
                 neighbour.retries.reset(Need::Charter, now);
             }
+            if misses_other_entries {
+                neighbour.retries.reset(Need::Entries, now);
+            }
         }
         for peer in self.peers() {
             self.review(&peer);
@@ -71,6 +76,7 @@ impl<P: Clone + Ord> Engine<P> {
         self.owners = view.owners;
         self.plan_first_clocks();
         self.handbacks.set(view.losers, self.now.millis);
+        self.missing_entries = view.missing_entries;
         self.is_intake_open = view.is_intake_open;
 
         let wanted = view.wanted_identities.iter().copied();

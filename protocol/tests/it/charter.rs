@@ -19,7 +19,7 @@ fn founded() -> Chain {
 fn amended(chain: &Chain, name: &str, signers: usize) -> Chain {
     let mut terms = chain.terms().clone();
     terms.name = name.into();
-    let mut next = chain.propose(terms, None).unwrap();
+    let mut next = chain.propose(terms).unwrap();
     for signer in 0..signers {
         next.sign(&[&numbered_key(signer, 0)]).unwrap();
     }

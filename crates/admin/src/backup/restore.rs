@@ -14,7 +14,7 @@ use kreisnetz_replica::files::write_failure;
 use super::{CATALOG, METADATA};
 use super::{FILES_PREFIX, files};
 use crate::backup::clear_home;
-use crate::backup::verify::VerifiedBackup;
+use crate::backup::verify::{VerifiedBackup, absent_slugs};
 use kreisnetz_home::{
     AtomicFile, FOLDER_MODE, Home, PLAIN_MODE, SECRET_MODE, create_folder, io_failure, store,
     write_new,
@@ -67,7 +67,7 @@ impl Restore {
     pub fn apply(self, now: Moment) -> Result<BackupData, Failure> {
         let home = &self.home;
         let backup = &self.backup;
-        let (catalog, charter) = backup.read()?;
+        let (catalog, _) = backup.read()?;
 
         let conflicting = clear_home::conflicting_paths(home, self.replace)?;
         let (_lock, replaced) = clear_home::clear(home, &conflicting, now)?;
@@ -83,9 +83,10 @@ impl Restore {
         write_new(&home.identity(), PLAIN_MODE, backup.identity.bytes())?;
 
         let mut store = store::create(home, &backup.identity)?;
-        // Backups omit the contents of blocked entries.
-        let blocked = charter.map(|charter| charter.blocked_entries.clone());
-        let blocked = store.block_entries(&blocked.unwrap_or_default());
+        // `plan` has checked that the charter blocks these. The node applies its other blocks.
+        let own = backup.identity.publisher();
+        let absent = absent_slugs(&catalog).map(|slug| (own, slug.clone()));
+        let blocked = store.set_blocked(&absent.collect(), Vec::new());
         blocked.map_err(|error| store::storage_failure(&error))?;
         store.put(&catalog).map_err(Failure::internal)?;
 
@@ -95,7 +96,7 @@ impl Restore {
         };
         let blobs =
             BlobStore::open(&home.blobs(), limits).map_err(|error| write_failure(&error))?;
-        let assets = files::assets(backup.identity.publisher(), catalog.entries().values());
+        let assets = files::assets(own, catalog.entries().values());
         backup.import_files(&Arc::new(blobs), &assets)?;
 
         Ok(BackupData {

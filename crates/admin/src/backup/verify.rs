@@ -7,7 +7,8 @@ use std::path::Path;
 use kreisnetz_api::BackupData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{Bundle, BundleReport};
-use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, VerifiedUpdate};
+use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, Leaf, VerifiedUpdate};
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::Identity;
 
 use super::FILES_PREFIX;
@@ -165,26 +166,31 @@ impl VerifiedBackup {
     pub(super) fn read_complete(&self) -> Result<(VerifiedUpdate, Option<Chain>), Failure> {
         let (update, charter) = self.read()?;
         let publisher = self.identity.publisher();
-        let is_blocked = |slug| {
+        let is_blocked = |slug: &Slug| {
             charter
                 .as_ref()
                 .is_some_and(|charter| charter.blocks_entry(&publisher, slug))
         };
-        let absent = update.leaves().iter().find(|leaf| {
-            leaf.entry()
-                .is_some_and(|(digest, _)| !update.entries().contains_key(&digest))
-                && !is_blocked(leaf.slug())
-        });
+        let absent = absent_slugs(&update).find(|slug| !is_blocked(slug));
 
         match absent {
-            Some(leaf) => Err(Failure::new(ErrorCode::HashMismatch)
+            Some(slug) => Err(Failure::new(ErrorCode::HashMismatch)
                 .detail("absent_entry")
                 .hint("backup")
                 .with("file", &self.data.file)
-                .with("slug", leaf.slug())),
+                .with("slug", slug)),
             None => Ok((update, charter)),
         }
     }
+}
+
+/// Returns the slugs of the live entries whose content `catalog` lacks.
+pub(super) fn absent_slugs(catalog: &VerifiedUpdate) -> impl Iterator<Item = &Slug> {
+    let is_absent = |leaf: &&Leaf| {
+        let entry = leaf.entry();
+        entry.is_some_and(|(digest, _)| !catalog.entries().contains_key(&digest))
+    };
+    catalog.leaves().iter().filter(is_absent).map(Leaf::slug)
 }
 
 /// Verifies the checksums and the catalog of the backup at `path`.

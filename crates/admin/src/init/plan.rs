@@ -90,12 +90,8 @@ pub fn no_network() -> Failure {
 /// Reads the charter from the `--network` file. Fails if it has too few signatures.
 fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
-    let approvals = chain.approvals();
-    if !approvals.is_empty()
-        && approvals
-            .iter()
-            .all(|approval| approval.signers.len() < approval.needed)
-    {
+    let approval = chain.approval();
+    if approval.is_some_and(|approval| approval.signers.len() < approval.needed) {
         return Err(Failure::new(ErrorCode::SignaturesMissing)
             .detail("charter_proposal")
             .hint("charter_proposal")

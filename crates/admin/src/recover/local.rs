@@ -1,5 +1,6 @@
 //! Reads the local inputs of a recovery: the home, a backup or bundle, and the charter.
 
+use std::collections::BTreeMap;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,7 +19,9 @@ use super::selection::NODE_SLUG;
 use super::{Catalog, RecoverRequest};
 use crate::backup::VerifiedBackup;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_home::store::{open_failure, query_store, read_failure, read_own_identity};
+use kreisnetz_home::store::{
+    open_failure, open_reader, query_store, read_failure, read_own_identity,
+};
 use kreisnetz_home::{Home, charter_file, identity_file, io_failure, open_file};
 use kreisnetz_replica::derived::{Derived, derive};
 
@@ -111,18 +114,42 @@ fn is_store_unusable(failure: &Failure) -> bool {
     )
 }
 
+/// Returns the catalog of `identity` from the store of a reader.
+pub(super) fn readers_copy(home: &Home, identity: &Identity) -> Result<Option<Catalog>, Failure> {
+    query_store(home, || {
+        let reader = open_reader(home)?;
+        let Some(head) = reader.head_with_identity(identity).map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let leaves = reader.leaves(&head.publisher).map_err(read_failure)?;
+        load_catalog(&reader, head, leaves).map(Some)
+    })
+}
+
 fn load_catalog(
     reader: &StoreReader,
     head: Verified<Head>,
-    leaves: Vec<Leaf>,
+    mut leaves: Vec<Leaf>,
 ) -> Result<Catalog, Failure> {
     let entries = leaves.iter().filter_map(Leaf::entry).map(|(digest, _)| {
         let bytes = reader.entry(&digest).map_err(read_failure)?;
         Ok((digest, bytes.ok_or(ErrorCode::StoreDamaged)?))
     });
+    let mut entries: BTreeMap<_, _> = entries.collect::<Result<_, Failure>>()?;
+
+    // The reader shows blocked entries as tombstones, which must not be signed.
+    entries.extend(reader.own_blocked_entries().map_err(read_failure)?);
+    for leaf in leaves.iter_mut().filter(|leaf| leaf.entry().is_none()) {
+        let signed = reader.omitted_leaf(&head.publisher, leaf.slug());
+        if let Some(signed) = signed.map_err(read_failure)?
+            && signed.rev() == leaf.rev()
+        {
+            *leaf = signed;
+        }
+    }
     Ok(Catalog {
         head,
-        entries: entries.collect::<Result<_, Failure>>()?,
+        entries,
         leaves,
     })
 }

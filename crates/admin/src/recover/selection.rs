@@ -47,7 +47,7 @@ pub(super) struct Selection<'a> {
 impl<'a> Selection<'a> {
     /// Selects the entries of `base` to publish.
     ///
-    /// - Blocked entries and entries that match `drop` are left out.
+    /// - Entries that match `drop` are left out, and so are blocked ones of which no copy is left.
     /// - Entries that match `keep` are taken from the newest known catalog.
     /// - If several patterns match, the most specific one wins.
     ///
@@ -74,9 +74,11 @@ impl<'a> Selection<'a> {
         };
 
         selection.apply_patterns(keep, drop)?;
-        selection
-            .chosen
-            .retain(|slug, leaf| leaf.entry().is_none() || !is_blocked(slug));
+        for slug in selection.absent() {
+            if is_blocked(slug) {
+                selection.chosen.remove(slug);
+            }
+        }
         selection.require_bytes()?;
         selection.limit_tombstones(limits);
         Ok(selection)
@@ -228,10 +230,15 @@ impl<'a> Selection<'a> {
         Entry::parse(self.bytes_of(leaf)?).ok()
     }
 
-    fn require_bytes(&self) -> Result<(), Failure> {
+    /// Returns the slugs of the chosen entries whose content no catalog has.
+    fn absent(&self) -> Vec<&'a Slug> {
         let is_absent = |leaf: &&Leaf| leaf.entry().is_some() && self.bytes_of(leaf).is_none();
         let absent = self.chosen.values().copied().filter(is_absent);
-        let absent: Vec<&str> = absent.map(|leaf| leaf.slug().as_str()).collect();
+        absent.map(Leaf::slug).collect()
+    }
+
+    fn require_bytes(&self) -> Result<(), Failure> {
+        let absent: Vec<&str> = self.absent().into_iter().map(Slug::as_str).collect();
         if absent.is_empty() {
             return Ok(());
         }

@@ -14,8 +14,8 @@ check-behind =
        *[other] { $count } Kataloge sind
     } seit { $since } nicht auf dem neuesten Stand: { $names }
 check-behind-hint = der Knoten ruft den neuen Stand ab, sobald ein anderer Knoten ihn liefert; bleibt es dabei, geben Sie dem Herausgeber Bescheid
-check-charter_rival = Treuhänder haben auch eine konkurrierende Fassung { $version } der Satzung unterzeichnet ({ $digits }); Knoten mit dieser Fassung sehen möglicherweise andere Mitglieder
-check-charter_rival-hint = die Treuhänder verständigen; ihre nächste Fassung löst beide ab: kreisnetz hilfe charter_rival
+check-charter_rival = { $names } folgt einer anderen Satzung, vermutlich der konkurrierenden Fassung { $version } ({ $digits }), und sieht womöglich andere Mitglieder
+check-charter_rival-hint = fragen Sie einen Treuhänder, welche Satzung gilt; wer der falschen folgt, führt aus: kreisnetz verbinden EINLADUNG
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
 check-copies_full = der Platz für die Dateien anderer ist belegt, vor allem durch { $names }
@@ -31,7 +31,7 @@ check-disputed-hint = die echte Identität am Telefon klären: kreisnetz zeige {
 check-entries_old = seit einem Jahr weder geändert noch bestätigt: { $names }
 check-entries_old-hint = Überholtes berichtigen oder zurückziehen, dann: kreisnetz veröffentlichen --confirm
 check-entry_blocked = Die Satzung sperrt Ihre Einträge: { $names }
-check-entry_blocked-hint = kreisnetz zurückziehen { $first } --reason rechtlich
+check-entry_blocked-hint = fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt: kreisnetz zurückziehen { $first } --reason legal
 check-erasure_overdue = gesperrte oder zu löschende Einträge konnten noch nicht vom Datenträger entfernt werden
 check-erasure_overdue-hint = so viel Platz schaffen, wie store.redb belegt; der Knoten arbeitet dann von selbst weiter
 check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })

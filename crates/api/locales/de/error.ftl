@@ -16,6 +16,7 @@ error-ambiguous-county = „{ $county }“ ist nicht eindeutig; infrage kommen {
 error-blocked = Der Eintrag oder sein Herausgeber ist gesperrt
 error-blocked-charter = { $publisher } wurde von den Treuhändern des Netzes gesperrt
 error-blocked-entry = { $ref } wurde von den Treuhändern des Netzes gesperrt und wird nicht mehr angezeigt
+error-blocked-hidden = { $ref } ist hier ausgeblendet
 error-blocked-publisher = { $publisher } ist hier gesperrt
 
 error-config_invalid = Eine Einstellung ist ungültig
@@ -92,6 +93,7 @@ error-hash_mismatch-path = { $path }: Der Inhalt weicht vom signierten ab
 error-hash_mismatch-site = Die Kataloge unter { $url } sind beschädigt oder wurden nach dem Signieren verändert; nichts wurde gespeichert
 
 error-home_in_use = Ein anderer Prozess arbeitet mit diesem Ordner
+error-home_in_use-connect = Der laufende Knoten darf die interne Adresse { $ranges } nicht anwählen; nichts wurde geändert
 error-home_in_use-home = Ein anderer Prozess arbeitet mit { $home }
 
 error-import_invalid = Die Datei lässt sich nicht übernehmen
@@ -313,6 +315,7 @@ error-usage-address =
         [no_address] es ist keine Adresse bekannt
        *[other] { $why }
     }
+error-usage-allow_entry = Für einen einzelnen Eintrag sind nur --block und --forget möglich
 error-usage-body = Der Inhalt der Anfrage ist ungültig: { $what }
 error-usage-charter_address = „{ $value }“ ist keine Knotenadresse eines Treuhänders
 error-usage-charter_blocked = Ein gesperrter Herausgeber kann nicht Treuhänder werden
@@ -324,11 +327,9 @@ error-usage-charter_no_member = { $name } ist kein Mitglied
 error-usage-charter_no_start = { $name } ist kein Mitglied
 error-usage-charter_no_trustee = { $name } ist kein Treuhänder
 error-usage-charter_not_blocked = { $name } ist durch die Satzung nicht gesperrt
-error-usage-charter_permanent = Die Sperre eines Eintrags ist endgültig
-error-usage-charter_same = Es handelt sich um Fassungen derselben Satzung; eine Zusammenführung ist nicht nötig
 error-usage-charter_twice = Zwei Treuhänder hätten den AGS { $ags }: { $first } und { $second }
 error-usage-charter_unchanged = Der Vorschlag enthält keine Änderung
-error-usage-charter_unfounded = Eine Satzung ohne Treuhänder lässt sich weder übernehmen noch zusammenführen
+error-usage-charter_unfounded = eine Satzung ohne Treuhänder kann nicht übernommen werden
 error-usage-choice =
     „{ $value }“ ist kein gültiger Wert für { $flag ->
         [KIND] die Art des Eintrags
@@ -350,6 +351,7 @@ error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht in
 error-usage-extra = Unerwartete Angabe „{ $value }“
 error-usage-flag = „{ $value }“ ist kein gültiger Wert für { $flag }
 error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“
+error-usage-hide_own = Einen eigenen Eintrag können Sie nicht ausblenden, sondern nur zurückziehen
 error-usage-host = „{ $value }“ ist keine Adresse eines Knotens
 error-usage-invitation = Die Einladung ist unvollständig oder beschädigt
 error-usage-leave_trustee = Ein Treuhänder kann nicht austreten

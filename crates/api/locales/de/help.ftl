@@ -4,18 +4,18 @@ help-check = { $check }: eine Prüfung von `kreisnetz status`
 help-check-address_stale = Der Knoten veröffentlicht die Adressen aus network.external, doch Mitglieder haben dort nichts oder einen anderen Knoten erreicht. Die Einstellung kann aus einer Sicherung oder vom bisherigen Rechner stammen. Der Knoten fragt alle zwei Minuten erneut. Mit einem Hostnamen statt einer IP-Adresse genügt bei einem Umzug eine Änderung im DNS.
 help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Vorschläge und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
 help-check-behind = Diese Herausgeber haben nachweislich einen neueren Katalog signiert, der hier noch nicht gespeichert ist. Der bisherige Stand bleibt in Gebrauch. Nach vielen Änderungen in kurzer Folge kann das bis zu einer Minute dauern. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran. Von Änderungen, die ihn nie erreicht haben, weiß der Knoten nichts; ob er verbunden ist, zeigt `kreisnetz peers`.
-help-check-charter_rival = Zwei Fassungen der Satzung lösen dieselbe Fassung ab, und beide haben eine Mehrheit. Jeder Knoten behält die zuerst erhaltene. Ein Treuhänder entwirft mit kreisnetz satzung vorschlagen -o DATEI eine Fassung, die beide ablöst. Gesperrte Einträge beider Fassungen bleiben gesperrt. Eine Sperre, die nur die andere Fassung enthält, hebt --unblock auf; das ist nur unbedenklich, wenn kein Knoten jene Fassung übernommen hat. Die neue Fassung wird von den Treuhändern beider Fassungen unterzeichnet. Wirken die der anderen nicht mit, übernehmen Sie sie mit --without-majority.
+help-check-charter_rival = Zwei Fassungen der Satzung folgen auf dieselbe, und beide haben eine Mehrheit. Jeder Knoten behält die, die er zuerst erhalten hat, und übernimmt nichts aus der anderen. Klären Sie mit den Treuhändern anhand der Prüfziffern, welche gilt. Wer der anderen folgt, führt kreisnetz verbinden mit der Einladung eines Kreises aus, der der richtigen folgt. Die Warnung endet, sobald kein verbundenes Mitglied mehr einer anderen Satzung folgt.
 help-check-clock_off = Der Knoten arbeitet weiter, aber seine Veröffentlichungen tragen ein falsches Datum und der Kreis kann bei anderen als inaktiv gelten.
 help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als `assets.total` erlaubt. Er behält diejenigen, für die er an erster Stelle zuständig ist. Ihre eigenen und die nachgenutzten Dateien sind nicht betroffen.
 help-check-disk_low = Der Betrieb ist noch nicht eingeschränkt. Wird der Platz noch knapper, nimmt der Knoten erst keine Dateien und dann keine fremden Kataloge mehr an. Die Warnschwelle steht in health.disk_free_min.
 help-check-disk_scarce = Der restliche Speicherplatz ist für Ihren Kreis reserviert: Sie können weiter veröffentlichen und zurückziehen. Kataloge und Dateien anderer werden geladen, sobald wieder Platz ist.
 help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet und zählen als eines. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
 help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Das gilt auch für alle Software in Betrieb; Nachnutzer sehen keine neue Version.
-help-check-entry_blocked = Die Mehrheit der Treuhänder hat diese Einträge gesperrt; alle Knoten haben sie gelöscht. Die Sperre ist endgültig. Erfragen Sie den Grund bei einem Treuhänder und ziehen Sie die Einträge zurück. Ein berichtigter Eintrag benötigt einen anderen Namen.
+help-check-entry_blocked = Eine Mehrheit der Treuhänder hat diese Einträge gesperrt; die anderen Knoten haben sie gelöscht. Ihr Knoten und seine Sicherungen bewahren sie verborgen auf, und sie erscheinen wieder, wenn die Treuhänder die Sperre aufheben. Fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt, ziehen Sie die Einträge zurück; damit sind sie auch hier gelöscht.
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
 help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Entweder gelang das bei keinem anderen Mitglied, oder zu vielen fehlen die Dateien, etwa aus Platzmangel. Im Übrigen führt ein Mitglied, das von hier nicht erreichbar ist, zu keiner Warnung. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
 help-check-files_lost = Ein laufender Knoten arbeitet mit Dateien weiter, die inzwischen gelöscht oder ausgetauscht wurden; sein nächster Start fände sie nicht mehr. Legen Sie sie zurück und starten Sie den Knoten neu.
-help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar.
+help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `kreisnetz herunterladen EINTRAG` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `kreisnetz nachnutzen EINTRAG --update`.
 help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `kreisnetz status` nennt die Änderungen. Nach einem Diebstahl hilft `kreisnetz recover`, andernfalls `kreisnetz acknowledge`.
 help-check-index_rebuilding = Der Suchindex entsteht aus den gespeicherten Katalogen und wird neu aufgebaut, wenn er beschädigt ist oder sich seine Form geändert hat. Verloren geht dabei nichts.
 help-check-lag = Alle paar Minuten gleicht der Knoten seine Kataloge mit anderen ab. Gelingt das einen Tag lang nicht, kann ihm fehlen, was andere veröffentlicht haben.
@@ -103,9 +103,8 @@ help-command-charter =
         --remove-trustee KREIS   er bleibt Mitglied ohne Bürgschaften
         --drop KREIS             dieses Mitglied braucht Bürgschaften
         --address KREIS=HOST     ersetzt die Adressen eines Treuhänders; mehrfach
-        --block KREIS|EINTRAG    sperrt einen Herausgeber oder endgültig einen Eintrag
-        --unblock KREIS          hebt die Sperre eines Herausgebers auf
-        --merge DATEI            führt das Netz dieser Satzung mit Ihrem zusammen
+        --block KREIS|EINTRAG    sperrt einen Herausgeber oder einen Eintrag
+        --unblock KREIS|EINTRAG  hebt diese Sperre auf
         --name NAME              der Name des Netzes
       charter sign DATEI         zeigt die Änderungen und unterzeichnet sie
         --sheet DATEI            das Wiederherstellungsblatt; sonst eintippen
@@ -147,7 +146,8 @@ help-command-connect =
     auch einer exportierten, oder eine Bündeldatei angeben. --dry-run prüft nur
     die Satzung.
 
-    Sind Sie schon verbunden, ergänzt eine neue Einladung die Adressen.
+    Sind Sie schon verbunden, ergänzt eine neue Einladung die Adressen. Führt sie
+    zu einer anderen Satzung, werden Sie gefragt; Identität und Einträge bleiben.
     „abgleichen“ aktualisiert die Daten; zum Veröffentlichen dient „init“.
 help-command-doctor =
     kreisnetz doctor [ADRESSE|DATEI…]: sucht die Ursache von Verbindungsproblemen
@@ -353,7 +353,8 @@ help-command-recover =
 
       --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
                            wird der Schlüssel abgefragt
-      --from DATEI         den Katalog aus dieser Sicherung oder diesem Bündel
+      --from DATEI         Sicherung oder Bündel; es gilt der neueste Stand,
+                           nach einem Diebstahl dieser
       --drop NAME          diesen Eintrag weglassen; 'spam-*' für mehrere
       --keep NAME          diese neuere Änderung übernehmen; '*' für alle
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
@@ -428,6 +429,8 @@ help-command-trust =
       --allow              auf diesem Knoten ohne Bürgschaften zulassen
       --block              auf diesem Knoten sperren
       --forget             die lokale Regel aufheben
+
+    Mit KREIS/EINTRAG blendet --block nur diesen Eintrag auf Ihren Seiten aus.
 
     Lokale Regeln stehen in policy.toml im Datenordner. Mit quorum = 4 verlangen
     Sie dort mehr Bürgen, als das Netz vorsieht; weniger sind nicht möglich.
@@ -595,7 +598,7 @@ help-slug = { $slug } (Code { $exit }): { $message }
 help-slug-address_in_use = Ein anderes Programm belegt die Adresse oder den Port. Nichts wurde geändert.
 help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `kreisnetz init` nichts, mit anderen bricht es ab.
 help-slug-ambiguous = In 22 Fällen heißen ein Landkreis und eine Stadt gleich. Ihre Kurznamen enden auf -land und -stadt; der AGS ist immer eindeutig.
-help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `kreisnetz charter` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber auch nur auf diesem Knoten sperren; `kreisnetz trust KREIS --forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `kreisnetz download EINTRAG`. Ein gesperrter Eintrag wird dauerhaft gelöscht. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `kreisnetz adopt EINTRAG --stage ended` löschen.
+help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `kreisnetz charter` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber oder einen Eintrag auch nur auf diesem Knoten sperren; `kreisnetz trust` mit `--forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `kreisnetz download EINTRAG`. Einen von den Treuhändern gesperrten Eintrag löschen alle Knoten außer dem des Herausgebers; nach dem Ende der Sperre ist er wieder verfügbar. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `kreisnetz adopt EINTRAG --stage ended` löschen.
 help-slug-config_invalid = Einstellungen werden geprüft, bevor etwas startet. Dauern und Größen haben eine Einheit, Grenzen lassen sich nur senken, und was diese Version nicht unterstützt, lässt sich nicht einschalten.
 help-slug-config_unknown_key = Unbekannte Einstellungen werden abgelehnt, damit Tippfehler auffallen. Die Meldung schlägt den ähnlichsten Namen vor.
 help-slug-declined = Die Rückfrage wurde verneint.
@@ -614,7 +617,7 @@ help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestä
 help-slug-key_missing = Der Signier- oder Transportschlüssel liegt nicht, wo der Knoten ihn sucht. Suchen und Anzeigen bleiben möglich.
 help-slug-missing_input = Mit --no-input oder ohne Terminal wird nichts gefragt. Jede Frage hat eine Option, die sie beantwortet.
 help-slug-moved = Jemand hat auf einem anderen Rechner `kreisnetz recover` mit dem Wiederherstellungsblatt dieses Kreises ausgeführt. Damit ist der Signierschlüssel dieses Rechners widerrufen. Suchen und Anzeigen bleiben möglich.
-help-slug-network_mismatch = Ein Netz wird an der Kennung in seiner Satzung erkannt. Eine Identität gehört dauerhaft zu einem Netz.
+help-slug-network_mismatch = Die Datei oder Seite gehört zu einem anderen Netz als dieser Ordner. Um in jenes Netz zu wechseln, führen Sie `kreisnetz verbinden` mit der Einladung eines seiner Mitglieder aus; Identität und Einträge bleiben erhalten. Ist Ihr Kreis das einzige Mitglied seines Netzes, genügt auch die Adresse einer Seite. Ein Wechsel zwischen Testnetz und echtem Netz ist nicht möglich.
 help-slug-no_holder = Dateien liegen beim Herausgeber, bei Nachnutzern und bei einigen automatisch bestimmten Mitgliedern. Davon ist jetzt keiner verbunden. In den ersten drei Minuten nach einer Veröffentlichung fragt der Knoten wiederholt nach, da die Dateien noch unterwegs sein können.
 help-slug-node_busy = Die Warteschlange ist voll. Ihre Anfrage wurde nicht bearbeitet.
 help-slug-node_not_running = Für diesen Befehl muss der Knoten laufen. Suchen, Anzeigen und Veröffentlichen sind auch ohne ihn möglich.

@@ -19,6 +19,7 @@ hint-ambiguous = nehmen Sie einen der genannten Namen oder die Kennung
 hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt kreisnetz pending
 
 hint-blocked = kreisnetz satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
+hint-blocked-hidden = wieder einblenden: kreisnetz trust { $ref } --forget
 hint-blocked-policy = diese lokale Sperre aufheben: kreisnetz trust { $publisher } --forget
 
 hint-config_invalid =
@@ -77,6 +78,7 @@ hint-home_in_use =
     kreisnetz status
     beenden Sie den anderen zuerst
 
+hint-home_in_use-connect = den Knoten anhalten, diesen Befehl wiederholen und den Knoten wieder starten
 hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
@@ -154,12 +156,14 @@ hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zu
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
 hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern
-hint-network_mismatch-charter = eine Identität gehört dauerhaft zu einem Netz; für ein anderes einen neuen Datenordner anlegen: kreisnetz init --network DATEI --home ORDNER
+hint-network_mismatch-charter = ein Wechsel zwischen Testnetz und echtem Netz ist nicht möglich; einen neuen Datenordner anlegen: kreisnetz init --network DATEI --home ORDNER
 hint-network_mismatch-connect = um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 
+hint-network_mismatch-invitation =
+    für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: kreisnetz verbinden EINLADUNG
+    um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-no_holder-site = später wiederholen, oder die Dateien auf der Website { $url } suchen
-
+hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Eintrags laden: { $url }
 hint-node_busy = in einigen Sekunden wiederholen
 
 hint-node_not_running =
@@ -291,6 +295,9 @@ hint-timeout-leave = Führen Sie kreisnetz leave erneut aus, wenn andere Mitglie
 hint-timeout-private =
     dem Befehl Ihren Adressbereich voranstellen, etwa: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
     nach der Wiederherstellung dauerhaft eintragen: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-site =
+    auch die Website liefert keine Kataloge; benachrichtigen Sie den Betreiber: { $url }: { $why }
+    die Verbindung prüfen: kreisnetz doctor
 hint-timeout-stuck = Datenträger und Protokoll prüfen; notfalls den Knoten neu starten
 hint-timeout-sync =
     kreisnetz doctor zeigt, welche Verbindungen nach außen möglich sind
@@ -398,8 +405,6 @@ hint-usage-charter_no_member = identity.cbor aus dessen Datenordner anfordern un
 hint-usage-charter_no_start = kreisnetz list counties
 hint-usage-charter_no_trustee = kreisnetz satzung
 hint-usage-charter_not_blocked = die Kennungen gesperrter Herausgeber nennt: kreisnetz satzung --json
-hint-usage-charter_permanent = der Herausgeber kann ihn unter einem anderen Namen veröffentlichen
-hint-usage-charter_same = wenn die Datei neuer ist: kreisnetz satzung übernehmen DATEI
 hint-usage-charter_twice = einen davon weglassen oder mit --drop KENNUNG streichen
 hint-usage-charter_unchanged = kreisnetz hilfe charter
 hint-usage-charter_unfounded = zuerst ein Netz gründen: kreisnetz hilfe charter
@@ -416,6 +421,7 @@ hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösu
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
 hint-usage-editor = setzen Sie EDITOR, oder öffnen Sie die Datei selbst: { $path }
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
+hint-usage-hide_own = kreisnetz zurückziehen { $slug } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
 hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen
 hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Satzung ab: kreisnetz help charter

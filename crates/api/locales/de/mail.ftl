@@ -7,6 +7,8 @@ mail-heading =
         [recall] { $county } warnt vor einer Lösung, die wir nutzen oder erwägen
         [recall_other] { $county } warnt vor anderen Versionen einer Lösung, die wir nutzen oder erwägen
         [all_clear] { $county } gibt Entwarnung
+        [charter] Die Satzung des Netzes wurde geändert
+        [rival_charter] Eine konkurrierende Satzung wurde unterzeichnet
         [blocked] Eine Lösung, die wir nutzen oder erwägen, wurde gesperrt
         [publisher_returned] { $county } ist nach langer Pause wieder aktiv
         [files_changed] { $county } hat Dateien ohne neue Version geändert

@@ -4,6 +4,14 @@ notice-blocked =
         [policy] Der Herausgeber von { $ref } ist durch unsere IT gesperrt.
        *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Herausgeber gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
     } Rückrufe dazu erreichen Sie nicht mehr. kreisnetz blendet den Eintrag und seine Dateien aus. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls beenden Sie die Nachnutzung und löschen anderswo gespeicherte oder installierte Kopien.
+notice-charter =
+    Fassung { $version } der Satzung ist in Kraft ({ $digits }), { $signers ->
+        [0] ohne Unterschrift
+       *[other] unterzeichnet von { $signed }
+    }: { $changes }{ $more ->
+        [0] {""}
+       *[other] ; { $more } weitere
+    }. Wenn Sie damit nicht gerechnet haben, rufen Sie einen Treuhänder an.
 notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-contract-alternatives = Für die Aufgabe sind außerdem im Einsatz: { $list }.
 notice-contract-others = Um dieselbe Zeit laufen auch anderswo Verträge darüber aus: { $list }.
@@ -21,4 +29,5 @@ notice-publisher_returned = { $name }, der Herausgeber von { $entry }, ist wiede
 notice-publisher_silent = { $name }, der Herausgeber von { $entry }, ist seit dem { $day } im Netz inaktiv. Der Eintrag bleibt verfügbar; ob er weiter gepflegt wird, ist offen.
 notice-release = { $name } hat Version { $version } von { $entry } veröffentlicht. Neu ist: { $notes }
 notice-request = { $name } fragt: { $text }
+notice-rival_charter = Mit den Wiederherstellungsschlüsseln von { $signed } wurde eine konkurrierende Fassung { $version } der Satzung unterzeichnet ({ $digits }). Hier gilt sie nicht. Bitte verständigen Sie die Treuhänder: Möglicherweise wurde ein Wiederherstellungsblatt kopiert.
 notice-unavailable = { $entry } ist nicht mehr verfügbar: Die Identität, unter der der Eintrag veröffentlicht wurde, ist kein Mitglied mehr, und niemand hat ihn übernommen. Rückrufe erreichen Sie von dort nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten.

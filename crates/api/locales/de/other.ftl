@@ -115,6 +115,8 @@ config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo sys
 config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart kreisnetz
 config-would-set = Vorschau: { $key } wird auf { $value } gesetzt (bisher { $before }). Es wurde nichts gespeichert.
 
+connect-blocks-end = Diese Sperren würden enden
+connect-blocks-repeat = Sollen sie bestehen bleiben, müssen die Treuhänder der anderen Satzung sie zuvor auf einem ihrer Knoten übernehmen:
 connect-compare = Die Satzung ist nur so vertrauenswürdig wie die Seite oder Datei, aus der sie stammt. Gleichen Sie im Zweifel die Prüfziffern mit einem Mitglied ab.
 connect-counts =
     { $catalogs ->
@@ -127,9 +129,10 @@ connect-counts =
 connect-digits = Prüfziffern der Satzung: { $digits }
 connect-done = Netz „{ $network }“: { $counts }, Signaturen geprüft
 connect-next = Weiter: kreisnetz suche WORT · kreisnetz liste · kreisnetz web
-connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Die Einladung führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
+connect-next-init = Weiter: Bürgschaften erbitten, falls Sie dort noch nicht Mitglied sind: kreisnetz init
+connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Ihre Eingabe führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
 connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
-connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der Satzung aus der Einladung folgen? [j/N]
+connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der anderen Satzung folgen? [j/N]
 connect-would = Das Netz „{ $network }“ wurde gefunden; nichts wurde gespeichert
 
 counts-duplicate = nein: eine andere gilt diesem AGS
@@ -513,6 +516,7 @@ similar-uses = nutzt { $refs }
 site-done = Website nach { $folder } geschrieben: { $files } Dateien, { $size }
 site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordner auf einen beliebigen Webserver. Nach Änderungen exportieren Sie erneut.
 
+site-omitted = Wegen eines ausgeblendeten Eintrags fehlen im signierten Bündel der Website dessen Katalog und die Kataloge, die auf dessen Bürgschaften beruhen: { $names }. Ihre Seiten bleiben erhalten; wer sich nur mit der Website verbindet, erhält sie nicht.
 solution-last-activity = zuletzt geändert am { $day }
 solution-licence = Lizenz { $licence }
 solution-mirror = { $source }, übernommen von { $name }

@@ -1,4 +1,9 @@
 publish-add = neu
+publish-addresses =
+    { $count ->
+        [one] Öffentliche Adresse, die auch nach einer Löschung sichtbar bleibt:
+       *[other] Öffentliche Adressen, die auch nach einer Löschung sichtbar bleiben:
+    } { $refs }
 publish-change = geändert
 publish-confirms = Damit bestätigen Sie, dass alle Ihre Einträge noch zutreffen und die aufgeführte Software weiter in Betrieb ist.
 publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):

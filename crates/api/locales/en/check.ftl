@@ -14,8 +14,8 @@ check-behind =
        *[other] { $count } catalogs
     } since { $since }: { $names }
 check-behind-hint = the node fetches the new version as soon as another node delivers it; if this lasts, tell the publisher
-check-charter_rival = trustees also signed a competing version { $version } of the charter ({ $digits }); nodes that hold it may see other members
-check-charter_rival-hint = tell the trustees; their next version names both: kreisnetz help charter_rival
+check-charter_rival = { $names } follows another charter, probably the competing version { $version } ({ $digits }), and may see other members
+check-charter_rival-hint = ask a trustee which charter is right; whoever follows the wrong one runs: kreisnetz connect INVITATION
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
 check-clock_off-hint = sync the clock with a time server: sudo timedatectl set-ntp true
 check-copies_full = the space for other publishers' files is full; most is taken by { $names }
@@ -31,7 +31,7 @@ check-disputed-hint = establish the genuine identity by telephone: kreisnetz sho
 check-entries_old = neither changed nor confirmed for a year: { $names }
 check-entries_old-hint = correct or withdraw what is no longer true, then: kreisnetz publish --confirm
 check-entry_blocked = the charter blocks your entries: { $names }
-check-entry_blocked-hint = kreisnetz withdraw { $first } --reason legal
+check-entry_blocked-hint = ask a trustee for the reason. If the block is justified: kreisnetz withdraw { $first } --reason legal
 check-erasure_overdue = blocked or erased entries could not be removed from the disk yet
 check-erasure_overdue-hint = free as much space as store.redb takes; the node then continues by itself
 check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in total: { $count })

@@ -16,6 +16,7 @@ error-ambiguous-county = "{ $county }" stands for { $slugs }
 error-blocked = the entry or its publisher is blocked
 error-blocked-charter = { $publisher } was blocked by the trustees of the network
 error-blocked-entry = { $ref } was blocked by the trustees of the network and is no longer shown
+error-blocked-hidden = { $ref } is hidden here
 error-blocked-publisher = { $publisher } is blocked here
 
 error-config_invalid = a setting is not accepted
@@ -92,6 +93,7 @@ error-hash_mismatch-path = { $path }: the bytes are not those that were signed
 error-hash_mismatch-site = the catalogs at { $url } are damaged or were changed after they were signed; nothing was stored
 
 error-home_in_use = another process is using this home
+error-home_in_use-connect = the running node may not connect to the internal address { $ranges }; nothing was changed
 error-home_in_use-home = another process is using { $home }
 
 error-import_invalid = the file cannot be imported
@@ -313,6 +315,7 @@ error-usage-address =
         [no_address] no address is known
        *[other] { $why }
     }
+error-usage-allow_entry = for a single entry, there are only --block and --forget
 error-usage-body = the body of the request is not accepted: { $what }
 error-usage-charter_address = "{ $value }" is not the address of a trustee's node
 error-usage-charter_blocked = a blocked publisher cannot be a trustee
@@ -324,11 +327,9 @@ error-usage-charter_no_member = { $name } is not a member
 error-usage-charter_no_start = { $name } is not a member
 error-usage-charter_no_trustee = { $name } is not a trustee
 error-usage-charter_not_blocked = the charter does not block { $name }
-error-usage-charter_permanent = the block of an entry is permanent
-error-usage-charter_same = these are versions of one charter, so there is nothing to merge
 error-usage-charter_twice = two trustees would have the AGS { $ags }: { $first } and { $second }
 error-usage-charter_unchanged = the proposal changes nothing
-error-usage-charter_unfounded = a charter without trustees cannot be taken or merged
+error-usage-charter_unfounded = a charter without trustees cannot be taken
 error-usage-choice = "{ $value }" is not a valid value for { $flag }; choose from: { TERM($allowed, $vocabulary) }
 error-usage-compare_kinds = these cannot be compared with each other: { TERM($kinds, of: "kind") }
 error-usage-compare_number = 2 to 6 entries can be compared, not { $number }
@@ -346,6 +347,7 @@ error-usage-editor = the editor failed or is not installed
 error-usage-extra = unexpected argument "{ $value }"
 error-usage-flag = "{ $value }" is not a valid value for { $flag }
 error-usage-found_connected = this home already belongs to the network "{ $name }"
+error-usage-hide_own = your own entry cannot be hidden, only withdrawn
 error-usage-host = "{ $value }" is not an address of a node
 error-usage-invitation = the invitation is incomplete or damaged
 error-usage-leave_trustee = a trustee cannot leave

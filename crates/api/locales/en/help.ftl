@@ -4,18 +4,18 @@ help-check = { $check }: a check of `kreisnetz status`
 help-check-address_stale = The node publishes the addresses in network.external, but members that tried them reached nothing there, or another node. The setting may come from a backup or from the previous machine. The node asks again every two minutes. With a host name instead of an IP address, a move needs only a change in the DNS.
 help-check-backup_old = The folder backup.dir should hold a backup that is no older than a week. Proposals and settings do not come back from the network.
 help-check-behind = These publishers have provably signed a newer catalog, which is not stored here yet. The catalog that this node already has stays in use. After many changes in a row, this can take up to a minute. If `status` also reports a full disk or store, that is the cause. The node cannot know of changes that have never reached it; `kreisnetz peers` shows whether it is connected.
-help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first. A trustee resolves this with kreisnetz charter propose -o FILE, which names both. It keeps the entries that either blocks; --unblock drops one that only the other blocks, which is safe only if no node took that version. The trustees of both sign it. If those of the other version do not, take it with --without-majority.
+help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first, and takes nothing from the other. Agree with the trustees on the right one, by its check digits. Each county that follows the other runs kreisnetz connect with an invitation from a county that follows the right one. The warning ends when no connected member follows another charter.
 help-check-clock_off = The node keeps working, but what it publishes carries a wrong date, and others may show this county as silent.
 help-check-copies_full = The node should keep more copies for others than `assets.total` allows. It keeps those for which it is the first choice. Your own and adopted files are not affected.
 help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
 help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
 help-check-entries_old = Some of your entries are more than a year old. They are still found, and shown with their age. Correct or withdraw what is outdated, and confirm the rest with `kreisnetz publish --confirm`. That also renews each use in operation; adopters see no new version.
-help-check-entry_blocked = A majority of the trustees has blocked these entries, and all nodes have deleted them. The block is permanent. Ask a trustee for the reason, and withdraw the entries. A corrected one needs another slug.
+help-check-entry_blocked = A majority of the trustees has blocked these entries, and the other nodes have deleted them. Your node and its backups keep them, hidden, and they return when the trustees lift the block. Ask a trustee for the reason. If the block is justified, withdraw the entries, which deletes them here too.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
 help-check-files_lost = A running node still works with files that were deleted or replaced underneath it, but its next start would not find them. Put them back, then restart the node.
-help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry.
+help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry. Meanwhile, the administrator can save the adopted copy with `kreisnetz download REF`. When a block ends, only the current version returns; `kreisnetz adopt REF --update` changes to it.
 help-check-foreign_head = Another machine signed with this county's key: a restored snapshot, a clone, or a thief. The node merges both catalogs and saves losing entries under conflicts/. `kreisnetz status` lists the changes. After a theft run `kreisnetz recover`, otherwise `kreisnetz acknowledge`.
 help-check-index_rebuilding = The search index is built from the stored catalogs, and rebuilt when it is damaged or its format has changed. No data is lost.
 help-check-lag = The node compares its catalogs with those of its peers every few minutes. If that fails for a day, it may miss what others published.
@@ -101,9 +101,8 @@ help-command-charter =
         --remove-trustee COUNTY   remove a trustee; it stays a member
         --drop COUNTY             require vouches from this member
         --address COUNTY=HOST     replace a trustee's addresses; repeatable
-        --block COUNTY|REF        block a publisher, or an entry permanently
-        --unblock COUNTY          unblock a publisher
-        --merge FILE              merge that charter's network with yours
+        --block COUNTY|REF        block a publisher or an entry
+        --unblock COUNTY|REF      end that block
         --name NAME               set the network's name
       charter sign FILE           review the changes and add your signature
         --sheet FILE              recovery sheet (default: prompt for the key)
@@ -144,7 +143,8 @@ help-command-connect =
     you can give the address of a member's public page or exported site, or a
     bundle file. --dry-run verifies only the charter.
 
-    If you are already connected, a new invitation adds its addresses.
+    If you are already connected, a new invitation adds its addresses. If it
+    leads to another charter, you are asked; your identity and entries stay.
     "sync" refreshes the data, and "init" lets you publish.
 help-command-doctor =
     kreisnetz doctor [ADDRESS|FILE…]: diagnose connection problems
@@ -343,7 +343,8 @@ help-command-recover =
     clean machine. Shows a preview before signing. More: kreisnetz help recovery
 
       --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
-      --from FILE          publish the catalog in this backup or bundle
+      --from FILE          a backup or bundle; the newest copy is published,
+                           but after a theft this one
       --drop SLUG          omit this entry; 'spam-*' matches a prefix
       --keep SLUG          keep this change from a newer catalog; '*' keeps all
       --network FILE       charter, if the one on the sheet is missing or outdated
@@ -418,6 +419,8 @@ help-command-trust =
       --allow              admit it without vouches, on this node only
       --block              block it on this node
       --forget             remove the local rule
+
+    With COUNTY/ENTRY, --block hides that one entry on your pages and your site.
 
     The policy is stored in policy.toml in the data folder. Set quorum = 4 there
     to require more vouches than the network does. You cannot require fewer.
@@ -584,7 +587,7 @@ help-slug = { $slug } (exit { $exit }): { $message }
 help-slug-address_in_use = Another program listens on the address or port. Nothing was changed.
 help-slug-already_initialised = An identity is created only once. `kreisnetz init` with the same answers changes nothing; with others it refuses.
 help-slug-ambiguous = 22 names belong to a rural county and to a city. Their slugs end in -land and -stadt; the AGS is always exact.
-help-slug-blocked = The trustees can block an entry or a publisher for the whole network; `kreisnetz charter` lists these blocks, and a trustee can tell you the reason. You can also block a publisher on this node alone; `kreisnetz trust COUNTY --forget` ends that. The catalog of a blocked publisher is hidden, and no recall from it reaches you any more. The files that you adopted stay yours: `kreisnetz download REF`. A blocked entry is deleted for good. Its adopted files are hidden until you run `kreisnetz adopt REF --stage ended`, which deletes them.
+help-slug-blocked = The trustees can block an entry or a publisher for the whole network; `kreisnetz charter` lists these blocks, and a trustee can tell you the reason. You can also block a publisher or an entry on this node alone; `kreisnetz trust` with `--forget` ends that. The catalog of a blocked publisher is hidden, and no recall from it reaches you any more. The files that you adopted stay yours: `kreisnetz download REF`. An entry that the trustees block is deleted from every node except that of its publisher, and returns if the block ends. Its adopted files are hidden; `kreisnetz adopt REF --stage ended` deletes them.
 help-slug-config_invalid = Settings are checked before anything starts. Durations and sizes have a unit, limits can only be lowered, and what this version does not support cannot be switched on.
 help-slug-config_unknown_key = Unknown keys are rejected so that typos do not go unnoticed. The message suggests the closest known key.
 help-slug-declined = The question was answered with no.
@@ -603,7 +606,7 @@ help-slug-interrupted = Ctrl-C ends a command at once. The node may still carry 
 help-slug-key_missing = The signing or transport key is not where the node looks for it. Reading still works.
 help-slug-missing_input = With --no-input, or if no terminal is attached, there are no prompts. Every prompt has an equivalent flag.
 help-slug-moved = Somebody ran `kreisnetz recover` with this county's recovery sheet on another machine. That revoked this machine's signing key. Reading still works here.
-help-slug-network_mismatch = A network is named by the id in its charter. An identity belongs to one network and cannot switch to another.
+help-slug-network_mismatch = The file or page belongs to another network than this folder. To change to that network, run `kreisnetz connect` with the invitation of one of its members; your identity and entries stay. A county that is the only member of its network can also give the address of a page. A test network and a real one never mix.
 help-slug-no_holder = Files are held by their publisher, by adopters, and by a few members that are chosen automatically. None of them is connected now. In the first three minutes after a publication, the node keeps asking, because the files may still be on their way.
 help-slug-node_busy = The queue of requests is full. Nothing was done with this one.
 help-slug-node_not_running = The command needs the running node; nothing is listening on its socket. Reading and publishing work without it.

@@ -19,6 +19,7 @@ hint-ambiguous = use one of these names, or the id
 hint-ambiguous-identities = ask for the id by telephone; kreisnetz pending shows ids and check digits
 
 hint-blocked = kreisnetz charter lists what the trustees have blocked; ask one of them for the reason
+hint-blocked-hidden = to show it again: kreisnetz trust { $ref } --forget
 hint-blocked-policy = to end this local block: kreisnetz trust { $publisher } --forget
 
 hint-config_invalid =
@@ -77,6 +78,7 @@ hint-home_in_use =
     kreisnetz status
     stop the other one first
 
+hint-home_in_use-connect = stop the node, run this command again, and start the node
 hint-import_invalid = correct the file at the reported position
 hint-import_invalid-absent_entries = take another backup or bundle with --from, or a newer charter with --network; to give an entry up, name it with --drop
 hint-import_invalid-application = copy the whole command from the e-mail, with both quotation marks
@@ -154,12 +156,14 @@ hint-moved = publish on the other machine; to move the county back here, stop th
 
 hint-network_mismatch = put the charter back, or use another --home
 hint-network_mismatch-bundle = ask for a bundle of your own network
-hint-network_mismatch-charter = an identity belongs to one network for good; for another one, use a new home: kreisnetz init --network FILE --home DIR
+hint-network_mismatch-charter = a test network and a real one never mix; use a new home: kreisnetz init --network FILE --home DIR
 hint-network_mismatch-connect = to read both networks, choose another folder with --home
 
+hint-network_mismatch-invitation =
+    to change to that network, ask one of its members for an invitation, then: kreisnetz connect INVITATION
+    to read both networks, choose another folder with --home
 hint-no_holder = run it again when more nodes are online
-hint-no_holder-site = try again later, or look for the files on the site { $url }
-
+hint-no_holder-site = try again later, or get the files from the entry's page: { $url }
 hint-node_busy = try again in a few seconds
 
 hint-node_not_running =
@@ -291,6 +295,9 @@ hint-timeout-leave = run kreisnetz leave again when other members can be reached
 hint-timeout-private =
     put your address range before the command, such as: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
     after the recovery, make it permanent: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-site =
+    the site has no catalogs either, tell its operator: { $url }: { $why }
+    check the connection: kreisnetz doctor
 hint-timeout-stuck = check the disk and the log; if this lasts, restart the node
 hint-timeout-sync =
     kreisnetz doctor shows which outbound routes are open
@@ -398,8 +405,6 @@ hint-usage-charter_no_member = ask for identity.cbor from its data folder, and g
 hint-usage-charter_no_start = kreisnetz list counties
 hint-usage-charter_no_trustee = kreisnetz charter show
 hint-usage-charter_not_blocked = kreisnetz charter show --json lists the ids of blocked publishers
-hint-usage-charter_permanent = its publisher can publish it under another slug
-hint-usage-charter_same = if the file is newer: kreisnetz charter take FILE
 hint-usage-charter_twice = leave one out, or remove it with --drop ID
 hint-usage-charter_unchanged = kreisnetz help charter
 hint-usage-charter_unfounded = found a network first: kreisnetz help charter
@@ -416,6 +421,7 @@ hint-usage-document_software = to describe software: kreisnetz new asset
 hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
 hint-usage-editor = set EDITOR, or open the file yourself: { $path }
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
+hint-usage-hide_own = kreisnetz withdraw { $slug } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
 hint-usage-invitation = copy all of it, from "kreisnetz:" to the 64 characters after the last comma; put it in quotes if it spans several lines
 hint-usage-leave_trustee = hand over first, by a change of the charter: kreisnetz help charter

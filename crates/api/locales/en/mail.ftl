@@ -7,6 +7,8 @@ mail-heading =
         [recall] { $county } warns of a solution that we use or consider
         [recall_other] { $county } warns of other versions of a solution that we use or consider
         [all_clear] { $county } has lifted a warning
+        [charter] The charter of the network has changed
+        [rival_charter] A competing charter was signed
         [blocked] A solution that we use or consider has been blocked
         [publisher_returned] { $county } is active again after a long pause
         [files_changed] { $county } has changed files without a new version

@@ -4,6 +4,14 @@ notice-blocked =
         [policy] This node's local policy blocks the publisher of { $ref }.
        *[charter] The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
     } No recall of it will reach you. The node hides the entry and its files. Check whether they may still be used; if not, end the adoption, and delete the copies that were saved or installed elsewhere.
+notice-charter =
+    Version { $version } of the charter is in force ({ $digits }), { $signers ->
+        [0] without a signature
+       *[other] signed by { $signed }
+    }: { $changes }{ $more ->
+        [0] {""}
+       *[other] ; { $more } more
+    }. If you did not expect this, call a trustee.
 notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
 notice-contract-alternatives = Also in use for the task: { $list }.
 notice-contract-others = These contracts for it end within a year of ours: { $list }.
@@ -21,4 +29,5 @@ notice-publisher_returned = { $name }, the publisher of { $entry }, has signed a
 notice-publisher_silent = { $name }, the publisher of { $entry }, has been silent since { $day }. The entry stays available, but do not count on updates.
 notice-release = { $name } has released version { $version } of { $entry }. New: { $notes }
 notice-request = { $name } asks: { $text }
+notice-rival_charter = A competing version { $version } of the charter ({ $digits }) was signed with the recovery keys of { $signed }. This node ignores it. Tell the trustees: a recovery sheet may have been copied.
 notice-unavailable = { $entry } is no longer available: the identity that published it is not a member any more, and nobody has taken the entry over. No recall from it will reach you. The files that you adopted stay yours.

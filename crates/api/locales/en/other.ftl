@@ -96,6 +96,8 @@ config-set-reload = To apply it, reload the node: sudo systemctl reload kreisnet
 config-set-restart = To apply it, restart the node: sudo systemctl restart kreisnetz
 config-would-set = Would set { $key } to { $value } (now { $before }). Nothing was written.
 
+connect-blocks-end = Blocks that would end
+connect-blocks-repeat = If they must stay, the trustees of the other charter first repeat them on one of their nodes:
 connect-compare = The charter is only as trustworthy as the page or file it came from. To be sure, compare the check digits with a member.
 connect-counts =
     { $catalogs ->
@@ -108,9 +110,10 @@ connect-counts =
 connect-digits = Check digits of the charter: { $digits }
 connect-done = Network "{ $network }": { $counts }, signatures verified
 connect-next = Next: kreisnetz search WORD · kreisnetz list · kreisnetz web
-connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). The invitation leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
+connect-next-init = Next, unless you are a member there already, ask for vouches: kreisnetz init
+connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). What you entered leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
 connect-private = The invitation names internal addresses, which Kreisnetz does not normally connect to. These are now allowed: { $ranges } (setting network.private_ranges)
-connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the charter of the invitation? [y/N]
+connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the other charter? [y/N]
 connect-would = Found the network "{ $network }"; nothing was stored
 
 counts-duplicate = no: another has this AGS
@@ -495,6 +498,7 @@ similar-uses = uses { $refs }
 site-done = Wrote the site to { $folder }: { $files } files, { $size }
 site-next = Open index.html in that folder, or copy the folder to any web server. Export again after changes.
 
+site-omitted = Because you have hidden an entry, the site's signed bundle omits its catalog, and those that need its vouches: { $names }. Their pages stay, but nobody who connects to the site alone gets them.
 solution-last-activity = last changed on { $day }
 solution-licence = licence { $licence }
 solution-mirror = { $source }, copied by { $name }

@@ -1,4 +1,9 @@
 publish-add = new
+publish-addresses =
+    { $count ->
+        [one] Public address, which stays even if the entry is erased:
+       *[other] Public addresses, which stay even if the entries are erased:
+    } { $refs }
 publish-change = changed
 publish-confirms = This confirms that all your entries are still accurate, and that the listed software is still in operation.
 publish-done = Published the catalog of { $name }, seq { $after } (before { $before }):

@@ -160,6 +160,9 @@ pub enum AdmissionCondition {
 pub struct TrustData {
     pub dry_run: bool,
     pub publisher: Publisher,
+    /// Slug of the entry that `local` is about. Omitted if it is about the publisher.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub entry: Option<String>,
     /// Check digits of `publisher`.
     pub check_digits: String,
     /// Check digits of the local publisher.

@@ -29,6 +29,8 @@ pub struct SiteData {
     pub folder: String,
     pub files: u64,
     pub bytes: u64,
+    /// Slugs of the publishers that the site's bundle omits, because one of their entries is hidden.
+    pub omitted: Vec<String>,
 }
 
 impl Document for SiteData {

@@ -47,10 +47,8 @@ pub struct CharterProposal {
     pub address: Vec<String>,
     /// Publishers or entries to block. An entry is written as `PUBLISHER/SLUG`.
     pub block: Vec<String>,
-    /// Publishers to unblock.
+    /// Publishers or entries to unblock.
     pub unblock: Vec<String>,
-    /// The charter file of a network to merge with.
-    pub merge: Option<String>,
 }
 
 /// Request to apply a charter file.
@@ -87,10 +85,8 @@ pub struct CharterData {
     pub further_members: Vec<CharterParty>,
     pub blocked: Vec<CharterParty>,
     pub blocked_entries: Vec<CharterEntry>,
-    /// The charter versions that this version directly follows.
-    pub predecessors: Vec<CharterPredecessor>,
-    /// A competing charter version that also has enough signatures.
-    pub rival: Option<CharterVersion>,
+    /// The version that this one replaces. `null` for the first.
+    pub predecessor: Option<CharterPredecessor>,
     /// The effect that the charter file has on this node. `null` if there is no node, or if the
     /// response describes the current charter instead of a file.
     pub effect: Option<CharterEffect>,
@@ -179,13 +175,15 @@ pub struct CharterEffect {
     pub lapsing: Vec<Publisher>,
     /// Whether the charter lists this county as a trustee under a different identity.
     pub other_identity: bool,
+    /// Whether this county is the only member under its current charter.
+    pub is_only_member: bool,
 }
 
 /// Relation of a charter file to the current version.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CharterRelation {
-    /// The file contains the current version or an earlier one.
+    /// The file contains the current version, or an earlier one whose trustees approved the way to it.
     Held,
     /// The file contains a later version that a majority of the trustees has signed.
     Successor,

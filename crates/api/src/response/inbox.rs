@@ -54,6 +54,8 @@ pub struct InboxItem {
     /// What helps to decide on a contract that ends. `overview` leaves out this, `about_title` and
     /// `contact`.
     pub contract: Option<ContractNotice>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub charter: Option<CharterNotice>,
     /// The entry that an adopted one was handed over to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub successor: Option<crate::KnownSolution>,
@@ -68,6 +70,7 @@ pub struct InboxItem {
     /// - the entry that a successor county took over
     /// - the source of a block, `charter` or `policy`
     /// - the check digits of an applicant
+    /// - the number of a version of the charter
     pub reason: Option<String>,
     /// Email addresses of the entry's other adopters. Set if the entry is blocked or unavailable,
     /// or if support for it has ended or may end soon.
@@ -96,6 +99,16 @@ pub struct ContractNotice {
     pub also_ending: Vec<(UntrustedText, crate::Day)>,
 }
 
+/// A version of the charter, compared with its predecessor.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct CharterNotice {
+    pub version: u64,
+    pub check_digits: String,
+    /// The trustees whose recovery keys signed it.
+    pub signed: Vec<crate::CharterParty>,
+    pub changes: Vec<crate::CharterChange>,
+}
+
 /// The kinds of messages, the most urgent first.
 #[derive(
     Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
@@ -106,6 +119,10 @@ pub enum InboxKind {
     Recall,
     /// The charter or the local policy blocks an adopted entry or its publisher.
     Blocked,
+    /// The charter has a new version.
+    Charter,
+    /// The trustees of an earlier version have also signed a competing one, which this node ignores.
+    RivalCharter,
     /// The publisher of an adopted entry has signed again after more than 180 days of silence.
     PublisherReturned,
     /// The files of an adopted entry changed, but its version did not.
@@ -169,6 +186,10 @@ impl InboxKind {
         self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
     }
 
+    pub const fn is_about_charter(self) -> bool {
+        matches!(self, Self::Charter | Self::RivalCharter)
+    }
+
     /// Returns the name used in JSON.
     pub const fn name(self) -> &'static str {
         match self {
@@ -177,6 +198,8 @@ impl InboxKind {
             Self::AllClear => "all_clear",
             Self::FilesChanged => "files_changed",
             Self::Blocked => "blocked",
+            Self::Charter => "charter",
+            Self::RivalCharter => "rival_charter",
             Self::PublisherReturned => "publisher_returned",
             Self::Refused => "refused",
             Self::Withdrawn => "withdrawn",
@@ -207,6 +230,14 @@ impl Document for InboxData {
 }
 
 impl InboxItem {
+    /// Returns the number of the charter version that this message is about.
+    pub fn charter_version(&self) -> Option<u64> {
+        if !self.what.is_about_charter() {
+            return None;
+        }
+        self.reason.as_deref()?.parse().ok()
+    }
+
     /// Returns the last day of the contract that this message is a reminder of.
     pub fn contract_end(&self) -> Option<crate::Day> {
         if self.what != InboxKind::ContractEnding {

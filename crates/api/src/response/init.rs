@@ -1,5 +1,6 @@
 //! `kreisnetz.init/1`: a new identity.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
@@ -40,13 +41,26 @@ pub struct Application {
     pub file: String,
 }
 
+/// The members to ask for a vouch.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct VouchersData {
+    /// Best candidates first. `null` if this county is a member.
+    pub members: Option<Vec<AskedMember>>,
+}
+
+impl Document for VouchersData {
+    const SCHEMA: &'static str = "kreisnetz.vouchers/1";
+}
+
 /// A member to ask for a vouch.
-#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AskedMember {
     pub name: String,
     pub land: String,
     /// The email address of the member's office, if published.
     pub email: Option<UntrustedText>,
+    /// Multiaddresses of the member's nodes.
+    pub addresses: Vec<String>,
     /// Whether the member's node accepted the request.
     pub notified: bool,
 }

@@ -161,7 +161,7 @@ pub(super) fn path(folder: &Path, id: &Digest) -> PathBuf {
 }
 
 /// Reads all records. Fails if one is unreadable, since garbage collection would delete its files.
-pub(super) fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
+pub fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
     let records = folder.join("kept");
     let mut all = BTreeMap::new();
     let failed = |error| WriteError::at(&records, error);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
 
 use super::rule::QUORUM;
@@ -13,6 +14,8 @@ use super::rule::QUORUM;
 pub struct Policy {
     allow: BTreeSet<PublisherId>,
     block: BTreeSet<PublisherId>,
+    /// Entries that this node does not show. They have no effect on admission or replication.
+    hidden: BTreeSet<(PublisherId, Slug)>,
     quorum: usize,
 }
 
@@ -21,6 +24,7 @@ impl Default for Policy {
         Self {
             allow: BTreeSet::new(),
             block: BTreeSet::new(),
+            hidden: BTreeSet::new(),
             quorum: QUORUM,
         }
     }
@@ -37,6 +41,15 @@ impl Policy {
     pub fn blocking(mut self, publishers: impl IntoIterator<Item = PublisherId>) -> Self {
         self.block.extend(publishers);
         self
+    }
+
+    pub fn hiding(mut self, entries: impl IntoIterator<Item = (PublisherId, Slug)>) -> Self {
+        self.hidden.extend(entries);
+        self
+    }
+
+    pub const fn hidden(&self) -> &BTreeSet<(PublisherId, Slug)> {
+        &self.hidden
     }
 
     /// Sets how many counties must vouch for a county or partner organisation. Values below

@@ -1,6 +1,6 @@
 //! A node's charter history and the rule for accepting new versions.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use kreisnetz_identity::cose::CoseError;
@@ -8,21 +8,20 @@ use kreisnetz_identity::{Digest, NetworkId, PublisherId, SecretKey};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
-use super::terms::{Terms, Trustee};
+use super::terms::Terms;
 use super::version::{Charter, CharterError};
 
 /// Maximum size of an encoded charter history. The oldest versions are dropped to stay within it.
 pub const CHAIN_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// How far the version number of a competing charter may exceed the current one.
-///
-/// The limit stops former trustees from using up all version numbers.
-const RIVAL_LEAD_MAX: u64 = 1 << 20;
 
 /// The history of a charter: the current version, its ancestors, and at most one competing version.
+///
+/// Each version names its predecessor by digest. That does not mean that the predecessor's trustees
+/// approved it: an administrator can install any version. See [`Self::leads_to`].
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Chain {
     current: Charter,
-    /// The earlier versions, sorted by number and digest.
+    /// The earlier versions, oldest first.
     ancestors: Vec<Charter>,
     rival: Option<Charter>,
 }
@@ -64,11 +63,7 @@ impl Chain {
     ///
     /// [`CharterError`] if the terms exceed a limit, or a trustee belongs to another network.
     pub fn found(network: NetworkId, terms: Terms) -> Result<Self, CharterError> {
-        Ok(Self::from_versions(
-            Charter::new(network, &[], terms)?,
-            [],
-            None,
-        ))
+        Ok(Self::from_versions(Charter::new(network, None, terms)?, []))
     }
 
     /// Creates a placeholder charter without trustees, for use before the network is founded.
@@ -98,7 +93,10 @@ impl Chain {
         let parse = |bytes: &ByteBuf| Charter::parse(bytes);
         let ancestors: Vec<Charter> = file.ancestors.iter().map(parse).collect::<Result<_, _>>()?;
         let rival = file.rival.as_ref().map(parse).transpose()?;
-        Ok(Self::from_versions(parse(&file.current)?, ancestors, rival))
+
+        let mut chain = Self::from_versions(parse(&file.current)?, ancestors);
+        chain.rival = rival.filter(|rival| chain.is_approved(rival) && chain.forks_from(rival));
+        Ok(chain)
     }
 
     /// Builds a chain from untrusted `versions`, starting at the trusted digest `anchor`.
@@ -108,7 +106,7 @@ impl Chain {
         let trusted = versions
             .iter()
             .find(|version| version.digest() == *anchor)?;
-        let mut chain = Self::from_versions(trusted.clone(), versions.iter().cloned(), None);
+        let mut chain = Self::from_versions(trusted.clone(), versions.iter().cloned());
         chain.extend(versions.iter().cloned());
         Some(chain)
     }
@@ -128,19 +126,20 @@ impl Chain {
         &self.current
     }
 
-    /// Returns the ancestors and the current version, in ascending order of their numbers.
+    /// Returns the ancestors and the current version, oldest first.
     pub fn versions(&self) -> impl DoubleEndedIterator<Item = &Charter> {
         self.ancestors.iter().chain([&self.current])
     }
 
-    /// Returns the competing charter version, if the history has forked.
+    /// Returns a version that the trustees of an ancestor approved besides the one in this chain. It
+    /// has no effect, and is only kept to be reported.
     pub const fn rival(&self) -> Option<&Charter> {
         self.rival.as_ref()
     }
 
     /// Whether a version is the current one or a known ancestor.
     pub fn contains(&self, digest: &Digest) -> bool {
-        self.get(digest).is_some()
+        self.versions().any(|version| version.digest() == *digest)
     }
 
     /// Returns the digests of [`Self::versions`], newest first.
@@ -148,113 +147,65 @@ impl Chain {
         self.versions().rev().map(Charter::digest)
     }
 
-    /// Returns the charter versions that are missing from a peer that has `peer_versions`.
+    /// Whether `other` has the same current version, or one that approved versions link to ours.
+    pub fn leads_to(&self, other: &Self) -> bool {
+        let mut reached = self.clone();
+        reached.extend(other.versions().cloned());
+        reached.digest() == other.digest()
+    }
+
+    /// Returns the versions after the newest one in `peer_versions`, oldest first.
     ///
-    /// Returns all versions if `peer_versions` is empty. Otherwise, returns nothing unless this
-    /// chain extends the peer's chain.
+    /// Returns all versions if `peer_versions` is empty, and none if it has no version of this chain.
     pub fn missing(&self, peer_versions: &[Digest]) -> impl Iterator<Item = &Charter> + use<'_> {
-        let mut known = self.with_ancestors(peer_versions);
-
-        let mut descendants = Vec::new();
-        let mut others = Vec::new();
-        for version in self.versions() {
-            if known.contains(&version.digest()) {
-                continue;
-            }
-            if version
-                .predecessors()
-                .iter()
-                .any(|digest| known.contains(digest))
-            {
-                known.insert(version.digest());
-                descendants.push(version);
-            } else {
-                others.push(version);
-            }
-        }
-
-        let extends_peer = peer_versions.is_empty() || !descendants.is_empty();
-        if !extends_peer {
-            others.clear();
-        }
-        descendants.into_iter().chain(others)
-    }
-
-    /// Returns `digests` and the digests of their ancestors, as far as this chain knows them.
-    fn with_ancestors(&self, digests: &[Digest]) -> BTreeSet<Digest> {
-        let mut found: BTreeSet<Digest> = digests.iter().copied().collect();
+        let is_known = |digest: Digest| peer_versions.contains(&digest);
+        let mut missing = Vec::new();
+        let mut is_linked = peer_versions.is_empty();
         for version in self.versions().rev() {
-            if found.contains(&version.digest()) {
-                found.extend(version.predecessors());
+            if is_known(version.digest()) {
+                break;
             }
+            missing.push(version);
+            is_linked |= version.predecessor().is_some_and(is_known);
         }
-        found
+
+        if !is_linked {
+            missing.clear();
+        }
+        missing.into_iter().rev()
     }
 
-    /// Returns a copy of the chain, extended by an unsigned charter version with `terms`.
-    ///
-    /// The new version is the successor of the current version and of any competing one. To merge
-    /// two charters, pass the second one as `merged`.
+    /// Returns a copy of the chain, extended by an unsigned charter version with `terms`. A
+    /// placeholder without trustees is replaced by a first version.
     ///
     /// # Errors
     ///
-    /// [`CharterError`] if the terms exceed a limit or unblock an entry, or if `merged` belongs to
-    /// another network.
-    pub fn propose(&self, terms: Terms, merged: Option<&Self>) -> Result<Self, CharterError> {
-        let mut predecessors = vec![&self.current];
-        predecessors.extend(merged.map(Self::current));
-        predecessors.retain(|version| !version.trustees.is_empty());
-        if predecessors
-            .iter()
-            .any(|version| version.network() != self.network())
-        {
-            return Err(CharterError::Network);
+    /// [`CharterError`] if the terms exceed a limit.
+    pub fn propose(&self, terms: Terms) -> Result<Self, CharterError> {
+        if self.trustees.is_empty() {
+            return Self::found(self.network(), terms);
         }
-        if !predecessors
-            .iter()
-            .all(|version| version.blocked_entries.is_subset(&terms.blocked_entries))
-        {
-            return Err(CharterError::UnblocksEntry);
-        }
-
-        // The rival is exempt from the checks above, because it may have been signed by retired
-        // trustees.
-        predecessors.extend(self.rival());
-        let proposal = Charter::new(self.network(), &predecessors, terms)?;
-        let known = self
-            .versions()
-            .chain(self.rival())
-            .chain(merged.into_iter().flat_map(Self::versions));
-        Ok(Self::from_versions(proposal, known.cloned(), None))
+        let proposal = Charter::new(self.network(), Some(&self.current), terms)?;
+        Ok(Self::from_versions(proposal, self.versions().cloned()))
     }
 
     /// Whether the current version is a well-formed proposal, as [`Self::propose`] would build it.
     /// Trustees should check this before signing.
     pub fn is_well_formed_proposal(&self) -> bool {
-        let predecessors: Vec<&Charter> = self.known_predecessors(&self.current).collect();
-        let keeps_blocks =
-            |predecessor: &&Charter| predecessor.blocked_entries.is_subset(&self.blocked_entries);
-        predecessors.iter().any(keeps_blocks)
-            && Charter::new(self.network(), &predecessors, self.terms().clone())
-                .is_ok_and(|rebuilt| rebuilt.digest() == self.digest())
+        let rebuilt = Charter::new(self.network(), self.ancestors.last(), self.terms().clone());
+        rebuilt.is_ok_and(|rebuilt| rebuilt.digest() == self.digest())
     }
 
     /// Signs the current version with `root_keys`.
     ///
     /// # Errors
     ///
-    /// [`CharterError::NotATrustee`] if a key does not belong to a trustee of a preceding version.
+    /// [`CharterError::NotATrustee`] if a key does not belong to a trustee of the preceding version.
     pub fn sign(&mut self, root_keys: &[&SecretKey]) -> Result<(), CharterError> {
-        let trustees: Vec<&Trustee> = self
-            .known_predecessors(&self.current)
-            .flat_map(|predecessor| &predecessor.trustees)
-            .collect();
-        let is_root_key = |key: &&SecretKey| {
-            trustees
-                .iter()
-                .any(|trustee| trustee.identity.root_keys().contains(&key.public()))
-        };
-        if root_keys.is_empty() || !root_keys.iter().all(is_root_key) {
+        let predecessor = self.ancestors.last().ok_or(CharterError::NotATrustee)?;
+        let allowed = predecessor.root_keys();
+        let is_allowed = |key: &&SecretKey| allowed.contains(&key.public());
+        if root_keys.is_empty() || !root_keys.iter().all(is_allowed) {
             return Err(CharterError::NotATrustee);
         }
 
@@ -262,16 +213,14 @@ impl Chain {
         Ok(())
     }
 
-    /// Returns the approvals of the current version, one per direct predecessor. Each lists the
-    /// predecessor's trustees that have signed.
-    pub fn approvals(&self) -> Vec<Approval<'_>> {
-        self.known_predecessors(&self.current)
-            .map(|predecessor| Approval {
-                predecessor,
-                signers: self.current.signers(predecessor),
-                needed: predecessor.majority(),
-            })
-            .collect()
+    /// Returns who has signed the current version, or `None` if the chain has no predecessor for it.
+    pub fn approval(&self) -> Option<Approval<'_>> {
+        let predecessor = self.ancestors.last()?;
+        Some(Approval {
+            predecessor,
+            signers: self.current.signers(predecessor),
+            needed: predecessor.majority(),
+        })
     }
 
     /// Extends the chain with those `versions` that the trustees have approved. Returns whether the
@@ -282,133 +231,87 @@ impl Chain {
     pub fn extend(&mut self, versions: impl IntoIterator<Item = Charter>) -> bool {
         let mut offered: Vec<Charter> = versions.into_iter().collect();
         offered.sort_by_key(|version| (version.number(), version.digest()));
-        offered.dedup_by_key(|version| version.digest());
 
-        let known_versions = || self.versions().chain(self.rival());
-        let newest = self.newest_approved(&offered).clone();
-        // After a merge, keep the versions of both branches, because some nodes may still be on
-        // either one.
-        let lineage = Self::from_versions(newest, known_versions().chain(&offered).cloned(), None);
-
-        let best_copy = |version: &Charter| {
-            let is_copy = |other: &&Charter| other.digest() == version.digest();
-            lineage.better_copy(known_versions().find(is_copy), offered.iter().find(is_copy))
-        };
-        let current = best_copy(&lineage.current)
-            .unwrap_or(&lineage.current)
-            .clone();
-        let ancestors = lineage.ancestors.iter().filter_map(best_copy).cloned();
-
-        let mut chain = Self::from_versions(current, ancestors, self.rival.clone());
-        if chain.rival.is_none() {
-            chain.rival = offered.into_iter().find(|version| chain.is_rival(version));
-        }
-
-        let is_changed = chain != *self;
-        *self = chain;
-        is_changed
-    }
-
-    /// Returns the last of the sorted `offered` versions that approvals link to the current one, or
-    /// else the current one.
-    fn newest_approved<'a>(&'a self, offered: &'a [Charter]) -> &'a Charter {
-        // Track all reachable versions: a merge may be reachable through only one of its branches.
-        let mut reachable = vec![&self.current];
+        let before = self.clone();
         for version in offered {
-            if reachable
-                .iter()
-                .any(|predecessor| version.is_approved_by(predecessor))
-            {
-                reachable.push(version);
+            let is_held = self.versions().any(|held| *held == version);
+            if !is_held && self.is_approved(&version) {
+                self.add(version);
             }
         }
-        reachable.pop().unwrap_or(&self.current)
+        self.ancestors = ancestors_of(&self.current, std::mem::take(&mut self.ancestors));
+        *self != before
     }
 
-    /// Chooses between the stored and the offered copy of one version.
-    ///
-    /// The digest does not cover signatures, so a peer can strip them. The copy with more approvals
-    /// wins. An unknown version needs an approval, unless it is a first version.
-    fn better_copy<'a>(
-        &self,
-        stored: Option<&'a Charter>,
-        offered: Option<&'a Charter>,
-    ) -> Option<&'a Charter> {
-        let Some(offered) = offered else {
-            return stored;
-        };
-        let approvals = |version: &Charter| {
-            self.known_predecessors(version)
-                .filter(|predecessor| version.is_approved_by(predecessor))
-                .count()
-        };
+    /// Adds an approved version.
+    fn add(&mut self, version: Charter) {
+        if version.predecessor() == Some(self.digest()) {
+            let previous = std::mem::replace(&mut self.current, version);
+            self.ancestors.push(previous);
+        } else if self.forks_from(&version) {
+            // Former trustees can sign any number of rivals, so only a later fork replaces one.
+            let known = self.rival.as_ref().map(Charter::number);
+            if known < Some(version.number()) {
+                self.rival = Some(version);
+            }
+        } else {
+            self.restore_signatures(version);
+        }
+    }
 
-        let is_better = match stored {
-            Some(stored) => stored != offered && approvals(offered) > approvals(stored),
-            None => offered.predecessors().is_empty() || approvals(offered) > 0,
-        };
-        if is_better { Some(offered) } else { stored }
+    /// Replaces the held copy of `approved` if that lacks signatures. The digest does not cover them,
+    /// so a peer can strip them.
+    fn restore_signatures(&mut self, approved: Charter) {
+        let is_copy = |held: &Charter| held.digest() == approved.digest();
+        let mut copies = self.versions().filter(|held| is_copy(held));
+        if copies.any(|held| self.is_approved(held)) {
+            return;
+        }
+        drop(copies);
+
+        let mut versions = self.ancestors.iter_mut().chain([&mut self.current]);
+        if let Some(held) = versions.find(|held| is_copy(held)) {
+            *held = approved;
+        }
+    }
+
+    /// Whether the trustees of a version in this chain have approved `version` as its successor.
+    fn is_approved(&self, version: &Charter) -> bool {
+        self.versions().any(|held| version.is_approved_by(held))
+    }
+
+    /// Whether `version` competes with one of this chain.
+    fn forks_from(&self, version: &Charter) -> bool {
+        version.number() <= self.number() && !self.contains(&version.digest())
     }
 
     /// Builds a chain from `current` and its ancestors in `known`.
-    fn from_versions(
-        current: Charter,
-        known: impl IntoIterator<Item = Charter>,
-        rival: Option<Charter>,
-    ) -> Self {
-        let ancestors = ancestors_of(&current, known);
-        let mut chain = Self {
+    fn from_versions(current: Charter, known: impl IntoIterator<Item = Charter>) -> Self {
+        Self {
+            ancestors: ancestors_of(&current, known),
             current,
-            ancestors,
             rival: None,
-        };
-        chain.rival = rival.filter(|rival| chain.is_rival(rival));
-        chain
-    }
-
-    fn is_rival(&self, version: &Charter) -> bool {
-        let digest = version.digest();
-        let is_predecessor = |other: &Charter| other.predecessors().contains(&digest);
-        !self.contains(&digest)
-            && version.number() <= self.number().saturating_add(RIVAL_LEAD_MAX)
-            && !self.versions().any(is_predecessor)
-            && self
-                .known_predecessors(version)
-                .any(|predecessor| version.is_approved_by(predecessor))
-    }
-
-    fn known_predecessors<'a>(&'a self, version: &'a Charter) -> impl Iterator<Item = &'a Charter> {
-        version
-            .predecessors()
-            .iter()
-            .filter_map(|digest| self.get(digest))
-    }
-
-    fn get(&self, digest: &Digest) -> Option<&Charter> {
-        self.versions().find(|version| version.digest() == *digest)
+        }
     }
 }
 
 /// Returns the ancestors of `current` in `known` that fit the size limit, oldest first.
 fn ancestors_of(current: &Charter, known: impl IntoIterator<Item = Charter>) -> Vec<Charter> {
-    let mut sorted = BTreeMap::new();
+    let mut by_digest = BTreeMap::new();
     for version in known {
-        let key = (version.number(), version.digest());
-        sorted.entry(key).or_insert(version);
+        by_digest.entry(version.digest()).or_insert(version);
     }
 
-    let mut referenced: BTreeSet<Digest> = current.predecessors().iter().copied().collect();
     // Reserve half of the limit for the current version, the rival and the framing.
     let mut budget = CHAIN_BYTES_MAX / 2;
     let mut ancestors = Vec::new();
-    for version in sorted.into_values().rev() {
-        let is_ancestor =
-            referenced.contains(&version.digest()) && version.number() < current.number();
-        if is_ancestor && let Some(rest) = budget.checked_sub(version.bytes().len()) {
-            budget = rest;
-            referenced.extend(version.predecessors());
-            ancestors.push(version);
-        }
+    let mut wanted = current.predecessor();
+    while let Some(version) = wanted.and_then(|digest| by_digest.remove(&digest))
+        && let Some(rest) = budget.checked_sub(version.bytes().len())
+    {
+        budget = rest;
+        wanted = version.predecessor();
+        ancestors.push(version);
     }
     ancestors.reverse();
     ancestors

@@ -44,7 +44,7 @@ pub struct Terms {
     pub further_members: BTreeSet<PublisherId>,
     /// Publishers that are never members.
     pub blocked: BTreeSet<PublisherId>,
-    /// Entries whose content no node may store.
+    /// Entries that no node shows or passes on. Only their publisher's node keeps them.
     pub blocked_entries: BTreeSet<(PublisherId, Slug)>,
 }
 
@@ -96,24 +96,5 @@ impl Terms {
     pub fn block(&mut self, publisher: PublisherId) {
         self.remove_trustee(&publisher);
         self.blocked.insert(publisher);
-    }
-
-    /// Adds the trustees and blocklists of `other`. In a conflict, `self` takes precedence.
-    pub fn merge(&mut self, other: &Self) {
-        for trustee in &other.trustees {
-            if self.trustee(&trustee.publisher()).is_none() {
-                self.add_trustee(trustee.clone());
-            }
-        }
-        for former in &other.further_members {
-            if self.trustee(former).is_none() {
-                self.further_members.insert(*former);
-            }
-        }
-        for blocked in &self.blocked | &other.blocked {
-            self.block(blocked);
-        }
-        self.blocked_entries
-            .extend(other.blocked_entries.iter().cloned());
     }
 }

@@ -21,7 +21,6 @@ pub const CHARTER_BYTES_MAX: usize = 240 * 1024;
 /// Maximum size of a charter version without its signatures. The limit leaves room for all
 /// signatures.
 const UNSIGNED_BYTES_MAX: usize = 160 * 1024;
-const PREDECESSORS_MAX: usize = 3;
 const NAME_BYTES_MAX: usize = 100;
 const ADDRESS_BYTES_MAX: usize = 512;
 const VERSION: u64 = 1;
@@ -40,16 +39,9 @@ pub enum CharterError {
     /// The inception of a trustee is invalid.
     #[error("a trustee's identity is invalid: {0}")]
     Trustee(#[from] IdentityError),
-    /// Charters of different networks cannot be combined.
-    #[error("the charters belong to different networks")]
-    Network,
     /// The version or the chain exceeds its size limit.
     #[error("the charter is too large")]
     TooLarge,
-    /// The version would unblock an entry. Blocks are permanent, because nodes have already deleted
-    /// the entry.
-    #[error("a blocked entry cannot be unblocked")]
-    UnblocksEntry,
     /// No signing key was given, or a key does not belong to a trustee.
     #[error("the keys do not belong to an eligible trustee")]
     NotATrustee,
@@ -75,8 +67,8 @@ struct Payload {
     network: NetworkId,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     trustees: Vec<TrusteeField>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    predecessors: Vec<Digest>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    predecessor: Option<Digest>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     blocked_entries: Vec<EntryField>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -105,9 +97,7 @@ impl Payload {
     fn check(&self) -> Result<(), CharterError> {
         let name = (1..=NAME_BYTES_MAX).contains(&self.name.len())
             && !self.name.contains(char::is_control);
-        let predecessors = self.predecessors.len() <= PREDECESSORS_MAX
-            && self.predecessors.is_sorted_by(|a, b| a < b);
-        let number = self.number > 0 && (self.number == 1) == self.predecessors.is_empty();
+        let number = self.number > 0 && (self.number == 1) == self.predecessor.is_none();
         let addresses = self.trustees.iter().all(|TrusteeField { addresses, .. }| {
             addresses.len() <= ADDRESSES_MAX
                 && addresses
@@ -117,7 +107,6 @@ impl Payload {
 
         let rules = [
             ("name", name),
-            ("predecessors", predecessors),
             ("number", number),
             ("trustees", self.trustees.len() <= TRUSTEES_MAX),
             ("addresses", addresses),
@@ -141,7 +130,7 @@ struct Parsed {
     digest: Digest,
     network: NetworkId,
     number: u64,
-    predecessors: Vec<Digest>,
+    predecessor: Option<Digest>,
     terms: Terms,
 }
 
@@ -154,21 +143,16 @@ impl Deref for Charter {
 }
 
 impl Charter {
-    /// Creates an unsigned version that follows `predecessors`.
+    /// Creates an unsigned version that follows `predecessor`.
     pub(super) fn new(
         network: NetworkId,
-        predecessors: &[&Self],
+        predecessor: Option<&Self>,
         mut terms: Terms,
     ) -> Result<Self, CharterError> {
-        let highest = predecessors.iter().map(|version| version.number()).max();
-        let number = highest
-            .unwrap_or(0)
+        let number = predecessor
+            .map_or(0, Self::number)
             .checked_add(1)
             .ok_or(CharterError::InvalidField("number"))?;
-        let digests: BTreeSet<Digest> = predecessors
-            .iter()
-            .map(|version| version.digest())
-            .collect();
 
         terms.trustees.sort_by_key(Trustee::publisher);
         let trustees = terms
@@ -191,7 +175,7 @@ impl Charter {
             blocked: terms.blocked.into_iter().collect(),
             network,
             trustees,
-            predecessors: digests.into_iter().collect(),
+            predecessor: predecessor.map(Self::digest),
             blocked_entries,
             further_members: terms.further_members.into_iter().collect(),
         };
@@ -241,7 +225,7 @@ impl Charter {
             digest: Digest::of(&signed),
             network: payload.network,
             number: payload.number,
-            predecessors: payload.predecessors,
+            predecessor: payload.predecessor,
             terms: Terms {
                 name: payload.name,
                 trustees,
@@ -280,9 +264,9 @@ impl Charter {
         self.0.number
     }
 
-    /// Returns the digests of the predecessors, sorted.
-    pub fn predecessors(&self) -> &[Digest] {
-        &self.0.predecessors
+    /// Returns the digest of the version that this one replaces. The first has none.
+    pub fn predecessor(&self) -> Option<Digest> {
+        self.0.predecessor
     }
 
     /// Returns the terms, also available through `Deref`.
@@ -309,9 +293,9 @@ impl Charter {
     /// Whether this version follows `predecessor` and is signed by a majority of the predecessor's
     /// trustees.
     pub fn is_approved_by(&self, predecessor: &Self) -> bool {
-        self.predecessors().contains(&predecessor.digest())
+        self.predecessor() == Some(predecessor.digest())
             && self.network() == predecessor.network()
-            && self.number() > predecessor.number()
+            && self.number() - 1 == predecessor.number()
             && self.signers(predecessor).len() >= predecessor.majority()
     }
 
@@ -319,7 +303,7 @@ impl Charter {
         self.trustees.len() / 2 + 1
     }
 
-    fn root_keys(&self) -> BTreeSet<PublicKey> {
+    pub(super) fn root_keys(&self) -> BTreeSet<PublicKey> {
         self.trustees
             .iter()
             .flat_map(|trustee| trustee.identity.root_keys().iter().copied())

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use ciborium::Value;
 use kreisnetz_catalog::{Chain, Charter, CharterError, Terms, Trustee};
-use kreisnetz_identity::{Class, Identity, NetworkId, cose};
+use kreisnetz_identity::{Class, Identity, cose};
 use kreisnetz_testkit::{key, network};
 use proptest::prelude::*;
 
@@ -41,17 +41,11 @@ fn signed(mut proposal: Chain, signers: &[u8]) -> Chain {
 fn amended(chain: &Chain, signers: &[u8], edit: impl FnOnce(&mut Terms)) -> Chain {
     let mut terms = chain.terms().clone();
     edit(&mut terms);
-    signed(chain.propose(terms, None).unwrap(), signers)
+    signed(chain.propose(terms).unwrap(), signers)
 }
 
 fn renamed(chain: &Chain, signers: &[u8], name: &str) -> Chain {
     amended(chain, signers, |terms| terms.name = name.into())
-}
-
-fn merged(a: &Chain, b: &Chain, signers: &[u8]) -> Chain {
-    let mut terms = a.terms().clone();
-    terms.merge(b.terms());
-    signed(a.propose(terms, Some(b)).unwrap(), signers)
 }
 
 /// Returns a copy of `local`, extended with the versions that only `peer` has.
@@ -129,37 +123,47 @@ fn retired_trustees_cannot_rewrite_history() {
     assert_eq!(node.rival(), Some(rewrite.current()));
     assert_eq!(Chain::parse(&node.encode()).unwrap(), node);
 
-    // The rival is cleared by any version that lists it as a predecessor. The rival's trustees need
-    // not sign that version.
-    let third = renamed(&node, &[4, 5], "settled");
-    for local in [&node, &first] {
-        let after = synced(local, &third);
-        assert_eq!((after.current(), after.rival()), (third.current(), None));
-    }
+    let third = renamed(&node, &[4, 5], "third");
+    assert!(!third.contains(&rewrite.digest()));
+    assert_eq!(synced(&node, &third).current(), third.current());
 }
 
 #[test]
-fn charter_merge_requires_majority_approval() {
-    let (north, south) = (founded(&[1, 2, 3]), founded(&[4, 5, 6]));
-    let south_2 = renamed(&south, &[4, 5], "south");
-    assert_eq!(synced(&north, &south_2), north);
-    let half = merged(&north, &south_2, &[1, 2, 4]);
-    assert_eq!(synced(&south_2, &half).current(), south_2.current());
-    let both = signed(half, &[6]);
-    assert_eq!((both.number(), both.trustees.len()), (3, 6));
-    let mut stripped = synced(&north, &merged(&north, &south_2, &[1, 2]));
-    assert!(stripped.extend(both.versions().cloned()) && stripped == both);
-    assert!(!stripped.extend(merged(&north, &south_2, &[1, 2]).versions().cloned()));
-    // A lagging southern node can catch up from a northern one.
-    assert_eq!(synced(&south, &synced(&north, &both)), both);
+fn only_a_later_fork_replaces_the_rival() {
+    let first = founded(&[1]);
+    let second = renamed(&first, &[1], "second");
+    let third = renamed(&second, &[1], "third");
+    let mut node = synced(&third, &renamed(&first, &[1], "a"));
+    assert!(!node.extend([renamed(&first, &[1], "b").current().clone()]));
+
+    let later = renamed(&second, &[1], "c");
+    assert_eq!(synced(&node, &later).rival(), Some(later.current()));
 }
 
 #[test]
-fn charters_of_different_networks_cannot_merge() {
-    let other = Chain::unfounded(NetworkId::production(), "kreisnetz");
-    let terms = founded(&[1]).terms().clone();
-    let refused = other.propose(terms, Some(&founded(&[1])));
-    assert_eq!(refused, Err(CharterError::Network));
+fn unsigned_version_does_not_follow_its_predecessor() {
+    let first = founded(&[1]);
+    let forged = renamed(&first, &[], "forged");
+    assert!(forged.contains(&first.digest()) && !first.leads_to(&forged));
+    assert!(first.leads_to(&renamed(&first, &[1], "honest")));
+    assert!(!renamed(&first, &[1], "honest").leads_to(&first));
+}
+
+#[test]
+fn stripped_signatures_are_restored() {
+    let first = founded(&[1, 2, 3]);
+    let approved = renamed(&first, &[1, 2], "x");
+    let mut stripped = renamed(&first, &[1], "x");
+    assert!(stripped.extend(approved.versions().cloned()) && stripped == approved);
+    assert!(!stripped.extend(renamed(&first, &[], "x").versions().cloned()));
+}
+
+#[test]
+fn unrelated_charter_is_ignored() {
+    let north = founded(&[1]);
+    let south = renamed(&founded(&[2]), &[2], "south");
+    assert_eq!(south.missing(&[north.digest()]).count(), 0);
+    assert!(!north.clone().extend(south.versions().cloned()));
 }
 
 #[test]
@@ -167,15 +171,6 @@ fn removing_a_trustee_preserves_the_trust_roots() {
     let id = trustee(3).publisher();
     let second = amended(&founded(&[1, 2, 3]), &[], |terms| terms.remove_trustee(&id));
     assert!(second.trustee(&id).is_none() && second.starting_points().any(|it| it == id));
-}
-
-#[test]
-fn charter_amendment_cannot_unblock_an_entry() {
-    let entry = (trustee(1).publisher(), "kuubu".parse().unwrap());
-    let first = founded(&[1]);
-    let second = amended(&first, &[1], |terms| terms.blocked_entries = [entry].into());
-    let refused = second.propose(first.terms().clone(), None);
-    assert_eq!(refused, Err(CharterError::UnblocksEntry));
 }
 
 type Fields = Vec<(Value, Value)>;
@@ -214,7 +209,7 @@ fn unknown_fields_and_signatures_are_skipped() {
 fn malicious_fork_cannot_prevent_later_amendments() {
     let first = founded(&[1]);
     let mut node = amended(&first, &[1], |terms| terms.trustees = vec![trustee(2)]);
-    let exhausting = edited(&merged(&first, &founded(&[9]), &[]), |fields, _| {
+    let exhausting = edited(&renamed(&first, &[], "x"), |fields, _| {
         let number = fields.iter_mut().find(|(name, _)| *name == "number".into());
         number.unwrap().1 = u64::MAX.into();
     });
@@ -226,27 +221,22 @@ fn malicious_fork_cannot_prevent_later_amendments() {
         terms.blocked_entries = [(trustee(2).publisher(), "kuubu".parse().unwrap())].into();
     });
     let third = renamed(&synced(&node, &censoring), &[2], "settled");
-    assert!(third.contains(&censoring.digest()) && third.blocked_entries.is_empty());
+    assert!(third.rival().is_none() && third.blocked_entries.is_empty());
 }
 
 #[test]
 fn tampering_makes_a_proposal_invalid() {
-    let entry = (trustee(1).publisher(), "kuubu".parse().unwrap());
-    let local = amended(&founded(&[1]), &[1], |terms| {
-        terms.blocked_entries = [entry].into()
-    });
-    let proposal = renamed(&local, &[], "x");
+    let proposal = renamed(&founded(&[1]), &[], "x");
     assert!(proposal.is_well_formed_proposal());
-    let edits: [fn(&mut Fields); 3] = [
+    let edits: [fn(&mut Fields); 2] = [
         |fields| fields.insert(1, ("zz".into(), 1.into())),
         |fields| fields[2] = ("number".into(), u64::MAX.into()),
-        |fields| fields.retain(|(name, _)| *name != "blocked_entries".into()),
     ];
     for edit in edits {
         let mut file: Value = ciborium::from_reader(&proposal.encode()[..]).unwrap();
         file.as_map_mut().unwrap()[0].1 = edited(&proposal, |fields, _| edit(fields)).into();
         let altered = Chain::parse(&kreisnetz_canonical::encode(&file)).unwrap();
-        assert!(altered.approvals().len() == 1 && !altered.is_well_formed_proposal());
+        assert!(altered.approval().is_some() && !altered.is_well_formed_proposal());
     }
 }
 

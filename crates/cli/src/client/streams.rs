@@ -56,8 +56,8 @@ impl Client {
     }
 
     /// Opens a reader for the tar archive of an exported site.
-    pub async fn site(&self) -> Result<ChunkReader, Failure> {
-        let body = self.open_stream(&SiteRequest {}).await?;
+    pub async fn site(&self, request: &SiteRequest) -> Result<ChunkReader, Failure> {
+        let body = self.open_stream(request).await?;
         // The node logs the cause.
         let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
         Ok(ChunkReader::new(self.receive(body, truncated)))

@@ -6,13 +6,13 @@ use kreisnetz_admin::{charter, founding};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
-    CharterOperation, CharterParty, CharterPredecessor, CharterProposal, CharterRelation,
-    CharterRequest, terminal,
+    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterData, CharterEffect,
+    CharterOperation, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest,
+    terminal,
 };
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new};
-use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::charter::{change, name, name_with_digits, names};
 
 use super::recover::{drop_root_with_sheets, read_sheet};
 use crate::connect::{Backend, open};
@@ -72,10 +72,8 @@ struct ProposeArgs {
     address: Vec<String>,
     #[arg(long, value_name = "COUNTY|REF")]
     block: Vec<String>,
-    #[arg(long, value_name = "COUNTY")]
+    #[arg(long, value_name = "COUNTY|REF")]
     unblock: Vec<String>,
-    #[arg(long, value_name = "FILE")]
-    merge: Option<PathBuf>,
     #[arg(long, value_name = "NAME")]
     name: Option<String>,
 }
@@ -174,7 +172,6 @@ async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterD
         |text: &String| text.contains('/') || text.ends_with(".cbor") || Path::new(text).is_file();
     let (files, trustee): (Vec<_>, _) = args.trustee.into_iter().partition(is_file);
     let read = |path: &String| Ok(hex::encode(identity_file::read(path.as_ref())?.bytes()));
-    let merged = args.merge.as_deref().map(charter_file::read).transpose()?;
 
     let proposal = CharterProposal {
         name: args.name,
@@ -189,7 +186,6 @@ async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterD
             .map(|name| kreisnetz_entries::reference::from_page_url(&name).unwrap_or(name))
             .collect(),
         unblock: args.unblock,
-        merge: merged.map(|chain| hex::encode(chain.encode())),
     };
 
     let mut response = send(session, &CharterOperation::Propose(proposal)).await?;
@@ -325,20 +321,16 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
 
 /// Returns the key of the command that follows proposing or signing a version.
 fn next_step_key(data: &CharterData) -> &'static str {
-    let is_approved =
-        |predecessor: &CharterPredecessor| predecessor.signed.len() as u64 >= predecessor.needed;
-    if data.predecessors.is_empty() {
-        "charter-next-found"
-    } else if data.predecessors.iter().all(is_approved) {
-        "charter-next-take"
-    } else {
-        "charter-next-sign"
+    match &data.predecessor {
+        None => "charter-next-found",
+        Some(before) if before.signed.len() as u64 >= before.needed => "charter-next-take",
+        Some(_) => "charter-next-sign",
     }
 }
 
 /// Renders the details of a charter version for the user to review.
 fn render_details(data: &CharterData, screen: &Screen) -> String {
-    if data.trustees.is_empty() && data.predecessors.is_empty() {
+    if data.trustees.is_empty() && data.predecessor.is_none() {
         return message_line(screen, "charter-unfounded", &Args::default());
     }
 
@@ -351,7 +343,7 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
         ],
     );
     text += &render_terms(data, screen);
-    for predecessor in &data.predecessors {
+    if let Some(predecessor) = &data.predecessor {
         text += &render_predecessor(predecessor, screen);
     }
 
@@ -362,10 +354,6 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
         .all(|trustee| trustee.addresses.is_empty())
     {
         text += &warn("charter-unreachable", &Args::default());
-    }
-    if let Some(rival) = &data.rival {
-        let args = args!["version" => rival.version, "digits" => &rival.check_digits];
-        text += &warn("check-charter_rival", &args);
     }
 
     if let Some(effect) = &data.effect {
@@ -380,7 +368,7 @@ fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
     let changes = effect
         .changes
         .iter()
-        .map(|change| change_text(change, screen));
+        .map(|one| change(screen.language, one));
     let mut text = render_list(screen, &heading, changes);
     text += &lapsing(&effect.lapsing, screen);
 
@@ -417,7 +405,6 @@ fn render_terms(data: &CharterData, screen: &Screen) -> String {
 }
 
 fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> String {
-    let names = |parties: &[CharterParty]| parties.iter().map(name).collect::<Vec<_>>().join(", ");
     let args = args![
         "version" => predecessor.charter.version,
         "digits" => &predecessor.charter.check_digits,
@@ -438,29 +425,17 @@ fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> Stri
     let changes = predecessor
         .changes
         .iter()
-        .map(|change| change_text(change, screen));
+        .map(|one| change(screen.language, one));
     let heading = screen.language.text("charter-changes", &args);
     render_list(screen, &heading, changes.chain(signatures))
 }
 
-fn change_text(change: &CharterChange, screen: &Screen) -> String {
-    // Omit the check digits for address changes; the trustee list already shows them.
-    let describe = if change.kind.starts_with("address") {
-        name
-    } else {
-        name_with_digits
-    };
-    let args = args![
-        "party" => change.party.as_ref().map(describe).unwrap_or_default(),
-        "value" => change.value.as_deref().unwrap_or_default(),
-    ];
-    screen
-        .language
-        .text(&format!("charter-change-{}", change.kind), &args)
-}
-
 /// Renders `lines` under a heading. Empty if there are no lines.
-fn render_list(screen: &Screen, heading: &str, lines: impl Iterator<Item = String>) -> String {
+pub(super) fn render_list(
+    screen: &Screen,
+    heading: &str,
+    lines: impl Iterator<Item = String>,
+) -> String {
     let lines: String = lines.map(|line| indented(screen, 2, &line)).collect();
     if lines.is_empty() {
         return lines;
@@ -476,17 +451,4 @@ fn indented(screen: &Screen, indent: usize, line: &str) -> String {
         &terminal::line(line),
         None,
     )
-}
-
-fn name(party: &CharterParty) -> String {
-    party
-        .publisher
-        .as_ref()
-        .map_or_else(|| party.id.clone(), labels::publisher)
-}
-
-/// Formats a publisher's name with the check digits of its ID. The digits distinguish identities
-/// that claim the same county.
-fn name_with_digits(party: &CharterParty) -> String {
-    format!("{} · {}", name(party), party.check_digits)
 }

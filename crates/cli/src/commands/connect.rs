@@ -2,17 +2,18 @@
 
 use std::path::Path;
 
-use kreisnetz_admin::connect::{Network, NewHome, Origin, base_url, is_invitation};
+use kreisnetz_admin::connect::{Network, NewHome, Origin, base_url, is_invitation, moved_to};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, SyncData,
     SyncProgressRequest,
 };
-use kreisnetz_api::{ApplyCharter, CharterOperation};
+use kreisnetz_api::{ApplyCharter, CharterChange, CharterData, CharterOperation};
 use kreisnetz_catalog::Chain;
-use kreisnetz_home::Home;
 use kreisnetz_home::config::{LoadedConfig, load};
+use kreisnetz_home::{Home, charter_file};
+use kreisnetz_present::wording::charter::change;
 
 use super::charter;
 use super::{import, sync};
@@ -63,6 +64,14 @@ struct Filled {
     imported: Option<ApiResponse<ImportData>>,
 }
 
+/// What the user has to do next.
+#[derive(Clone, Copy)]
+struct Advice {
+    /// Whether nothing that the user typed names the charter.
+    should_compare: bool,
+    needs_vouches: bool,
+}
+
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Result<u8, Failure> {
     invocation.drop_root()?;
     let loaded = invocation.load_with(|mut sources| {
@@ -75,7 +84,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Res
 
 async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let loaded = session.loaded;
-    let input = Input::of(text)?;
+    let mut input = Input::of(text)?;
     let home = Home::new(loaded.home());
     home.require_owner()?;
     interrupt::set_home_new(!home.is_initialised());
@@ -84,12 +93,23 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         loaded.set("network.site", url, false, true)?;
     }
 
-    let (network, site) = find_network(loaded, input).await?;
+    let moved;
+    let (network, site) = match find_network(loaded, input).await {
+        // A short address often redirects only to the start page.
+        Err(failure) if is_url(text) && failure.code() == ErrorCode::ImportInvalid => {
+            moved = moved_to(loaded, text).await.ok_or(failure)?;
+            input = Input::Page(&moved);
+            find_network(loaded, input).await?
+        }
+        found => found?,
+    };
+    if !session.global.dry_run {
+        require_dialable(session, &network).await?;
+    }
+
     let is_new = !home.is_initialised();
     let is_invited = matches!(input, Input::Invitation(_));
-    if !is_new && let Some(own) = network.other_charter(&home, is_invited)? {
-        replace_charter(session, &own, &network.charter).await?;
-    }
+    let has_switched = !is_new && follow_charter(session, &network.charter, is_invited).await?;
 
     let data = ConnectData {
         dry_run: session.global.dry_run,
@@ -103,21 +123,39 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let mut flawed = None;
     if !session.global.dry_run {
         let filled = set_up_home(session, &network, input, site.as_ref(), is_new).await?;
+        // The peers may have had a later version.
+        let in_force = charter_file::load(&home)?;
+        response.data.network.clone_from(&in_force.name);
+        response.data.check_digits = in_force.check_digits().to_string();
         response.data.catalogs = filled.totals.data.catalogs;
         response.data.entries = filled.totals.data.entries;
         response.warnings = filled.totals.warnings;
         flawed = filled.imported.filter(|report| is_flawed(&report.data));
     }
-    if let (Some(_), Input::Page(url)) = (site, input) {
-        response = response.warn("from_site", Some(url.to_owned()));
+    if let (Some(site), Input::Page(url)) = (site, input) {
+        response = sync::from_site(response, url, &site);
     }
 
-    let has_digest = !is_new || is_invited;
+    let advice = Advice {
+        should_compare: !is_invited && (is_new || has_switched),
+        needs_vouches: has_switched && !home.is_reader(),
+    };
     session.print(&response, |response, screen| {
         let flaws = flawed.as_ref().map(|report| import::render(report, screen));
-        flaws.unwrap_or_default() + &render(&response.data, has_digest, screen)
+        flaws.unwrap_or_default() + &render(&response.data, advice, screen)
     })?;
     Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
+}
+
+/// Fails if a running node would refuse the network's addresses. It reads its rules only at start.
+async fn require_dialable(session: &Session<'_>, network: &Network) -> Result<(), Failure> {
+    if network.private_ranges.is_empty() || !session.client().is_running().await {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::HomeInUse)
+        .detail("connect")
+        .hint("connect")
+        .with("ranges", network.private_ranges.join(", ")))
 }
 
 /// Finds the network that `input` names. If a page's network cannot be reached, uses the bundle
@@ -155,6 +193,8 @@ async fn set_up_home(
     let new_home = if is_new {
         Some(uninterrupted(|| NewHome::create(&home, &network.charter))?)
     } else {
+        // Its charter may have changed already, so it needs the addresses even if the sync fails.
+        uninterrupted(|| network.save(loaded))?;
         None
     };
 
@@ -162,7 +202,12 @@ async fn set_up_home(
         Some(download) => Input::Bundle(download.path()),
         None => input,
     };
-    let filled = fill(session, network, source).await?;
+    let filled = fill(session, network, source)
+        .await
+        .map_err(|failure| match input {
+            Input::Page(url) if failure.context().contains_key("file") => failure.with("file", url),
+            _ => failure,
+        })?;
 
     uninterrupted(|| {
         network.save(loaded)?;
@@ -181,37 +226,94 @@ fn is_flawed(import: &ImportData) -> bool {
     !import.refused.is_empty() || import.end != BundleIntegrity::Whole
 }
 
-/// Replaces the home's charter after confirmation. Its identity and entries stay.
-async fn replace_charter(
+/// Makes an existing home follow the charter `new`. Its identity and entries stay.
+///
+/// Returns whether this took a confirmation, because `new` is neither an earlier version of the
+/// home's charter nor a later one that its trustees have signed.
+async fn follow_charter(
     session: &mut Session<'_>,
-    own: &Chain,
     new: &Chain,
-) -> Result<(), Failure> {
-    let values = args![
-        "own" => &own.name, "own_version" => own.number(), "own_digits" => own.check_digits().to_string(),
-        "new" => &new.name, "new_version" => new.number(), "new_digits" => new.check_digits().to_string(),
-    ];
-    let both = marked_line(
-        session.screen,
-        Mark::Warning,
-        "connect-other-charter",
-        &values,
-    );
-    if session.needs_confirmation() {
-        session.confirm_statement(&both, "connect-replace")?;
-    } else {
-        session.output.note(both.trim_end());
+    is_invited: bool,
+) -> Result<bool, Failure> {
+    let own = charter_file::load(&Home::new(session.home()))?;
+    if own.digest() == new.digest() {
+        return Ok(false);
+    }
+    let mismatch = Failure::new(ErrorCode::NetworkMismatch)
+        .detail("connect")
+        .with("home", session.home().display())
+        .with("name", &new.name);
+    if own.network() != new.network() {
+        return Err(mismatch);
     }
 
-    let request = ApplyCharter {
+    let mut request = ApplyCharter {
         contents: hex::encode(new.encode()),
         replaces: Some(own.digest().to_string()),
-        without_majority: false,
-        dry_run: session.global.dry_run,
+        without_majority: true,
+        dry_run: true,
     };
-    charter::send(session, &CharterOperation::Take(request))
-        .await
-        .map(drop)
+    let plan = charter::send(session, &CharterOperation::Take(request.clone())).await?;
+    let switch = plan.data.effect.as_ref().filter(|effect| effect.by_hand);
+    if let Some(effect) = switch {
+        // A web server must not be able to lead a member away from its network.
+        if !is_invited && !effect.is_only_member {
+            return Err(mismatch.hint("invitation"));
+        }
+        let statement = render_switch(&own, new, &plan.data, session.screen);
+        if session.needs_confirmation() {
+            session.confirm_statement(&statement, "connect-replace")?;
+        } else {
+            session.output.note(statement.trim_end());
+        }
+    }
+
+    request.dry_run = session.global.dry_run;
+    charter::send(session, &CharterOperation::Take(request)).await?;
+    Ok(switch.is_some())
+}
+
+/// Renders both charters, and the blocks that end with the switch.
+fn render_switch(own: &Chain, new: &Chain, plan: &CharterData, screen: &Screen) -> String {
+    let values = args![
+        "own" => &own.name,
+        "own_version" => own.number(),
+        "own_digits" => own.check_digits().to_string(),
+        "new" => &new.name,
+        "new_version" => new.number(),
+        "new_digits" => new.check_digits().to_string(),
+    ];
+    let mut text = marked_line(screen, Mark::Warning, "connect-other-charter", &values);
+
+    let changes = if new.predecessor() == Some(own.digest()) {
+        plan.predecessor.as_ref().map(|before| &before.changes)
+    } else {
+        plan.effect.as_ref().map(|effect| &effect.changes)
+    };
+    let ending: Vec<_> = changes
+        .into_iter()
+        .flatten()
+        .filter(|change| matches!(change.kind.as_str(), "unblocked" | "entry_unblocked"))
+        .collect();
+    if ending.is_empty() {
+        return text;
+    }
+
+    let lines = ending.iter().map(|one| change(screen.language, one));
+    text += &charter::render_list(screen, &screen.language.say("connect-blocks-end"), lines);
+    text += &message_line(screen, "connect-blocks-repeat", &Args::default());
+    let flags: String = ending.into_iter().filter_map(block_flag).collect();
+    text + &format!("  charter propose -o next.cbor{flags}\n")
+}
+
+/// Returns the flag that repeats an ended block. It has the id, since the other network may not know
+/// the publisher yet.
+fn block_flag(ended: &CharterChange) -> Option<String> {
+    let id = &ended.party.as_ref()?.id;
+    Some(match &ended.value {
+        Some(slug) => format!(" --block {id}/{slug}"),
+        None => format!(" --block {id}"),
+    })
 }
 
 /// Fills a new home with catalogs from the network or a bundle.
@@ -259,7 +361,7 @@ async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure
     Ok(node)
 }
 
-fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {
+fn render(data: &ConnectData, advice: Advice, screen: &Screen) -> String {
     let values = args![
         "network" => &data.network,
         "counts" => sync::counts(screen, data.catalogs, data.entries),
@@ -272,8 +374,8 @@ fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {
     } else {
         marked_line(screen, Mark::Success, "connect-done", &values)
     };
-    if !has_digest {
-        out += &message_line(screen, "connect-digits", &values);
+    out += &message_line(screen, "connect-digits", &values);
+    if advice.should_compare {
         out += &message_line(screen, "connect-compare", &values);
     }
 
@@ -283,5 +385,10 @@ fn render(data: &ConnectData, has_digest: bool, screen: &Screen) -> String {
     if !data.private_ranges.is_empty() {
         out += &message_line(screen, "connect-private", &values);
     }
-    out + &next_hint(screen, "connect-next", &Args::default())
+    let next = if advice.needs_vouches {
+        "connect-next-init"
+    } else {
+        "connect-next"
+    };
+    out + &next_hint(screen, next, &Args::default())
 }

@@ -7,7 +7,7 @@ use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest};
 use kreisnetz_home::Home;
 
-use crate::asset_files::{export, fetch, recall_warnings};
+use crate::asset_files::{HiddenCopy, export, fetch, recall_warnings};
 use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
@@ -31,14 +31,16 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     };
 
     let node = connect_synced(session).await?;
-    let site = &session.loaded.config.network.site;
-    let mut fetched =
-        fetch(session, &node, &request)
-            .await
-            .map_err(|failure| match failure.code() {
-                ErrorCode::NoHolder if !site.is_empty() => failure.hint("site").with("url", site),
-                _ => failure,
-            })?;
+    let mut hidden = None;
+    let mut fetched = match fetch(session, &node, &request).await {
+        Ok(fetched) => fetched,
+        Err(failure) => {
+            let copy = HiddenCopy::find(session, &node, &request.reference, &failure).await;
+            hidden
+                .insert(copy.ok_or(failure)?)
+                .describe(request.dry_run)
+        }
+    };
     if fetched.manifest.is_none() {
         return Err(Failure::new(ErrorCode::NotFound)
             .detail("no_files")
@@ -49,21 +51,28 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     // A slug consists of letters, digits and hyphens, so it cannot leave the current folder.
     let slug = fetched.reference.rsplit('/').next().unwrap_or_default();
     let to = args.to.unwrap_or_else(|| slug.into());
-    if !request.dry_run {
-        export(session, &node, &fetched, &to).await?;
+    let is_hidden = hidden.is_some();
+    match hidden {
+        _ if request.dry_run => {}
+        Some(copy) => copy.export(session, &to).await?,
+        None => export(session, &node, &fetched, &to).await?,
     }
     fetched.to = Some(to.display().to_string());
 
     let mut response = ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
     response.warnings = recall_warnings(session, &node, &response.data.reference).await;
-    let is_reader = Home::new(session.home()).is_reader();
+    if is_hidden {
+        let name = response.data.reference.clone();
+        response = response.warn("hidden_copy", Some(name));
+    }
+    let may_adopt = !is_hidden && !Home::new(session.home()).is_reader();
     session.print(&response, |_, screen| {
-        render(&response.data, is_reader, screen)
+        render(&response.data, may_adopt, screen)
     })?;
     Ok(0)
 }
 
-fn render(data: &FetchData, is_reader: bool, screen: &Screen) -> String {
+fn render(data: &FetchData, may_adopt: bool, screen: &Screen) -> String {
     let mut msg_args = args![
         "count" => data.files.len(),
         "size" => size(screen.language, data.total_bytes),
@@ -87,7 +96,7 @@ fn render(data: &FetchData, is_reader: bool, screen: &Screen) -> String {
     }
 
     let done = marked_line(screen, Mark::Success, "download-done", &msg_args);
-    if is_reader {
+    if !may_adopt {
         return done;
     }
     done + &next_hint(screen, "download-next", &args!["ref" => &data.reference])

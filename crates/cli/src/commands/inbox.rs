@@ -147,7 +147,10 @@ fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
     );
     let when = match item.what {
         // These have no timestamp.
-        InboxKind::Blocked | InboxKind::VouchRequest => String::new(),
+        InboxKind::Blocked
+        | InboxKind::Charter
+        | InboxKind::RivalCharter
+        | InboxKind::VouchRequest => String::new(),
         // Some have only a day.
         _ => utc_day(language, item.at),
     };

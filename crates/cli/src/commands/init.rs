@@ -6,19 +6,20 @@ use kreisnetz_admin::application;
 use kreisnetz_admin::founding::Founder;
 use kreisnetz_admin::init::{self, InitRequest, RootKeys};
 use kreisnetz_api::Admission;
-use kreisnetz_api::PublisherRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, Language, args};
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
+use kreisnetz_api::{PublisherRequest, VouchersRequest};
 use kreisnetz_entries::county::{find_strict, parse_ags};
-use kreisnetz_home::Home;
 use kreisnetz_home::config::{Sources, load};
+use kreisnetz_home::{Home, identity_file};
+use kreisnetz_identity::Class;
 use kreisnetz_present::wording::labels;
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::clock::moment_of;
 use kreisnetz_system::entropy::Entropy;
 
-use crate::connect::open_store;
-use crate::invocation::Invocation;
+use crate::connect::{open, open_store};
+use crate::invocation::{Invocation, block_on};
 use crate::render::command_names::translate_joined;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
@@ -26,7 +27,7 @@ use crate::secret_screen::SecretScreen;
 use crate::session::Session;
 use crate::style;
 
-#[derive(clap::Parser, Debug)]
+#[derive(clap::Parser, Clone, Debug)]
 #[command(name = "init", alias = "einrichten")]
 pub(super) struct InitArgs {
     #[arg(long, value_name = "X")]
@@ -57,6 +58,32 @@ impl InitArgs {
     const fn lacks_county(&self) -> bool {
         self.county.is_none() && self.partner.is_none()
     }
+
+    /// Adds the answers that a home with an identity already has.
+    fn completed(&self, session: &Session<'_>) -> Self {
+        let mut args = self.clone();
+        let home = Home::new(session.home());
+        if !home.is_initialised() || home.is_reader() {
+            return args;
+        }
+
+        let contact = &session.config().node.contact;
+        if args.contact.is_none() && !contact.is_empty() {
+            args.contact = Some(contact.clone());
+        }
+        if args.lacks_county()
+            && let Ok(identity) = identity_file::read(&home.identity())
+        {
+            let name = Some(identity.name().to_owned());
+            args.county = identity.ags().map(|ags| ags.to_string());
+            match identity.class() {
+                Class::County => {}
+                Class::Municipality => args.name = name,
+                Class::Partner => args.partner = name,
+            }
+        }
+        args
+    }
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
@@ -75,6 +102,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
 
 /// Runs the steps of `init` that may need root. Returns the user's answers as command-line flags.
 fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
+    let args = &args.completed(session);
     let (request, host) = build_request(session, args)?;
 
     let home = Home::new(session.home());
@@ -114,6 +142,7 @@ fn answer_flags(args: &InitArgs, request: &InitRequest, host: Option<String>) ->
 }
 
 fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u8, Failure> {
+    let args = &args.completed(session);
     let (mut request, host) = build_request(session, args)?;
     if args.found {
         let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
@@ -136,11 +165,22 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
             response = response.warn("founder_private", Some(ip.to_string()));
         }
     } else if !request.dry_run && response.data.network.trustees > 0 {
-        let language = session.screen.language;
-        response = with_application(response, sources, clock, result.unchanged, language);
+        // The identity exists by now and its check digits must be printed, whatever happens here.
+        match apply(session, sources, &response.data) {
+            Ok(application) => response.data.application = application,
+            Err(failure) => {
+                let cause = failure.message(session.screen.language);
+                response = response.warn("application", Some(cause));
+            }
+        }
     }
 
-    session.print(&response, render)?;
+    session.print(&response, |response, screen| {
+        match &response.data.application {
+            Some(application) if result.unchanged => render_application(application, screen),
+            _ => render(response, screen),
+        }
+    })?;
     if let Some(application) = &response.data.application
         && !application.members.is_empty()
     {
@@ -149,25 +189,17 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     Ok(0)
 }
 
-/// Adds the application for membership. The identity exists by now and its check digits must be
-/// printed, so a failure only becomes a warning.
-fn with_application(
-    mut response: ApiResponse<InitData>,
+/// Applies for membership, unless the county is a member.
+fn apply(
+    session: &Session<'_>,
     sources: Sources,
-    clock: Clock,
-    is_unchanged: bool,
-    language: Language,
-) -> ApiResponse<InitData> {
-    let prepared =
-        load(sources).and_then(|loaded| application::prepare(&loaded, &response.data, clock.now()));
-    match prepared {
-        Ok(application) => {
-            response.data.application = application;
-            response
-        }
-        Err(failure) if is_unchanged && failure.code() == ErrorCode::HomeInUse => response,
-        Err(failure) => response.warn("application", Some(failure.message(language))),
-    }
+    data: &InitData,
+) -> Result<Option<Application>, Failure> {
+    let vouchers = block_on(async { open(session).await?.call(&VouchersRequest {}).await })?;
+    let Some(members) = vouchers.data.members else {
+        return Ok(None);
+    };
+    application::prepare(&load(sources)?, data, members).map(Some)
 }
 
 /// Returns the path of the charter file to use: `--network`, or else the system-wide one. The

@@ -3,7 +3,7 @@
 use kreisnetz_api::SyncProgressRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, ApiResult, SyncData};
+use kreisnetz_api::{ApiResponse, ApiResult, Document, SyncData};
 use kreisnetz_home::config::LoadedConfig;
 
 use super::import;
@@ -34,27 +34,51 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
                 session.print(&imported, import::render)?;
                 return Ok(ErrorCode::HashMismatch.exit());
             }
-            node.call(&SyncProgressRequest {})
-                .await?
-                .warn("from_site", Some(site.clone()))
+            from_site(node.call(&SyncProgressRequest {}).await?, site, &bundle)
         }
         result => result?,
     };
     handover::print(session, node, response, render).await
 }
 
-/// Downloads the bundle of the site at `url`. Fails with `unreached` if the site has none.
+/// Downloads the bundle of the site at `url`. If that fails too, the error has both causes.
 pub(super) async fn site_instead(
     loaded: &LoadedConfig,
     url: &str,
     unreached: Failure,
 ) -> Result<Download, Failure> {
-    Download::of_site(loaded, url)
-        .await
-        .map_err(|failure| match failure.code() {
-            ErrorCode::ImportInvalid => unreached,
-            _ => failure,
-        })
+    let failure = match Download::of_site(loaded, url).await {
+        Err(failure) if failure.code() == ErrorCode::ImportInvalid => failure,
+        result => return result,
+    };
+
+    let context = failure.context();
+    // Some servers answer every path with a page.
+    let (Some(url), Some(why)) = (context.get("url"), context.get("why")) else {
+        return Err(unreached);
+    };
+    if unreached.code() == ErrorCode::Timeout {
+        return Err(unreached.hint("site").with("url", url).with("why", why));
+    }
+    // A site without a reachable node has no invitation, so the error of its bundle matters more.
+    let is_same_cause = unreached
+        .context()
+        .get("why")
+        .is_none_or(|cause| cause == why);
+    Err(if is_same_cause { unreached } else { failure })
+}
+
+/// Adds warnings that the catalogs come from the site at `url`, and how old they are.
+pub(super) fn from_site<T: Document>(
+    response: ApiResponse<T>,
+    url: &str,
+    bundle: &Download,
+) -> ApiResponse<T> {
+    let response = response.warn("from_site", Some(url.to_owned()));
+    match bundle.newest {
+        Some(day) => response.warn("site_date", Some(day.to_string())),
+        None => response,
+    }
 }
 
 /// Syncs with peers and shows the progress.

@@ -5,6 +5,8 @@ use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     Admission, ApiResponse, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
 };
+use kreisnetz_entries::reference::from_page_url;
+use kreisnetz_home::policy;
 use kreisnetz_present::wording::labels;
 
 use crate::connect::{node_or_embedded, open};
@@ -27,16 +29,11 @@ pub(super) struct TrustArgs {
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8, Failure> {
-    let response = match args.rule() {
-        Some(rule) => set_rule(session, args.county, rule).await?,
-        None => {
-            open(session)
-                .await?
-                .call(&TrustRequest {
-                    county: args.county,
-                })
-                .await?
-        }
+    let rule = args.rule();
+    let county = from_page_url(&args.county).unwrap_or(args.county);
+    let response = match rule {
+        Some(rule) => set_rule(session, county, rule).await?,
+        None => open(session).await?.call(&TrustRequest { county }).await?,
     };
     session.print(&response, render)?;
     Ok(0)
@@ -58,7 +55,7 @@ async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiR
             session.confirm_plan(&lapsing(&plan.lapsing, session.screen), "trust-lapse-go-on")?;
         }
         // Use the ID, since the name could resolve to another publisher after the prompt.
-        request.county = plan.publisher.id;
+        request.county = policy::key_of(&plan);
     }
     request.dry_run = session.global.dry_run;
     client.call(&request).await
@@ -78,6 +75,15 @@ impl TrustArgs {
 /// Renders a publisher's check digits and the local policy for it.
 pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> String {
     let data = &response.data;
+    if let Some(slug) = &data.entry {
+        let key = match data.local {
+            LocalRule::Blocked => "trust-entry-hidden",
+            LocalRule::None | LocalRule::Allowed => "trust-entry-shown",
+        };
+        let reference = args!["ref" => format!("{}/{slug}", data.publisher.slug)];
+        return message_line(screen, key, &reference) + &render_decision(data, screen);
+    }
+
     let name = labels::publisher(&data.publisher);
     let mut out = match screen.layout() {
         Layout::Accessible => format!("{name}\n"),
@@ -97,7 +103,15 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
     if data.decided.is_none() {
         return out + &message_line(screen, "trust-how", &Args::default());
     }
-    out.push_str(&lapsing(&data.lapsing, screen));
+    out + &render_decision(data, screen)
+}
+
+/// Renders what a decision causes and where it is written. Empty if there is none.
+fn render_decision(data: &TrustData, screen: &Screen) -> String {
+    if data.decided.is_none() {
+        return String::new();
+    }
+    let mut out = lapsing(&data.lapsing, screen);
     let key = if data.dry_run {
         "trust-would"
     } else {

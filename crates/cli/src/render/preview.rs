@@ -69,6 +69,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     text += &render_changes(changes, has_values, screen);
 
     if has_values {
+        text += &render_addresses(&data.changes, screen);
         if let Some(contact) = &data.profile_contact {
             let args = args!["contact" => labels::format_contact(contact)];
             text += &message_line(screen, "publish-profile-contact", &args);
@@ -147,6 +148,21 @@ fn render_changes(
         text += &hanging(screen, "  +  ", 5, &summary, None);
     }
     text
+}
+
+/// Renders the addresses of the new entries, which stay public even if the entries are erased.
+fn render_addresses(changes: &[Change], screen: &Screen) -> String {
+    let addresses: Vec<_> = changes
+        .iter()
+        .filter(|change| change.op == Operation::Add && !is_new_mirror(change))
+        .filter(|change| labels::has_chosen_slug(&change.kind))
+        .map(|change| change.reference.as_str())
+        .collect();
+    if addresses.is_empty() {
+        return String::new();
+    }
+    let values = args!["count" => addresses.len(), "refs" => addresses.join(", ")];
+    message_line(screen, "publish-addresses", &values)
 }
 
 fn is_new_mirror(change: &Change) -> bool {

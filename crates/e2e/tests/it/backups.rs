@@ -105,11 +105,16 @@ fn restores_lost_data_from_backup_and_peers() {
     fs::remove_dir_all(&node.home).unwrap();
     node.run(&["backup", "restore", &file, "--yes"]).ok();
     let preview = node.recover(&["--from", &file, "--dry-run"]).ok().json();
+    assert_eq!(preview["data"]["source"], "network");
+    let preview = node
+        .recover(&["--stolen", "--from", &file, "--dry-run"])
+        .ok()
+        .json();
     assert_eq!(
         preview["data"]["ignored"][0]["slug"], "mitfahren",
         "{preview}"
     );
-    let recovered = node.recover(&["--from", &file, "--keep", "mitfahren"]);
+    let recovered = node.recover(&["--stolen", "--from", &file, "--keep", "mitfahren"]);
     let recovered = recovered.ok().json();
 
     assert!(node.title("uelzen/mitfahren").is_some(), "{recovered}");

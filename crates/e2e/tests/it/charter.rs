@@ -1,4 +1,4 @@
-//! Founding a network and changing its charter. The first three tests run recipes from the manuals.
+//! Founding a network and changing its charter. The first two tests run recipes from the manuals.
 
 use std::fs;
 
@@ -8,24 +8,24 @@ use crate::recipes::Recipe;
 use crate::town::{CommandOutput, Node, Town, wait_for};
 
 /// Runs a command line with `--yes`.
-fn run_line(node: &Node, line: &str) -> CommandOutput {
+pub(crate) fn run_line(node: &Node, line: &str) -> CommandOutput {
     let words: Vec<&str> = line.split(' ').chain(["--yes"]).collect();
     let mut command = node.command(&words);
     command.current_dir(node.home.parent().unwrap());
     command.output().unwrap().into()
 }
 
-fn data(node: &Node, line: &str) -> Value {
+pub(crate) fn data(node: &Node, line: &str) -> Value {
     run_line(node, &format!("{line} --json")).ok().json()["data"].take()
 }
 
 #[track_caller]
-fn assert_refused(node: &Node, line: &str, reason: &str) {
+pub(crate) fn assert_refused(node: &Node, line: &str, reason: &str) {
     let ran = run_line(node, line);
     assert!(ran.code != 0 && ran.stderr.contains(reason), "{ran:?}");
 }
 
-fn sign(node: &Node, file: &str) {
+pub(crate) fn sign(node: &Node, file: &str) {
     run_line(
         node,
         &format!("charter sign {file} --sheet {}", node.sheet()),
@@ -33,17 +33,17 @@ fn sign(node: &Node, file: &str) {
     .ok();
 }
 
-fn version(node: &Node) -> Value {
+pub(crate) fn version(node: &Node) -> Value {
     node.status()["network"]["charter"]["version"].take()
 }
 
-fn start(nodes: &mut [Node]) {
+pub(crate) fn start(nodes: &mut [Node]) {
     nodes.iter_mut().for_each(Node::start);
     nodes.iter().for_each(Node::wait_ready);
 }
 
 /// Runs the commands from a section of the manual.
-fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
+pub(crate) fn run_recipe(recipe: &Recipe, nodes: &[Node]) {
     let node_of = |slug: &str| nodes.iter().find(|node| node.slug == slug).unwrap();
     recipe.run(|county, mut words| {
         let node = node_of(county);
@@ -69,7 +69,7 @@ fn address(node: &Node) -> String {
 }
 
 /// Founds a network and admits counties by following a section of the manual.
-fn follow(recipe: &Recipe, town: &mut Town) {
+pub(crate) fn follow(recipe: &Recipe, town: &mut Town) {
     let mut invitation = String::new();
     recipe.run(|county, mut words| {
         let node = town.nodes.iter_mut().find(|it| it.slug == county).unwrap();
@@ -81,6 +81,9 @@ fn follow(recipe: &Recipe, town: &mut Town) {
         }
         let line = words.join(" ");
         match words[0].as_str() {
+            "init" if node.home.join("identity.cbor").exists() => drop(run_line(node, &line).ok()),
+            "charter" if line.starts_with("charter sign") => sign(node, &words[2]),
+            "recover" => drop(run_line(node, &format!("{line} --sheet {}", node.sheet())).ok()),
             "init" => {
                 let answers = format!("--county {county} --contact it@{county}.example");
                 run_line(node, &format!("{line} {answers} --sheet {}", node.sheet())).ok();
@@ -93,7 +96,7 @@ fn follow(recipe: &Recipe, town: &mut Town) {
     });
 }
 
-fn wait_members(nodes: &[Node], count: u64) {
+pub(crate) fn wait_members(nodes: &[Node], count: u64) {
     for node in nodes {
         wait_for(&format!("{count} members at {}", node.slug), || {
             node.status()["members"]["admitted"] == count
@@ -215,33 +218,6 @@ fn charter_update_can_block_a_compromised_member() {
 }
 
 #[test]
-fn two_networks_merge() {
-    let mut town = Town::unfounded(1);
-    town.nodes.push(town.visitor("loerrach"));
-    let founding = || Recipe::load("docs/manual.md", "Without the package");
-    follow(&founding(), &mut town);
-    follow(&founding().replace("uelzen", "loerrach"), &mut town);
-    let [uelzen, loerrach] = &town.nodes[..] else {
-        unreachable!()
-    };
-    run_line(loerrach, "charter show -o charter.cbor").ok();
-    uelzen.publish_service("lotse", "Lotse");
-    loerrach.publish_service("raeume", "Räume");
-
-    run_line(uelzen, "charter propose --merge charter.cbor -o half.cbor").ok();
-    sign(uelzen, "half.cbor");
-    assert_refused(uelzen, "charter take half.cbor", "signatures_missing");
-
-    run_recipe(
-        &Recipe::load("docs/manual.md", "Merging two networks"),
-        &town.nodes,
-    );
-    uelzen.wait_title("loerrach/raeume", "Räume");
-    loerrach.wait_title("uelzen/lotse", "Lotse");
-    assert_eq!(loerrach.status()["network"]["charter"]["trustees"], 2);
-}
-
-#[test]
 fn invalid_proposals_are_refused() {
     let town = Town::founded(3);
     let uelzen = &town.nodes[0];
@@ -256,7 +232,7 @@ fn invalid_proposals_are_refused() {
         ("--address coesfeld=/ip4/nowhere", "not the address"),
         ("--address coesfeld=127.0.0.1:80", "not an address"),
         ("--address coesfeld=127.0.0.1:x", "cannot be resolved"),
-        ("--merge charter.cbor", "nothing to merge"),
+        ("--unblock coesfeld/lotse", "does not block"),
     ] {
         assert_refused(
             uelzen,
@@ -275,7 +251,7 @@ fn refuses_to_sign_charter_without_its_predecessor() {
         &town.nodes[0],
         crate::synthetic::charter_of(&town.nodes[0].home),
     );
-    let proposal = held.propose(held.terms().clone(), None).unwrap();
+    let proposal = held.propose(held.terms().clone()).unwrap();
     // A CBOR map whose only key is "current".
     let length = u16::try_from(proposal.bytes().len()).unwrap().to_be_bytes();
     let stripped = [b"\xa1\x67current\x59", &length[..], proposal.bytes()].concat();
@@ -294,7 +270,7 @@ fn charter_change_needs_a_majority_or_explicit_override() {
         uelzen,
         "charter propose -o new.cbor --drop luechow-dannenberg",
     );
-    let changes = proposed["predecessors"][0]["changes"]
+    let changes = proposed["predecessor"]["changes"]
         .as_array()
         .unwrap()
         .iter();
@@ -336,13 +312,14 @@ fn charter_change_needs_a_majority_or_explicit_override() {
 }
 
 #[test]
-fn warns_about_conflicting_charters_until_they_are_merged() {
+fn node_on_a_rival_branch_returns_and_nothing_is_inherited() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &town.nodes[..] else {
         unreachable!()
     };
-    for (node, file) in [(uelzen, "a.cbor"), (luechow, "b.cbor")] {
-        run_line(node, &format!("charter propose -o {file} --name {file}")).ok();
+    let block = format!("--block {}/lotse", crate::bad_days::id(uelzen));
+    for (node, file, change) in [(uelzen, "a.cbor", "--name a"), (luechow, "b.cbor", &block)] {
+        run_line(node, &format!("charter propose -o {file} {change}")).ok();
         sign(node, file);
         sign(coesfeld, file);
         run_line(node, &format!("charter take {file}")).ok();
@@ -356,14 +333,17 @@ fn warns_about_conflicting_charters_until_they_are_merged() {
     };
     let has_rival = |node: &Node| node.failing_checks().contains(&"charter_rival".to_owned());
     wait_for("the rival", || has_rival(uelzen));
-    run_line(uelzen, "charter propose -o both.cbor").ok();
-    sign(uelzen, "both.cbor");
-    sign(luechow, "both.cbor");
-    run_line(uelzen, "charter take both.cbor").ok();
-    wait_for("version 3", || version(luechow) == 3);
+    let next = data(uelzen, "charter propose -o next.cbor --name next");
+    assert_eq!(next["blocked_entries"], json!([]));
+
+    let invitation = crate::connecting::invitation(uelzen);
+    run_line(luechow, &format!("connect {invitation}")).ok();
+    assert_eq!(data(luechow, "charter")["name"], "a");
     wait_for("the end of the warnings", || {
         !has_rival(uelzen) && !has_rival(luechow)
     });
+    let inbox = data(uelzen, "inbox").to_string();
+    assert_eq!(inbox.matches("\"rival_charter\"").count(), 1, "{inbox}");
 }
 
 #[test]

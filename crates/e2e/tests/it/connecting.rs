@@ -202,7 +202,8 @@ fn connect_rejects_invalid_bundles() {
     assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);
 
     // The same network ID, but founded separately.
-    let other = Town::founded(1);
+    let other = Town::founded(2);
     let refused = other.nodes[0].run(&["connect", path, "--json"]);
-    refused.fails(13, "network_mismatch");
+    let error = refused.fails(13, "network_mismatch");
+    assert!(error.to_string().contains("invitation"), "{error}");
 }

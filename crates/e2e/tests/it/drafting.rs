@@ -25,9 +25,10 @@ fn editor_keeps_a_refused_text() {
         "s/^title = .*/title = \"Drohnen\"/",
     )
     .ok();
+    let question = node.search("Drohnen").remove(0);
     let refused = edit(
         &town,
-        &["edit", "drohnen"],
+        &["edit", question.trim_start_matches("uelzen/")],
         "s/^title = .*/titel = \"Wer fliegt?\"/",
     );
     let kept = refused
@@ -43,7 +44,7 @@ fn editor_keeps_a_refused_text() {
     .unwrap();
     node.run(&["publish", kept.to_str().unwrap(), "--yes"]).ok();
     assert_eq!(
-        (refused.code, node.title("uelzen/drohnen").unwrap().as_str()),
+        (refused.code, node.title(&question).unwrap().as_str()),
         (7, "Wer fliegt?")
     );
 }
@@ -224,7 +225,8 @@ fn asking_takes_two_fields_and_answering_one() {
     let node = &town.nodes[0];
     let ask = ["new", "Frage", "--title", "Drohnen", "--task", "ehrenamt"];
     edit(&town, &ask, "").ok();
-    let answer = ["new", "--answer", "uelzen/drohnen"];
+    let question = node.search("Drohnen").remove(0);
+    let answer = ["new", "--answer", &question];
     assert_ne!(edit(&town, &answer, "").code, 0);
     edit(
         &town,
@@ -232,6 +234,6 @@ fn asking_takes_two_fields_and_answering_one() {
         "s/^description = .*/description = \"Wir fliegen selbst.\"/",
     )
     .ok();
-    let shown = node.run(&["show", "uelzen/drohnen"]).ok().stdout;
+    let shown = node.run(&["show", &question]).ok().stdout;
     assert!(shown.contains("Wir fliegen selbst."), "{shown}");
 }

@@ -198,7 +198,7 @@ impl MarkedAsset {
     }
 }
 
-fn wait_error(node: &Node, reference: &str, slug: &str) {
+pub(crate) fn wait_error(node: &Node, reference: &str, slug: &str) {
     wait_for(&format!("{reference} as {slug} at {}", node.slug), || {
         node.run(&["show", reference, "--json"]).json()["error"]["slug"] == slug
     });
@@ -363,10 +363,19 @@ fn blocked_entry_is_promptly_erased_from_disk() {
     town.nodes[1].start();
     town.nodes[1].wait_ready();
     by_charter.wait_deleted(&town.nodes[2]);
-    for (node, port) in town.nodes.iter().zip(&ports).take(2) {
+    for node in &town.nodes[..2] {
         wait_error(node, by_charter.reference, "blocked");
-        by_charter.assert_hidden(node, *port);
     }
+    by_charter.assert_hidden(&town.nodes[1], ports[1]);
+    let publisher = &town.nodes[0];
+    assert_eq!(
+        by_charter.leaking_commands(publisher),
+        ["backup create OUT"]
+    );
+    assert_eq!(by_charter.leaking_responses(publisher, ports[0]), [""; 0]);
+    wait_for("the publisher to withhold the files", || {
+        count_served(publisher, by_charter.reference, &by_charter.manifest) == 0
+    });
     let (status, _, page) = get(ports[2], "/entries/uelzen/kuubu", &[]);
     assert!(status == 410 && page.contains("uelzen/kuubu"), "{page}");
     let create = [

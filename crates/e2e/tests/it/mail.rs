@@ -209,3 +209,28 @@ fn self_signed_relay_can_be_pinned() {
     }
     assert_eq!(received(folder, "Testnachricht").len(), 1);
 }
+
+#[test]
+#[ignore = "needs Python"]
+fn change_of_the_charter_reaches_the_administrators() {
+    let mut town = Town::founded(1);
+    let folder = town.folder().to_owned();
+    let port = free_port();
+    let _relay = Relay::start(&folder, port, &[]);
+    let node = &mut town.nodes[0];
+    std::fs::write(node.home.join("mail.txt"), "node:se:cret\n").unwrap();
+    set(node, "mail.relay", &format!("localhost:{port}"));
+    set(node, "mail.password_file", "mail.txt");
+    set(node, "mail.to", STAFF);
+    set(node, "mail.admins", ADMINS);
+    node.spawn_with(&[("SSL_CERT_FILE", folder.join("ca.pem").to_str().unwrap())]);
+    wait_for("the first round", || node.home.join("mail.json").exists());
+
+    crate::bad_days::amend(node, "--name Heidenetz");
+    let mail = wait_mail(&folder, "Satzung");
+    assert_eq!(mail["recipients"], json!([ADMINS]));
+    assert!(
+        mail["body"].as_str().unwrap().contains("Heidenetz"),
+        "{mail}"
+    );
+}

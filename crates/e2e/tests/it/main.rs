@@ -14,6 +14,7 @@ mod admission;
 mod assets;
 mod availability;
 mod backups;
+mod bad_days;
 mod browser_year;
 mod browsing;
 mod bundles;

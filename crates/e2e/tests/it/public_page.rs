@@ -145,7 +145,7 @@ fn public_pages_leak_no_private_data() {
         ("/entries/uelzen/kuubu/files/daten/eins.txt", "eins.txt"),
         ("/entries.atom", "<title>kuubu</title>"),
         ("/entries.atom?q", "<title>Rufbus &#38; Taxi"),
-        ("/invitation", "\r\n\r\nkreisnetz:/"),
+        ("/invitation.txt", "\r\n\r\nkreisnetz:/"),
         ("/opensearch.xml", "/katalog/entries?q={searchTerms}"),
         (
             "/robots.txt",

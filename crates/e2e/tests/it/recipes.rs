@@ -26,6 +26,11 @@ impl Recipe {
         Self(self.0.replace(placeholder, value))
     }
 
+    /// Removes the commands that start with `command`.
+    pub(crate) fn without(self, command: &str) -> Self {
+        self.replace(&format!("$ kreisnetz {command}"), "")
+    }
+
     /// Returns the code blocks that are marked as `sh`.
     pub(crate) fn scripts(&self) -> Vec<&str> {
         let blocks = self.0.split("```sh\n").skip(1);

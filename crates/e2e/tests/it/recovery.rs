@@ -249,7 +249,7 @@ fn catalog_that_nobody_delivers_is_named() {
     holder.stop();
     let mut store = kreisnetz_home::store::open(&kreisnetz_home::Home::new(&holder.home)).unwrap();
     store
-        .block_entries(&[(id, "lotse".parse().unwrap())].into())
+        .set_blocked(&[(id, "lotse".parse().unwrap())].into(), Vec::new())
         .unwrap();
     drop(store);
     holder.start();
@@ -295,9 +295,11 @@ fn honest_invitation_frees_a_reader_from_a_forged_network() {
     }
     honest.stop();
     forger.start();
+    forger.wait_ready();
     reader.run(&["connect", &invitation(&forger)]).ok();
     forger.stop();
     honest.start();
+    honest.wait_ready();
 
     let asked = reader.run(&["connect", &invitation(honest)]);
     assert!(

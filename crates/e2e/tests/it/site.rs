@@ -6,6 +6,7 @@ use std::net::TcpStream;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::UNIX_EPOCH;
 
 use crate::assets::{DRAFT, wait_known, write_asset};
 use crate::host::list_files;
@@ -38,7 +39,7 @@ fn lone_county(town: &Town) -> Node {
     node
 }
 
-fn export(node: &Node, site: &Path) -> BTreeMap<PathBuf, String> {
+pub(crate) fn export(node: &Node, site: &Path) -> BTreeMap<PathBuf, String> {
     node.run(&["export", "site", site.to_str().unwrap()]).ok();
     let read = |path: PathBuf| {
         let text = String::from_utf8_lossy(&fs::read(site.join(&path)).unwrap()).into_owned();
@@ -269,7 +270,9 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
         .map(|name| format!("{name}_temp_path {name};"));
     let config = format!(
         "daemon off; master_process off; pid nginx.pid; events {{}} http {{ access_log off; {} \
-         server {{ listen 127.0.0.1:{}; root www; }} }}",
+         server {{ listen 127.0.0.1:{}; root www; \
+         rewrite ^/alt/(.*)$ /a/katalog/$1 permanent; \
+         location = /kurz {{ return 302 /a/katalog/; }} }} }}",
         buffers.concat(),
         ports[1],
     );
@@ -295,12 +298,12 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
         let crawled = wget.current_dir(town.folder()).output().unwrap();
         let log = String::from_utf8_lossy(&crawled.stderr);
         assert!(
-            crawled.status.success() && log.contains("catalogs.bundle"),
+            crawled.status.success() && log.contains("catalogs.bin"),
             "{log}"
         );
     }
 
-    let (reader, bundle) = (town.visitor("reader"), site.join("catalogs.bundle"));
+    let (reader, bundle) = (town.visitor("reader"), site.join("catalogs.bin"));
     let intact = fs::read(&bundle).unwrap();
     for position in [40, intact.len() / 2, intact.len() - 1] {
         let mut changed = intact.clone();
@@ -312,9 +315,14 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
         assert!(!reader.home.exists());
     }
     fs::write(&bundle, intact).unwrap();
-    let connected = reader
-        .run(&["connect", &format!("{}index.html", urls[1])])
-        .ok();
+    let short = urls[1].replace("a/katalog/", "kurz");
+    town.visitor("guest").run(&["connect", &short]).ok();
+    let moved = urls[1].replace("a/katalog", "alt");
+    let connected = reader.run(&["connect", &format!("{moved}index.html")]).ok();
+    assert!(
+        connected.stderr.contains("was signed on 20"),
+        "{connected:?}"
+    );
     assert!(
         connected.stdout.contains("Check digits"),
         "{}",
@@ -331,8 +339,61 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
     );
     assert_eq!(reader.title("uelzen/bus").unwrap(), "Rufbus");
 
+    // No node has the files, but the site has.
+    write_asset(&node, 4, 100);
+    node.publish();
+    export(&node, &site);
+    reader.run(&["sync"]).ok();
+    let page = "entries/uelzen/kuubu/index.html";
+    let refused = reader.run(&["download", "uelzen/kuubu"]);
+    assert!(refused.stderr.contains(&(moved + page)), "{refused:?}");
+    let page = fs::read_to_string(site.join(page)).unwrap();
+    assert!(page.contains("kuubu/files.zip"));
+
+    fs::remove_file(&bundle).unwrap();
+    let refused = reader.run(&["sync"]);
+    assert!(refused.stderr.contains("status 404"), "{refused:?}");
+
     let other = Town::founded(1);
     other.nodes[0].publish_service("bus", "Fremder Rufbus");
     export(&other.nodes[0], &site);
     assert_ne!(reader.run(&["sync"]).code, 0);
+}
+
+#[test]
+fn export_uses_the_settings_that_it_checked() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    let url = "https://uelzen.example/impressum";
+    node.run(&["config", "set", "web.legal_notice", url]).ok();
+
+    let files = export(node, &town.folder().join("site"));
+    assert!(files[Path::new("index.html")].contains(url));
+}
+
+#[test]
+fn unchanged_files_keep_their_time() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    let site = town.folder().join("site");
+    node.publish_service("bus", "Rufbus");
+    let before = export(node, &site);
+    for path in before.keys() {
+        let file = fs::File::open(site.join(path)).unwrap();
+        file.set_modified(UNIX_EPOCH).unwrap();
+    }
+
+    node.publish_service("bus", "Rufbux");
+    let mut after = export(node, &site);
+    after.remove(Path::new(".exported"));
+    for (path, content) in &after {
+        let modified = site.join(path).metadata().unwrap().modified().unwrap();
+        assert_eq!(
+            modified == UNIX_EPOCH,
+            before.get(path) == Some(content),
+            "{path:?}"
+        );
+    }
+    assert!(after[Path::new("entries/uelzen/bus/index.html")].contains("Rufbux"));
 }

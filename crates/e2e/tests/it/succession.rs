@@ -149,7 +149,11 @@ fn one_county_absorbs_another() {
         data(adopter, &["adopt", "uelzen/kuubu", "--update", "--yes"])["version"],
         "3.0.0"
     );
-    assert!(messages(adopter).iter().all(|what| what == "adoption"));
+    assert!(
+        messages(adopter)
+            .iter()
+            .all(|what| what == "adoption" || what == "charter")
+    );
     assert!(
         data(successor, &early[..4])["changes"]
             .as_array()

@@ -194,7 +194,7 @@ fn charter(county: &County) -> Result<Chain> {
         }],
         ..Terms::default()
     };
-    Ok(Chain::found(network(), terms.clone())?.propose(terms, None)?)
+    Ok(Chain::found(network(), terms.clone())?.propose(terms)?)
 }
 
 fn sheet(county: &County) -> Result<String> {

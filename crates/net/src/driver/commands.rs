@@ -132,6 +132,7 @@ impl Driver {
             lag: self.engine.lag(),
             left_out: self.engine.left_out(),
             behind: self.engine.behind(),
+            on_other_charter: self.engine.on_other_charter(),
             is_short_of_memory: self.swarm.behaviour().limits.is_short_of_memory(),
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),

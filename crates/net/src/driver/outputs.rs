@@ -70,6 +70,7 @@ impl Driver {
                 self.store_catalog(delta, |outcome| Input::Merged { outcome });
             }
             Output::StoreCharter { chain } => self.store(StoreJob::Charter { chain }),
+            Output::StoreEntries { entries } => self.store(StoreJob::Entries { entries }),
             Output::StoreConflict { conflict } => self.store(StoreJob::Conflict { conflict }),
             Output::Examine { peer, head } => self.examine(peer, head),
             Output::CaughtUp => {

@@ -190,6 +190,17 @@ impl Web {
             .map_err(|refusal| io::Error::new(io::ErrorKind::AddrNotAvailable, refusal))
     }
 
+    /// Fails if `address` is reached through the proxy and may lead into the intranet.
+    pub(super) async fn require_public_behind_proxy(&self, address: &WebAddress) -> io::Result<()> {
+        if self.rules.proxy().is_for(&address.name, address.port)
+            && self.resolve_checked(address).await?.is_empty()
+            && !address.has_public_name()
+        {
+            return Err(io::Error::other(HttpsError::Name(address.name.clone())));
+        }
+        Ok(())
+    }
+
     /// Connects to a named node through the proxy. The proxy is given a checked IP, and may resolve
     /// the name itself only if that is safe for a web address too.
     pub(super) async fn tunnel_to_host(&self, address: &WebAddress) -> io::Result<TcpStream> {

@@ -102,7 +102,7 @@ impl StoreSource for SharedStore {
                 self.0.lock().unwrap().frames(&publisher, since)
             }
             StoreRead::Batch(reads) => ResponseFrames::batch(reads, |_, _| None),
-            StoreRead::Loser { .. } => ResponseFrames::absent(),
+            StoreRead::Loser { .. } | StoreRead::Entries(_) => ResponseFrames::absent(),
         };
         async move {
             for frame in frames {
@@ -131,6 +131,7 @@ impl SharedStore {
                     }
                     StoreJob::Charter { .. }
                     | StoreJob::Conflict { .. }
+                    | StoreJob::Entries { .. }
                     | StoreJob::ForgetIdentity { .. } => {}
                     StoreJob::Examine { reply, .. } => drop(reply.send(Examined::default())),
                     StoreJob::Catalog { delta, reply } => {

@@ -218,3 +218,9 @@ pub fn sort(language: Language, entry: &Entry) -> String {
         None => kind(language, &entry.kind),
     }
 }
+
+/// Whether the slug of an entry of this kind comes from what somebody typed.
+pub fn has_chosen_slug(kind: &str) -> bool {
+    let kind: Result<Kind, _> = kind.parse();
+    kind.is_ok_and(|kind| kind.fixed_slug().is_none() && kind != Kind::Vouch)
+}

@@ -41,6 +41,9 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
         return Some(text);
     }
+    if let Some(notice) = &item.charter {
+        return Some(super::charter::notice(language, item.what, notice));
+    }
     if item.what == InboxKind::ContractEnding {
         return Some(contract(language, item));
     }

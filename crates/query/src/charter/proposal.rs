@@ -8,18 +8,16 @@ use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
-use kreisnetz_identity::{Class, Identity, PublisherId};
+use kreisnetz_identity::{Class, Identity, NetworkId, PublisherId};
 use kreisnetz_net::peer_address::Contact;
 
 use super::report::NameResolver;
-use kreisnetz_home::charter_file::is_founded;
 use kreisnetz_replica::derived::{Derived, MembershipView};
 
 pub(super) fn propose(
     derived: &Derived,
     membership: &MembershipView,
     request: &CharterProposal,
-    merged: Option<&Chain>,
     published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
 ) -> Result<Chain, Failure> {
     let current = &membership.charter;
@@ -27,20 +25,10 @@ pub(super) fn propose(
     let mut draft = TermsBuilder {
         admission: register.admit(),
         terms: current.terms().clone(),
-        names: NameResolver::new(derived, membership, merged.as_slice()),
-        membership,
+        names: NameResolver::new(derived, membership, &[]),
+        own: membership.own,
+        network: current.network(),
     };
-
-    if let Some(other) = merged {
-        check_mergeable(current, other)?;
-        draft.terms.merge(other);
-    }
-    // If the rival version blocks an entry, keep it blocked. Nodes that accepted the rival version
-    // have already deleted the entry.
-    if let Some(rival) = current.rival() {
-        let blocked = rival.blocked_entries.iter().cloned();
-        draft.terms.blocked_entries.extend(blocked);
-    }
 
     // Process removals first. A county's name then resolves to its old identity in the removal, and
     // to its new identity in the additions below.
@@ -60,31 +48,20 @@ pub(super) fn propose(
     let lapsed = register.lapsed_with_trustees(trustees, &dropped);
     terms.further_members.extend(lapsed);
 
-    let joins_versions = merged.is_some() || current.rival().is_some();
-    if terms == *current.terms() && !joins_versions {
+    if terms == *current.terms() {
         return Err(usage("charter_unchanged"));
     }
     current
-        .propose(terms, merged)
+        .propose(terms)
         .map_err(|error| usage("charter_invalid").with("why", error))
-}
-
-/// Checks that both charters are founded and that neither contains the other.
-fn check_mergeable(current: &Chain, other: &Chain) -> Result<(), Failure> {
-    if !is_founded(current) || !is_founded(other) {
-        return Err(usage("charter_unfounded"));
-    }
-    if current.contains(&other.digest()) || other.contains(&current.digest()) {
-        return Err(usage("charter_same"));
-    }
-    Ok(())
 }
 
 struct TermsBuilder<'a> {
     terms: Terms,
     names: NameResolver<'a>,
-    membership: &'a MembershipView,
-    /// Unlike `membership`, this includes a vouch that was signed a moment ago.
+    own: PublisherId,
+    network: NetworkId,
+    /// Unlike the node's view, this includes a vouch that was signed a moment ago.
     admission: Admission,
 }
 
@@ -134,20 +111,23 @@ impl TermsBuilder<'_> {
     /// Unblocks a publisher, or an entry if `name` has the form `publisher/slug`.
     fn unblock(&mut self, name: &str) -> Result<(), Failure> {
         if let Some((publisher, slug)) = name.split_once('/') {
-            return self.unblock_rival_entry(publisher, slug);
+            return self.unblock_entry(name, publisher, slug);
         }
         let id = self.find(name, self.terms.blocked.clone(), "charter_not_blocked")?;
         self.terms.blocked.remove(&id);
         Ok(())
     }
 
-    fn unblock_rival_entry(&mut self, publisher: &str, slug: &str) -> Result<(), Failure> {
-        let slug = slug.parse().map_err(|_| usage("charter_permanent"))?;
-        let entry = (self.names.resolve(publisher)?, slug);
-        let is_current = self.membership.charter.blocked_entries.contains(&entry);
-        if is_current || !self.terms.blocked_entries.remove(&entry) {
-            return Err(usage("charter_permanent"));
-        }
+    fn unblock_entry(&mut self, name: &str, publisher: &str, slug: &str) -> Result<(), Failure> {
+        let entries = self.terms.blocked_entries.iter();
+        let with_slug = entries.filter(|(_, blocked)| blocked.as_str() == slug);
+        let id = self
+            .names
+            .resolve_among(publisher, with_slug.map(|(id, _)| *id))?
+            .ok_or_else(|| usage("charter_not_blocked").with("name", name))?;
+        self.terms
+            .blocked_entries
+            .retain(|(other, blocked)| *other != id || blocked.as_str() != slug);
         Ok(())
     }
 
@@ -185,7 +165,7 @@ impl TermsBuilder<'_> {
     fn member_identity(&self, name: &str) -> Result<Arc<Identity>, Failure> {
         let id = self.names.resolve(name)?;
         // Anyone can claim a county's name. Only members' claims have been verified.
-        let is_verified = id == self.membership.own || self.admission.membership(&id).is_member();
+        let is_verified = id == self.own || self.admission.membership(&id).is_member();
         match self.names.identity(&id) {
             Some(identity) if is_verified => Ok(identity),
             _ => Err(usage("charter_no_member").with("name", name)),
@@ -195,7 +175,7 @@ impl TermsBuilder<'_> {
     /// Decodes and verifies an identity that is given in hex.
     fn decode_identity(&self, contents: &str) -> Result<Arc<Identity>, Failure> {
         let bytes = hex::decode(contents).unwrap_or_default();
-        let identity = Identity::verify(&bytes, self.membership.charter.network())
+        let identity = Identity::verify(&bytes, self.network)
             .map_err(|error| usage("charter_identity").with("why", error))?;
         Ok(Arc::new(identity))
     }

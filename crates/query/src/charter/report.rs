@@ -75,7 +75,7 @@ impl<'a> NameResolver<'a> {
         })
     }
 
-    fn party(&self, id: PublisherId) -> CharterParty {
+    pub(super) fn party(&self, id: PublisherId) -> CharterParty {
         let known = self.derived.publisher(&id);
         CharterParty {
             id: id.to_string(),
@@ -113,12 +113,9 @@ impl<'a> NameResolver<'a> {
                     slug: slug.to_string(),
                 })
                 .collect(),
-            predecessors: chain
-                .approvals()
-                .iter()
-                .map(|approval| self.predecessor(approval, chain))
-                .collect(),
-            rival: chain.rival().map(version),
+            predecessor: chain
+                .approval()
+                .map(|approval| self.predecessor(&approval, chain)),
             effect: None,
             contents: None,
         }

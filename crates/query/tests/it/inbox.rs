@@ -205,10 +205,13 @@ fn blocked_entry_is_not_reported_as_withdrawn() {
                 .blocked_entries
                 .insert((uelzen, "kuubu".parse().unwrap()));
         }
-        world.store.block_entries(&terms.blocked_entries).unwrap();
-        world.charter = world.charter.propose(terms, None).unwrap().into();
+        world
+            .store
+            .set_blocked(&terms.blocked_entries, Vec::new())
+            .unwrap();
+        world.charter = world.charter.propose(terms).unwrap().into();
 
-        assert_eq!(kinds(&world, 3), [InboxKind::Blocked]);
+        assert_eq!(kinds(&world, 3), [InboxKind::Blocked, InboxKind::Charter]);
         let text = notices::text(Language::German, &inbox(&world, 3)[0]).unwrap();
         assert!(
             text.starts_with("Die Treuhänder des Netzes haben uelzen/kuubu"),

@@ -1,6 +1,6 @@
 //! Tests for suggested vouchers and for vouch requests in the inbox.
 
-use kreisnetz_api::{InboxData, InboxKind, InboxRequest};
+use kreisnetz_api::{InboxData, InboxKind, InboxRequest, VouchersRequest};
 use kreisnetz_entries::county;
 use kreisnetz_home::config::Config;
 
@@ -13,18 +13,22 @@ const MEMBERS: [&str; 7] = [
     LUECHOW, LUENEBURG, CELLE, "03151", "03358", COESFELD, "08336",
 ];
 
-fn asked(world: &World) -> Vec<String> {
-    let vouchers = world.view(0).vouchers_to_ask().unwrap().unwrap();
-    vouchers.into_iter().map(|it| it.member.land).collect()
-}
-
-fn inbox(world: &World) -> InboxData {
+fn run<Q: Query>(world: &World, request: &Q) -> Q::Response {
     let context = Context {
         catalogs: &world.view(0),
         home: &HomeView::new(&world.home(), &Config::default()),
         node: None,
     };
-    InboxRequest::default().run(&context).unwrap().data
+    request.run(&context).unwrap()
+}
+
+fn asked(world: &World) -> Vec<String> {
+    let vouchers = run(world, &VouchersRequest {}).data.members.unwrap();
+    vouchers.into_iter().map(|member| member.land).collect()
+}
+
+fn inbox(world: &World) -> InboxData {
+    run(world, &InboxRequest::default()).data
 }
 
 #[test]

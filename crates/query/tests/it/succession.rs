@@ -316,7 +316,7 @@ fn twin_does_not_take_over_from_a_blocked_municipality() {
 
     let mut terms = world.charter.terms().clone();
     terms.block(old);
-    world.charter = world.charter.propose(terms, None).unwrap().into();
+    world.charter = world.charter.propose(terms).unwrap().into();
     assert_eq!(target(&world, &named), old);
 }
 

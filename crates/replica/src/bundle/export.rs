@@ -22,7 +22,7 @@ pub struct ExportPlan {
     /// Publishers of the catalogs, sorted by id.
     #[serde(skip)]
     pub publishers: Vec<PublisherId>,
-    /// Whether to export `StoreReader::last_own` in place of the own catalog during an alarm.
+    /// Whether the bundle is for a backup, and so has the own entries that others cannot get.
     #[serde(skip)]
     pub for_backup: bool,
     pub catalogs: u64,
@@ -117,16 +117,24 @@ pub fn write_bundle(
     writer.finish().map_err(target_failed)
 }
 
-/// Returns the stored catalog. During an alarm, a backup has our own as it was before the alarm.
+/// Returns the stored catalog. A backup has our own with its blocked entries, and during an alarm as
+/// it was before the alarm.
 fn catalog_to_export(
     reader: &StoreReader,
     identity: &Identity,
     for_backup: bool,
 ) -> Result<Option<DeltaStream>, ReadError> {
-    if for_backup && let Some(catalog) = reader.last_own(identity)? {
-        return Ok(Some(catalog));
+    let stored = || reader.delta_with_identity(identity, None, Since::Start);
+    if !for_backup {
+        return stored();
     }
-    reader.delta_with_identity(identity, None, Since::Start)
+
+    let catalog = match reader.last_own(identity)? {
+        Some(catalog) => Some(catalog),
+        None => stored()?,
+    };
+    let blocked = reader.own_blocked_entries()?;
+    Ok(catalog.map(|catalog| catalog.including(blocked)))
 }
 
 fn write_failure(error: WriteError<ReadError>) -> Failure {

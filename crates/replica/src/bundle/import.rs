@@ -18,7 +18,7 @@ use kreisnetz_bundle::{
     Body, CatalogHeader, Integrity, OpenError, Part, ReadError, Reader, Refusal,
 };
 use kreisnetz_catalog::admission::{Profile, Register};
-use kreisnetz_catalog::{CatalogError, Chain, Head, Leaf, LeafTree, Ranked, VerifiedUpdate};
+use kreisnetz_catalog::{CatalogError, Chain, Delta, Head, Leaf, LeafTree, Ranked, VerifiedUpdate};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::{Slug, Vouch};
@@ -189,7 +189,8 @@ impl<'a> Importer<'a> {
             self.data.old.push(old);
         }
 
-        if may_be_fork || self.data.check {
+        let lacks_entries = !self.unblocked_slugs(&opening.publisher).is_empty();
+        if may_be_fork || lacks_entries || self.data.check {
             return self.import_body(reader, identity, head, ImportOutcome::AlreadyStored);
         }
         self.data.catalogs.held += 1;
@@ -298,6 +299,10 @@ impl<'a> Importer<'a> {
             Body::Complete(delta) if publisher == self.membership.own => Some(delta.clone()),
             _ => None,
         };
+        let unblocked = match &body {
+            Body::Complete(delta) => entries_of(delta, &self.unblocked_slugs(&publisher)),
+            Body::Refused(_) => Vec::new(),
+        };
         let update = match self.verify_body(body, held.tree(), &blocked) {
             Ok(update) => update,
             Err(refusal) => {
@@ -314,7 +319,11 @@ impl<'a> Importer<'a> {
         };
         let part = match own {
             Some(delta) => ImportPart::Own(delta),
-            None => ImportPart::Catalog { identity, update },
+            None => ImportPart::Catalog {
+                identity,
+                update,
+                unblocked,
+            },
         };
         self.batch.push((part, pending));
         self.batch_bytes += bytes;
@@ -336,6 +345,15 @@ impl<'a> Importer<'a> {
             blocked.extend(named.map(|(_, slug)| slug.clone()));
         }
         Ok(blocked)
+    }
+
+    /// Returns the slugs of the publisher's entries that have not returned since their block ended.
+    fn unblocked_slugs(&self, publisher: &PublisherId) -> BTreeSet<&'a Slug> {
+        let omitted = self.derived.omitted.iter();
+        omitted
+            .filter(|(id, slug)| id == publisher && !self.membership.charter.blocks_entry(id, slug))
+            .map(|(_, slug)| slug)
+            .collect()
     }
 
     /// Verifies a catalog against its head. Except in check mode, the store supplies absent entries.
@@ -405,6 +423,18 @@ impl<'a> Importer<'a> {
         let refused = summary::refused(id, identity, &self.membership, reason);
         self.data.refused.push(refused);
     }
+}
+
+/// Returns the encoded entries that `delta` has for `slugs`.
+fn entries_of(delta: &Delta, slugs: &BTreeSet<&Slug>) -> Vec<Vec<u8>> {
+    let mut entries = Vec::new();
+    for leaf in &delta.leaves {
+        if slugs.contains(leaf.slug()) {
+            let mut received = delta.entries.iter();
+            entries.extend(received.find(|bytes| leaf.names_entry(bytes)).cloned());
+        }
+    }
+    entries
 }
 
 fn open_failure(error: OpenError) -> Failure {

@@ -1,5 +1,7 @@
 //! Decides which entries are erased or blocked.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::BLOCKED_REASON;
 use kreisnetz_identity::PublisherId;
@@ -30,9 +32,14 @@ impl MembershipView {
         self.blocks_entry(subject) || self.blocks_catalog(&subject.0)
     }
 
-    /// Whether an entry is blocked by itself.
-    pub fn blocks_entry(&self, (publisher, slug): &Subject) -> bool {
-        self.charter.blocks_entry(publisher, slug)
+    /// Whether an entry is blocked by itself, by the charter or by the local policy.
+    pub fn blocks_entry(&self, subject: &Subject) -> bool {
+        self.charter.blocked_entries.contains(subject) || self.hidden().contains(subject)
+    }
+
+    /// Returns the entries that the local policy hides. They are still stored and replicated.
+    pub fn hidden(&self) -> &BTreeSet<Subject> {
+        self.register.policy().hidden()
     }
 
     /// The own catalog is never blocked as a whole.
@@ -42,13 +49,14 @@ impl MembershipView {
 
     /// Fails if the entry is blocked. `name` is shown in the error.
     pub fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
+        let blocked = Failure::new(ErrorCode::Blocked).with("ref", name);
         if self.blocks_catalog(&subject.0) {
             let publisher = name.split('/').next().unwrap_or(name);
             Err(self.admission_failure(&subject.0, publisher))
-        } else if self.blocks(subject) {
-            Err(Failure::new(ErrorCode::Blocked)
-                .detail("entry")
-                .with("ref", name))
+        } else if self.charter.blocked_entries.contains(subject) {
+            Err(blocked.detail("entry"))
+        } else if self.hidden().contains(subject) {
+            Err(blocked.detail("hidden").hint("hidden"))
         } else {
             Ok(())
         }

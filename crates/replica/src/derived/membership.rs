@@ -89,6 +89,7 @@ impl MembershipView {
     /// Whether any publisher or entry is blocked.
     pub fn has_blocks(&self) -> bool {
         !self.charter.blocked_entries.is_empty()
+            || !self.hidden().is_empty()
             || self.admission.all().any(|(id, _)| self.is_blocked(&id))
     }
 
@@ -97,6 +98,7 @@ impl MembershipView {
     pub fn only_adds_members(&self, before: &Self) -> bool {
         let mut publishers = self.admission.all().map(|(id, _)| id);
         self.charter.digest() == before.charter.digest()
+            && self.hidden() == before.hidden()
             && before.admission.lapsed_in(&self.admission).is_empty()
             && publishers.all(|id| !self.is_blocked(&id) || before.is_blocked(&id))
     }

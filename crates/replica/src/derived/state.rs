@@ -30,6 +30,8 @@ pub struct Derived {
     /// The publishers with a stored catalog that are no longer members, and since when. Their entries
     /// are neither loaded nor indexed.
     pub former: Arc<BTreeMap<PublisherId, Timestamp>>,
+    /// The entries that the store omits: they are blocked, or have not returned since.
+    pub omitted: Arc<BTreeSet<Subject>>,
     /// A row for each valid entry.
     pub model: ReadModel,
     pub recalls: Recalls,

@@ -32,6 +32,7 @@ pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
     let former = Arc::new(reader.former_members().map_err(read_failure)?);
     let mut derived = Derived {
         former,
+        omitted: Arc::new(reader.omitted_entries().map_err(read_failure)?),
         ..Derived::default()
     };
 

@@ -181,7 +181,8 @@ pub struct IndexContext<'a> {
     pub membership: &'a MembershipView,
 }
 
-/// Returns a hash of all heads, which shows whether the index of a stopped node is up to date. Never 0.
+/// Returns a hash of all heads and blocks, which shows whether the index of a stopped node is up to
+/// date. Never 0.
 pub fn watermark(derived: &Derived) -> u64 {
     let roots: Vec<_> = derived
         .publishers
@@ -189,7 +190,7 @@ pub fn watermark(derived: &Derived) -> u64 {
         .filter(|(id, _)| !derived.former.contains_key(id))
         .filter_map(|(id, known)| Some((id, known.head.as_ref()?.root)))
         .collect();
-    hash(roots).max(1)
+    hash((roots, &derived.omitted)).max(1)
 }
 
 fn hash(value: impl Hash) -> u64 {

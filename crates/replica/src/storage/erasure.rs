@@ -1,4 +1,4 @@
-//! Deletes blocked entries, unloads and later deletes the catalogs of former members, and purges
+//! Applies the charter's blocks, unloads and later deletes the catalogs of former members, and purges
 //! deleted bytes from the disk (docs/data-protection.md).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -58,30 +58,48 @@ impl Storage {
             }
         }
 
-        let is_done = self.rewrite()? && !self.has_blocked();
+        let is_done = self.rewrite()? && !self.has_unapplied_blocks();
         self.erasure.is_overdue.store(!is_done, Ordering::Relaxed);
         Ok(std::mem::take(&mut self.erasure.deleted))
     }
 
-    /// Deletes blocked entries. Returns whether the membership must be recomputed. If
-    /// the disk is full, the deletion is left for a later call.
+    /// Deletes blocked entries, and lifts the blocks that have ended. Returns whether the membership
+    /// must be recomputed. If the disk is full, this is left for a later call.
     pub(super) fn apply_blocks(&mut self) -> Result<bool, Failure> {
-        if !self.has_blocked() || !self.disk_space.make_space() {
+        if !self.has_unapplied_blocks() || !self.disk_space.make_space() {
+            return Ok(false);
+        }
+        self.update_blocks(Vec::new())
+    }
+
+    /// Stores those of the encoded entries in `received` whose block has ended.
+    pub(super) fn restore_entries(&mut self, received: Vec<Vec<u8>>) -> Result<(), Failure> {
+        // One of them may be a vouch.
+        if !received.is_empty() && self.update_blocks(received)? {
+            self.readmit()?;
+        }
+        Ok(())
+    }
+
+    /// Returns whether any entry was deleted or has returned.
+    fn update_blocks(&mut self, received: Vec<Vec<u8>>) -> Result<bool, Failure> {
+        let charter = Arc::clone(&self.membership.borrow().charter);
+        let changed = self.store.set_blocked(&charter.blocked_entries, received);
+        let changed = changed.map_err(|error| storage_failure(&error))?;
+        self.erasure.charter = Some(charter.digest());
+        if changed.is_empty() {
             return Ok(false);
         }
 
-        let charter = Arc::clone(&self.membership.borrow().charter);
-        let entries = self.store.block_entries(&charter.blocked_entries);
-        let entries = entries.map_err(|error| storage_failure(&error))?;
-        self.erasure.charter = Some(charter.digest());
-
-        for (publisher, slug) in &entries {
-            tracing::info!(event = "entry_blocked", %publisher, %slug, "deleted an entry blocked by the charter");
+        for (publisher, slug) in &changed {
+            if charter.blocks_entry(publisher, slug) {
+                tracing::info!(event = "entry_blocked", %publisher, %slug, "the charter blocks an entry");
+            } else {
+                tracing::info!(event = "entry_unblocked", %publisher, %slug, "the block of an entry has ended");
+            }
         }
-        if !entries.is_empty() {
-            self.reload(&entries, None)?;
-        }
-        Ok(!entries.is_empty())
+        self.reload(&changed, None)?;
+        Ok(true)
     }
 
     /// Returns the outcome with which another publisher's catalog is refused, if it is.
@@ -108,10 +126,10 @@ impl Storage {
         (is_blocked || (grows && derived.is_full())).then_some(StoreOutcome::Failed)
     }
 
-    fn has_blocked(&self) -> bool {
+    fn has_unapplied_blocks(&self) -> bool {
         let charter = Arc::clone(&self.membership.borrow().charter);
         let is_applied = self.erasure.charter == Some(charter.digest());
-        !is_applied && !charter.blocked_entries.is_empty()
+        !is_applied && charter.blocked_entries != *self.derived.borrow().omitted
     }
 
     fn delete_catalog(&mut self, publisher: &PublisherId, reason: &str) -> Result<(), Failure> {

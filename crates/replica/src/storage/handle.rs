@@ -144,6 +144,11 @@ impl StorageHandle {
         self.write(|storage| storage.put_conflict(*conflict)).await
     }
 
+    /// Stores those of the encoded `entries` whose block has ended, and ignores the others.
+    pub async fn restore_entries(&self, entries: Vec<Vec<u8>>) -> Result<(), Failure> {
+        self.write(|storage| storage.restore_entries(entries)).await
+    }
+
     /// Compares a head with the stored history. Raises an alarm if another machine signed
     /// it in our name.
     pub async fn examine(&self, head: Box<Verified<Head>>) -> Result<HeadInspection, Failure> {

@@ -25,6 +25,8 @@ pub enum ImportPart {
     Catalog {
         identity: Arc<Identity>,
         update: VerifiedUpdate,
+        /// The encoded entries that the store omits although their block has ended.
+        unblocked: Vec<Vec<u8>>,
     },
     /// A complete version of our own catalog, to be verified and merged with the stored one.
     Own(Box<Delta>),
@@ -61,14 +63,23 @@ impl Storage {
     pub(super) fn import(&mut self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
         let mut others = Vec::new();
         let mut own = Vec::new();
+        let mut restored = Vec::new();
         for (index, part) in parts.into_iter().enumerate() {
             match part {
-                ImportPart::Catalog { identity, update } => others.push((identity, update)),
+                ImportPart::Catalog {
+                    identity,
+                    update,
+                    unblocked,
+                } => {
+                    others.push((identity, update));
+                    restored.extend(unblocked);
+                }
                 ImportPart::Own(delta) => own.push((index, delta)),
             }
         }
 
         let mut outcomes = self.import_others(&others)?;
+        self.restore_entries(restored)?;
         for (index, delta) in own {
             outcomes.insert(index, self.import_own(*delta)?);
         }

@@ -105,7 +105,7 @@ impl Storage {
         Ok(())
     }
 
-    /// Reads `subjects` into the derived state again, after they were deleted, unloaded or readmitted.
+    /// Reads `subjects` into the derived state again, after they were deleted, unloaded or restored.
     /// `deleted` names a publisher whose whole catalog is gone.
     pub(super) fn reload(
         &mut self,
@@ -114,6 +114,7 @@ impl Storage {
     ) -> Result<(), Failure> {
         let mut derived = Derived::clone(&self.derived.borrow());
         let reader = self.store.reader();
+        derived.omitted = Arc::new(reader.omitted_entries().map_err(store::read_failure)?);
         for subject in subjects {
             let leaf = reader
                 .leaf(&subject.0, &subject.1)

@@ -165,7 +165,11 @@ async fn bundle_import_merges_into_the_local_catalog() {
     let identity = Arc::clone(coesfeld.signer.identity());
     let parts = vec![
         ImportPart::Own(own),
-        ImportPart::Catalog { identity, update },
+        ImportPart::Catalog {
+            identity,
+            update,
+            unblocked: Vec::new(),
+        },
     ];
     let outcomes = node.storage.import(parts).await.unwrap();
     let counts = Vec::from_iter(outcomes.iter().map(|outcome| outcome.head().unwrap().count));

@@ -81,7 +81,10 @@ impl Replica {
 
     fn block(&mut self, name: &str) {
         let blocked = [(uelzen().id(), slug(name))].into();
-        assert_eq!(self.store.block_entries(&blocked).unwrap().len(), 1);
+        assert_eq!(
+            self.store.set_blocked(&blocked, Vec::new()).unwrap().len(),
+            1
+        );
     }
 
     /// Runs the node's periodic cleanup. Returns whether the file was rewritten.
@@ -188,7 +191,7 @@ fn merge_does_not_restore_erased_entry() {
 }
 
 #[test]
-fn blocked_entry_is_destroyed_permanently() {
+fn blocked_entry_is_destroyed() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
@@ -222,7 +225,7 @@ fn blocked_entry_does_not_prevent_publishing_others() {
     let uelzen = uelzen();
     let mut owner = store_with(&uelzen, &[put("kuubu", "1")]);
     let blocked = BTreeSet::from([(uelzen.id(), slug("kuubu"))]);
-    owner.block_entries(&blocked).unwrap();
+    owner.set_blocked(&blocked, Vec::new()).unwrap();
     let refused = uelzen.publish(&mut owner, vec![put("kuubu", "2")]);
     assert!(matches!(refused, Err(PublishError::Blocked(_))));
     uelzen.publish(&mut owner, vec![put("bus", "1")]).unwrap();

@@ -55,6 +55,8 @@ struct Page<'a> {
     facts: Vec<Detail>,
     changes: Vec<Change>,
     table: Option<table::View>,
+    /// The sentence that names the public addresses of the new entries.
+    addresses: Option<String>,
     /// Text that shows the current page number, if the preview has several pages.
     position: Option<String>,
     /// Links to the previous and the next page.
@@ -275,6 +277,7 @@ pub(super) fn page(
             .table
             .as_ref()
             .map(|data| table::View::new(ui, data, paging.shown(table::PAGE_ROWS), paging.number)),
+        addresses: addresses(ui, &preview.changes),
         changes: changes.collect(),
         position: paging.position(ui, preview.changes.len()),
         neighbours: paging.neighbours(ui),
@@ -522,6 +525,16 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         card: has_card.then(|| card(after, kind, title, &fields)),
         is_new: change.op == Operation::Add,
     }
+}
+
+fn addresses(ui: &Ui<'_>, changes: &[EntryChange]) -> Option<String> {
+    let references: Vec<_> = changes
+        .iter()
+        .filter(|change| change.op == Operation::Add && labels::has_chosen_slug(&change.kind))
+        .map(|change| change.reference.as_str())
+        .collect();
+    let values = args!["count" => references.len(), "refs" => references.join(", ")];
+    (!references.is_empty()).then(|| ui.text("publish-addresses", &values))
 }
 
 fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {

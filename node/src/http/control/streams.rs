@@ -51,12 +51,12 @@ impl Serve<Stream> for ExportRequest {
 impl Serve<Stream> for SiteRequest {
     /// Streams the site as a tar archive. An error truncates the body.
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
-        call.parse::<Self>()?;
+        let request: Self = call.parse()?;
         // Fail with a status code if there is nothing to export.
         node.read(|catalogs| catalogs.export_plan(&ExportRequest::default()))
             .await?;
         Ok(download::stream(node.begin_export()?, move |client| {
-            node.write_site(client).inspect_err(|failure| {
+            node.write_site(request, client).inspect_err(|failure| {
                 tracing::error!(event = "site_failed", %failure, "failed to export the site");
             })
         }))

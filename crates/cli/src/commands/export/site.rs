@@ -3,13 +3,13 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, DirBuilder, File, Permissions, TryLockError};
-use std::io::{self, ErrorKind, Read, Write};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Component, Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
-use kreisnetz_api::{AnswerSource, ApiResponse, SITE_RECORD, SiteData};
+use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
 use kreisnetz_home::{Home, PLAIN_MODE, io_failure, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
 
@@ -28,7 +28,14 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     session.global.reject_dry_run("export site")?;
     let home = Home::new(session.home());
     let node = node_or_embedded(session).await?;
-    let archive = node.site().await?;
+    let web = &session.config().web;
+    let request = SiteRequest {
+        lang: web.lang.clone(),
+        download_url: web.download_url.clone(),
+        legal_notice: web.legal_notice.clone(),
+        privacy_statement: web.privacy_statement.clone(),
+    };
+    let archive = node.site(&request).await?;
 
     let owner = home.clone();
     let writing = move || owner.as_user(&folder, || write(archive, &folder));
@@ -39,8 +46,7 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
     node.stop()?;
 
     let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-    let web = &session.config().web;
-    if web.legal_notice.is_empty() || web.privacy_statement.is_empty() {
+    if request.legal_notice.is_empty() || request.privacy_statement.is_empty() {
         response = response.warn("site_legal", None);
     }
     session.print(&response, render)?;
@@ -68,6 +74,7 @@ fn write(archive: impl Read, folder: &Path) -> Result<(SiteData, Vec<u8>), Failu
             folder: folder.display().to_string(),
             files: site.paths.len() as u64,
             bytes: site.bytes,
+            omitted: site.omitted,
         };
         Ok((data, site.record))
     });
@@ -116,6 +123,7 @@ impl FileList {
 struct Unpacked {
     paths: BTreeSet<PathBuf>,
     bytes: u64,
+    omitted: Vec<String>,
     record: Vec<u8>,
 }
 
@@ -127,6 +135,11 @@ fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
         let path = member.path()?.into_owned();
         if path == Path::new(SITE_RECORD) {
             return member.read_to_end(&mut site.record).map(|_| site);
+        }
+        if path == Path::new(SITE_OMITTED) {
+            let names = io::read_to_string(member)?;
+            site.omitted = names.lines().map(str::to_owned).collect();
+            continue;
         }
         member.unpack_in(staging)?;
         site.bytes += member.size();
@@ -160,9 +173,13 @@ fn install(
     // After an interruption, the next export must know both the old and the new files.
     list.append(paths)?;
     for path in paths {
+        let new = staging.join(path);
         let target = folder.join(path);
-        create_folders(target.parent().unwrap_or(folder))?;
-        fs::rename(staging.join(path), target)?;
+        // An unchanged file keeps its time, so that an upload skips it.
+        if !has_same_content(&new, &target)? {
+            create_folders(target.parent().unwrap_or(folder))?;
+            fs::rename(new, target)?;
+        }
     }
 
     for gone in earlier.difference(paths) {
@@ -171,6 +188,29 @@ fn install(
 
     list.0.set_len(0)?;
     list.append(paths)
+}
+
+fn has_same_content(new: &Path, old: &Path) -> io::Result<bool> {
+    let length = new.metadata()?.len();
+    if !old
+        .metadata()
+        .is_ok_and(|old| old.is_file() && old.len() == length)
+    {
+        return Ok(false);
+    }
+
+    let mut new = BufReader::new(File::open(new)?);
+    let mut old = File::open(old)?;
+    let mut old_part = Vec::new();
+    loop {
+        let new_part = new.fill_buf()?;
+        old_part.resize(new_part.len(), 0);
+        old.read_exact(&mut old_part)?;
+        if new_part.is_empty() || new_part != old_part {
+            return Ok(new_part.is_empty());
+        }
+        new.consume(old_part.len());
+    }
 }
 
 /// Fails if `path` in `folder` leads through a symbolic link, which could point outside.
@@ -226,11 +266,20 @@ fn render(response: &ApiResponse<SiteData>, screen: &Screen) -> String {
         folder,
         files,
         bytes,
+        omitted,
     } = &response.data;
-    let values =
-        args!["folder" => folder, "files" => *files, "size" => size(screen.language, *bytes)];
-    marked_line(screen, Mark::Success, "site-done", &values)
-        + &message_line(screen, "site-next", &values)
+    let values = args![
+        "folder" => folder,
+        "files" => *files,
+        "size" => size(screen.language, *bytes),
+        "names" => omitted.join(", "),
+    ];
+
+    let mut text = marked_line(screen, Mark::Success, "site-done", &values);
+    if !omitted.is_empty() {
+        text += &marked_line(screen, Mark::Warning, "site-omitted", &values);
+    }
+    text + &message_line(screen, "site-next", &values)
 }
 
 #[cfg(test)]

@@ -153,6 +153,8 @@ impl Input {
         skip_withdrawn: bool,
     ) -> Result<(), Failure> {
         let mut draft = read_draft(session, path)?;
+        // Standard input has no name.
+        draft.slug.take_if(|slug| slug == kreisnetz_home::DASH);
         draft
             .based_on
             .extend(self.bases.get(&absolute(&draft.path)).cloned());

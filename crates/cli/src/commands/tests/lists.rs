@@ -354,6 +354,7 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
     InboxItem {
         id: id.into(),
         what,
+        charter: None,
         reference: reference.into(),
         about: Some("luechow-dannenberg/nachnutzung-kuubu".into()),
         publisher: None,

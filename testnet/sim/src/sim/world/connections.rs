@@ -79,6 +79,7 @@ impl World {
             wanted_identities: wanted.unwrap_or_default(),
             followed: self.followed_by(node),
             losers: state.store.losers(),
+            missing_entries: Default::default(),
             is_intake_open: true,
         }
     }

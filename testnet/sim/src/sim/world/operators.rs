@@ -263,7 +263,7 @@ impl<'a> Operators<'a> {
             .iter()
             .map(|signer| cast.part(*signer).root_key())
             .collect();
-        let proposal = chain.propose(terms, None).and_then(|mut proposal| {
+        let proposal = chain.propose(terms).and_then(|mut proposal| {
             keys.iter().try_for_each(|key| proposal.sign(&[key]))?;
             Ok(proposal)
         });

@@ -100,6 +100,8 @@ impl World {
             StoreRead::Delta { publisher, since } => {
                 self.serve_delta(node, stream, &publisher, since)
             }
+            // No simulated charter ends the block of an entry.
+            StoreRead::Entries(_) => self.respond(node, stream, ResponseFrames::absent()),
             StoreRead::Loser { head, .. } => match self.node(node).store.loser(&head).cloned() {
                 Some(loser) => {
                     let response = self.catalog_cache.serve(&loser, Since::Start);

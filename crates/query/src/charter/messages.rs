@@ -1,0 +1,65 @@
+//! Inbox messages about the charter: one for each new version, and one for a rival.
+
+use kreisnetz_api::{CharterNotice, InboxItem, InboxKind};
+use kreisnetz_catalog::Charter;
+use kreisnetz_system::clock::midnight;
+
+use super::report::NameResolver;
+use crate::QueryView;
+
+/// Number of the latest versions that have a message.
+const VERSIONS_MAX: usize = 20;
+
+impl QueryView {
+    pub(crate) fn charter_messages(&self) -> Vec<InboxItem> {
+        let chain = &self.membership.charter;
+        let mut items = Vec::new();
+        for version in chain.versions().rev().take(VERSIONS_MAX) {
+            if version.predecessor().is_some() {
+                items.push(self.charter_message(InboxKind::Charter, version));
+            }
+        }
+        if let Some(rival) = chain.rival() {
+            items.push(self.charter_message(InboxKind::RivalCharter, rival));
+        }
+        items
+    }
+
+    fn charter_message(&self, kind: InboxKind, version: &Charter) -> InboxItem {
+        let number = version.number().to_string();
+        let key = version.digest().to_string();
+        // A charter has no date.
+        let at = midnight(self.today());
+        InboxItem {
+            reason: Some(number),
+            next: "kreisnetz help charter".to_owned(),
+            ..self.message(kind, "charter", None, at, &key)
+        }
+    }
+
+    /// Describes the version that `item` is about, or returns `None` if it is another kind of message.
+    pub(crate) fn charter_notice(&self, item: &InboxItem) -> Option<CharterNotice> {
+        let chain = &self.membership.charter;
+        let number = item.charter_version()?;
+        let numbered = |number: u64| chain.versions().find(|held| held.number() == number);
+        let version = match item.what {
+            InboxKind::Charter => numbered(number)?,
+            InboxKind::RivalCharter => chain.rival()?,
+            _ => return None,
+        };
+
+        let names = NameResolver::new(&self.derived, &self.membership, &[]);
+        let mut notice = CharterNotice {
+            version: number,
+            check_digits: version.check_digits().to_string(),
+            signed: Vec::new(),
+            changes: Vec::new(),
+        };
+        if let Some(predecessor) = numbered(number - 1) {
+            let signers = version.signers(predecessor);
+            notice.signed = signers.into_iter().map(|id| names.party(id)).collect();
+            notice.changes = names.changes(predecessor, version);
+        }
+        Some(notice)
+    }
+}
