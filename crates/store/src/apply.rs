@@ -17,9 +17,7 @@ use crate::tables::{
     BLOCKED, CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES,
     LOSERS, META, META_OWN,
 };
-use crate::{
-    Base, LOSERS_MAX, StorageError, blocks, entries, erasure, identities, record, superseded,
-};
+use crate::{Base, LOSERS_MAX, StorageError, entries, erasure, identities, record, superseded};
 
 /// Outcome of an accepted update.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -121,7 +119,7 @@ fn write_update(
         append_leaves(transaction, update)?;
     } else {
         erasure::erase(transaction, &head.publisher, difference)?;
-        blocks::drop_replaced(transaction, &head.publisher, difference)?;
+        erasure::drop_replaced_blocked(transaction, &head.publisher, difference)?;
         write_leaves(transaction, head, difference)?;
     }
     entries::update_refcounts(

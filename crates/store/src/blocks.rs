@@ -10,7 +10,6 @@ use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, PublisherId};
 use redb::{ReadableTable, WriteTransaction};
 
-use crate::difference::Difference;
 use crate::rows::{decode_leaf, decode_slug, read_leaves, stored_head};
 use crate::tables::{BLOCKED, ENTRIES, ENTRY_PLACES, Id, LAST_OWN, LEAVES, OWN_BLOCKED};
 use crate::{
@@ -88,26 +87,6 @@ impl StoreReader {
     pub fn own_blocked_entries(&self) -> Result<BTreeMap<Digest, Vec<u8>>, ReadError> {
         Ok(own_blocked(&self.begin()?.open_table(OWN_BLOCKED)?)?)
     }
-}
-
-/// Deletes the own blocked entries that an update replaces or withdraws.
-pub(crate) fn drop_replaced(
-    transaction: &WriteTransaction,
-    publisher: &PublisherId,
-    difference: &Difference<'_>,
-) -> Result<(), StorageError> {
-    if !erasure::is_own(transaction, publisher)? {
-        return Ok(());
-    }
-
-    let mut table = transaction.open_table(OWN_BLOCKED)?;
-    let put = difference.put.iter().map(|leaf| leaf.slug());
-    for slug in put.chain(&difference.removed) {
-        if !difference.renumbered.contains(slug) {
-            table.remove(slug.as_str())?;
-        }
-    }
-    Ok(())
 }
 
 fn block(

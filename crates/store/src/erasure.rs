@@ -10,7 +10,7 @@ use kreisnetz_identity::PublisherId;
 use redb::WriteTransaction;
 
 use crate::difference::Difference;
-use crate::tables::{LOSERS, META, META_OWN, META_REWRITE};
+use crate::tables::{LOSERS, META, META_OWN, META_REWRITE, OWN_BLOCKED};
 use crate::{StorageError, pins, record, superseded};
 
 /// Deletes the earlier versions of the entries that an update erases.
@@ -27,6 +27,26 @@ pub(crate) fn erase(
     }
     detach(transaction, publisher, &slugs)?;
     require_rewrite(transaction)
+}
+
+/// Deletes the own blocked entries that an update replaces or withdraws.
+pub(crate) fn drop_replaced_blocked(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+    difference: &Difference<'_>,
+) -> Result<(), StorageError> {
+    if !is_own(transaction, publisher)? {
+        return Ok(());
+    }
+
+    let mut table = transaction.open_table(OWN_BLOCKED)?;
+    let put = difference.put.iter().map(|leaf| leaf.slug());
+    for slug in put.chain(&difference.removed) {
+        if !difference.renumbered.contains(slug) {
+            table.remove(slug.as_str())?;
+        }
+    }
+    Ok(())
 }
 
 /// Removes `slugs` from the pins and from the catalogs that lost a fork.
