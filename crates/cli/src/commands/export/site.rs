@@ -10,7 +10,7 @@ use std::path::{Component, Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
-use kreisnetz_home::{Home, PLAIN_MODE, io_failure, replace};
+use kreisnetz_home::{Home, PLAIN_MODE, io_failure, open_file, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
 
 use crate::connect::node_or_embedded;
@@ -199,8 +199,8 @@ fn has_same_content(new: &Path, old: &Path) -> io::Result<bool> {
         return Ok(false);
     }
 
-    let mut new = BufReader::new(File::open(new)?);
-    let mut old = File::open(old)?;
+    let mut new = BufReader::new(open_file(new)?);
+    let mut old = open_file(old)?;
     let mut old_part = Vec::new();
     loop {
         let new_part = new.fill_buf()?;
