@@ -48,7 +48,7 @@ fn exported_report_includes_usage_statistics() {
         for (text, separator) in [(workbook, "|"), (document, ": ")] {
             for (label, count) in [
                 ("that we offer", 2),
-                ("operate any of them", confirmed),
+                ("any of them", confirmed),
                 ("over a year old", unconfirmed),
                 ("of others that we operate", 1),
             ] {
