@@ -21,6 +21,8 @@ type Ring = Vec<i32>;
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={SOURCE}");
     let mut topology: Value = serde_json::from_str(&fs::read_to_string(SOURCE)?)?;
+
+    // TopoJSON stores each point of an arc as a step from the one before.
     let scale: Point = from_value(topology["transform"]["scale"].take())?;
     let mut arcs: Vec<Vec<Point>> = from_value(topology["arcs"].take())?;
     for arc in &mut arcs {
@@ -30,6 +32,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             *step = [at[0] * scale[0] * ASPECT, -at[1] * scale[1]];
         }
     }
+
     let mut counties: BTreeMap<String, Vec<Ring>> = BTreeMap::new();
     for mut county in from_value::<Vec<Value>>(topology["objects"]["data"]["geometries"].take())? {
         let rings = if county["type"] == "Polygon" {
@@ -39,6 +42,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         };
         counties.insert(from_value(county["id"].take())?, rings);
     }
+
     let laender: BTreeSet<&str> = counties.keys().map(|ags| &ags[..2]).chain([""]).collect();
     let maps: Vec<_> = laender
         .into_iter()
@@ -56,12 +60,15 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
         .iter()
         .filter(|(ags, _)| ags.starts_with(land))
         .collect();
+
+    // The Länder on the sides of each arc. An arc at the edge of the map has only one side.
     let mut sides: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
     for (ags, rings) in &counties {
         for arc in rings.iter().flatten() {
             sides.entry(arc_index(*arc)).or_default().push(&ags[..2]);
         }
     }
+
     let (min, size) = bounds(sides.keys().flat_map(|arc| &arcs[*arc]));
     let zoom = (FRAME[0] / size[0]).min(FRAME[1] / size[1]);
     let tolerance = if land.is_empty() { 1.9 } else { 0.7 };
@@ -75,17 +82,20 @@ fn map(land: &str, counties: &BTreeMap<String, Vec<Ring>>, arcs: &[Vec<Point>]) 
         }
         points
     };
+
     let outer = sides
         .iter()
         .filter(|(_, laender)| laender.get(1) != laender.first());
     let borders: String = outer
         .map(|(arc, _)| path(&project_arc(*arc as i32)))
         .collect();
+
     let edge = counties
         .iter()
         .flat_map(|(_, rings)| rings.iter().flatten())
         .filter(|arc| sides[&arc_index(**arc)].len() == 1);
     let silhouette = closed_path(edge.map(|arc| project_arc(*arc)).collect());
+
     let shapes = counties.iter().map(|(ags, rings)| {
         let rings: Vec<Vec<Point>> = rings
             .iter()

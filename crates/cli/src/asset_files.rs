@@ -19,6 +19,7 @@ use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, sto
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_home::{Home, io_failure, open_file};
+use kreisnetz_query::describe_file;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_web::site::page_of;
 use tokio::runtime::Handle;
@@ -159,13 +160,7 @@ impl HiddenCopy {
             .manifest
             .files()
             .iter()
-            .map(|file| kreisnetz_api::File {
-                path: file.path().as_str().into(),
-                size_bytes: file.size(),
-                sha256: hex::encode(file.sha256()),
-                blake3: hex::encode(file.blake3()),
-                held_bytes: file.size(),
-            });
+            .map(|file| describe_file(file, file.size()));
         FetchData {
             reference: self.reference.clone(),
             version: None,

@@ -246,7 +246,10 @@ impl Dialler {
             }
             known.addresses.learn(source, &[]);
             known.is_dialable = !known.addresses.for_dial(&self.rules).is_empty();
-            known.sources.iter().any(|it| *it != AddressSource::Reached)
+            known
+                .sources
+                .iter()
+                .any(|source| *source != AddressSource::Reached)
         });
         self.learn(source, contacts, entropy);
     }
@@ -292,7 +295,9 @@ impl Dialler {
             self.backoff.end_waits();
             for (peer, known) in &mut self.contacts {
                 // A dial that is in progress counts as the new attempt.
-                known.tried = known.tried.filter(|_| self.links.contains_key(peer));
+                if !self.links.contains_key(peer) {
+                    known.tried = None;
+                }
                 known.failures.clear();
             }
         }
@@ -595,7 +600,8 @@ impl Dialler {
 
     /// Returns the best peer whose back-off has expired.
     fn due(&self, now: Duration, is_banned: impl Fn(&PeerId) -> bool) -> Option<PeerId> {
-        let (full, outbound) = (self.full_blocks(), self.outbound());
+        let full = self.full_blocks();
+        let outbound = self.outbound();
         let is_seeking = self.is_seeking(now);
         self.contacts
             .iter()
@@ -659,11 +665,9 @@ impl Dialler {
     /// is dead.
     fn unoccupied(&self, known: &Known) -> Vec<Multiaddr> {
         let mut addresses = known.addresses.for_dial(&self.rules);
-        addresses.retain(|it| {
-            !known
-                .occupants
-                .get(it)
-                .is_some_and(|by| self.is_connected(by))
+        addresses.retain(|address| {
+            let occupant = known.occupants.get(address);
+            !occupant.is_some_and(|peer| self.is_connected(peer))
         });
         addresses
     }

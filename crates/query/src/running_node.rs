@@ -9,6 +9,7 @@ use kreisnetz_api::health::Component;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{File, PeerItem};
 use kreisnetz_catalog::Position;
+use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_home::SpaceLevel;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::NetworkStatus;
@@ -30,6 +31,17 @@ pub trait RunningNode: fmt::Debug + Sync {
     fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure>;
     /// Returns an asset's files and how much of each is stored locally.
     fn files(&self, asset: NamedAsset) -> Result<Vec<File>, Failure>;
+}
+
+/// Describes a file of which this node has stored `held_bytes`.
+pub fn describe_file(file: &ManifestFile, held_bytes: u64) -> File {
+    File {
+        path: file.path().as_str().into(),
+        size_bytes: file.size(),
+        sha256: hex::encode(file.sha256()),
+        blake3: hex::encode(file.blake3()),
+        held_bytes,
+    }
 }
 
 /// The state of a running node and its connections.

@@ -34,8 +34,9 @@ impl QueryView {
         let others = self
             .searched()
             .filter(|(id, _)| **id != county.identity.publisher());
-        let mut others =
-            Vec::from_iter(others.filter_map(|(_, known)| Some((known, distance(county, known)?))));
+        let mut others: Vec<_> = others
+            .filter_map(|(_, known)| Some((known, distance(county, known)?)))
+            .collect();
         others.sort_by(|(a, near), (b, far)| {
             near.sum()
                 .total_cmp(&far.sum())

@@ -9,6 +9,7 @@ use kreisnetz_blobs::{Blob, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_query::describe_file;
 use tokio::sync::watch;
 
 use super::Assets;
@@ -200,13 +201,7 @@ impl Assets {
                 let held = store
                     .held_groups(&id, &blob)
                     .map_err(|error| write_failure(&error))?;
-                Ok(kreisnetz_api::File {
-                    path: file.path().as_str().into(),
-                    size_bytes: file.size(),
-                    sha256: hex::encode(file.sha256()),
-                    blake3: hex::encode(file.blake3()),
-                    held_bytes: blob.offset(held),
-                })
+                Ok(describe_file(file, blob.offset(held)))
             };
             manifest.files().iter().map(file).collect()
         };

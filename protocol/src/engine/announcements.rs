@@ -73,6 +73,7 @@ impl<P: Clone + Ord> Engine<P> {
                 Err(MessageError::Malformed(_)) => Verdict::Reject(Reason::Malformed),
             }
         };
+
         self.head_verdicts.remember(digest, verdict);
         self.out(Output::Verdict {
             token,

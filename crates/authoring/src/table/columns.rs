@@ -112,7 +112,7 @@ pub fn field_names() -> Vec<String> {
         });
     FIELDS
         .iter()
-        .map(|it| it.0)
+        .map(|&(field, ..)| field)
         .chain(costs)
         .map(Field::name)
         .collect()
@@ -123,45 +123,47 @@ impl Field {
         let Self::Cost(unit) = self else {
             return FIELDS
                 .iter()
-                .find(|it| it.0 == self)
-                .map_or("", |it| it.1)
+                .find(|(field, ..)| *field == self)
+                .map_or("", |&(_, name, _)| name)
                 .to_owned();
         };
         let period = PERIODS
             .iter()
-            .find(|it| it.0 == unit.payments)
-            .map(|it| it.1);
+            .find(|(payments, ..)| *payments == unit.payments)
+            .map(|&(_, name, _)| name);
         let words = [
             period,
             unit.is_thousands.then_some("thousands"),
             unit.is_net.then_some("net"),
         ];
-        Vec::from_iter(words.into_iter().flatten()).join("-")
+        let words: Vec<_> = words.into_iter().flatten().collect();
+        words.join("-")
     }
 
     /// Parses a field's name, one of its headings, or a unit such as `jährlich, Tsd., netto`.
     pub(super) fn parse(text: &str) -> Option<Self> {
         let slug = slugify(text);
         let (first, rest) = slug.split_once('-').unwrap_or((&slug, ""));
-        let has = |words| rest.split('-').any(|it| is_one_of(it, words));
+        let has = |words| rest.split('-').any(|word| is_one_of(word, words));
         let is_known = rest.is_empty()
             || rest
                 .split('-')
-                .all(|it| is_one_of(it, "thousands tsd tausend net netto gross brutto"));
-        match PERIODS
+                .all(|word| is_one_of(word, "thousands tsd tausend net netto gross brutto"));
+
+        let period = PERIODS
             .iter()
-            .find(|it| is_known && [it.1, it.2].contains(&first))
-        {
-            Some(&(payments, ..)) => Some(Self::Cost(Unit {
+            .find(|&&(_, english, german)| first == english || first == german);
+        match period {
+            Some(&(payments, ..)) if is_known => Some(Self::Cost(Unit {
                 payments,
                 is_thousands: has("thousands tsd tausend"),
                 is_net: has("net netto"),
             })),
-            None => FIELDS
+            _ => FIELDS
                 .iter()
-                .find(|it| it.1 == slug)
-                .map(|it| it.0)
-                .or_else(|| Some(candidates(text).first()?.1)),
+                .find(|(_, name, _)| *name == slug)
+                .map(|&(field, ..)| field)
+                .or_else(|| best_candidate(text)),
         }
     }
 
@@ -337,12 +339,10 @@ pub(super) fn find_headings(sheet: &Sheet) -> ((bool, usize, usize), u32) {
         .filter(|(_, row)| !row.is_hidden)
         .take(TITLE_ROWS_MAX + 1)
         .map(|(index, row)| {
-            let known = Vec::from_iter(
-                row.cells
-                    .values()
-                    .take(COLUMNS_MAX)
-                    .filter_map(|it| Some(candidates(&quote(&it.text)).first()?.1)),
-            );
+            let cells = row.cells.values().take(COLUMNS_MAX);
+            let known: Vec<_> = cells
+                .filter_map(|cell| best_candidate(&quote(&cell.text)))
+                .collect();
             let is_table = known.len() > 1 || known == [Field::Name];
             (
                 (
@@ -568,23 +568,21 @@ pub(super) fn group_heading(sheet: &Sheet, row: u32, column: u32) -> Option<&Cel
 /// Recognises a column that says whether a row may be published. A wrong guess only leaves rows out.
 fn clearance(sheet: &Sheet, row: u32, column: &Column) -> Option<Field> {
     // The question may stand above a pair of boxes to tick.
-    let question =
-        group_heading(sheet, row, column.index).filter(|_| boolean(&column.heading) == Some(true));
-    let heading = question.map_or(column.heading.clone(), |it| quote(&it.text));
-    let listed = candidates(&heading).first().map(|it| it.1);
-    let cells = sheet
-        .rows
-        .range(row..)
-        .skip(1)
-        .filter_map(|(_, it)| it.cells.get(&column.index));
-    match listed {
-        Some(field) => Some(field).filter(|it| matches!(it, Field::Public | Field::Confidential)),
-        None if !cells
-            .take(TITLE_ROWS_MAX)
-            .any(|it| boolean(&it.text).is_some()) =>
-        {
-            None
-        }
+    let heading = match group_heading(sheet, row, column.index) {
+        Some(question) if boolean(&column.heading) == Some(true) => quote(&question.text),
+        _ => column.heading.clone(),
+    };
+
+    let rows_below = sheet.rows.range(row..).skip(1);
+    let cells = rows_below.filter_map(|(_, row)| row.cells.get(&column.index));
+    let has_booleans = cells
+        .take(TITLE_ROWS_MAX)
+        .any(|cell| boolean(&cell.text).is_some());
+
+    match best_candidate(&heading) {
+        Some(field @ (Field::Public | Field::Confidential)) => Some(field),
+        Some(_) => None,
+        None if !has_booleans => None,
         None if mentions(&heading, SECRET) || mentions(&heading, "intern- sperr") => {
             Some(Field::Confidential)
         }

@@ -150,19 +150,15 @@ fn render_changes(
     text
 }
 
-/// Renders the addresses of the new entries, which stay public even if the entries are erased.
 fn render_addresses(changes: &[Change], screen: &Screen) -> String {
-    let addresses: Vec<_> = changes
+    let own = changes
         .iter()
-        .filter(|change| change.op == Operation::Add && !is_new_mirror(change))
-        .filter(|change| labels::has_chosen_slug(&change.kind))
-        .map(|change| change.reference.as_str())
-        .collect();
-    if addresses.is_empty() {
-        return String::new();
+        .filter(|change| !is_new_mirror(change))
+        .map(|change| (change.op, &*change.kind, &*change.reference));
+    match labels::public_addresses(screen.language, own) {
+        Some(sentence) => hanging(screen, "", 0, &sentence, None),
+        None => String::new(),
     }
-    let values = args!["count" => addresses.len(), "refs" => addresses.join(", ")];
-    message_line(screen, "publish-addresses", &values)
 }
 
 fn is_new_mirror(change: &Change) -> bool {

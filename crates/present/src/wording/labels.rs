@@ -2,7 +2,8 @@
 
 use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Publisher, PublisherKind, terminal,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, PublisherKind,
+    terminal,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -219,8 +220,25 @@ pub fn sort(language: Language, entry: &Entry) -> String {
     }
 }
 
-/// Whether the slug of an entry of this kind comes from what somebody typed.
-pub fn has_chosen_slug(kind: &str) -> bool {
+/// Names the addresses of new entries, which stay public even if the entries are erased. Each change
+/// is given by its operation, the kind of its entry and its reference.
+pub fn public_addresses<'a>(
+    language: Language,
+    changes: impl Iterator<Item = (Operation, &'a str, &'a str)>,
+) -> Option<String> {
+    let addresses: Vec<_> = changes
+        .filter(|(op, kind, _)| *op == Operation::Add && has_chosen_slug(kind))
+        .map(|(_, _, reference)| reference)
+        .collect();
+    if addresses.is_empty() {
+        return None;
+    }
+    let values = args!["count" => addresses.len(), "refs" => addresses.join(", ")];
+    Some(language.text("publish-addresses", &values))
+}
+
+/// Only a slug that somebody has typed can reveal a name.
+fn has_chosen_slug(kind: &str) -> bool {
     let kind: Result<Kind, _> = kind.parse();
     kind.is_ok_and(|kind| kind.fixed_slug().is_none() && kind != Kind::Vouch)
 }

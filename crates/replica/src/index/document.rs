@@ -84,7 +84,8 @@ fn description_text(entry: &Entry, language: &str) -> String {
 }
 
 fn neutral_terms(entry: &Entry) -> Vec<String> {
-    let (adoption, product) = (entry.adoption(), entry.product());
+    let adoption = entry.adoption();
+    let product = entry.product();
     // The slug of a product use only repeats the name.
     let slug =
         (adoption.is_none() || product.is_none()).then(|| entry.slug().as_str().replace('-', " "));

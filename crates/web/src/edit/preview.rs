@@ -528,13 +528,10 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
 }
 
 fn addresses(ui: &Ui<'_>, changes: &[EntryChange]) -> Option<String> {
-    let references: Vec<_> = changes
+    let changes = changes
         .iter()
-        .filter(|change| change.op == Operation::Add && labels::has_chosen_slug(&change.kind))
-        .map(|change| change.reference.as_str())
-        .collect();
-    let values = args!["count" => references.len(), "refs" => references.join(", ")];
-    (!references.is_empty()).then(|| ui.text("publish-addresses", &values))
+        .map(|change| (change.op, &*change.kind, &*change.reference));
+    labels::public_addresses(ui.language, changes)
 }
 
 fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {

@@ -347,7 +347,9 @@ fn adoptions(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
 }
 
 fn reports(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
-    let all = in_turns(report.findings(), |(_, it)| (&it.publisher, Some(it.at)));
+    let all = in_turns(report.findings(), |(_, item)| {
+        (&item.publisher, Some(item.at))
+    });
     let rows = all.into_iter().map(|(entry, item)| {
         let finding = findings::finding(ui.language, item, TEXT_CHARS_MAX);
         vec![
@@ -382,7 +384,10 @@ fn entry_cell(ui: &Ui<'_>, report: &Report<'_>, entry: &Entry) -> Cell {
 
 /// Returns a link to a form for one of our entries, if editing is on.
 fn edit_cell(ui: &Ui<'_>, key: &str, reference: &str, action: &str) -> Option<Cell> {
-    let (_, slug) = reference.split_once('/').filter(|_| ui.can_edit())?;
+    if !ui.can_edit() {
+        return None;
+    }
+    let (_, slug) = reference.split_once('/')?;
     let path = format!("/edit/entries/{}{action}", encode_segments(slug));
     Some(Cell::new(ui.say(key)).link(ui.to(&path)))
 }
