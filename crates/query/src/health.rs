@@ -400,7 +400,7 @@ fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatu
 
     let Some(head) = &own.head else { return };
     if keys.moved {
-        checks.report(CheckId::Moved, &args!["epoch" => head.epoch.to_string()]);
+        checks.report(CheckId::Moved, &Args::default());
     } else if own.is_silent(now) && !own.has_left {
         let day = utc_day(checks.language(), moment_of(head.issued));
         checks.report(CheckId::Silent, &args!["day" => day]);

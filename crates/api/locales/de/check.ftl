@@ -102,7 +102,7 @@ check-mail-hint =
     }
 check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }
 check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: kreisnetz trust KREIS --block
-check-moved = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
+check-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
 check-no_peers =
     kein anderer Knoten ist verbunden{ $tried ->

@@ -156,7 +156,6 @@ error-missing_input-product_title = Für { $ref } fehlt der Name des Produkts
 
 error-missing_input-table_questions = Es wurde nichts veröffentlicht. Offene Fragen: { $count }
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
-error-moved-epoch = der Kreis ist auf einen anderen Rechner umgezogen (Epoche { $epoch }); dieser signiert nichts mehr
 
 error-network_mismatch = Der Ordner gehört zu einem anderen Netz
 error-network_mismatch-bundle = Das Bündel gehört zum Netz { $bundle }, dieser Knoten zu { $expected }

@@ -59,7 +59,7 @@ hint-exists-yes = mit --yes ersetzen
 
 hint-expectation_failed = kreisnetz veröffentlichen --dry-run
 hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: kreisnetz satzung vorschlagen
-hint-expectation_failed-recover = ist keine höhere Epoche möglich, besitzt jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
+hint-expectation_failed-recover = wiederholt sich der Fehler, besitzt möglicherweise jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
 hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
 
 hint-files_incomplete =

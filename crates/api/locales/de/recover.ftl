@@ -3,7 +3,7 @@ recover-answered = Antworten: { $answered } von { $asked }
 recover-changed = geändert
 recover-check = Nach einem Diebstahl des Schlüssels kann diese Liste fremde Änderungen enthalten. Lassen Sie Einträge mit --drop NAME weg oder verwenden Sie mit --stolen --from DATEI eine Sicherung von vor dem Diebstahl.
 recover-digits = Prüfziffern { $digits }
-recover-done = Mit neuen Schlüsseln signiert, Epoche { $epoch } (der Zeitpunkt der Wiederherstellung in Unix-Sekunden). Andere Kreise erfahren davon, sobald der Knoten läuft.
+recover-done = Mit neuen Schlüsseln signiert. Andere Kreise erfahren davon, sobald der Knoten läuft.
 recover-dropped = Weggelassen: { $slugs }
 recover-entries =
     { $count ->

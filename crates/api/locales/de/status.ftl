@@ -25,7 +25,7 @@ status-fine =
     }
 status-foreign = Anderswo signierte Stände
 status-head =
-    Epoche { $epoch }, Nr. { $seq }, { $entries ->
+    Nr. { $seq }, { $entries ->
         [one] 1 Eintrag
        *[other] { $entries } Einträge
     }, signiert am { $issued }

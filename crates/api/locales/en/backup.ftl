@@ -1,7 +1,7 @@
 backup-charter = Charter: check digits { $digits }
 backup-digits = Check digits
 backup-done =
-    Backup written: { $file }, { $size }: catalog seq { $seq } with { $records ->
+    Backup written: { $file }, { $size }: catalog no. { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }, { $members ->
@@ -10,7 +10,7 @@ backup-done =
     }
 backup-go-on = Restore this backup? [y/N]
 backup-holds =
-    { $file } is whole: { $county }, { $day }, catalog seq { $seq } with { $records ->
+    { $file } is whole: { $county }, { $day }, catalog no. { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }, { $members ->
@@ -24,7 +24,7 @@ backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
 backup-replaced = Before
 backup-restored =
-    Restored into { $home }: { $county }, { $day }, catalog seq { $seq } with { $records ->
+    Restored into { $home }: { $county }, { $day }, catalog no. { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }
@@ -33,7 +33,7 @@ backup-review = Only the catalog is signed. Anybody who had access to this backu
 backup-without = It holds no key; other counties' catalogs come back from the network.
 backup-would = Would write { $file }.
 backup-would-restore =
-    Would restore { $county }, { $day }, catalog seq { $seq } with { $records ->
+    Would restore { $county }, { $day }, catalog no. { $seq } with { $records ->
         [one] 1 record
        *[other] { $records } records
     }, into { $home }.

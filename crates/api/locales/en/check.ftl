@@ -102,7 +102,7 @@ check-mail-hint =
     }
 check-memory_short = memory is short, so guests are refused; the largest catalogs are { $names }
 check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: kreisnetz trust COUNTY --block
-check-moved = the county has moved to another machine (epoch { $epoch }); this one signs nothing
+check-moved = the county has moved to another machine; this one signs nothing
 check-moved-hint = shut this node down; to move the county back here, stop the node and run: kreisnetz recover
 check-no_peers =
     no other node is connected{ $tried ->

@@ -73,7 +73,7 @@ error-expectation_failed = the catalog has changed meanwhile
 error-expectation_failed-alarm = the list of heads that this machine did not sign has changed; nothing was acknowledged
 error-expectation_failed-charter_changed = the charter of this node has changed meanwhile
 error-expectation_failed-charter_outdated = this proposal succeeds an earlier version than the one in force, and would split the network
-error-expectation_failed-expected = the catalog is at seq { $actual }, not { $expected }
+error-expectation_failed-expected = the catalog is at no. { $actual }, not { $expected }
 error-expectation_failed-preview = The proposal or the entry has changed since your preview. Nothing was published. Please check the new preview.
 error-expectation_failed-recover = the new catalog was not signed: { $why }
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
@@ -156,7 +156,6 @@ error-missing_input-product_title = the name of the product at { $ref } is missi
 
 error-missing_input-table_questions = Nothing was published. Open questions: { $count }
 error-moved = the county has moved to another machine; this one signs nothing
-error-moved-epoch = the county has moved to another machine (epoch { $epoch }); this one signs nothing
 
 error-network_mismatch = the home belongs to another network
 error-network_mismatch-bundle = the bundle is of the network { $bundle }, this node of { $expected }

@@ -59,7 +59,7 @@ hint-exists-yes = replace it with --yes
 
 hint-expectation_failed = kreisnetz publish --dry-run
 hint-expectation_failed-charter_outdated = make it again: kreisnetz charter propose
-hint-expectation_failed-recover = if no higher epoch is possible, somebody else has your recovery key: kreisnetz help recovery
+hint-expectation_failed-recover = if this happens again, somebody else may have your recovery key: kreisnetz help recovery
 hint-expectation_failed-shown = run the command again and look at the changes
 
 hint-files_incomplete =

@@ -6,8 +6,8 @@ publish-addresses =
     } { $refs }
 publish-change = changed
 publish-confirms = This confirms that all your entries are still accurate, and that the listed software is still in operation.
-publish-done = Published the catalog of { $name }, seq { $after } (before { $before }):
-publish-done-first = Published the catalog of { $name }, seq { $after } (the first):
+publish-done = Published the catalog of { $name }, no. { $after } (before { $before }):
+publish-done-first = Published the catalog of { $name }, no. { $after } (the first):
 publish-files =
     { $count ->
         [one] With { $slug } comes 1 file, which everybody can read:
@@ -34,10 +34,10 @@ publish-held =
 publish-mirrors = { $count } entries from public lists, each with its source
 publish-next-alone = Next: kreisnetz web · kreisnetz export site FOLDER · kreisnetz invite
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
-publish-nothing = Nothing to publish; the catalog of { $name } stays at seq { $before }.
+publish-nothing = Nothing to publish; the catalog of { $name } stays at no. { $before }.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
 publish-profile-contact = Public contact (from your profile): { $contact }
 publish-what = Name what to publish, such as: kreisnetz publish konzept.pdf. To write an entry: kreisnetz new KIND
 publish-withdraw = withdrawn
-publish-would = Would publish the catalog of { $name }, seq { $after } (now { $before }):
-publish-would-first = Would publish the catalog of { $name }, seq { $after } (the first):
+publish-would = Would publish the catalog of { $name }, no. { $after } (now { $before }):
+publish-would-first = Would publish the catalog of { $name }, no. { $after } (the first):

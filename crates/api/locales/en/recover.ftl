@@ -3,7 +3,7 @@ recover-answered = { $answered } of { $asked } answered
 recover-changed = changed
 recover-check = If your key was stolen, this list may contain the thief's work. Leave entries out with --drop SLUG, or start from a backup from before the theft with --stolen --from FILE.
 recover-digits = check digits { $digits }
-recover-done = Signed with new keys, in epoch { $epoch } (the time of the recovery in Unix seconds). Other counties learn of it once the node runs.
+recover-done = Signed with new keys. Other counties learn of it once the node runs.
 recover-dropped = Left out: { $slugs }
 recover-entries =
     { $count ->

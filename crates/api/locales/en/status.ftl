@@ -25,7 +25,7 @@ status-fine =
     }
 status-foreign = Heads signed elsewhere
 status-head =
-    epoch { $epoch }, seq { $seq }, { $entries ->
+    no. { $seq }, { $entries ->
         [one] 1 entry
        *[other] { $entries } entries
     }, signed on { $issued }
@@ -52,7 +52,7 @@ status-publishing = Publishing
 status-publishing-reader = needs an identity
 status-reader = reader without an identity
 status-reader-program = kreisnetz { $version }
-status-replica = Replica
+status-replica = Stored
 status-replica-never =
     { $entries ->
         [one] 1 entry

@@ -1,5 +1,5 @@
 vouch-compare = Call the county on a number from its official website, never on one from this network. Let them read their digits to you, and read yours to them.
-vouch-done = Vouched for { $name }; catalog seq { $seq }. The vouch holds until you withdraw it.
+vouch-done = Vouched for { $name }; catalog no. { $seq }. The vouch holds until you withdraw it.
 vouch-entry = Entry
 vouch-go-on = Were both rows of digits compared, and are they equal? Vouch for it? [y/N]
 vouch-next = Next: kreisnetz show { $name }/
@@ -10,4 +10,4 @@ vouch-theirs = Their digits
 vouch-unchanged = You already vouch for { $name }; nothing was signed.
 vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
 vouch-withdraw-go-on = Take the vouch back? [y/N]
-vouch-would = Would sign it with catalog seq { $seq }. Nothing was written.
+vouch-would = Would sign it with catalog no. { $seq }. Nothing was written.

@@ -157,6 +157,24 @@ fn a_message_can_be_found_from_its_key() {
 }
 
 #[test]
+fn messages_avoid_the_terms_of_the_protocol() {
+    let jargon = ["seq", "epoch", "replic", "replik", "repliz"];
+    for (name, english, german) in FILES {
+        for line in english.lines().chain(german.lines()) {
+            // Users see neither keys nor the names of variables.
+            let text = match line.split_once(" =") {
+                Some((_key, text)) if !line.starts_with(' ') => text.to_lowercase(),
+                _ => line.to_lowercase(),
+            };
+            for word in text.split(|c: char| !c.is_alphabetic() && c != '$') {
+                let is_jargon = jargon.iter().any(|stem| word.starts_with(stem));
+                assert!(!is_jargon, "{name}.ftl: {line}");
+            }
+        }
+    }
+}
+
+#[test]
 fn every_message_is_used() {
     let sources = sources();
     let literals: BTreeSet<&str> = sources.split('"').collect();

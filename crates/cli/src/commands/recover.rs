@@ -205,12 +205,7 @@ fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
         String::new()
     };
     before
-        + &marked_line(
-            screen,
-            Mark::Success,
-            "recover-done",
-            &args!["epoch" => data.epoch.to_string()],
-        )
+        + &marked_line(screen, Mark::Success, "recover-done", &Args::default())
         + &facts(screen, &[Fact::new(screen, "recover-peer-id", peer_id)])
         + &next_hint(
             screen,

@@ -426,7 +426,6 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
         return screen.language.say("status-head-none");
     };
     let msg_args = args![
-        "epoch" => catalog.epoch.to_string(),
         "seq" => catalog.seq.to_string(),
         "entries" => catalog.entries,
         "issued" => utc_day(screen.language, issued),

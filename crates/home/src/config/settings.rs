@@ -70,7 +70,7 @@ settings! {
     assets: Assets {
         /// Space for the copies that are kept for other publishers. Own and adopted files do not count.
         total: Size = "64GiB", Text(SIZE), Restart;
-        /// Keep replicas of other publishers' files.
+        /// Keep copies of other publishers' files.
         steward: bool = true, Bool, Restart;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE), Restart;

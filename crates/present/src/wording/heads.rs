@@ -12,7 +12,6 @@ use super::Fact;
 /// `conflicts/`.
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
     let title = args![
-        "epoch" => head.epoch.to_string(),
         "seq" => head.seq.to_string(),
         "issued" => utc_day(language, head.issued),
         "seen" => utc_day(language, head.seen),
