@@ -272,7 +272,7 @@ def machine_lost(text):
     def lose():
         sh("cp -a /etc/kreisnetz /root/etc; dpkg --purge kreisnetz; dpkg --install kreisnetz_*.deb; cp -a /root/etc/. /etc/kreisnetz; rm -r /root/etc")
 
-    sh("install -d -o kreisnetz /tmp/carried; kreisnetz backup create /tmp/carried")
+    sh(f"install -d -m 700 /tmp/carried; kreisnetz backup create /tmp/carried; chown -R {ADMIN} /tmp/carried")
     backup = sh("find /tmp/carried -type f")
     without_backup = [f"sudo kreisnetz connect {invitation()}", *text.commands[1:3]]
     lose()

@@ -8,6 +8,7 @@
 //! an unpacked backup. Only the catalog is signed, so a restore shows the settings and the policy
 //! for review.
 
+mod access;
 mod archive;
 mod clear_home;
 mod create;
@@ -16,6 +17,7 @@ mod members;
 mod restore;
 mod verify;
 
+pub use access::access;
 pub use create::create;
 pub use kreisnetz_home::backup_files::{belongs_to, file_name, list};
 pub use restore::Restore;

@@ -224,7 +224,8 @@ impl Inputs {
         operator: &mut dyn Operator,
     ) -> Result<Self, Failure> {
         let local_state = LocalState::read(home, loaded)?;
-        let file = request.from.as_deref().map(SourceFile::open).transpose()?;
+        let open = |path| home.as_user(path, || SourceFile::open(path));
+        let file = request.from.as_deref().map(open).transpose()?;
         if request.sheets.is_empty() {
             // A manually entered key comes without a charter, so check for one before prompting.
             local::charter(loaded, request, file.as_ref(), None)?;

@@ -34,8 +34,7 @@ impl Invocation<'_, '_> {
         command: impl AsyncFn(&mut Session<'_>, A) -> Result<u8, Failure>,
         args: A,
     ) -> Result<u8, Failure> {
-        self.home().chown_to_service_user()?;
-        self.home().become_owner_for_user()?;
+        self.drop_root_for_user()?;
         self.serve(command, args)
     }
 
@@ -62,6 +61,13 @@ impl Invocation<'_, '_> {
         let home = self.home();
         home.chown_to_service_user()?;
         home.become_owner(&[])
+    }
+
+    /// Like [`Self::drop_root`], but keeps the user's rights for the files that she names.
+    pub(crate) fn drop_root_for_user(&self) -> Result<(), Failure> {
+        let home = self.home();
+        home.chown_to_service_user()?;
+        home.become_owner_for_user(std::env::args_os().skip(1))
     }
 
     /// Loads the settings using `load`. Also loads the home's county list.

@@ -208,7 +208,7 @@ impl Home {
     /// # Errors
     ///
     /// `internal` if `exec` fails.
-    pub fn become_owner_with(
+    fn become_owner_with(
         &self,
         arguments: impl IntoIterator<Item = OsString>,
     ) -> Result<(), Failure> {
@@ -226,7 +226,10 @@ impl Home {
 
     /// Like [`Self::become_owner`], but the user who ran `sudo` stays the real user, as in a setuid
     /// program. [`Self::as_user`] can then act with her rights.
-    pub fn become_owner_for_user(&self) -> Result<(), Failure> {
+    pub fn become_owner_for_user(
+        &self,
+        arguments: impl IntoIterator<Item = OsString>,
+    ) -> Result<(), Failure> {
         let Some(owner) = self.owner_for_root() else {
             return Ok(());
         };
@@ -234,7 +237,7 @@ impl Home {
             .ok()
             .and_then(|id| id.parse().ok());
         let Some(user) = uzers::get_user_by_uid(id.unwrap_or(0)) else {
-            return self.become_owner(&[]);
+            return self.become_owner_with(arguments);
         };
 
         let groups = user.groups().unwrap_or_default();
@@ -251,7 +254,7 @@ impl Home {
             .and_then(|()| set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid));
         let error = match switched {
             Ok(()) => Command::new(SELF_EXE)
-                .args(std::env::args_os().skip(1))
+                .args(arguments)
                 .arg0("kreisnetz")
                 .exec(),
             Err(errno) => errno.into(),
@@ -259,14 +262,12 @@ impl Home {
         Err(owner.exec_failure(&error))
     }
 
-    /// Runs `work`, which accesses a `path` that the user has named, with her rights. A path inside
-    /// the home is accessed as the home's owner.
+    /// Runs `work`, which accesses a `path` that the user has named, with her rights. What the home's
+    /// owner controls is accessed as the owner, who could otherwise plant a link to her files.
     pub fn as_user<T>(&self, path: &Path, work: impl FnOnce() -> T) -> T {
         let owner = geteuid();
         let group = getegid();
-        let is_inside =
-            std::path::absolute(path).is_ok_and(|absolute| absolute.starts_with(self.root()));
-        if owner == getuid() || is_inside {
+        if owner == getuid() || self.is_controlled_by(owner, path) {
             return work();
         }
 
@@ -283,6 +284,18 @@ impl Home {
         let result = work();
         switch(owner, group);
         result
+    }
+
+    /// Whether `path` is inside the home, or it or its folder belongs to `owner`.
+    fn is_controlled_by(&self, owner: Uid, path: &Path) -> bool {
+        let Ok(path) = std::path::absolute(path) else {
+            return false;
+        };
+        let is_owned = |file: fs::Metadata| file.uid() == owner.as_raw();
+        let folder = path.parent().unwrap_or(&path);
+        path.starts_with(self.root())
+            || path.symlink_metadata().is_ok_and(is_owned)
+            || folder.metadata().is_ok_and(is_owned)
     }
 
     /// Names the home's file system or its owner as the cause of `failure`, if either is.

@@ -12,6 +12,7 @@ use kreisnetz_home::identity_file;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::files::AssetFiles;
 
+use super::access::access;
 use super::archive::Writer;
 use super::files;
 use super::members::{Member, list_members};
@@ -55,20 +56,24 @@ pub fn create(
         assets,
     };
 
-    let mut output = AtomicFile::create(target, SECRET_MODE)?;
+    let mut output = access(loaded, target, || AtomicFile::create(target, SECRET_MODE))?;
     let Some(file) = output.file() else {
         return Err(Failure::internal("temporary file is not open"));
     };
-    let lacking_files = contents.write(file, target, now)?;
+    let written = contents.write(file, target, now);
 
-    // Read the file back to detect corruption now, rather than during a restore.
-    let verified = VerifiedBackup::open(output.path())?.data;
-    output.commit(target)?;
-    Ok(BackupData {
-        file: target.display().to_string(),
-        outside: members.outside,
-        lacking_files,
-        ..verified
+    // On failure, `output` must be dropped with the rights that can delete it.
+    access(loaded, target, move || {
+        let lacking_files = written?;
+        // Read the file back to detect corruption now, rather than during a restore.
+        let verified = VerifiedBackup::open(output.path())?.data;
+        output.commit(target)?;
+        Ok(BackupData {
+            file: target.display().to_string(),
+            outside: members.outside,
+            lacking_files,
+            ..verified
+        })
     })
 }
 

@@ -38,7 +38,7 @@ impl Restore {
     ///
     /// Those of [`super::verify`], and `already_initialised` if the home is not empty.
     pub fn plan(home: Home, file: &Path, replace: bool) -> Result<Self, Failure> {
-        let backup = VerifiedBackup::open(file)?;
+        let backup = home.as_user(file, || VerifiedBackup::open(file))?;
         let (_, charter) = backup.read_complete()?;
         clear_home::conflicting_paths(&home, replace)?;
 

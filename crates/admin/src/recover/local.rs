@@ -1,7 +1,8 @@
 //! Reads the local inputs of a recovery: the home, a backup or bundle, and the charter.
 
 use std::collections::BTreeMap;
-use std::io::BufReader;
+use std::fs::File;
+use std::io::{BufReader, Seek};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -199,17 +200,39 @@ fn published_contact(
 #[derive(Debug)]
 pub(super) enum SourceFile {
     Backup(Box<VerifiedBackup>),
-    Bundle(PathBuf),
+    Bundle(BundleFile),
+}
+
+/// A bundle that stays open, because the home's owner may be unable to open it again.
+#[derive(Debug)]
+pub(super) struct BundleFile {
+    path: PathBuf,
+    file: File,
+}
+
+impl BundleFile {
+    fn rewound(&self) -> Result<BufReader<&File>, Failure> {
+        let mut reader = BufReader::new(&self.file);
+        reader
+            .rewind()
+            .map_err(|error| io_failure(&self.path, &error))?;
+        Ok(reader)
+    }
 }
 
 impl SourceFile {
     pub(super) fn open(path: &Path) -> Result<Self, Failure> {
-        match kreisnetz_bundle::Reader::open(open_buffered(path)?) {
+        let bundle = BundleFile {
+            path: path.to_owned(),
+            file: open_file(path).map_err(|error| io_failure(path, &error))?,
+        };
+        let opened = kreisnetz_bundle::Reader::open(bundle.rewound()?).map(drop);
+        match opened {
             Err(kreisnetz_bundle::OpenError::NotABundle) => {
                 Ok(Self::Backup(Box::new(VerifiedBackup::open(path)?)))
             }
             Err(error) => Err(unreadable(path, &error)),
-            Ok(_) => Ok(Self::Bundle(path.to_owned())),
+            Ok(()) => Ok(Self::Bundle(bundle)),
         }
     }
 
@@ -227,8 +250,8 @@ impl SourceFile {
                 let (_, charter) = backup.read()?;
                 Ok(charter)
             }
-            Self::Bundle(path) => {
-                let reader = kreisnetz_bundle::Reader::open(open_buffered(path)?);
+            Self::Bundle(bundle) => {
+                let reader = kreisnetz_bundle::Reader::open(bundle.rewound()?);
                 Ok(reader.ok().and_then(|reader| reader.charter()))
             }
         }
@@ -236,11 +259,11 @@ impl SourceFile {
 
     /// Searches a bundle for the identity with this root key.
     pub(super) fn find_identity(&self, root: &PublicKey) -> Result<Option<Identity>, Failure> {
-        let Self::Bundle(path) = self else {
+        let Self::Bundle(bundle) = self else {
             return Ok(None);
         };
-        let report =
-            Bundle::verify(open_buffered(path)?, None).map_err(|error| unreadable(path, &error))?;
+        let report = Bundle::verify(bundle.rewound()?, None)
+            .map_err(|error| unreadable(&bundle.path, &error))?;
         let mut identities = report.catalogs.into_iter().map(|catalog| catalog.identity);
         Ok(identities.find(|identity| identity.root_keys().contains(root)))
     }
@@ -252,8 +275,9 @@ impl SourceFile {
                 let (update, _) = backup.read()?;
                 (backup.data.file.clone(), is_own.then_some(update))
             }
-            Self::Bundle(path) => {
-                let mut reader = kreisnetz_bundle::Reader::open(open_buffered(path)?)
+            Self::Bundle(bundle) => {
+                let path = &bundle.path;
+                let mut reader = kreisnetz_bundle::Reader::open(bundle.rewound()?)
                     .map_err(|error| unreadable(path, &error))?;
                 let found = reader.find(&identity.publisher());
                 let found = found.map_err(|error| unreadable(path, &error))?;
@@ -269,12 +293,6 @@ impl SourceFile {
                 .with("name", identity.name())
         })
     }
-}
-
-fn open_buffered(path: &Path) -> Result<BufReader<std::fs::File>, Failure> {
-    open_file(path)
-        .map(BufReader::new)
-        .map_err(|error| io_failure(path, &error))
 }
 
 fn unreadable(path: &Path, error: &dyn std::fmt::Display) -> Failure {
@@ -296,7 +314,8 @@ pub(super) fn charter(
     file: Option<&SourceFile>,
     identity: Option<&Identity>,
 ) -> Result<Chain, Failure> {
-    let given = request.network.as_deref().map(charter_file::read);
+    let read = |path| Home::new(loaded.home()).as_user(path, || charter_file::read(path));
+    let given = request.network.as_deref().map(read);
     let from_file = match file {
         Some(file) => file.charter()?,
         None => None,

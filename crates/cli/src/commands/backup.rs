@@ -63,7 +63,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u
         Some(BackupAction::Create { dir }) => create(session, dir).await,
         Some(BackupAction::Verify { file }) => {
             let file = file.map_or_else(|| latest_backup(session), Ok)?;
-            let data = backup::verify(&file)?;
+            let data = backup::access(session.loaded, &file, || backup::verify(&file))?;
             print(session, data, render_verified)
         }
         Some(BackupAction::Restore { file, replace }) => restore(session, &file, replace),
@@ -105,7 +105,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     };
     let own = backend.call(&request).await?.data.publisher;
     let target = folder.join(file_name(own.stable_slug(), session.output.now));
-    if target.exists() {
+    if backup::access(session.loaded, &target, || target.exists()) {
         return Err(Failure::new(ErrorCode::Exists).with("path", target.display()));
     }
 
@@ -126,13 +126,12 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     if is_configured && folder.starts_with(session.home()) {
         create_folder(&folder, FOLDER_MODE)?;
     }
-    let mut spool = AtomicFile::create(&target.with_extension("catalog"), SECRET_MODE)?;
-    let catalog = fill_spool(&mut spool, ChunkReader::new(export.chunks)).await?;
+    let catalog = backup::access(session.loaded, &target, || create_spool(&target))?;
+    fill_spool(&catalog, ChunkReader::new(export.chunks)).await?;
 
     let slug = own.stable_slug();
     let now = session.output.now;
     let mut data = backup::create(session.loaded, slug, catalog, &target, now)?;
-    drop(spool);
 
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
@@ -158,17 +157,20 @@ async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Fa
     })
 }
 
-/// Copies everything from `reader` into `spool`. Returns another handle to the spool's file.
-async fn fill_spool(spool: &mut AtomicFile, reader: ChunkReader) -> Result<File, Failure> {
+/// Creates a file without a name on the disk of `target`.
+fn create_spool(target: &Path) -> Result<File, Failure> {
+    let mut spool = AtomicFile::create(&target.with_extension("catalog"), SECRET_MODE)?;
     let Some(file) = spool.file() else {
         return Err(Failure::internal("spool file is not open"));
     };
-    let handle = file.try_clone().map_err(Failure::internal)?;
-    let writer = file.try_clone().map_err(Failure::internal)?;
+    file.try_clone().map_err(Failure::internal)
+}
+
+async fn fill_spool(spool: &File, reader: ChunkReader) -> Result<(), Failure> {
+    let writer = spool.try_clone().map_err(Failure::internal)?;
     tokio::task::spawn_blocking(move || copy_to_file(reader, writer))
         .await
-        .map_err(Failure::internal)??;
-    Ok(handle)
+        .map_err(Failure::internal)?
 }
 
 fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> {
@@ -210,7 +212,8 @@ fn prune(
 }
 
 fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
-    let items = backup::list(&folder(session, dir)?)?;
+    let folder = folder(session, dir)?;
+    let items = backup::access(session.loaded, &folder, || backup::list(&folder))?;
     let response = ApiResponse::new(
         BackupListData { items },
         session.output.now,

@@ -79,10 +79,11 @@ struct ProposeArgs {
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: CharterArgs) -> Result<u8, Failure> {
-    match &args.action {
-        Some(CharterAction::Sign { sheet, .. }) => drop_root_with_sheets(&invocation, sheet)?,
-        _ => invocation.drop_root()?,
-    }
+    let sheets = match &args.action {
+        Some(CharterAction::Sign { sheet, .. }) => sheet.as_slice(),
+        _ => &[],
+    };
+    drop_root_with_sheets(&invocation, sheets)?;
     invocation.with_session(|session| block_on(run(session, args)))
 }
 
@@ -96,7 +97,7 @@ async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure
             file: Some(file), ..
         }) => (
             Action::Show,
-            examine(session, &charter_file::read(&file)?).await?,
+            examine(session, &read(session, &file)?).await?,
         ),
         Some(CharterAction::Propose(args)) => (Action::Propose, propose(session, *args).await?),
         Some(CharterAction::Sign { file, sheet }) => {
@@ -168,10 +169,17 @@ fn resolve_hosts(inputs: Vec<String>) -> Result<Vec<String>, Failure> {
 }
 
 async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterData> {
-    let is_file =
-        |text: &String| text.contains('/') || text.ends_with(".cbor") || Path::new(text).is_file();
+    let is_file = |text: &String| {
+        text.contains('/')
+            || text.ends_with(".cbor")
+            || session.as_user(text.as_ref(), || Path::new(text).is_file())
+    };
     let (files, trustee): (Vec<_>, _) = args.trustee.into_iter().partition(is_file);
-    let read = |path: &String| Ok(hex::encode(identity_file::read(path.as_ref())?.bytes()));
+    let read = |name: &String| {
+        let path = Path::new(name);
+        let identity = session.as_user(path, || identity_file::read(path))?;
+        Ok(hex::encode(identity.bytes()))
+    };
 
     let proposal = CharterProposal {
         name: args.name,
@@ -198,7 +206,7 @@ async fn sign(
     file: &Path,
     sheets: &[PathBuf],
 ) -> ApiResult<CharterData> {
-    let mut chain = charter_file::read(file)?;
+    let mut chain = read(session, file)?;
     let sheets = sheets.iter().map(|path| read_sheet(session, path));
     let mut sheets: Vec<_> = sheets.collect::<Result<_, Failure>>()?;
     let mut response = examine(session, &chain).await?;
@@ -211,7 +219,7 @@ async fn sign(
             sheets.push(secret.read_key(1)?.into());
         }
         charter::sign(&mut chain, &sheets, |number| secret.read_key(number))?;
-        replace(file, PLAIN_MODE, &chain.encode())?;
+        session.as_user(file, || replace(file, PLAIN_MODE, &chain.encode()))?;
         response = examine(session, &chain).await?;
     }
     response.data.file = Some(file.display().to_string());
@@ -224,7 +232,7 @@ async fn take(
     without_majority: bool,
 ) -> ApiResult<CharterData> {
     let mut request = ApplyCharter {
-        contents: hex::encode(charter_file::read(file)?.encode()),
+        contents: hex::encode(read(session, file)?.encode()),
         replaces: None,
         without_majority,
         dry_run: true,
@@ -250,15 +258,20 @@ async fn take(
     send(session, &CharterOperation::Take(request)).await
 }
 
+fn read(session: &Session<'_>, path: &Path) -> Result<Chain, Failure> {
+    session.as_user(path, || charter_file::read(path))
+}
+
 /// Writes the charter to a new file. Fails if the file exists, because overwriting it could destroy
 /// collected signatures.
 fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(), Failure> {
     let contents = hex::decode(data.contents.take().unwrap_or_default());
     data.file = Some(path.display().to_string());
     if session.global.dry_run {
-        return require_absent(path);
+        return session.as_user(path, || require_absent(path));
     }
-    write_new(path, PLAIN_MODE, &contents.map_err(Failure::internal)?)
+    let contents = contents.map_err(Failure::internal)?;
+    session.as_user(path, || write_new(path, PLAIN_MODE, &contents))
 }
 
 pub(super) async fn send(

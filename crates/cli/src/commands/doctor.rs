@@ -40,7 +40,7 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: DoctorArgs) -> Result<u
 
 async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure> {
     if let Some(path) = &args.report {
-        require_absent(path)?;
+        session.as_user(path, || require_absent(path))?;
     }
 
     let checks = run_checks(session, &args).await?;
@@ -51,7 +51,7 @@ async fn run(session: &mut Session<'_>, args: DoctorArgs) -> Result<u8, Failure>
     let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     if let Some(path) = &args.report {
         let text = report(session.loaded, &response.data, session.output.language);
-        write_new(path, SECRET_MODE, text.as_bytes())?;
+        session.as_user(path, || write_new(path, SECRET_MODE, text.as_bytes()))?;
     }
     session.print(&response, |_, screen| {
         render(&response, args.report.as_deref(), screen)

@@ -55,8 +55,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Res
 
 /// Drops root by re-executing the program as the home's owner.
 ///
-/// That user may be unable to read the files in `sheets`, so their contents are passed on as
-/// memfds.
+/// The files in `sheets` may be readable only by root, so their contents are passed on as memfds.
 pub(super) fn drop_root_with_sheets(
     invocation: &Invocation<'_, '_>,
     sheets: &[PathBuf],
@@ -76,7 +75,7 @@ pub(super) fn drop_root_with_sheets(
         // The descriptor must stay open until the program is re-executed.
         copies.push(copy);
     }
-    home.become_owner_with(words)
+    home.become_owner_for_user(words)
 }
 
 /// Validates the sheet at `path`, and copies it to a memfd that survives `exec`.

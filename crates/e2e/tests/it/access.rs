@@ -101,6 +101,52 @@ fn named_files_are_accessed_with_the_rights_of_the_sudo_user() {
 }
 
 #[test]
+#[ignore = "needs root"]
+fn backups_and_charters_can_be_files_of_the_sudo_user() {
+    let mut town = Town::founded(1);
+    let own = tempfile::tempdir().unwrap();
+    let service = tempfile::tempdir().unwrap();
+    for (folder, owner) in [(&own, 1), (&service, NOBODY)] {
+        fs::set_permissions(folder, Permissions::from_mode(0o700)).unwrap();
+        chown(folder, Some(owner), None).unwrap();
+    }
+    let node = &mut town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    node.chown_to(NOBODY);
+    node.user = None;
+    let sudo = |line: &str| -> CommandOutput {
+        let words: Vec<_> = line.split(' ').chain(["--yes", "--json"]).collect();
+        let mut command = node.command(&words);
+        command.env("SUDO_UID", "1").current_dir(&own);
+        command.output().unwrap().into()
+    };
+    let sheet = node.sheet();
+
+    for folder in [&own, &service] {
+        let created = sudo(&format!("backup create {}", folder.path().display()))
+            .ok()
+            .json();
+        let file = created["data"]["file"].as_str().unwrap();
+        assert_eq!(fs::read_dir(folder).unwrap().count(), 1);
+        sudo(&format!("backup verify {file}")).ok();
+        sudo(&format!("backup restore --replace {file}")).ok();
+        sudo(&format!("recover --sheet {sheet} --from {file}")).ok();
+    }
+    sudo("export bundle -o all.bundle").ok();
+    sudo(&format!("recover --sheet {sheet} --from all.bundle")).ok();
+    sudo("charter propose --name neu -o next.cbor").ok();
+    sudo(&format!("charter sign next.cbor --sheet {sheet}")).ok();
+    sudo("charter take next.cbor").ok();
+
+    // Neither a link nor a setting lends her rights to the home's owner.
+    let link = service.path().join("link");
+    symlink(own.path().join("next.cbor"), &link).unwrap();
+    sudo(&format!("charter show {}", link.display())).fails(14, "permission_denied");
+    sudo(&format!("config set backup.dir {}", own.path().display())).ok();
+    sudo("backup create").fails(14, "permission_denied");
+}
+
+#[test]
 fn dangling_links_are_errors() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
