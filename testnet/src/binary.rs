@@ -54,11 +54,8 @@ pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf
 /// Returns whether `binary` is a release build. Release builds reject all `KREISNETZ_TEST_`
 /// variables.
 pub(crate) fn is_release_build(binary: &Path, home: &Path) -> bool {
-    let probe = Node::new(binary, home).json_seeded(
-        0,
-        &["config", "get", "log.level"],
-        crate::wait::STALL_MAX,
-    );
+    let probe =
+        Node::new(binary, home).json_seeded(0, &["config", "check"], crate::wait::STALL_MAX);
     matches!(probe, Err(CallError::Failed { message, .. }) if message.ends_with("[config_unknown_key]"))
 }
 

@@ -95,7 +95,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(peers::run),
         Command::new(export::run),
         Command::new(import::run),
-        Command::new(backup::run),
+        Command::custom(backup::main),
         Command::custom(config::main),
         Command::custom(|invocation, args| invocation.serve(web::run, args)),
         Command::custom(version::main),

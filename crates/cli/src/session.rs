@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use crate::args::Global;
 use crate::client::Client;
-use crate::output::{Output, OutputFormat, WriteResult};
+use crate::output::{Output, OutputFormat, WriteResult, problem_line};
 use crate::process::Process;
 use crate::render::command_names;
 use crate::render::screen::Screen;
@@ -84,6 +84,18 @@ impl<'a> Session<'a> {
         let screen = self.screen;
         self.output
             .write_response(response, || render(response, screen))
+    }
+
+    /// Lists the settings that have no effect, on stderr.
+    pub(super) fn note_ignored_settings(&mut self) {
+        let language = self.output.language;
+        for problem in self.loaded.ignored() {
+            self.output
+                .note(&problem_line(problem, language, self.screen.accessible));
+        }
+        if self.loaded.require_valid().is_err() {
+            self.output.note(&language.say("config-ignored"));
+        }
     }
 
     /// Prints text that is meant to be forwarded, without wrapping it or adding `--home`. Prints

@@ -469,7 +469,7 @@ fn config_get_returns_the_value_that_was_set() {
         "",
         false,
     );
-    let undo = "backup.keep is now 9. Undo: kreisnetz config set backup.keep 7\n";
+    let undo = "backup.keep is now 9. Undo: kreisnetz config unset backup.keep\n";
     assert!(
         set.exit == 0 && set.out.starts_with(undo) && set.out.contains("reload"),
         "{set:?}"
@@ -533,9 +533,9 @@ fn uses_configured_language_despite_invalid_settings() {
     );
     assert!(output(&["pubish"]).err.starts_with("Fehler: "));
     assert!(
-        output(&["status"]).err.starts_with("Fehler: "),
+        output(&["peers"]).err.starts_with("Fehler: "),
         "{}",
-        output(&["status"]).err
+        output(&["peers"]).err
     );
     assert!(
         output(&["help", "search", "--lang=en"])

@@ -136,6 +136,7 @@ help-command-config =
       config show          alle; --origin: jeweils mit Datei und Zeile
       config get NAME      ein Wert
       config set NAME WERT einen Wert ändern; --system: für den ganzen Rechner
+      config unset NAME    einen Wert entfernen; --system wie oben
       config check         alle Einstellungen prüfen
 help-command-connect =
     kreisnetz verbinden EINLADUNG: ruft alle Kataloge zum Suchen und Lesen ab

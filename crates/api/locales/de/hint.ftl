@@ -38,7 +38,7 @@ hint-config_invalid-web_off =
     kreisnetz config set web.enabled true
     danach den Knoten neu starten: systemctl restart kreisnetz
 
-hint-config_unknown_key = kreisnetz config show
+hint-config_unknown_key = den Namen berichtigen oder die Einstellung entfernen: kreisnetz config unset NAME
 hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
 
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben

@@ -108,13 +108,18 @@ compared-counties =
     }
 compared-shortened = Gekürzt; alle Zeilen mit --all.
 
+config-effective = Es gilt { $value } ({ $origin }).
+config-ignored = Der Knoten startet erst wieder, wenn diese Einstellungen berichtigt oder entfernt sind.
 config-ok = Die Einstellungen sind in Ordnung.
-config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config set { $key } { $before }
+config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config { $undo }
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
 config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload kreisnetz
 config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart kreisnetz
+config-unset = { $key } wurde aus { $file } entfernt.
+config-unset-absent = { $key } ist in { $file } nicht gesetzt. Es wurde nichts geändert.
 config-would-set = Vorschau: { $key } wird auf { $value } gesetzt (bisher { $before }). Es wurde nichts gespeichert.
 
+config-would-unset = Vorschau: { $key } wird aus { $file } entfernt. Es wurde nichts gespeichert.
 connect-blocks-end = Diese Sperren würden enden
 connect-blocks-repeat = Sollen sie bestehen bleiben, müssen die Treuhänder der anderen Satzung sie zuvor auf einem ihrer Knoten übernehmen:
 connect-compare = Die Satzung ist nur so vertrauenswürdig wie die Seite oder Datei, aus der sie stammt. Gleichen Sie im Zweifel die Prüfziffern mit einem Mitglied ab.

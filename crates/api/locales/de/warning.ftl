@@ -2,6 +2,7 @@ warning-adoption_moved = Die Nachnutzung geht von { $where } auf den Nachfolger 
 warning-application = Die Identität wurde angelegt, die E-Mail an die Mitglieder ließ sich aber nicht erstellen ({ $where }). Rufen Sie kreisnetz init mit denselben Angaben erneut auf
 warning-awaits_admission = Auf diesem Rechner gespeichert. Andere Knoten übernehmen Ihren Katalog erst nach Ihrer Aufnahme. Übergeben Sie ihn dann: kreisnetz abgleichen
 warning-backup_during_alarm = Anderswo signierte Stände sind noch nicht bestätigt. Diese Sicherung enthält deshalb den Katalog aus der Zeit davor; ältere Sicherungen wurden nicht gelöscht. Siehe: kreisnetz status
+warning-backup_invalid_settings = Ältere Sicherungen wurden nicht gelöscht, weil die Einstellungen Fehler enthalten. Siehe: kreisnetz config check
 warning-bundle_altered = das Bündel wurde nachträglich verändert
 warning-bundle_charter = Die Datei enthielt eine neue Fassung der Satzung: kreisnetz satzung
 warning-bundle_cut_off = das Bündel ist abgeschnitten

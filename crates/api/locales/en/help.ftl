@@ -134,6 +134,7 @@ help-command-config =
       config show          show all; --origin adds each value's file and line
       config get KEY       print one value
       config set KEY VALUE validate and save a value; --system for the machine
+      config unset KEY     remove a value, also an unknown one; --system as above
       config check         validate all settings
 help-command-connect =
     kreisnetz connect INVITATION: fetch all catalogs, to search and read them

@@ -38,7 +38,7 @@ hint-config_invalid-web_off =
     kreisnetz config set web.enabled true
     then restart the node: systemctl restart kreisnetz
 
-hint-config_unknown_key = kreisnetz config show
+hint-config_unknown_key = correct the name, or remove the setting: kreisnetz config unset KEY
 hint-config_unknown_key-nearest = did you mean "{ $nearest }"?
 
 hint-declined = run it again and answer yes, or use --yes

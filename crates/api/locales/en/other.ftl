@@ -89,13 +89,18 @@ compared-counties =
     }
 compared-shortened = Shortened; --all shows every row.
 
+config-effective = The value is { $value } ({ $origin }).
+config-ignored = The node will not start until these settings are corrected or removed.
 config-ok = The settings are valid.
-config-set = { $key } is now { $value }. Undo: kreisnetz config set { $key } { $before }
+config-set = { $key } is now { $value }. Undo: kreisnetz config { $undo }
 config-set-but = note: the node will not start with these settings: { $why }
 config-set-reload = To apply it, reload the node: sudo systemctl reload kreisnetz
 config-set-restart = To apply it, restart the node: sudo systemctl restart kreisnetz
+config-unset = Removed { $key } from { $file }.
+config-unset-absent = { $key } is not set in { $file }. Nothing was changed.
 config-would-set = Would set { $key } to { $value } (now { $before }). Nothing was written.
 
+config-would-unset = Would remove { $key } from { $file }. Nothing was written.
 connect-blocks-end = Blocks that would end
 connect-blocks-repeat = If they must stay, the trustees of the other charter first repeat them on one of their nodes:
 connect-compare = The charter is only as trustworthy as the page or file it came from. To be sure, compare the check digits with a member.

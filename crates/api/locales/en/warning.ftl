@@ -2,6 +2,7 @@ warning-adoption_moved = the adoption moves from { $where } to its successor. Af
 warning-application = the identity was created, but the e-mail to the members could not be written ({ $where }). Run the same kreisnetz init again
 warning-awaits_admission = Saved on this machine. Other nodes take your catalog once you are admitted. Then hand it over: kreisnetz sync
 warning-backup_during_alarm = heads that were signed elsewhere are not acknowledged, so this backup holds the catalog as it was before them; no older backup was removed. See: kreisnetz status
+warning-backup_invalid_settings = no older backup was removed, because the settings have errors. See: kreisnetz config check
 warning-bundle_altered = the bundle was modified or damaged
 warning-bundle_charter = the bundle brought a new version of the charter: kreisnetz charter show
 warning-bundle_cut_off = the bundle is cut off

@@ -11,11 +11,13 @@ use kreisnetz_api::{
     AnswerSource, ApiResponse, BackupData, BackupListData, ExportRequest, PublisherRequest,
     StatusRequest, terminal,
 };
+use kreisnetz_home::config::load_lenient;
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
 use crate::connect::{Backend, open};
+use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
@@ -56,7 +58,15 @@ enum BackupAction {
     },
 }
 
-pub(super) async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure> {
+/// A faulty setting must not also stop the backups.
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: BackupArgs) -> Result<u8, Failure> {
+    invocation.drop_root_for_user()?;
+    let loaded = invocation.load_with(load_lenient)?;
+    invocation.with_settings(&loaded, |session| block_on(run(session, args)))
+}
+
+async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure> {
+    session.note_ignored_settings();
     match args.action {
         None => print_list(session, None),
         Some(BackupAction::List { dir }) => print_list(session, dir),
@@ -135,9 +145,17 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
 
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
-    if status.keys.foreign_heads.count > 0 {
+    let reason_to_keep_all = if status.keys.foreign_heads.count > 0 {
+        Some("backup_during_alarm")
+    } else if session.loaded.require_valid().is_err() {
+        // The faulty setting may be a misspelled `backup.keep`.
+        Some("backup_invalid_settings")
+    } else {
+        None
+    };
+    if let Some(reason) = reason_to_keep_all {
         let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-        let response = response.warn("backup_during_alarm", None);
+        let response = response.warn(reason, None);
         return session.print(&response, render_created).map(|()| 0);
     }
 

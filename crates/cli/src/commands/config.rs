@@ -1,11 +1,11 @@
-//! `config`: shows, validates and changes settings.
+//! `config`: shows, validates, changes and removes settings.
 
 use std::io::ErrorKind;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey};
-use kreisnetz_home::config::{LoadedConfig, find};
+use kreisnetz_home::config::{Key, LoadedConfig, find, load_lenient};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
 use kreisnetz_node::daemon;
@@ -44,24 +44,34 @@ enum ConfigAction {
         #[arg(long)]
         system: bool,
     },
+    #[command(alias = "entfernen")]
+    Unset {
+        #[arg(value_name = "KEY")]
+        key: String,
+        #[arg(long)]
+        system: bool,
+    },
     #[command(alias = "pruefen")]
     Check,
 }
 
 pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConfigArgs) -> Result<u8, Failure> {
     // The system-wide settings are owned by root.
-    if !matches!(args.action, Some(ConfigAction::Set { system: true, .. })) {
+    if !matches!(
+        args.action,
+        Some(ConfigAction::Set { system: true, .. } | ConfigAction::Unset { system: true, .. })
+    ) {
         invocation.drop_root()?;
     }
-    invocation.with_session(|session| run(session, args))
+    let loaded = invocation.load_with(load_lenient)?;
+    invocation.with_settings(&loaded, |session| run(session, args))
 }
 
 fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
     let loaded = session.loaded;
     let home = Home::new(loaded.home());
-    // Only `set --system` gets here as root, and root must not open anything in the home.
-    let is_root = home.is_used_by_root();
-    if !is_root {
+    // Only `--system` gets here as root, and root must not open anything in the home.
+    if !home.is_used_by_root() {
         require_readable(&home)?;
     }
 
@@ -69,18 +79,16 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         None => show(session, false)?,
         Some(ConfigAction::Show { origin }) => show(session, origin)?,
         Some(ConfigAction::Get { key }) => {
+            session.note_ignored_settings();
             let data = loaded.describe(Some(find(&key)?));
             let text = first_value(&data);
             print_data(session, data, text)?;
         }
-        Some(ConfigAction::Set { key, value, system }) => {
-            let changed = set(session, &key, &value, system)?;
-            if !session.global.dry_run && !is_root {
-                warn_if_invalid(session, &changed);
-            }
-        }
+        Some(ConfigAction::Set { key, value, system }) => set(session, &key, &value, system)?,
+        Some(ConfigAction::Unset { key, system }) => unset(session, &key, system)?,
         Some(ConfigAction::Check) => {
             check_settings(loaded)?;
+            session.note_ignored_settings();
             let language = session.output.language;
             print_data(session, loaded.describe(None), language.say("config-ok"))?;
         }
@@ -88,40 +96,91 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
     Ok(0)
 }
 
-/// Changes a setting and prints the change. Returns the new settings.
-fn set(
-    session: &mut Session<'_>,
-    key: &str,
-    value: &str,
-    system: bool,
-) -> Result<LoadedConfig, Failure> {
+/// Changes a setting and prints the change.
+fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Result<(), Failure> {
     let loaded = session.loaded;
-    let changed = loaded.set(key, value, system, session.global.dry_run)?;
-    let key = find(key)?;
+    let key = find(name)?;
+    let undo = undo_arguments(loaded, key, system)?;
+    let changed = loaded.set(name, value, system, session.global.dry_run)?;
 
-    let before = first_value(&loaded.describe(Some(key)));
-    let flag = if system { " --system" } else { "" };
-    let before = format!("{}{flag}", shell_quote(&before));
-    let msg_args = args!["key" => key.name, "value" => value, "before" => before];
-
+    let before = shell_quote(&first_value(&loaded.describe(Some(key))));
+    let msg_args = args!["key" => name, "value" => value, "before" => before, "undo" => undo];
     let language = session.output.language;
     let text = if session.global.dry_run {
         language.text("config-would-set", &msg_args)
     } else {
-        let effect_key = if key.reload {
-            "config-set-reload"
-        } else {
-            "config-set-restart"
-        };
         let done = language.text("config-set", &msg_args);
-        format!("{done}\n{}", language.say(effect_key))
+        format!("{done}\n{}", language.say(effect_message(key)))
     };
     print_data(session, changed.describe(Some(key)), text)?;
-    Ok(changed)
+    warn_if_invalid(session, &changed);
+    Ok(())
+}
+
+/// Removes a setting, known or not, and prints the value that applies instead.
+fn unset(session: &mut Session<'_>, name: &str, system: bool) -> Result<(), Failure> {
+    let loaded = session.loaded;
+    let language = session.output.language;
+    let file = loaded.file(system).display().to_string();
+    let msg_args = args!["key" => name, "file" => file];
+
+    let Some(changed) = loaded.unset(name, system, session.global.dry_run)? else {
+        // An unknown name may stand in another file.
+        session.note_ignored_settings();
+        let data = loaded.describe(Some(find(name)?));
+        let absent = language.text("config-unset-absent", &msg_args);
+        let text = format!("{absent}\n{}", effective_value(&data, session.screen));
+        return print_data(session, data, text);
+    };
+
+    let mut data = changed.describe(None);
+    data.items.retain(|item| item.key == name);
+    let mut lines = Vec::new();
+    if session.global.dry_run {
+        lines.push(language.text("config-would-unset", &msg_args));
+    } else {
+        lines.push(language.text("config-unset", &msg_args));
+        if let Ok(key) = find(name) {
+            lines.push(effective_value(&data, session.screen));
+            lines.push(language.say(effect_message(key)));
+        }
+    }
+    print_data(session, data, lines.join("\n"))?;
+    warn_if_invalid(session, &changed);
+    Ok(())
+}
+
+/// Returns the arguments of `config` that restore what the file now says about `key`.
+fn undo_arguments(loaded: &LoadedConfig, key: &Key, system: bool) -> Result<String, Failure> {
+    let flag = if system { " --system" } else { "" };
+    Ok(match loaded.written(key, system)? {
+        Some(value) => format!("set {} {}{flag}", key.name, shell_quote(&value)),
+        None => format!("unset {}{flag}", key.name),
+    })
+}
+
+const fn effect_message(key: &Key) -> &'static str {
+    if key.reload {
+        "config-set-reload"
+    } else {
+        "config-set-restart"
+    }
+}
+
+/// Words the value and the origin of the one setting in `data`.
+fn effective_value(data: &ConfigData, screen: &Screen) -> String {
+    let sentence = |item: &ConfigKey| {
+        let msg_args = args!["value" => value(&item.value), "origin" => origin_label(item, screen)];
+        screen.language.text("config-effective", &msg_args)
+    };
+    data.items.first().map(sentence).unwrap_or_default()
 }
 
 /// Tells the user if the node would refuse to start with the `changed` settings.
 fn warn_if_invalid(session: &mut Session<'_>, changed: &LoadedConfig) {
+    if session.global.dry_run || Home::new(changed.home()).is_used_by_root() {
+        return;
+    }
     if let Err(failure) = check_settings(changed) {
         let language = session.output.language;
         let why = args!["why" => failure.message(language)];
@@ -131,6 +190,7 @@ fn warn_if_invalid(session: &mut Session<'_>, changed: &LoadedConfig) {
 
 /// Validates the settings and the files they refer to, as the node does at startup.
 fn check_settings(loaded: &LoadedConfig) -> Result<(), Failure> {
+    loaded.require_valid()?;
     loaded.proxy()?;
     let home = Home::new(loaded.home());
     if home.is_initialised() {
@@ -146,6 +206,7 @@ fn check_settings(loaded: &LoadedConfig) -> Result<(), Failure> {
 }
 
 fn show(session: &mut Session<'_>, origin: bool) -> Result<(), Failure> {
+    session.note_ignored_settings();
     let response = ApiResponse::new(
         session.loaded.describe(None),
         session.output.now,

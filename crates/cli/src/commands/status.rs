@@ -14,7 +14,7 @@ use kreisnetz_api::{
     StatusRequest, terminal,
 };
 use kreisnetz_home::Instance;
-use kreisnetz_home::config::{LoadedConfig, Sources, load, load_without_files};
+use kreisnetz_home::config::{LoadedConfig, Sources, load_lenient, load_without_files};
 use kreisnetz_present::wording::{heads, labels};
 
 use self::monitoring::{Monitor, exit_code, service_name};
@@ -71,7 +71,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
         if monitor.is_some() {
             sources.location.prefer_machine(&sources.variables);
         }
-        load(sources.clone()).or_else(|failure| fallback_settings(sources).ok_or(failure))
+        load_lenient(sources.clone()).or_else(|failure| fallback_settings(sources).ok_or(failure))
     };
     let loaded = invocation
         .drop_root()
@@ -89,7 +89,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
     }
 }
 
-/// Returns minimal settings for use when the config files are invalid.
+/// Returns minimal settings for use when the config files cannot be read.
 fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
     let loaded = load_without_files(sources).ok()?;
     let is_listening = |socket: PathBuf| UnixStream::connect(socket).is_ok();
@@ -98,6 +98,10 @@ fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
 }
 
 async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure> {
+    if args.monitor().is_none() {
+        session.note_ignored_settings();
+    }
+
     let request = StatusRequest {
         lang: session.lang(),
     };

@@ -15,7 +15,7 @@ fn status_command_lists_healthy_and_broken_instances() {
                   for n in faulty missing running stopped; do mkdir -p /etc/kreisnetz/instances/$n; done; \
                   for n in faulty running stopped; do cp -a \"$0\" /var/lib/kreisnetz@$n; done; \
                   install -d -o 65534 -g 65534 -m 750 /run/kreisnetz@running; \
-                  echo nonsense >/etc/kreisnetz/instances/faulty/config.toml; echo; exec sleep infinity";
+                  mkdir /etc/kreisnetz/instances/faulty/config.toml; echo; exec sleep infinity";
     let machine = Tmpfs::unshare(&["--mount", "sh", "-c", script], &town.nodes[0].home);
     let holder = machine.pid().to_string();
     let command_as = |user: u32, line: &str| {

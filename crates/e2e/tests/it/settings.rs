@@ -1,5 +1,7 @@
 //! Effects of settings on a running node. Settings that change a command's output are in `flags`.
 
+use std::fs;
+
 use crate::assets::write_asset;
 use crate::portals::get;
 use crate::town::{Node, Town, free_port, wait_for, wrap_command};
@@ -99,4 +101,33 @@ fn forwarded_for_header_is_trusted_only_from_configured_proxies() {
             .find(|line| line.contains("https_requests_limited"));
         assert!(line.is_some_and(|line| line.contains(sender)), "{log}");
     }
+}
+
+#[test]
+fn unknown_setting_stops_the_node_but_no_backup() {
+    let mut town = Town::founded(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    set(node, &[("backup.dir", "backups"), ("backup.keep", "1")]);
+    node.run(&["backup", "create"]).ok();
+    let file = node.home.join("config.toml");
+    fs::write(&file, fs::read_to_string(&file).unwrap() + "kep = 30\n").unwrap();
+
+    town.advance_days(1);
+    let node = &town.nodes[0];
+    assert_eq!(node.run(&["run"]).code, 13);
+    assert_eq!(node.run(&["config", "check"]).code, 13);
+    // The unit of the daily backup asks for the folder first.
+    for command in [
+        &["status"][..],
+        &["config", "get", "backup.dir"],
+        &["backup", "create"],
+    ] {
+        let output = node.run(command).ok();
+        assert!(output.stderr.contains("backup.kep"), "{output:?}");
+    }
+    assert_eq!(fs::read_dir(node.home.join("backups")).unwrap().count(), 2);
+
+    node.run(&["config", "unset", "backup.kep"]).ok();
+    node.run(&["config", "check"]).ok();
 }

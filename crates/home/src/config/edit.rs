@@ -5,13 +5,13 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use toml_edit::{DocumentMut, Item, Table};
+use toml_edit::{DocumentMut, Item, RawString, Table, TableLike};
 
 use super::CONFIG_BYTES_MAX;
 use super::key::Key;
 use super::layer::{HOME, Layers, SYSTEM, nearest};
-use super::load::{LoadedConfig, finish, load};
-use super::settings::keys;
+use super::load::{LoadedConfig, finish, load_lenient};
+use super::settings::{SECTIONS, keys};
 use crate::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
 
 /// Mode of `/etc/kreisnetz`: world-readable.
@@ -20,7 +20,8 @@ const SYSTEM_FOLDER_MODE: u32 = 0o755;
 impl LoadedConfig {
     /// Sets a value in the home's config file, or in the system-wide one if `system` is true.
     ///
-    /// Comments are preserved, and the resulting file is validated before it is written.
+    /// Comments are preserved, and the value is validated before it is written. Errors in other
+    /// settings do not matter, so that they can be corrected one by one.
     ///
     /// # Errors
     ///
@@ -35,25 +36,66 @@ impl LoadedConfig {
     ) -> Result<Self, Failure> {
         let key = find(name)?;
         let path = self.file(system);
-        let before = read(&path)?;
-        let after = with_value(&before, key, text)?;
+        let after = with_value(self.document(system)?, key, text)?;
 
         let mut layers = Layers::default();
         layers.parse(&path, &after, if system { SYSTEM } else { HOME });
-        finish(layers, self.sources.clone())?;
+        layers
+            .problems
+            .retain(|problem| problem.key.as_deref() == Some(name));
+        finish(layers, self.sources.clone())?.require_valid()?;
+        self.save(&after, system, dry_run)
+    }
+
+    /// Removes a setting from the file that [`Self::set`] writes, also an unknown one. Returns `None`
+    /// if that file does not have it.
+    ///
+    /// # Errors
+    ///
+    /// `config_invalid` if the file is not TOML, `permission_denied`, `internal`.
+    pub fn unset(&self, name: &str, system: bool, dry_run: bool) -> Result<Option<Self>, Failure> {
+        let after = without(self.document(system)?, name);
+        after
+            .map(|text| self.save(&text, system, dry_run))
+            .transpose()
+    }
+
+    /// Returns the value that the file itself has for `key`, whatever overrides it.
+    pub fn written(&self, key: &Key, system: bool) -> Result<Option<String>, Failure> {
+        let document = self.document(system)?;
+        let (section, name) = key.parts();
+        let value = document
+            .get(section)
+            .and_then(|table| table.get(name)?.as_value());
+        Ok(value.map(|value| match value.as_str() {
+            Some(text) => text.to_owned(),
+            None => value.clone().decorated("", "").to_string(),
+        }))
+    }
+
+    fn document(&self, system: bool) -> Result<DocumentMut, Failure> {
+        let path = self.file(system);
+        let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("file", path.display());
+        read(&path)?.parse().map_err(invalid)
+    }
+
+    /// Replaces the file with `text`, and returns the settings that result.
+    fn save(&self, text: &str, system: bool, dry_run: bool) -> Result<Self, Failure> {
         if dry_run {
             return Ok(self.clone());
         }
 
+        let path = self.file(system);
         if system {
-            write_system_wide(&path, &after)?;
+            write_system_wide(&path, text)?;
         } else {
-            write(&path, &after, SECRET_MODE)?;
+            write(&path, text, SECRET_MODE)?;
         }
-        load(self.sources.clone())
+        load_lenient(self.sources.clone())
     }
 
-    fn file(&self, system: bool) -> PathBuf {
+    /// Returns the path of the system-wide config file, or of the home's.
+    pub fn file(&self, system: bool) -> PathBuf {
         let folder = if system {
             let instance = self.sources.instance_folder();
             instance.unwrap_or_else(|| self.sources.system.clone())
@@ -81,10 +123,35 @@ pub fn find(name: &str) -> Result<&'static Key, Failure> {
     })
 }
 
-fn with_value(before: &str, key: &Key, text: &str) -> Result<String, Failure> {
-    let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("key", key.name);
-    let mut document: DocumentMut = before.parse().map_err(invalid)?;
+/// Returns the text of `document` without `section.key`, or without an unknown name at its top.
+fn without(mut document: DocumentMut, name: &str) -> Option<String> {
+    let before = document.to_string();
+    let (table, key): (&mut dyn TableLike, _) = match name.split_once('.') {
+        Some((section, key)) => (document.get_mut(section)?.as_table_like_mut()?, key),
+        None if SECTIONS.iter().any(|section| section.name == name) => return None,
+        None => (document.as_table_mut(), name),
+    };
+    let prefix = table.key(key)?.leaf_decor().prefix();
+    let comments = prefix
+        .and_then(RawString::as_str)
+        .unwrap_or_default()
+        .to_owned();
+    table.remove(key);
 
+    // The comments above a key are removed with it. In a copy of the sample file they describe other
+    // settings too, so put them back at the first line that differs.
+    let mut after = document.to_string();
+    let lines = before
+        .split_inclusive('\n')
+        .zip(after.split_inclusive('\n'));
+    let unchanged = lines.take_while(|(old, new)| old == new);
+    let position = unchanged.map(|(line, _)| line.len()).sum();
+    after.insert_str(position, comments.trim_end_matches([' ', '\t']));
+    Some(after)
+}
+
+fn with_value(mut document: DocumentMut, key: &Key, text: &str) -> Result<String, Failure> {
+    let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("key", key.name);
     let (section, name) = key.parts();
     let value: toml_edit::Value = key.parse(text).to_string().parse().map_err(invalid)?;
     let table = document

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use kreisnetz_api::Problem;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Problem, ProblemLevel};
 use toml::{Table, Value};
 
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
@@ -62,6 +62,7 @@ pub struct LoadedConfig {
     pub(super) entries: Vec<Entry>,
     pub(super) files: Vec<String>,
     pub(super) sources: Sources,
+    pub(super) ignored: Vec<Problem>,
 }
 
 #[derive(Clone, Debug)]
@@ -83,10 +84,18 @@ pub struct ReloadOutcome {
 /// `config_unknown_key` or `config_invalid`, with a list of all problems; `permission_denied` if a
 /// file cannot be read.
 pub fn load(sources: Sources) -> Result<LoadedConfig, Failure> {
+    let loaded = load_lenient(sources)?;
+    loaded.require_valid()?;
+    Ok(loaded)
+}
+
+/// Like [`load`], but skips unknown and invalid settings, and lists them in
+/// [`LoadedConfig::ignored`]. For the commands that must work while the node cannot start.
+pub fn load_lenient(sources: Sources) -> Result<LoadedConfig, Failure> {
     finish(layers(&sources)?, sources)
 }
 
-/// Loads the settings from the defaults and the environment only.
+/// Like [`load_lenient`], from the defaults and the environment only.
 pub fn load_without_files(sources: Sources) -> Result<LoadedConfig, Failure> {
     let mut layers = Layers::default();
     layers.apply_environment(&sources.variables);
@@ -126,16 +135,16 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
     Ok(layers)
 }
 
-/// Converts the merged values into typed settings. Fails with a list of all validation errors.
+/// Converts the merged values into typed settings. Fails if the path of a socket is too long.
 pub(super) fn finish(layers: Layers, sources: Sources) -> Result<LoadedConfig, Failure> {
     let loaded = LoadedConfig {
         config: deserialize_config(&layers.entries)?,
         entries: layers.entries,
         files: layers.files,
         sources,
+        ignored: layers.problems,
     };
-    let mut problems = layers.problems;
-    problems.extend(loaded.overlong_sockets());
+    let problems = loaded.overlong_sockets().collect();
     failure(problems).map_or(Ok(loaded), Err)
 }
 
@@ -149,6 +158,21 @@ impl Default for Config {
 impl LoadedConfig {
     pub fn home(&self) -> &Path {
         &self.sources.location.home
+    }
+
+    /// Returns the settings that have no effect: dropped ones as warnings, and unknown or invalid
+    /// ones as errors.
+    pub fn ignored(&self) -> &[Problem] {
+        &self.ignored
+    }
+
+    /// Fails like [`load`] if a setting is unknown or invalid.
+    pub fn require_valid(&self) -> Result<(), Failure> {
+        let errors = self
+            .ignored
+            .iter()
+            .filter(|problem| problem.level == ProblemLevel::Error);
+        failure(errors.cloned().collect()).map_or(Ok(()), Err)
     }
 
     /// Loads the settings again. Settings that need a restart keep their old value.

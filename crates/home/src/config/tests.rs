@@ -344,6 +344,30 @@ fn setting_a_value_preserves_comments() {
 }
 
 #[test]
+fn errors_can_be_corrected_one_by_one() {
+    let home = home("[backup]\nkeep = 0\nkep = 3\n[fax]\nnumber = 1\n");
+    let loaded = load_lenient(sources(home.path(), &[])).unwrap();
+    assert!(loaded.unset("backup", false, false).unwrap().is_none());
+
+    loaded.set("backup.keep", "3", false, false).unwrap();
+    loaded.unset("backup.kep", false, false).unwrap().unwrap();
+    loaded.unset("fax", false, false).unwrap().unwrap();
+    assert_eq!(
+        load(sources(home.path(), &[])).unwrap().config.backup.keep,
+        3
+    );
+}
+
+#[test]
+fn unsetting_keeps_the_comments() {
+    let home = home("[backup]\n# Folder.\n#dir = ''\n# Count.\nkeep = 3\n\n[log]\n");
+    let loaded = load(sources(home.path(), &[])).unwrap();
+    loaded.unset("backup.keep", false, false).unwrap();
+    let after = fs::read_to_string(home.path().join("config.toml")).unwrap();
+    assert_eq!(after, "[backup]\n# Folder.\n#dir = ''\n# Count.\n\n[log]\n");
+}
+
+#[test]
 fn applies_only_reloadable_settings() {
     let home = home("[backup]\nkeep = 5\n");
     let file = home.path().join("config.toml");
