@@ -59,6 +59,7 @@ warning-recover_recalls = Die Fassungen mit Dateien des Diebes werden anhand ihr
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
 warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie für neue Mitglieder Adressen vor, die auf /p2p/{ $where } enden: kreisnetz satzung vorschlagen --address
 warning-renew_credential = Der Knoten erhält seinen Signierschlüssel als Credential von systemd. Erneuern Sie es jetzt: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
+warning-setting_hidden = Eine Einstellung im Datenordner verdeckt einen abweichenden Wert von { $where }. Damit dieser gilt: kreisnetz config unset NAME
 warning-site_date = Der neueste Katalog auf dieser Website wurde am { $where } signiert.
 warning-site_legal = Der Website fehlt der Link zum Impressum oder zur Datenschutzerklärung. Setzen Sie web.legal_notice und web.privacy_statement und exportieren Sie erneut, bevor sie ins Internet geht.
 warning-succeeded = Rechtsnachfolger des Kreises, der diesen Eintrag veröffentlicht hat: { $where }

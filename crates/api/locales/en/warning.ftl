@@ -59,6 +59,7 @@ warning-recover_recalls = the versions with files of the thief are recalled by t
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
 warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose addresses that end in /p2p/{ $where } with: kreisnetz charter propose --address
 warning-renew_credential = the node gets its signing key as a credential from systemd. Renew that now: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
+warning-setting_hidden = a setting in the data folder hides a different value of { $where }. To use that value: kreisnetz config unset KEY
 warning-site_date = The newest catalog on that site was signed on { $where }.
 warning-site_legal = The site links no legal notice or no privacy statement. Before it goes on the internet, set web.legal_notice and web.privacy_statement, and export again.
 warning-succeeded = the county that published this entry is succeeded by: { $where }

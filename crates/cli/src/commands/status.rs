@@ -114,7 +114,12 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
         return print_for_monitor(session, monitor, result);
     }
 
-    let response = result?;
+    let mut response = result?;
+    for (key, origin) in session.loaded.hidden() {
+        let file = origin.file.as_deref().unwrap_or_default();
+        response = response.warn("setting_hidden", Some(format!("{key} ({file})")));
+    }
+
     let render = if session.global.quiet {
         render_failing_checks
     } else {

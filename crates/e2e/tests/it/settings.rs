@@ -131,3 +131,28 @@ fn unknown_setting_stops_the_node_but_no_backup() {
     node.run(&["config", "unset", "backup.kep"]).ok();
     node.run(&["config", "check"]).ok();
 }
+
+#[test]
+fn status_names_a_hidden_setting_until_it_is_unset() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    // An explicit home ignores the system-wide settings.
+    let service = [
+        ("KREISNETZ_HOME", ""),
+        ("STATE_DIRECTORY", node.home.to_str().unwrap()),
+    ];
+    let run = |command: &[&str]| node.run_with(command, &service);
+    let is_named = || run(&["status"]).stderr.contains("backup.keep");
+
+    run(&["config", "set", "backup.keep", "30", "--system"]).ok();
+    run(&["config", "set", "backup.keep", "30"]).ok();
+    assert!(!is_named());
+    run(&["config", "set", "backup.keep", "3"]).ok();
+    assert!(is_named());
+
+    for _ in 0..2 {
+        let unset = run(&["config", "unset", "backup.keep"]).ok();
+        assert!(unset.stdout.contains("The value is 30"), "{unset:?}");
+    }
+    assert!(!is_named());
+}

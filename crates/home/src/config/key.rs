@@ -234,6 +234,12 @@ fn is_base_path(text: &str) -> bool {
         && segments.all(|part| !matches!(part, "" | "." | "..") && part.chars().all(is_plain))
 }
 
+/// Returns the name of the environment variable for the setting `name`.
+pub(super) fn variable_of(name: &str) -> String {
+    let name = name.to_ascii_uppercase().replace('.', "__");
+    format!("KREISNETZ_{name}")
+}
+
 impl Key {
     /// Whether the setting's value may be confidential. This is true for all free text.
     pub const fn is_private(&self) -> bool {
@@ -247,8 +253,7 @@ impl Key {
 
     /// Returns the name of the environment variable.
     pub(super) fn variable(&self) -> String {
-        let name = self.name.to_ascii_uppercase().replace('.', "__");
-        format!("KREISNETZ_{name}")
+        variable_of(self.name)
     }
 
     pub(super) fn default_value(&self) -> Value {

@@ -6,13 +6,13 @@ use std::ops::Range;
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ConfigOrigin, Problem};
+use kreisnetz_api::{ConfigOrigin, Problem, ProblemLevel};
 use toml::Value;
 use toml_edit::{Document, Item, TableLike};
 
 use super::CONFIG_BYTES_MAX;
-use super::key::Key;
-use super::settings::{SECTIONS, keys};
+use super::key::{Key, variable_of};
+use super::settings::{DROPPED, keys};
 use crate::{DecodeError, io_failure, is_absent, read_text};
 
 /// The `KREISNETZ_*` environment variables that do not correspond to a setting.
@@ -42,6 +42,8 @@ pub(super) struct Entry {
     pub(super) key: &'static Key,
     pub(super) value: Value,
     pub(super) origin: ConfigOrigin,
+    /// Where the system-wide files have a different value, if the home's file overrides it.
+    pub(super) hides: Option<ConfigOrigin>,
 }
 
 /// The settings merged so far, and their validation errors.
@@ -51,6 +53,8 @@ pub(super) struct Layers {
     pub(super) entries: Vec<Entry>,
     pub(super) files: Vec<String>,
     pub(super) problems: Vec<Problem>,
+    /// [`DROPPED`], except in tests.
+    pub(super) dropped: &'static [&'static str],
 }
 
 impl Default for Layers {
@@ -59,11 +63,13 @@ impl Default for Layers {
             key,
             value: key.default_value(),
             origin: origin("default", None, None),
+            hides: None,
         });
         Self {
             entries: entries.collect(),
             files: Vec::new(),
             problems: Vec::new(),
+            dropped: DROPPED,
         }
     }
 }
@@ -108,7 +114,7 @@ impl Layers {
         };
 
         for (section, item) in document.iter() {
-            let is_known = SECTIONS.iter().any(|known| known.name == section);
+            let is_known = self.is_section(section);
             // A copy of an older sample file may contain the header of a removed section.
             let table = item.as_table_like();
             let Some(table) = table.filter(|table| is_known || table.is_empty()) else {
@@ -122,10 +128,22 @@ impl Layers {
                 let name = format!("{section}.{name}");
                 match keys().find(|key| key.name == name) {
                     Some(key) => self.set(key, value_of(item), origin(layer, Some(file), line)),
+                    None if self.dropped.contains(&name.as_str()) => {
+                        self.problems.push(dropped_key(file, &name).at(line, None));
+                    }
                     None => self.problems.push(unknown_key(file, &name, line)),
                 }
             }
         }
+    }
+
+    /// Whether this release or an earlier one has settings in `section`.
+    fn is_section(&self, section: &str) -> bool {
+        let prefix = format!("{section}.");
+        let mut names = keys()
+            .map(|key| key.name)
+            .chain(self.dropped.iter().copied());
+        names.any(|name| name.starts_with(&prefix))
     }
 
     /// Overrides settings with the values of their environment variables.
@@ -142,6 +160,8 @@ impl Layers {
                     key.parse(text),
                     origin("environment", Some(name), None),
                 );
+            } else if self.dropped.iter().any(|key| variable_of(key) == *name) {
+                self.problems.push(dropped_key(name, name));
             } else {
                 let known = keys().map(Key::variable);
                 let problem = unknown_name(name, "config_unknown_variable", name, known);
@@ -159,7 +179,14 @@ impl Layers {
             self.problems
                 .push(problem.at(origin.line, None).with_key(key.name));
         } else if let Some(entry) = self.entries.iter_mut().find(|e| e.key.name == key.name) {
-            *entry = Entry { key, value, origin };
+            let overrides_system = entry.origin.layer == SYSTEM && origin.layer == HOME;
+            let hides = (overrides_system && entry.value != value).then(|| entry.origin.clone());
+            *entry = Entry {
+                key,
+                value,
+                origin,
+                hides,
+            };
         }
     }
 }
@@ -207,6 +234,16 @@ fn unknown_key(file: &str, name: &str, line: Option<u32>) -> Problem {
         }
     });
     unknown_name(file, "config_unknown_key", name, known).at(line, None)
+}
+
+fn dropped_key(file: &str, name: &str) -> Problem {
+    Problem::with_args(
+        ProblemLevel::Warning,
+        file,
+        "config_dropped_key",
+        &[("key", name)],
+    )
+    .with_key(name)
 }
 
 fn unknown_name(

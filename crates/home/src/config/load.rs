@@ -6,7 +6,7 @@ use std::{fs, io};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_api::{ConfigOrigin, Problem, ProblemLevel};
 use toml::{Table, Value};
 
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
@@ -173,6 +173,13 @@ impl LoadedConfig {
             .iter()
             .filter(|problem| problem.level == ProblemLevel::Error);
         failure(errors.cloned().collect()).map_or(Ok(()), Err)
+    }
+
+    /// Returns the system-wide settings that the home's file overrides with a different value.
+    pub fn hidden(&self) -> impl Iterator<Item = (&'static str, &ConfigOrigin)> {
+        self.entries
+            .iter()
+            .filter_map(|entry| Some((entry.key.name, entry.hides.as_ref()?)))
     }
 
     /// Loads the settings again. Settings that need a restart keep their old value.

@@ -209,6 +209,10 @@ settings! {
     }
 }
 
+/// The settings that an earlier release had, as `section.key`. They are ignored with a warning, so
+/// that an upgrade does not stop a node. A name stays here for good.
+pub(super) const DROPPED: &[&str] = &[];
+
 /// Returns all settings in the order of their declaration.
 pub(super) fn keys() -> impl Iterator<Item = &'static Key> {
     SECTIONS.iter().flat_map(|section| section.keys)
