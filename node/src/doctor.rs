@@ -148,9 +148,10 @@ pub async fn diagnose(
             distinct.push(target);
         }
     }
-    let external = loaded.config.network.external.iter();
+    let external = loaded.config.network.external_addresses();
     let external: Vec<Target> = external
-        .filter_map(|address| Target::parse(address))
+        .iter()
+        .filter_map(|address| Target::parse(&address.to_string()))
         .collect();
 
     let (findings, own) = tokio::join!(

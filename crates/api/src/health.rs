@@ -59,7 +59,7 @@ checks! {
     ClockOff "clock_off" Warning;
     /// No node of another member is connected.
     NoPeers "no_peers" Warning;
-    /// Members cannot reach any address in `network.external`.
+    /// Members cannot reach any address in `network.external`, or one cannot be published.
     AddressStale "address_stale" Warning;
     /// The node has not compared its catalogs with a peer for too long.
     Lag "lag" Warning;

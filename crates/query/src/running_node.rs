@@ -62,7 +62,7 @@ pub struct RuntimeStatus {
     /// A local error that keeps the node from storing or deleting pictures.
     pub picture_error: Option<String>,
     pub files: FilesStatus,
-    /// The configured addresses, if members have failed to reach all of them.
+    /// The configured addresses that cannot be published, and the others if members reach none.
     pub stale_addresses: Vec<String>,
     /// Free disk space level.
     pub space: SpaceLevel,

@@ -115,9 +115,9 @@ impl AddressConfig {
     ///
     /// # Errors
     ///
-    /// Returns `config_invalid` if an address or range cannot be parsed.
+    /// Returns `config_invalid` if a range cannot be parsed.
     fn new(config: &Config, peer_id: String, proof: Signature) -> Result<Self, Failure> {
-        let external: Vec<Multiaddr> = parse_all("network.external", &config.network.external)?;
+        let external = config.network.external_addresses();
         let ranges: Vec<IpNet> =
             parse_all("network.private_ranges", &config.network.private_ranges)?;
         let rules = DialRules::new(&ranges, &[]);

@@ -78,7 +78,7 @@ fn network_settings(
     Ok(NetworkSettings {
         transport_key,
         listen: parse_all("network.listen", &config.network.listen)?,
-        external: parse_all("network.external", &config.network.external)?,
+        external: config.network.external_addresses(),
         proxy: Proxy::none(),
         https: https_settings(config)?,
         private_ranges: parse_all::<IpNet>(

@@ -12,6 +12,7 @@ use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::{ChangedSettings, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::outbound::unpublishable_addresses;
 use kreisnetz_replica::storage::StoreView;
 use libp2p::PeerId;
 use tokio::runtime::Handle;
@@ -28,6 +29,9 @@ impl RunningNode for NodeState {
             failed.push(Component::Control);
         }
 
+        let mut stale_addresses = unpublishable_addresses(&settings.loaded);
+        stale_addresses.extend_from_slice(&self.stale_addresses.borrow());
+
         Ok(RuntimeStatus {
             uptime_seconds: self.started.elapsed().as_secs(),
             network: network.map_err(stopping)?,
@@ -39,7 +43,7 @@ impl RunningNode for NodeState {
             mail: self.mail_problem.borrow().clone(),
             picture_error: self.assets.picture_error.borrow().clone(),
             files: self.assets.status(),
-            stale_addresses: self.stale_addresses.borrow().clone(),
+            stale_addresses,
             space: self.disk_space.level(),
             changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
                 to_reload: read.changed,

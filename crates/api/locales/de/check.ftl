@@ -1,7 +1,7 @@
 ### The checks of `status`, from `crates/api/src/health.rs`. Both texts of a check get the same values.
 
 check-address_stale = andere Mitglieder erreichen diesen Knoten nicht unter { $addresses }
-check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: kreisnetz doctor
+check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: kreisnetz config check, dann kreisnetz doctor
 check-backup_old =
     { $day ->
         [never] in { $folder } liegt keine Sicherung, oder der Knoten kann den Ordner nicht lesen

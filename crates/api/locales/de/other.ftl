@@ -115,6 +115,7 @@ config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config { $un
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
 config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload kreisnetz
 config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart kreisnetz
+config-unpublishable = Hinweis: { $address } wird nicht veröffentlicht. network.external erfordert einen öffentlichen Hostnamen, eine öffentliche oder in network.private_ranges genannte IP-Adresse sowie Port 443 oder einen Port ab 1024.
 config-unset = { $key } wurde aus { $file } entfernt.
 config-unset-absent = { $key } ist in { $file } nicht gesetzt. Es wurde nichts geändert.
 config-would-set = Vorschau: { $key } wird auf { $value } gesetzt (bisher { $before }). Es wurde nichts gespeichert.

@@ -31,6 +31,7 @@ problem-config_wrong_address = „{ $key }“ ist { $value }; erlaubt: Adressen 
 problem-config_wrong_base_path = „{ $key }“ ist { $value }; erlaubt: ein Pfad wie /katalog
 problem-config_wrong_choice = „{ $key }“ ist { $value }; erlaubt: { $allowed }
 problem-config_wrong_count = „{ $key }“ ist { $value }; erlaubt: eine ganze Zahl von { $least } bis { $limit }
+problem-config_wrong_external = „{ $key }“ ist { $value }; erlaubt: HOST:PORT, https://HOST oder eine Multiadresse
 problem-config_wrong_host_port = „{ $key }“ ist { $value }; erlaubt: eine Adresse mit Port, wie 127.0.0.1:8480
 problem-config_wrong_list = „{ $key }“ ist { $value }; erlaubt: eine Liste von Texten wie ["a", "b"]
 problem-config_wrong_listener = „{ $key }“ ist { $value }; erlaubt: eine IP-Adresse mit Port, wie 127.0.0.1:8482, oder der absolute Pfad eines Sockets

@@ -1,7 +1,7 @@
 ### The checks of `status`, from `crates/api/src/health.rs`. Both texts of a check get the same values.
 
 check-address_stale = other members cannot reach this node at { $addresses }
-check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: kreisnetz doctor
+check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: kreisnetz config check, then kreisnetz doctor
 check-backup_old =
     { $day ->
         [never] there is no backup in { $folder }, or the node cannot read the folder

@@ -96,6 +96,7 @@ config-set = { $key } is now { $value }. Undo: kreisnetz config { $undo }
 config-set-but = note: the node will not start with these settings: { $why }
 config-set-reload = To apply it, reload the node: sudo systemctl reload kreisnetz
 config-set-restart = To apply it, restart the node: sudo systemctl restart kreisnetz
+config-unpublishable = note: { $address } will not be published. network.external needs a public host name, a public IP address or one in network.private_ranges, and port 443 or a port from 1024.
 config-unset = Removed { $key } from { $file }.
 config-unset-absent = { $key } is not set in { $file }. Nothing was changed.
 config-would-set = Would set { $key } to { $value } (now { $before }). Nothing was written.

@@ -31,6 +31,7 @@ problem-config_wrong_address = "{ $key }" is { $value }; allowed: addresses such
 problem-config_wrong_base_path = "{ $key }" is { $value }; allowed: a path such as /katalog
 problem-config_wrong_choice = "{ $key }" is { $value }; allowed: { $allowed }
 problem-config_wrong_count = "{ $key }" is { $value }; allowed: a whole number from { $least } to { $limit }
+problem-config_wrong_external = "{ $key }" is { $value }; allowed: HOST:PORT, https://HOST or a multiaddress
 problem-config_wrong_host_port = "{ $key }" is { $value }; allowed: an address with its port, such as 127.0.0.1:8480
 problem-config_wrong_list = "{ $key }" is { $value }; allowed: a list of texts such as ["a", "b"]
 problem-config_wrong_listener = "{ $key }" is { $value }; allowed: an IP address with its port, such as 127.0.0.1:8482, or the absolute path of a socket

@@ -9,6 +9,7 @@ use kreisnetz_home::config::{Key, LoadedConfig, find, load_lenient};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
 use kreisnetz_node::daemon;
+use kreisnetz_replica::outbound::unpublishable_addresses;
 use serde_json::Value;
 
 use crate::invocation::Invocation;
@@ -88,6 +89,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         Some(ConfigAction::Unset { key, system }) => unset(session, &key, system)?,
         Some(ConfigAction::Check) => {
             check_settings(loaded)?;
+            note_unpublishable(session, loaded);
             session.note_ignored_settings();
             let language = session.output.language;
             print_data(session, loaded.describe(None), language.say("config-ok"))?;
@@ -113,6 +115,7 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
         format!("{done}\n{}", language.say(effect_message(key)))
     };
     print_data(session, changed.describe(Some(key)), text)?;
+    note_unpublishable(session, &changed);
     warn_if_invalid(session, &changed);
     Ok(())
 }
@@ -185,6 +188,14 @@ fn warn_if_invalid(session: &mut Session<'_>, changed: &LoadedConfig) {
         let language = session.output.language;
         let why = args!["why" => failure.message(language)];
         session.output.note(&language.text("config-set-but", &why));
+    }
+}
+
+fn note_unpublishable(session: &mut Session<'_>, loaded: &LoadedConfig) {
+    let language = session.output.language;
+    for address in unpublishable_addresses(loaded) {
+        let note = language.text("config-unpublishable", &args!["address" => address]);
+        session.output.note(&note);
     }
 }
 

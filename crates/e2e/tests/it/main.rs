@@ -10,6 +10,7 @@
 
 mod access;
 mod addresses;
+mod administration;
 mod admission;
 mod assets;
 mod availability;

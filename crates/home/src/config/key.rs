@@ -155,10 +155,30 @@ pub fn proxy_authority(url: &str) -> Option<Authority> {
     }
 }
 
-/// Any multiaddress, including DNS names.
-pub(super) const ADDRESS: Format = Format::new("config_wrong_address", |text| {
-    text.parse::<Multiaddr>().is_ok()
+pub(super) const ADDRESS: Format = Format::new("config_wrong_external", |text| {
+    parse_address(text).is_some()
 });
+
+/// Parses `HOST:PORT`, `https://HOST` or any multiaddress.
+pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
+    if text.starts_with('/') {
+        return text.parse().ok();
+    }
+    if let Ok(socket) = text.parse::<SocketAddr>() {
+        return Some(Multiaddr::from(socket.ip()).with(Protocol::Tcp(socket.port())));
+    }
+
+    let uri: Uri = text.parse().ok()?;
+    let host = uri.host()?;
+    let address = match (uri.scheme_str(), uri.port_u16(), uri.path()) {
+        (None, Some(port), _) => format!("/dns/{host}/tcp/{port}"),
+        (Some("https"), None | Some(443), "/" | "/kreisnetz" | "/kreisnetz/") => {
+            format!("/dns/{host}/tcp/443/https")
+        }
+        _ => return None,
+    };
+    address.parse().ok()
+}
 
 /// A multiaddress of an IP address and a TCP port.
 pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |text| {

@@ -7,13 +7,14 @@
 
 use std::path::PathBuf;
 
+use libp2p::Multiaddr;
 use serde::Deserialize;
 
 use super::key::Kind::{Bool, Choice, Count, List, Text};
 use super::key::{
     ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX,
     OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RELAY, ROLE_MAILBOX, SITE, SIZE, Section,
-    URL, settings, split_url,
+    URL, parse_address, settings, split_url,
 };
 use super::units::{Rate, Size};
 use crate::Home;
@@ -37,7 +38,8 @@ settings! {
         listen: Vec<String> = ["/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"], List(LISTEN_ADDRESS), Restart;
         /// Public addresses of this node, if they differ from `listen`, for example because a
         /// firewall forwards tcp/443. These addresses are published. A host name, as in
-        /// "/dns/kreisnetz.landkreis-x.de/tcp/4480", stays valid when the node moves.
+        /// "kreisnetz.landkreis-x.de:4480", stays valid when the node moves. Write `https://HOST` for
+        /// the web server in front of `https_listen`.
         external: Vec<String> = [], List(ADDRESS), Restart;
         /// IP address and port to which the county's web server forwards `/kreisnetz/`, such as
         /// "127.0.0.1:4481". Empty to disable.
@@ -233,6 +235,16 @@ pub enum LogAddresses {
     Short,
     Full,
     None,
+}
+
+impl NetworkSettings {
+    /// Returns `external`, which was validated when the settings were loaded.
+    pub fn external_addresses(&self) -> Vec<Multiaddr> {
+        self.external
+            .iter()
+            .filter_map(|text| parse_address(text))
+            .collect()
+    }
 }
 
 impl Web {

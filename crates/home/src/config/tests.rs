@@ -214,6 +214,21 @@ fn environment_overrides_file() {
 }
 
 #[test]
+fn external_address_can_be_host_and_port() {
+    let parse = |text| super::key::parse_address(text).map(|address| address.to_string());
+    for (text, address) in [
+        ("netz.uelzen.de:4480", "/dns/netz.uelzen.de/tcp/4480"),
+        ("[2003:e5::1]:443", "/ip6/2003:e5::1/tcp/443"),
+        ("https://uelzen.de", "/dns/uelzen.de/tcp/443/https"),
+    ] {
+        assert_eq!(parse(text).as_deref(), Some(address));
+    }
+    for text in ["", "uelzen.de", "http://uelzen.de", "https://uelzen.de/a"] {
+        assert_eq!(parse(text), None, "{text}");
+    }
+}
+
+#[test]
 fn suggests_correction_for_misspelled_env_var() {
     let home = home("");
     let failure = load(sources(home.path(), &[("KREISNETZ_BACKUP__KEEPS", "7")])).unwrap_err();
