@@ -22,6 +22,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{AnswerSource, ApiResponse, CatalogSource, RecoverData, Warning};
 use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
 use kreisnetz_entries::naming::Claim;
 use kreisnetz_home::read_key;
@@ -132,7 +133,8 @@ pub fn run(
     let Inputs {
         identity, charter, ..
     } = &inputs;
-    if request.leave && charter.trustee(&identity.publisher()).is_some() {
+    let leaves_alone = request.leave && inputs.is_only_member();
+    if request.leave && !leaves_alone && charter.trustee(&identity.publisher()).is_some() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("leave_trustee")
             .hint("leave_trustee"));
@@ -147,7 +149,7 @@ pub fn run(
         &inputs.local_state,
         catalogs.from_file.as_ref(),
         &catalogs.fetched,
-        request.offline || request.from.is_some(),
+        request.offline || request.from.is_some() || leaves_alone,
         is_stolen,
     )?;
 
@@ -187,6 +189,7 @@ pub fn run(
         base,
         selection: &selection,
         has_recalls,
+        leaves_alone,
         epoch,
     };
     let mut response = recovery.preview(&request, clock);
@@ -259,6 +262,18 @@ impl Inputs {
             file,
             peers,
         })
+    }
+
+    /// Whether the network has no other member, as far as the home knows.
+    fn is_only_member(&self) -> bool {
+        let Some(derived) = &self.local_state.derived else {
+            return false;
+        };
+        let own = self.identity.publisher();
+        let admission = derived.register(&self.charter, Policy::default()).admit();
+        // A restored home has its vouches, but not the identities that they admit.
+        let has_vouched = derived.vouches.by_author(&own).next().is_some();
+        !has_vouched && admission.members().eq([own])
     }
 }
 
@@ -354,6 +369,8 @@ struct Recovery<'a> {
     base: Option<&'a Catalog>,
     selection: &'a Selection<'a>,
     has_recalls: bool,
+    /// Whether the county leaves a network that has no other member.
+    leaves_alone: bool,
     epoch: u64,
 }
 
@@ -409,7 +426,9 @@ impl Recovery<'_> {
             response = response.warn("recover_recalls", None);
         }
         let has_bundle = matches!(self.inputs.file, Some(SourceFile::Bundle(_)));
-        if fetched.catalog.is_none() && !has_bundle {
+        if self.leaves_alone {
+            response = response.warn("leave_alone", None);
+        } else if fetched.catalog.is_none() && !has_bundle {
             response = response.warn("recover_no_copy", None);
         } else if fetched.responded == 0 {
             response = response.warn("recover_offline", None);

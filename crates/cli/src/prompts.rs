@@ -10,9 +10,6 @@ use crate::fit;
 use crate::output::OutputFormat;
 use crate::session::Session;
 
-/// Maximum number of attempts at a prompt.
-pub(super) const ATTEMPTS_MAX: usize = 3;
-
 /// One answer in the list of [`Session::choose`].
 pub(crate) struct Choice {
     value: String,
@@ -104,13 +101,13 @@ impl Session<'_> {
         }
     }
 
-    /// Prompts until `check` accepts the answer, and explains each refusal.
+    /// Prompts until `check` accepts the answer or the input ends, and explains each refusal.
     pub(crate) fn prompt_checked(
         &mut self,
         prompt_key: &str,
         check: impl Fn(&str) -> Result<(), Failure>,
     ) -> Result<String, Failure> {
-        for _ in 1..ATTEMPTS_MAX {
+        loop {
             let answer = self.prompt(prompt_key)?;
             match check(&answer) {
                 Ok(()) => return Ok(answer),
@@ -118,8 +115,6 @@ impl Session<'_> {
                 Err(failure) => self.output.explain_failure(&failure),
             }
         }
-        let answer = self.prompt(prompt_key)?;
-        check(&answer).map(|()| answer)
     }
 
     /// Shows `choices` as a numbered list, and returns the value of the one that the user picks.

@@ -16,8 +16,10 @@ use rustix::termios::{QueueSelector, tcflush, tcgetattr};
 use zeroize::Zeroizing;
 
 use crate::interrupt;
-use crate::prompts::ATTEMPTS_MAX;
 use crate::session::Session;
+
+/// Maximum number of attempts at typing a recovery key, or a part of it.
+const ATTEMPTS_MAX: usize = 3;
 
 /// How long to ignore input after a recovery sheet appears, to catch a double Enter.
 const INPUT_DISCARD_DELAY: Duration = Duration::from_millis(500);

@@ -377,10 +377,15 @@ fn expect_one(
 }
 
 fn nearest(wanted: &str) -> Option<&'static str> {
-    by_short_name(wanted)
+    // Slugs do not start with the designation, so each of its letters would count as a typo.
+    let name = ["landkreis-", "kreis-", "lk-"]
+        .iter()
+        .find_map(|designation| wanted.strip_prefix(designation))
+        .unwrap_or(wanted);
+    by_short_name(name)
         .first()
         .map(|county| county.slug())
-        .or_else(|| crate::vocabulary::nearest(wanted, all().iter().map(County::slug)))
+        .or_else(|| crate::vocabulary::nearest(name, all().iter().map(County::slug)))
 }
 
 /// Parses a county list and assigns unique slugs.

@@ -223,6 +223,14 @@ pub fn is_local(address: &Multiaddr) -> bool {
     }
 }
 
+/// Returns the ASCII form of a domain name (RFC 5891), or `None` if the name is invalid.
+pub fn ascii_domain(name: &str) -> Option<String> {
+    match url::Host::parse(name) {
+        Ok(url::Host::Domain(ascii)) => Some(ascii),
+        _ => None,
+    }
+}
+
 /// Formats an address for display, as `host:port` or as a URL.
 pub fn display_address(address: &Multiaddr) -> String {
     match Destination::of(address) {

@@ -53,7 +53,13 @@ pub(super) fn checks(
         builder.own_certificate(own);
     }
     if results.dials.is_empty() {
-        builder.add("targets", "none", Level::Warning, &args![]);
+        // A founder has nobody to dial. If a node lacks connections, `no_peers` warns.
+        let level = if is_uninitialised {
+            Level::Warning
+        } else {
+            Level::Notice
+        };
+        builder.add("targets", "none", level, &args![]);
         return builder.checks;
     }
 

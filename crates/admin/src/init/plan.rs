@@ -7,6 +7,7 @@ use kreisnetz_entries::naming::Claim;
 use kreisnetz_entries::person;
 use kreisnetz_home::config::proxy_authority;
 use kreisnetz_identity::{NetworkId, PublisherId};
+use kreisnetz_net::dial_rules::ascii_domain;
 
 use crate::init::InitRequest;
 use kreisnetz_authoring::owner::IdentityOwner;
@@ -114,6 +115,14 @@ pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
 pub fn check_contact(contact: &str) -> Result<(), Failure> {
     if contact.is_empty() {
         return Err(Failure::new(ErrorCode::MissingInput).with("flag", "--contact"));
+    }
+    if let Some((mailbox, domain)) = contact.split_once('@')
+        && !domain.is_ascii()
+        && let Some(ascii) = ascii_domain(domain)
+    {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("contact_umlaut")
+            .with("ascii", format!("{mailbox}@{ascii}")));
     }
     if !person::is_email(contact) || person::check_mailbox(contact).is_err() {
         return Err(Failure::new(ErrorCode::Usage)

@@ -340,6 +340,7 @@ error-usage-compare_same = Sie haben nur einen Eintrag genannt, diesen aber mehr
 error-usage-conflict = { $flag } und { $other } schließen sich aus
 error-usage-connect_source = „{ $source }“ ist weder eine Einladung noch eine https://-Adresse noch eine vorhandene Datei
 error-usage-contact = „{ $value }“ ist keine gültige Adresse eines Funktionspostfachs. Die Adresse wird öffentlich und darf keine Person nennen; geeignet sind digital@…, it@… oder poststelle@…
+error-usage-contact_umlaut = Eine veröffentlichte Adresse darf keine Umlaute enthalten. Verwenden Sie Ihre Domain ohne Umlaute oder diese Schreibweise derselben Adresse: { $ascii }
 error-usage-dash = „-“ ist die Standardausgabe; hier ist der Name einer Datei nötig
 error-usage-doctor_target = „{ $value }“ ist weder eine Datei noch eine Adresse wie https://kreisnetz.landkreis-x.de oder 203.0.113.10:4480
 error-usage-document = „{ $value }“ ist keine veröffentlichte Lösung Ihres Kreises mit Dateien; veröffentlichen Sie die Unterlagen zuerst als Lösung

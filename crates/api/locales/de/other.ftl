@@ -350,7 +350,7 @@ layout-names = 11
 layout-see = Siehe: { $command }
 
 leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit kreisnetz recover machen Sie den Austritt rückgängig.
-leave-go-on = Dies ist Ihre letzte Veröffentlichung. Ihre Einträge und Bürgschaften bleiben im Netz. Sobald sie bei anderen Mitgliedern vorliegen, werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/N]
+leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weitere Mitglieder übergeben; danach werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/N]
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 
 licence-proprietary = proprietär

@@ -28,6 +28,7 @@ warning-import_not_remembered = Die Datei imports.json ließ sich nicht fortschr
 warning-inbox_full = Berücksichtigt sind nur die { $where } dringendsten Meldungen
 warning-inbox_requests = Weitere Bitten um Bürgschaft: { $where }. Alle zeigt kreisnetz aufnahme
 warning-index_rebuilding = Der Suchindex wird gerade neu angelegt; manche Einträge werden noch nicht gefunden
+warning-leave_alone = Ihr Netz hat kein weiteres Mitglied, das Ihre Einträge aufbewahren könnte. Sie bleiben nur auf diesem Rechner, in Ihren Sicherungen und auf exportierten Websites erhalten.
 warning-lineage_lost = Die alte Identität nannte andere Rechtsvorgänger oder Rechtsnachfolger als Sie. Übertragen Sie diese mit kreisnetz bearbeiten county; sonst werden Verweise nicht weitergeleitet
 warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt.
 warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft: kreisnetz zeige { $where }

@@ -336,6 +336,7 @@ error-usage-compare_same = the same entry is named each time: { $ref }
 error-usage-conflict = { $flag } and { $other } cannot be used together
 error-usage-connect_source = "{ $source }" is not an invitation, an https:// address or an existing file
 error-usage-contact = "{ $value }" is not a valid address of a shared mailbox. The address becomes public and must name no person; use digital@…, it@… or poststelle@…
+error-usage-contact_umlaut = a published address cannot contain umlauts. Use your domain without them, or this spelling of the same address: { $ascii }
 error-usage-dash = "-" means standard output; this needs the name of a file
 error-usage-doctor_target = "{ $value }" is neither a file nor an address such as https://kreisnetz.landkreis-x.de or 203.0.113.10:4480
 error-usage-document = "{ $value }" is not a published asset of your county with files; publish the papers as an asset first

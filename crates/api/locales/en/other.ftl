@@ -332,7 +332,7 @@ layout-names = 10
 layout-see = See: { $command }
 
 leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: kreisnetz recover undoes this.
-leave-go-on = This is your last publication. Your entries and vouches stay in the network. Once other members hold them, the keys on this machine are destroyed. Leave? [y/N]
+leave-go-on = This is your last publication. It is handed over to the other members, if there are any, and then the keys on this machine are destroyed. Leave? [y/N]
 leave-title = { $name } leaves the network; its entries and vouches stay
 
 licence-proprietary = proprietary

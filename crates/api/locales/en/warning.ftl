@@ -28,6 +28,7 @@ warning-import_not_remembered = The file imports.json could not be updated. Chec
 warning-inbox_full = only the { $where } most urgent messages are included
 warning-inbox_requests = further requests for a vouch: { $where }. kreisnetz pending lists all of them
 warning-index_rebuilding = the search index is being rebuilt; some entries are not found yet
+warning-leave_alone = Your network has no other member that could keep your entries. They remain only on this machine, in your backups and on exported sites.
 warning-lineage_lost = the old identity named other predecessors or successors than you do; copy them with kreisnetz edit county, or references will not follow
 warning-mirror_delisted = { $where } no longer lists this software.
 warning-mirror_superseded = A member publishes this software in its own name; nothing proves that it is the maker: kreisnetz show { $where }

@@ -61,16 +61,22 @@ async fn finish(
 ) -> Result<u8, Failure> {
     let node = handover::connect(session).await?;
     let handover = handover::run(session, &node).await;
+    let is_complete = match &handover {
+        Some(handover) => handover.is_complete(),
+        // An embedded node skips the handover only if the network has no other member.
+        None => node.is_embedded(),
+    };
     node.stop()?;
-    let Some(handover) = handover.filter(handover::Handover::is_complete) else {
+    if !is_complete {
         return Err(Failure::new(ErrorCode::Timeout)
             .detail("leave")
             .hint("leave"));
-    };
+    }
 
     home.remove_keys()?;
     session.print(response, |_, screen| {
-        handover.render(screen)
+        let held = handover.map(|handover| handover.render(screen));
+        held.unwrap_or_default()
             + &marked_line(screen, Mark::Success, "leave-done", &Args::default())
     })?;
     Ok(0)

@@ -10,6 +10,35 @@ fn fails_check(node: &Node, id: &str) -> bool {
 }
 
 #[test]
+fn init_explains_wrong_answers_until_one_is_right() {
+    let town = Town::unfounded(0);
+    let stade = town.visitor("stade");
+    let answers = "x\ny\nz\nLandkreis Sade\nStade\n\
+        it@lüneburg.de\nit@xn--lneburg-n2a.de\n\n\n";
+    let words = ["init", "--found", "--dry-run", "--sheet", &stade.sheet()];
+    let asked = stade.converse(&words, answers).ok().stderr;
+    assert!(asked.contains("stade"), "{asked}");
+    assert!(asked.contains("it@xn--lneburg-n2a.de"), "{asked}");
+}
+
+#[test]
+fn lone_founder_passes_the_doctor() {
+    let town = Town::founded(1);
+    town.nodes[0].run(&["doctor"]).ok();
+}
+
+#[test]
+fn lone_founder_can_leave() {
+    let town = Town::founded(1);
+    let uelzen = &town.nodes[0];
+    uelzen.publish_service("bus", "Rufbus");
+
+    let left = run_line(uelzen, &format!("leave --sheet {}", uelzen.sheet())).ok();
+    assert!(left.stderr.contains("no other member"), "{left:?}");
+    assert!(!uelzen.home.join("keys/signing.key").exists());
+}
+
+#[test]
 fn unpublishable_address_is_reported() {
     let mut town = Town::founded(1);
     let report = town.folder().join("report.txt");
