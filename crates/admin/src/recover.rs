@@ -20,7 +20,9 @@ use std::sync::Arc;
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AnswerSource, ApiResponse, CatalogSource, RecoverData, Warning};
+use kreisnetz_api::{
+    AnswerSource, ApiResponse, CatalogSource, IgnoredChange, RecoverData, Warning,
+};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Head, Leaf, Ranked, VerifiedUpdate};
@@ -76,8 +78,8 @@ pub trait Operator {
     /// `missing_input` if the session is not interactive.
     fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure>;
 
-    /// Asks whether the signing key was stolen. Returns `false` if nobody can be asked.
-    fn was_key_stolen(&mut self) -> Result<bool, Failure>;
+    /// Shows `changes` and asks whether a thief made them. Returns `false` if nobody can be asked.
+    fn was_key_stolen(&mut self, changes: &[IgnoredChange]) -> Result<bool, Failure>;
 
     /// Shows what will be published and asks for confirmation.
     ///
@@ -144,7 +146,8 @@ pub fn run(
     })?;
 
     let catalogs = Catalogs::fetch(&home, &inputs)?;
-    let is_stolen = request.stolen || (catalogs.is_suspicious() && operator.was_key_stolen()?);
+    let foreign = catalogs.foreign_changes();
+    let is_stolen = request.stolen || (!foreign.is_empty() && operator.was_key_stolen(&foreign)?);
     let (source, base) = choose_base(
         &inputs.local_state,
         catalogs.from_file.as_ref(),
@@ -321,6 +324,22 @@ impl<'a> Catalogs<'a> {
         catalogs.into_iter().flatten().collect()
     }
 
+    /// Returns the changes that a thief may have made. Renewals and new addresses do not count.
+    fn foreign_changes(&self) -> Vec<IgnoredChange> {
+        if !self.is_suspicious() {
+            return Vec::new();
+        }
+        let LocalState {
+            trusted, catalog, ..
+        } = self.local_state;
+        let ours = self
+            .from_file
+            .as_ref()
+            .or(trusted.as_ref())
+            .or(catalog.as_ref());
+        Selection::unchanged(ours, &self.all()).ignored()
+    }
+
     /// Whether another machine may have signed with the county's key.
     fn is_suspicious(&self) -> bool {
         let ours = self
@@ -461,9 +480,11 @@ impl Recovery<'_> {
         let roots: Vec<&SecretKey> = roots.values().collect();
         let signer = Signer::delegate(identity, &roots, entropy.secret_key(), self.epoch)
             .map_err(Failure::internal)?;
+        let is_new_peer = kept_transport.is_none();
         let transport = kept_transport.unwrap_or_else(|| entropy.secret_key());
 
         let installation = Installation {
+            is_new_peer,
             loaded,
             charter: &self.inputs.charter,
             is_store_damaged: self.inputs.local_state.is_damaged,

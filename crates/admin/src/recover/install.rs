@@ -32,6 +32,8 @@ pub(super) struct Installation<'a> {
     pub(super) selection: &'a Selection<'a>,
     pub(super) signer: &'a Signer,
     pub(super) transport: &'a SecretKey,
+    /// Whether `transport` is a new key, so that the node's peer id changes.
+    pub(super) is_new_peer: bool,
     pub(super) backup: Option<&'a VerifiedBackup>,
 }
 
@@ -91,7 +93,7 @@ impl Installation<'_> {
             warnings.push(Warning::new("renew_credential", Some(key)));
         }
         let trustee = self.charter.trustee(&self.signer.publisher());
-        if trustee.is_some_and(|trustee| !trustee.addresses.is_empty()) {
+        if self.is_new_peer && trustee.is_some_and(|trustee| !trustee.addresses.is_empty()) {
             warnings.push(Warning::new(
                 "recover_trustee",
                 Some(peer_id(self.transport)),

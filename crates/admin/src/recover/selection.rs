@@ -61,18 +61,7 @@ impl<'a> Selection<'a> {
         is_blocked: impl Fn(&Slug) -> bool,
         limits: CatalogLimits,
     ) -> Result<Self, Failure> {
-        let newest = known
-            .iter()
-            .copied()
-            .max_by_key(|catalog| catalog.head.rank());
-        let mut selection = Self {
-            chosen: leaves_of(base),
-            base: leaves_of(base),
-            newest: leaves_of(newest),
-            catalogs: base.into_iter().chain(known.iter().copied()).collect(),
-            added: &[],
-        };
-
+        let mut selection = Self::unchanged(base, known);
         selection.apply_patterns(keep, drop)?;
         for slug in selection.absent() {
             if is_blocked(slug) {
@@ -82,6 +71,21 @@ impl<'a> Selection<'a> {
         selection.require_bytes()?;
         selection.limit_tombstones(limits);
         Ok(selection)
+    }
+
+    /// Selects all entries of `base`, even if their content is missing.
+    pub(super) fn unchanged(base: Option<&'a Catalog>, known: &[&'a Catalog]) -> Self {
+        let newest = known
+            .iter()
+            .copied()
+            .max_by_key(|catalog| catalog.head.rank());
+        Self {
+            chosen: leaves_of(base),
+            base: leaves_of(base),
+            newest: leaves_of(newest),
+            catalogs: base.into_iter().chain(known.iter().copied()).collect(),
+            added: &[],
+        }
     }
 
     /// Applies the patterns from the least to the most specific, so that the latter wins.

@@ -19,7 +19,7 @@ use kreisnetz_home::store;
 struct ScriptedOperator(Vec<RecoveryKey>, bool);
 
 impl Operator for ScriptedOperator {
-    fn was_key_stolen(&mut self) -> Result<bool, Failure> {
+    fn was_key_stolen(&mut self, _: &[IgnoredChange]) -> Result<bool, Failure> {
         Ok(false)
     }
 

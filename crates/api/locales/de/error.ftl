@@ -209,6 +209,7 @@ error-not_found-path = Der Knoten kennt { $path } nicht
 error-not_found-pattern = Kein Eintrag passt zu „{ $pattern }“
 error-not_found-proposal = Diesen Vorschlag gibt es nicht mehr. Er wurde veröffentlicht oder verworfen.
 error-not_found-ref = Einen Eintrag { $ref } gibt es nicht
+error-not_found-restore_first = Hier liegt kein Katalog vor, wohl aber eine Sicherung
 error-not_found-route = Die Steuerschnittstelle kennt { $route } nicht
 error-not_found-task = Die Aufgabe „{ $task }“ gibt es nicht; alle zeigt: kreisnetz liste aufgaben --all
 error-not_found-task_words = Zu „{ $words }“ passt keine Aufgabe

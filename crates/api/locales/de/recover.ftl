@@ -10,6 +10,7 @@ recover-entries =
         [one] 1 Eintrag wird veröffentlicht:
        *[other] { $count } Einträge werden veröffentlicht:
     }
+recover-foreign = Diese Änderungen wurden in Ihrem Namen signiert, aber nicht auf diesem Rechner. Nach dem Einspielen einer Sicherung sind es in der Regel Ihre eigenen aus der Zeit danach:
 recover-go-on = Dieser Katalog wird mit einem neuen Schlüssel signiert; alle bisherigen Schlüssel werden ungültig. Signieren? [j/N]
 recover-ignored = Ein neuerer Katalog enthält diese Änderungen. Sie werden rückgängig gemacht, sofern Sie sie nicht mit --keep NAME übernehmen:
 recover-key =
@@ -29,7 +30,7 @@ recover-source-home = von diesem Rechner, signiert am { $day }
 recover-source-network = von anderen Knoten, signiert am { $day }
 recover-source-none = nicht gefunden; er beginnt leer
 recover-source-trusted = von diesem Rechner, ohne die anderswo signierten Änderungen
-recover-stolen = Im Netz stehen unter Ihrem Namen Änderungen, die nicht von diesem Rechner stammen. Wurde der Signaturschlüssel entwendet? Dann werden sie verworfen und ihre Dateien zurückgerufen. [j/N]
+recover-stolen = Stammen sie von Unbefugten, die den Schlüssel entwendet haben? Dann werden sie verworfen und ihre Dateien zurückgerufen. [j/N]
 recover-title = Wiederherstellung für { $name }
 recover-vouches = Ihre Bürgschaften für diese Herausgeber enden: { $names }
 recover-withdrawn = zurückgezogen ({ $reason })

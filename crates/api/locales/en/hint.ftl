@@ -215,6 +215,7 @@ hint-not_found-own_catalog =
     try again later, or take it from a backup or bundle: --from FILE
     start with an empty catalog: --offline
 hint-not_found-pattern = kreisnetz recover --dry-run lists the entries
+hint-not_found-restore_first = restore it first: kreisnetz backup restore --replace { $backup }
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
 hint-not_found-undo = a withdrawal for legal reasons or for personal data is final

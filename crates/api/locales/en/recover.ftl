@@ -10,6 +10,7 @@ recover-entries =
         [one] 1 entry to publish:
        *[other] { $count } entries to publish:
     }
+recover-foreign = These changes were signed in your name, but not on this machine. After a restore, they are usually your own work since the backup:
 recover-go-on = This catalog will be signed with a new key, and all earlier keys will stop counting. Sign it? [y/N]
 recover-ignored = A newer catalog has these changes. They are undone, unless you name them with --keep SLUG:
 recover-key =
@@ -29,7 +30,7 @@ recover-source-home = from this machine, signed { $day }
 recover-source-network = from other nodes, signed { $day }
 recover-source-none = none was found; it starts empty
 recover-source-trusted = from this machine, without the changes that it did not sign
-recover-stolen = The network has changes in your name that this machine did not make. Was the signing key stolen? If so, they are discarded and their files are recalled. [y/N]
+recover-stolen = Did somebody else make them, with a stolen key? If so, they are discarded and their files are recalled. [y/N]
 recover-title = Recovery of { $name }
 recover-vouches = Your vouches for these publishers end: { $names }
 recover-withdrawn = withdrawn ({ $reason })

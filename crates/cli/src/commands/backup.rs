@@ -242,7 +242,7 @@ fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Fai
 }
 
 /// Returns the most recently modified backup in the configured folder.
-fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
+pub(super) fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
     let folder =
         folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
     backup::list(&folder)?

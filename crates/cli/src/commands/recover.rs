@@ -11,19 +11,21 @@ use kreisnetz_admin::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
-use kreisnetz_api::{ApiResponse, CatalogSource, LeafChange, RecoverData, Warning};
+use kreisnetz_api::{ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, Warning};
 use kreisnetz_home::{DASH, decode, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_present::wording::labels;
 use rustix::fs::{MemfdFlags, memfd_create};
 use zeroize::Zeroizing;
 
+use super::backup::latest_backup;
 use crate::invocation::Invocation;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
 use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
+use crate::shell::shell_quote;
 
 /// Maximum number of items shown per list in the preview. An attacker with a stolen key may have
 /// added thousands of entries.
@@ -134,11 +136,34 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
         language: screen.language,
     };
 
-    let response = recover::run(loaded, request, session, loaded.clock()?)?;
+    // After a theft, the newest backup may hold the thief's work.
+    let wants_newest = !request.stolen && request.from.is_none();
+    let response = match recover::run(loaded, request, session, loaded.clock()?) {
+        Err(failure) if wants_newest => return Err(suggest_backup(session, failure)),
+        result => result?,
+    };
     session.print(&response, |response, screen| {
         render(&response.data, global.yes, screen)
     })?;
     Ok(0)
+}
+
+/// If `failure` means that there is nothing to recover from, names the newest backup instead.
+///
+/// The backup is not used at once, because its unsigned parts need the review in `backup restore`.
+fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
+    let hint = failure.context().get("hint").map(String::as_str);
+    let lacks_source = matches!(
+        (failure.code(), hint),
+        (ErrorCode::MissingInput, Some("charter")) | (ErrorCode::NotFound, Some("no_addresses"))
+    );
+    match latest_backup(session) {
+        Ok(file) if lacks_source => Failure::new(ErrorCode::NotFound)
+            .detail("restore_first")
+            .hint("restore_first")
+            .with("backup", shell_quote(&file.display().to_string())),
+        _ => failure,
+    }
 }
 
 impl Operator for Session<'_> {
@@ -146,11 +171,13 @@ impl Operator for Session<'_> {
         SecretScreen::new(self).read_key(number)
     }
 
-    fn was_key_stolen(&mut self) -> Result<bool, Failure> {
+    fn was_key_stolen(&mut self, changes: &[IgnoredChange]) -> Result<bool, Failure> {
         if !self.is_interactive() || self.global.yes {
             return Ok(false);
         }
-        match Session::confirm(self, "recover-stolen") {
+        let heading = message_line(self.screen, "recover-foreign", &Args::default());
+        let statement = heading + &render_changes(changes, self.screen);
+        match self.confirm_statement(&statement, "recover-stolen") {
             Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
             answer => answer.map(|()| true),
         }
@@ -223,7 +250,8 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
         text += &render_unlisted(data.dropped.len(), screen);
     }
     if !data.ignored.is_empty() {
-        text += &render_ignored(data, screen);
+        text += &marked_line(screen, Mark::Warning, "recover-ignored", &Args::default());
+        text += &render_changes(&data.ignored, screen);
     }
     if !data.ended_vouches.is_empty() {
         text += &render_ended_vouches(data, screen);
@@ -288,13 +316,13 @@ fn render_entries(data: &RecoverData, screen: &Screen) -> String {
         + &render_unlisted(count, screen)
 }
 
-fn render_ignored(data: &RecoverData, screen: &Screen) -> String {
+fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {
     let language = screen.language;
-    let mut changes: Vec<_> = data.ignored.iter().collect();
+    let mut changes: Vec<_> = changes.iter().collect();
     changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
 
     let mut rows = Vec::new();
-    for ignored in changes.into_iter().take(LISTED_MAX) {
+    for ignored in changes.iter().take(LISTED_MAX) {
         let change = match ignored.change {
             LeafChange::Added => language.say("recover-added"),
             LeafChange::Changed => language.say("recover-changed"),
@@ -306,9 +334,7 @@ fn render_ignored(data: &RecoverData, screen: &Screen) -> String {
         rows.push(Fact::with_label(&ignored.slug, change));
     }
 
-    marked_line(screen, Mark::Warning, "recover-ignored", &Args::default())
-        + &facts(screen, &rows)
-        + &render_unlisted(data.ignored.len(), screen)
+    facts(screen, &rows) + &render_unlisted(changes.len(), screen)
 }
 
 fn render_ended_vouches(data: &RecoverData, screen: &Screen) -> String {
