@@ -401,7 +401,7 @@ impl Assets {
         if standing.is_own && facts.is_alarmed && !before.is_copy() {
             return Some(before);
         }
-        // The files from a backup count as requested until their first round.
+        // Newly published files count as requested until their first round.
         let was_current = before == Purpose::Own || standing.requested_since.is_some();
         if standing.is_own && was_current && self.is_signed(set) {
             return Some(Purpose::Own);

@@ -9,7 +9,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, read_manifest, stored_path};
+use kreisnetz_blobs::{Blob, BlobStore, Purpose, Retention, read_manifest, stored_path};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_home::{io_failure, open_file};
@@ -96,6 +96,21 @@ fn append_blobs(
     Ok(is_complete)
 }
 
+/// Marks imported files as those of a signed entry. Files that still await their signature would
+/// outlast an erasure that followed the backup.
+fn mark_signed(store: &BlobStore, id: &Digest) -> Result<(), Failure> {
+    let Some(kept) = store.get(id) else {
+        return Ok(());
+    };
+    let signed = Retention {
+        purpose: Purpose::Own,
+        ..kept.retention
+    };
+    store
+        .set_retention(id, kept.retention, Some(signed))
+        .map_err(|error| write_failure(&error))
+}
+
 impl VerifiedBackup {
     /// Copies the files of `assets` into the store of a stopped node, as far as the backup has them.
     pub(crate) fn import_files(
@@ -119,6 +134,7 @@ impl VerifiedBackup {
                 OwnFiles::new(Arc::clone(store)).import_with(*own, slug, manifest, |file| {
                     store.read(file).map_err(Failure::internal)
                 })?;
+                mark_signed(store, &asset.id())?;
             }
         }
         Ok(())

@@ -38,8 +38,8 @@ check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names 
 check-few_copies-hint = diesen Knoten laufen lassen und sichern; kreisnetz doctor zeigt, ob er andere erreicht, kreisnetz zeige { $first } die Kopien
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
-check-files_to_delete = nachgenutzte Dateien sind ausgeblendet und sollten gelöscht werden, weil ihr Eintrag gelöscht oder gesperrt wurde: { $names }
-check-files_to_delete-hint = zum Löschen: kreisnetz adopt { $first } --stage ended
+check-files_to_delete = nachgenutzte Dateien sind ausgeblendet, weil diese Version des Eintrags gelöscht oder gesperrt wurde: { $names }
+check-files_to_delete-hint = ist der Eintrag wieder verfügbar, mit kreisnetz adopt { $first } --update zur aktuellen Version wechseln; sonst die Dateien löschen: kreisnetz adopt { $first } --stage ended
 check-fine = kein Fehler gefunden
 check-foreign_head =
     { $count ->

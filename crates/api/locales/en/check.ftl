@@ -38,8 +38,8 @@ check-few_copies = fewer than three confirmed copies of the files of { $names } 
 check-few_copies-hint = keep this node running and back it up; kreisnetz doctor shows whether it reaches others, kreisnetz show { $first } the copies
 check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
-check-files_to_delete = adopted files are hidden and should be deleted, because their entry was erased or blocked: { $names }
-check-files_to_delete-hint = to delete them: kreisnetz adopt { $first } --stage ended
+check-files_to_delete = adopted files are hidden, because their version of the entry was erased or blocked: { $names }
+check-files_to_delete-hint = if the entry is back, change to its current version with kreisnetz adopt { $first } --update; otherwise delete the files: kreisnetz adopt { $first } --stage ended
 check-fine = no problems found
 check-foreign_head =
     { $count ->

@@ -2,8 +2,13 @@
 
 use std::fs;
 
+use crate::bad_days::amend;
 use crate::charter::{assert_refused, data, run_line};
-use crate::town::{Node, Town};
+use crate::compromised_keys::publish_asset;
+use crate::connecting::invitation;
+use crate::erasure::wait_error;
+use crate::retention::has_file;
+use crate::town::{Node, Town, wait_for};
 
 fn fails_check(node: &Node, id: &str) -> bool {
     node.failing_checks().iter().any(|failing| failing == id)
@@ -86,6 +91,55 @@ fn recover_asks_about_theft_only_below_changes() {
     let asked = questions("changed.bundle");
     let (shown, _) = asked.split_once("stolen").unwrap();
     assert!(shown.contains("lotse"), "{asked}");
+}
+
+#[test]
+fn restored_files_of_an_erased_entry_are_deleted() {
+    let mut town = Town::founded(1);
+    let uelzen = &mut town.nodes[0];
+    publish_asset(uelzen, "kuubu", "1.0.0");
+    let restore = back_up(uelzen);
+    uelzen.withdraw("kuubu", "personal-data");
+    run_line(uelzen, "export bundle -o all.bundle").ok();
+    run_line(uelzen, &restore).ok();
+    assert!(has_file(uelzen, "1.0.0"));
+
+    let recover = format!("recover --from all.bundle --sheet {}", uelzen.sheet());
+    run_line(uelzen, &recover).ok();
+    uelzen.start();
+    wait_for("the deletion", || !has_file(uelzen, "1.0.0"));
+}
+
+#[test]
+fn update_ends_the_warning_after_a_block() {
+    let town = Town::started(1);
+    let uelzen = &town.nodes[0];
+    publish_asset(uelzen, "kuubu", "1.0.0");
+    let mut celle = town.visitor("celle");
+    celle.run(&["connect", &invitation(uelzen)]).ok();
+    let init = format!(
+        "init --county celle --contact it@celle.example --sheet {}",
+        celle.sheet()
+    );
+    run_line(&celle, &init).ok();
+    celle.listen();
+    celle.start();
+    celle.wait_peers(1);
+    run_line(&celle, "adopt uelzen/kuubu").ok();
+    publish_asset(uelzen, "kuubu", "2.0.0");
+
+    amend(uelzen, "--block uelzen/kuubu");
+    wait_error(&celle, "uelzen/kuubu", "blocked");
+    wait_for("the warning", || fails_check(&celle, "files_to_delete"));
+    amend(uelzen, "--unblock uelzen/kuubu");
+    wait_for("the entry", || celle.title("uelzen/kuubu").is_some());
+
+    let update = "adopt uelzen/kuubu --update";
+    assert!(celle.status().to_string().contains(update));
+    run_line(&celle, update).ok();
+    wait_for("the end of the warning", || {
+        !fails_check(&celle, "files_to_delete")
+    });
 }
 
 #[test]
