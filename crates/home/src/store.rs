@@ -112,6 +112,7 @@ pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
         OpenError::Incompatible { found } => Failure::new(ErrorCode::StoreIncompatible)
             .with("found", found)
             .with("known", FORMAT),
+        OpenError::OtherFileFormat => Failure::new(ErrorCode::StoreIncompatible),
         OpenError::Storage(fault) => storage_failure(fault),
     };
     failure.with("path", path.display())

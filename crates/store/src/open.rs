@@ -27,6 +27,9 @@ pub enum OpenError {
         /// Layout version of the file.
         found: u64,
     },
+    /// The store was written by a version of the program whose redb has another file format.
+    #[error("the file was written by another version of redb")]
+    OtherFileFormat,
     /// An I/O error or data corruption.
     #[error(transparent)]
     Storage(#[from] StorageError),
@@ -38,6 +41,13 @@ impl From<redb::DatabaseError> for OpenError {
             redb::DatabaseError::DatabaseAlreadyOpen
             | redb::DatabaseError::LockProtocolMismatch => Self::AlreadyOpen,
             redb::DatabaseError::RepairAborted => Self::NeedsRepair,
+            redb::DatabaseError::UpgradeRequired(_) => Self::OtherFileFormat,
+            // redb has no variant for a later format.
+            redb::DatabaseError::Storage(redb::StorageError::Corrupted(reason))
+                if reason.starts_with("Expected file format version") =>
+            {
+                Self::OtherFileFormat
+            }
             redb::DatabaseError::Storage(redb::StorageError::Io(error))
                 if error.kind() == std::io::ErrorKind::NotFound =>
             {

@@ -249,17 +249,18 @@ fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
         .with("file", file)
 }
 
-fn parse_metadata(text: &str) -> Result<Metadata, ArchiveError> {
-    let metadata: Metadata =
-        serde_json::from_str(text).map_err(|error| ArchiveError::Malformed(error.to_string()))?;
-    if metadata.schema == SCHEMA {
-        Ok(metadata)
-    } else {
-        Err(ArchiveError::Malformed(format!(
-            "unsupported schema {}",
-            metadata.schema
-        )))
+fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
+    let malformed = |error: serde_json::Error| ArchiveError::Malformed(error.to_string());
+    let document: serde_json::Value = serde_json::from_str(text).map_err(malformed)?;
+    // Another schema may have other fields, so it is compared first.
+    if document["schema"]
+        .as_str()
+        .is_some_and(|schema| schema != SCHEMA)
+    {
+        let failure = Failure::new(ErrorCode::ImportInvalid).detail("backup_newer");
+        return Err(failure.hint("backup_newer").into());
     }
+    Ok(serde_json::from_value(document).map_err(malformed)?)
 }
 
 fn verify_catalog(source: &mut dyn Read) -> Result<BundleReport, ArchiveError> {

@@ -100,6 +100,7 @@ error-import_invalid = Die Datei lässt sich nicht übernehmen
 error-import_invalid-absent_entries = Der Katalog nennt Einträge, deren Inhalt fehlt und die die Satzung nicht sperrt ({ $missing }): { $slugs }
 error-import_invalid-application = Die Bitte um Bürgschaft ist unvollständig, verändert oder für ein anderes Netz bestimmt
 error-import_invalid-backup = { $file } ist keine Sicherung: { $why }
+error-import_invalid-backup_newer = Die Sicherung stammt von einer neueren Programmversion
 error-import_invalid-bundle = Die Datei ist kein Bündel
 error-import_invalid-bundle_charter = { $file } enthält keine Satzung, die diese Version lesen kann
 error-import_invalid-bundle_newer = Das Bündel stammt von einer neueren Version
@@ -272,8 +273,8 @@ error-store_damaged-ref = { $ref } weicht in der Datenbank vom signierten Inhalt
 error-store_damaged-why = Die Datenbank ist beschädigt: { $why }
 
 error-store_incompatible = Die Datenbank stammt von einer anderen Programmversion
-error-store_incompatible-found = Die Datenbank { $path } hat Format { $found }; diese Programmversion liest nur Format { $known }
 
+error-store_incompatible-found = Die Datenbank { $path } stammt von einer anderen Programmversion: Sie hat Format { $found }, diese Version verwendet Format { $known }
 error-terminated = Vom System beendet
 
 error-timeout = Die Antwort kam nicht rechtzeitig

@@ -83,6 +83,7 @@ hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
 hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
+hint-import_invalid-backup_newer = die neuere Version installieren oder eine frühere Sicherung wählen
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
     eigene Software beschreiben: kreisnetz neu Dienst
@@ -275,10 +276,8 @@ hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten;
 hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: kreisnetz recover
 hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: kreisnetz backup restore --replace DATEI
 
-hint-store_incompatible =
-    die bisherige Programmversion wieder installieren
-    oder store.redb aus dem Datenordner entfernen und den Katalog neu laden: kreisnetz recover
 
+hint-store_incompatible = die zuletzt hier eingesetzte oder eine neuere Programmversion installieren; die Daten sind unverändert
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten
 
 hint-timeout =

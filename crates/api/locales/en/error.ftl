@@ -100,6 +100,7 @@ error-import_invalid = the file cannot be imported
 error-import_invalid-absent_entries = the catalog lists entries whose content is missing and that the charter does not block ({ $missing }): { $slugs }
 error-import_invalid-application = the request for a vouch is incomplete, altered, or meant for another network
 error-import_invalid-backup = { $file } is not a backup: { $why }
+error-import_invalid-backup_newer = the backup was written by a newer version
 error-import_invalid-bundle = the file is not a bundle
 error-import_invalid-bundle_charter = { $file } contains no charter that this version can read
 error-import_invalid-bundle_newer = the bundle was written by a newer version
@@ -272,8 +273,8 @@ error-store_damaged-ref = the store does not hold { $ref } as it was signed
 error-store_damaged-why = the store is damaged: { $why }
 
 error-store_incompatible = the store was written by another version of the program
-error-store_incompatible-found = the store { $path } has format { $found }, but this version reads only format { $known }
 
+error-store_incompatible-found = the store { $path } was written by another version of the program: it has format { $found }, and this version uses { $known }
 error-terminated = ended by the system
 
 error-timeout = the answer did not come in time

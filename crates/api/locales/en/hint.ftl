@@ -83,6 +83,7 @@ hint-import_invalid = correct the file at the reported position
 hint-import_invalid-absent_entries = take another backup or bundle with --from, or a newer charter with --network; to give an entry up, name it with --drop
 hint-import_invalid-application = copy the whole command from the e-mail, with both quotation marks
 hint-import_invalid-backup = kreisnetz backup create DIR makes one
+hint-import_invalid-backup_newer = install the newer kreisnetz, or choose an earlier backup
 hint-import_invalid-bundle =
     kreisnetz export bundle -o FILE makes one, at another county
     to describe your own software: kreisnetz new service
@@ -275,10 +276,8 @@ hint-store_damaged-lost = put the file back and restart the node; if it is lost:
 hint-store_damaged-missing = put the file back; if it is lost: kreisnetz recover
 hint-store_damaged-why = check the disk and the node's log, then try again; if it persists: kreisnetz backup restore --replace FILE
 
-hint-store_incompatible =
-    install the version that wrote it
-    or move store.redb out of the data folder and fetch your catalog again: kreisnetz recover
 
+hint-store_incompatible = install the version that last ran here, or a later one; no data was changed
 hint-terminated = run it again; completed work is kept
 
 hint-timeout =

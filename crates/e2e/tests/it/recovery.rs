@@ -378,7 +378,7 @@ fn store_of_another_version_is_refused_and_can_be_replaced() {
     for command in ["run", "inbox"] {
         let ran = uelzen.run(&[command]);
         assert!(
-            ran.code == 41 && ran.stderr.contains("format 99") && ran.stderr.contains("recover"),
+            ran.code == 41 && ran.stderr.contains("format 99") && !ran.stderr.contains("damaged"),
             "{command}: {ran:?}"
         );
     }

@@ -167,6 +167,31 @@ fn rejects_other_layout_versions() {
     }
 }
 
+#[test]
+fn other_redb_format_is_not_called_damaged() {
+    // The first byte of each of the two commit slots; see docs/design.md of redb.
+    const VERSION_OFFSETS: [usize; 2] = [64, 192];
+
+    for version in [2, 4] {
+        let home = Home::new();
+        drop(home.create());
+        let mut bytes = std::fs::read(home.store()).unwrap();
+        for offset in VERSION_OFFSETS {
+            bytes[offset] = version;
+        }
+        std::fs::write(home.store(), &bytes).unwrap();
+
+        let errors = [
+            Store::open(&home.store()).unwrap_err(),
+            StoreReader::open_read_only(&home.store()).unwrap_err(),
+        ];
+        for error in errors {
+            assert!(matches!(error, OpenError::OtherFileFormat), "{error}");
+        }
+        assert!(std::fs::read(home.store()).unwrap() == bytes);
+    }
+}
+
 /// Child process of another test. It publishes until it is killed.
 #[test]
 #[ignore = "the child process of another test"]
