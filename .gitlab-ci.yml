@@ -25,11 +25,14 @@ package:
 long:
   image: rust:1.95-bookworm
   timeout: 6h
+  variables:
+    # The upgrade builds an earlier commit.
+    GIT_DEPTH: 0
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel:
     matrix:
-      - PART: [attacks, seeds, pilot, fuzz, package]
+      - PART: [attacks, seeds, pilot, fuzz, upgrade, package]
   script:
     - .ci/prepare debootstrap systemd-container
     - .ci/long $PART

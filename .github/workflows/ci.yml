@@ -55,7 +55,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [attacks, seeds, pilot, fuzz, package]
+        part: [attacks, seeds, pilot, fuzz, upgrade, package]
     container:
       # The package is built on Debian 12.
       image: rust:1.95-bookworm
@@ -64,5 +64,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          # The upgrade builds an earlier commit.
+          fetch-depth: 0
       - run: .ci/prepare debootstrap systemd-container
       - run: .ci/long ${{ matrix.part }}

@@ -1,7 +1,8 @@
 //! The tables of `store.redb` and their formats.
 //!
-//! After any change to them, increase [`FORMAT`]. Integers in values are big-endian. Publishers are
-//! stored as 32-byte IDs, digests as 32-byte SHA-256 hashes.
+//! After any change to them, increase [`FORMAT`] and write a migration, as CONTRIBUTING.md describes.
+//! Integers in values are big-endian. Publishers are stored
+//! as 32-byte IDs, digests as 32-byte SHA-256 hashes.
 
 use redb::TableDefinition;
 
@@ -90,6 +91,8 @@ pub(crate) const TRUSTED: TableDefinition<'_, &str, &[u8]> = TableDefinition::ne
 pub(crate) const LOST: TableDefinition<'_, Id, &[u8]> = TableDefinition::new("lost_1");
 
 /// Metadata of the store. The `META_…` constants define the keys and the formats of their values.
+///
+/// This definition and [`META_FORMAT`] never change, so that every release recognises a later store.
 pub(crate) const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta_1");
 
 /// Metadata key for the layout version of the store, a `u64`. The current version is [`FORMAT`].

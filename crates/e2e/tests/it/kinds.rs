@@ -132,12 +132,8 @@ fn fill_template(template: &str, example: &Example) -> String {
     lines.into_iter().chain(more).collect::<Vec<_>>().join("\n") + "\n"
 }
 
-#[test]
-fn every_entry_type_can_be_published_and_found() {
-    let town = Town::started(2);
-    let [uelzen, luechow] = &town.nodes[..] else {
-        unreachable!()
-    };
+/// Lets Uelzen publish all [`EXAMPLES`] and a vouch.
+pub(crate) fn publish_every_kind(uelzen: &Node, luechow: &Node) {
     luechow.write_draft("baukasten", KIT);
     luechow.publish();
     wait_for("the kit at Uelzen", || {
@@ -169,6 +165,15 @@ fn every_entry_type_can_be_published_and_found() {
             "--json",
         ])
         .ok();
+}
+
+#[test]
+fn every_entry_type_can_be_published_and_found() {
+    let town = Town::started(2);
+    let [uelzen, luechow] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish_every_kind(uelzen, luechow);
 
     for example in &EXAMPLES {
         let reference = format!("uelzen/{}", example.slug);

@@ -83,3 +83,4 @@ mod tables;
 mod terminal;
 mod terminal_size;
 mod town;
+mod upgrades;

@@ -131,9 +131,7 @@ fn peak_memory_mib(node: &Node) -> usize {
     kib.parse::<usize>().unwrap() / 1024
 }
 
-#[test]
-fn web_editing_withstands_malicious_requests() {
-    let mut town = Town::founded(2);
+pub(crate) fn enable_editors_and_approvers(node: &Node) {
     for (key, value) in [
         ("web.socket", "page.sock"),
         ("web.proposals", "login.sock"),
@@ -143,8 +141,34 @@ fn web_editing_withstands_malicious_requests() {
         ("web.group_separator", "|"),
         ("assets.free_min", "0B"),
     ] {
-        town.nodes[0].run(&["config", "set", key, value]).ok();
+        node.run(&["config", "set", key, value]).ok();
     }
+}
+
+/// Proposes the asset `termine`, with a file.
+pub(crate) fn submit_guide(node: &Node) {
+    let guide = Form::guide().with_file("leitfaden.pdf", "%PDF");
+    expect(node, EDITOR, &format!("{PROPOSAL}/form"), Some(&guide), 303);
+    expect(
+        node,
+        EDITOR,
+        PROPOSAL,
+        Some(&Form::decision("submit", "")),
+        303,
+    );
+}
+
+pub(crate) fn approve_guide(node: &Node) {
+    let preview = expect(node, APPROVER, PROPOSAL, None, 200);
+    assert!(preview.contains("leitfaden.pdf"), "{preview}");
+    let approval = Form::decision("approve", digest(&preview));
+    expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
+}
+
+#[test]
+fn web_editing_withstands_malicious_requests() {
+    let mut town = Town::founded(2);
+    enable_editors_and_approvers(&town.nodes[0]);
     town.nodes[0].spawn();
     town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);

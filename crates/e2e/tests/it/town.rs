@@ -98,6 +98,8 @@ pub(crate) struct Node {
     daemon: Option<Daemon>,
     /// Whether the node and all its commands run as processes.
     pub(crate) uses_processes: bool,
+    /// The program that those processes run.
+    pub(crate) program: PathBuf,
     clock_offset_days: u32,
     /// The uid to run commands as. `None` means the current user.
     pub(crate) user: Option<u32>,
@@ -312,6 +314,7 @@ impl Node {
             variables: BTreeMap::new(),
             daemon: None,
             uses_processes: false,
+            program: PROGRAM.into(),
             clock_offset_days: 0,
             user: None,
             tmpfs: None,
@@ -457,7 +460,7 @@ impl Node {
 
     /// Returns a command that runs the real program.
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = command(PROGRAM, &self.home);
+        let mut command = command(&self.program, &self.home);
         command.args(arguments).stdin(Stdio::null());
         command.env_remove("LC_ALL").env_remove("LC_MESSAGES");
         command.envs(self.environment(&[]));

@@ -1,0 +1,204 @@
+//! This version reads what every release has written, and shares a network with the one before it.
+//!
+//! If a test here fails, a format has changed without a migration. Never write the files of a
+//! published release again; CONTRIBUTING.md says what to do instead.
+
+mod fixtures;
+mod mixed_network;
+
+use std::fs;
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpListener;
+use std::path::PathBuf;
+
+use serde_json::json;
+
+use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, USE};
+use crate::proposals::approve_guide;
+use crate::town::{Node, wait_for};
+
+#[test]
+fn stopped_home_of_each_release_is_read() {
+    for fixture in Fixture::all() {
+        let node = fixture.home();
+        assert_has_entries(&node);
+        assert!(node.failing_checks().contains(&"foreign_head".to_owned()));
+        node.run(&["backup", "create", &fixture.path("")]).ok();
+    }
+}
+
+#[test]
+fn home_of_each_release_runs_with_its_keys_and_memory() {
+    for fixture in Fixture::all() {
+        let mut node = fixture.home();
+        // The second start meets what a migration has left.
+        node.start();
+        node.wait_ready();
+        node.stop();
+        node.start();
+        node.wait_ready();
+
+        assert_has_entries(&node);
+        node.wait_hits("Leitstelle", &["uelzen/rufbus"]);
+        assert!(node.failing_checks().contains(&"foreign_head".to_owned()));
+        assert_eq!(node.status()["inbox"]["unread"], 0);
+        let undo = node.run(&["undo", "--dry-run", "--json"]).ok();
+        assert!(undo.stdout.contains(USE), "{undo:?}");
+
+        // Its publisher has since replaced this version, so only the pin keeps it.
+        assert_eq!(download(&node, &format!("{ADOPTED}@1.0.0")), "1.0.0");
+        assert_keeps_own_work(&fixture, &node);
+        assert!(!node.log().contains("mail_lost"), "{}", node.log());
+    }
+}
+
+#[test]
+fn alarm_of_each_release_still_reverts_a_theft() {
+    for fixture in Fixture::all() {
+        let node = fixture.home();
+        assert!(node.title("uelzen/beute").is_some());
+
+        fixture.recover(&node, &["--stolen"]);
+        assert_eq!(node.title("uelzen/beute"), None);
+        assert_has_entries(&node);
+    }
+}
+
+#[test]
+fn backup_of_each_release_is_restored() {
+    for fixture in Fixture::all() {
+        let mut node = fixture.node("restored");
+        node.run(&["backup", "restore", &fixture.path("backup.tar"), "--yes"])
+            .ok();
+        fixture.recover(&node, &["--offline"]);
+        node.listen();
+        node.start();
+        node.wait_ready();
+        node.run(&["import", &fixture.path("catalogs.bundle"), "--yes"])
+            .ok();
+
+        assert_has_entries(&node);
+        assert_keeps_own_work(&fixture, &node);
+    }
+}
+
+#[test]
+fn bundle_of_each_release_is_read() {
+    for fixture in Fixture::all() {
+        let reader = fixture.node("reader");
+        reader
+            .run(&["connect", &fixture.path("catalogs.bundle")])
+            .ok();
+        assert_has_entries(&reader);
+    }
+}
+
+#[test]
+fn site_of_each_release_is_read_and_replaced() {
+    for fixture in Fixture::all() {
+        let site = fixture.path("site");
+        let reader = fixture.node("reader");
+        reader.run(&["connect", &serve(site.clone().into())]).ok();
+        assert_has_entries(&reader);
+
+        let mut node = fixture.home();
+        node.start();
+        node.wait_ready();
+        let page = PathBuf::from(&site).join("entries/uelzen/hospitation/index.html");
+        assert!(page.exists());
+        node.withdraw("hospitation", "personal-data");
+        wait_for("the warning", || {
+            node.failing_checks().contains(&"site_outdated".to_owned())
+        });
+        node.run(&["export", "site", &site]).ok();
+        assert!(!page.exists());
+    }
+}
+
+#[test]
+fn settings_of_each_release_are_accepted() {
+    for fixture in Fixture::all() {
+        let node = fixture.node("configured");
+        fs::create_dir(&node.home).unwrap();
+        fs::copy(fixture.path("settings.toml"), node.home.join("config.toml")).unwrap();
+        node.run(&["config", "check"]).ok();
+    }
+}
+
+fn assert_has_entries(node: &Node) {
+    for (reference, title) in ENTRIES {
+        assert_eq!(node.title(reference).as_deref(), Some(title), "{reference}");
+    }
+}
+
+/// Checks what both a home and its backup hold, and that the running node can sign.
+fn assert_keeps_own_work(fixture: &Fixture, node: &Node) {
+    assert_eq!(download(node, OWN_ASSET), "3.0.0");
+
+    let uses = node.run(&["adoptions", "--json"]).ok().json();
+    let uses = uses["data"]["items"].as_array().unwrap();
+    assert!(
+        uses.iter().any(|item| item["version"] == "1.0.0"),
+        "{uses:?}"
+    );
+
+    // Without the memory of the import, the table's price would conflict with the corrected one.
+    let imported = node
+        .run(&[
+            "publish",
+            &fixture.path("software.csv"),
+            "--dry-run",
+            "--json",
+        ])
+        .ok()
+        .json();
+    assert_eq!(imported["data"]["changes"], json!([]), "{imported}");
+    assert_eq!(
+        imported["data"]["table"]["questions"],
+        json!([]),
+        "{imported}"
+    );
+
+    approve_guide(node);
+    assert_eq!(node.title("uelzen/termine").as_deref(), Some("Termine"));
+}
+
+/// Returns the text of an asset's one file.
+fn download(node: &Node, reference: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    node.run(&[
+        "download",
+        reference,
+        "--to",
+        folder.path().to_str().unwrap(),
+        "--yes",
+    ])
+    .ok();
+    fs::read_to_string(folder.path().join("data.txt")).unwrap()
+}
+
+/// Serves the files in `folder` until the tests end, and returns its URL.
+fn serve(folder: PathBuf) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}/", listener.local_addr().unwrap());
+    std::thread::spawn(move || {
+        for mut stream in listener.incoming().flatten() {
+            let lines = BufReader::new(&stream).lines().map(Result::unwrap);
+            let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
+            let path = head[0].split(' ').nth(1).unwrap();
+            let (status, body) = match fs::read(folder.join(&path[1..])) {
+                Ok(body) => ("200 OK", body),
+                Err(_) => ("404 Not Found", Vec::new()),
+            };
+
+            let length = body.len();
+            write!(
+                stream,
+                "HTTP/1.1 {status}\r\nContent-Length: {length}\r\nConnection: close\r\n\r\n"
+            )
+            .unwrap();
+            stream.write_all(&body).unwrap();
+        }
+    });
+    url
+}

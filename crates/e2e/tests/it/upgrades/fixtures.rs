@@ -1,0 +1,198 @@
+//! The files that each release has written, in `tests/releases/VERSION.tar.gz`.
+
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use jiff::Timestamp;
+use regex::Regex;
+
+use crate::compromised_keys::{publish_asset, wait_version};
+use crate::kinds::publish_every_kind;
+use crate::proposals::{enable_editors_and_approvers, submit_guide};
+use crate::town::{Node, Town, wait_for};
+
+const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/releases");
+/// The ports in the signed addresses. No other test listens on them.
+const PORTS: [u16; 2] = [14_480, 14_490];
+const TABLE: &str =
+    "Produkt;Hersteller;Aufgabe;Kosten pro Jahr\nDeichbuch;Marsch GmbH;E-Akte;4800\n";
+
+pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
+pub(super) const OWN_ASSET: &str = "uelzen/daten";
+pub(super) const USE: &str = "nutzung-deichbuch";
+/// An entry of each kind that users write, with its title.
+pub(super) const ENTRIES: [(&str, &str); 8] = [
+    ("uelzen/rufbus", "Rufbus der Leitstelle"),
+    ("uelzen/fahrtenheft", "Fahrtenheft im Querformat"),
+    ("uelzen/erprobung", "Ein Winter mit zwei Fahrzeugen"),
+    ("uelzen/nutzung-deichbuch", "Deichbuch"),
+    ("uelzen/hospitation", "Ein Tag neben der Disponentin"),
+    ("uelzen/gesuch", "Abrechnung in der Kämmerei"),
+    ("uelzen/foerderung", "Dorfbudget"),
+    ("luechow-dannenberg/baukasten", "Kit for forms"),
+];
+
+/// An unpacked copy of the files of one release.
+pub(super) struct Fixture(Town);
+
+impl Fixture {
+    pub(super) fn all() -> impl Iterator<Item = Self> {
+        let archives: Vec<_> = fs::read_dir(RELEASES).unwrap().collect();
+        assert!(!archives.is_empty());
+        archives
+            .into_iter()
+            .map(|archive| Self::unpack(&archive.unwrap().path()))
+    }
+
+    fn unpack(archive: &Path) -> Self {
+        println!("reading {}", archive.display());
+        let town = Town::unfounded(0);
+        tar(town.folder(), archive, &["--extract", "--no-same-owner"]);
+        Self(town)
+    }
+
+    pub(super) fn path(&self, name: &str) -> String {
+        self.0.folder().join(name).display().to_string()
+    }
+
+    /// Returns the node whose home the release has left.
+    pub(super) fn home(&self) -> Node {
+        let node = self.node("home");
+        node.listen();
+        node
+    }
+
+    /// Returns a node whose clock shows an hour after the files were written.
+    pub(super) fn node(&self, name: &'static str) -> Node {
+        let written = fs::read_to_string(self.path("written")).unwrap();
+        let written: Timestamp = written.parse().unwrap();
+        let offset = written.as_second() + 3600 - Timestamp::now().as_second();
+
+        let mut node = self.0.visitor(name);
+        node.variables
+            .insert("KREISNETZ_TEST_NOW".to_owned(), format!("{offset:+}s"));
+        node
+    }
+
+    pub(super) fn recover(&self, node: &Node, flags: &[&str]) {
+        let recover = ["recover", "--sheet", &self.path("sheet.txt"), "--yes"];
+        node.run(&[&recover, flags].concat()).ok();
+    }
+}
+
+#[test]
+#[ignore = "run once for each release, as docs/releasing.md describes"]
+fn write_fixture_of_this_release() {
+    let archive = Path::new(RELEASES).join(concat!(env!("CARGO_PKG_VERSION"), ".tar.gz"));
+    assert!(!archive.exists(), "the files of a release never change");
+
+    let mut town = Town::unfounded(2);
+    for (node, port) in town.nodes.iter_mut().zip(PORTS) {
+        node.port = port;
+    }
+    town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
+    enable_editors_and_approvers(&town.nodes[0]);
+    town.nodes[0]
+        .run(&["config", "set", "mail.relay", "/bin/true"])
+        .ok();
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+
+    let folder = town.folder().join("fixture");
+    fs::create_dir(&folder).unwrap();
+    work(&town.nodes[0], &town.nodes[1], &folder);
+    export(&town.nodes[0], &folder);
+    raise_alarm(&mut town);
+
+    let uelzen = &mut town.nodes[0];
+    uelzen.run(&["inbox", "clear"]).ok();
+    uelzen.stop();
+    fs::rename(&uelzen.home, folder.join("home")).unwrap();
+    fs::rename(uelzen.sheet(), folder.join("sheet.txt")).unwrap();
+    fs::write(folder.join("settings.toml"), every_setting()).unwrap();
+    fs::write(folder.join("written"), Timestamp::now().to_string()).unwrap();
+
+    fs::create_dir_all(RELEASES).unwrap();
+    tar(
+        &folder,
+        &archive,
+        &[
+            "--create",
+            "--exclude=node.log",
+            "--exclude=run/log",
+            "--exclude=drafts",
+            ".",
+        ],
+    );
+}
+
+/// Gives Uelzen entries of every kind, a pinned version, a proposal and a remembered import.
+fn work(uelzen: &Node, luechow: &Node, folder: &Path) {
+    publish_every_kind(uelzen, luechow);
+    publish_asset(uelzen, "daten", "3.0.0");
+
+    publish_asset(luechow, "karte", "1.0.0");
+    wait_version(uelzen, ADOPTED, "1.0.0");
+    uelzen
+        .run(&["adopt", ADOPTED, "--stage", "operation", "--yes"])
+        .ok();
+    publish_asset(luechow, "karte", "2.0.0");
+    wait_version(uelzen, ADOPTED, "2.0.0");
+
+    submit_guide(uelzen);
+
+    let table = folder.join("software.csv");
+    fs::write(&table, TABLE).unwrap();
+    uelzen
+        .run(&["publish", table.to_str().unwrap(), "--yes"])
+        .ok();
+    uelzen
+        .run(&["adopt", USE, "--cost-year", "5200", "--yes"])
+        .ok();
+}
+
+fn export(node: &Node, folder: &Path) {
+    let path = |name: &str| folder.join(name).display().to_string();
+    node.run(&["export", "bundle", "-o", &path("catalogs.bundle")])
+        .ok();
+    node.run(&["export", "site", &path("site")]).ok();
+
+    let backup = node
+        .run(&["backup", "create", &path(""), "--json"])
+        .ok()
+        .json();
+    fs::rename(backup["data"]["file"].as_str().unwrap(), path("backup.tar")).unwrap();
+}
+
+/// Lets a clone of the first node publish `beute`.
+fn raise_alarm(town: &mut Town) {
+    town.nodes[0].stop();
+    let mut thief = town.clone_node(0);
+    thief.port = PORTS[0];
+    thief.listen();
+    thief.start();
+    thief.wait_ready();
+    thief.publish_service("beute", "Beute");
+    town.nodes[1].wait_title("uelzen/beute", "Beute");
+    thief.stop();
+
+    town.nodes[0].start();
+    town.nodes[0].wait_title("uelzen/beute", "Beute");
+    wait_for("the mail state", || {
+        town.nodes[0].home.join("mail.json").exists()
+    });
+}
+
+/// Returns the sample settings, with every setting in effect.
+fn every_setting() -> String {
+    let sample = include_str!("../../../../../config/node.toml");
+    let commented = Regex::new(r"(?m)^#(\w)").unwrap();
+    commented.replace_all(sample, "$1").into_owned()
+}
+
+fn tar(folder: &Path, archive: &Path, arguments: &[&str]) {
+    let mut tar = Command::new("tar");
+    tar.args(["--gzip", "--file"]).arg(archive).args(arguments);
+    assert!(tar.current_dir(folder).status().unwrap().success());
+}

@@ -1,0 +1,56 @@
+//! An earlier build of the program in one network with this one.
+
+use crate::compromised_keys::{publish_asset, wait_version};
+use crate::town::{Node, PROGRAM, Town};
+
+#[test]
+#[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
+fn network_is_upgraded_node_by_node() {
+    let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
+    let mut town = Town::unfounded(3);
+    for node in &mut town.nodes {
+        node.program = earlier.clone().into();
+        node.uses_processes = true;
+    }
+    town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+
+    let mut published = exchange(&town, 0);
+    for index in 0..town.nodes.len() {
+        let node = &mut town.nodes[index];
+        assert_eq!(node.stop(), 0);
+        node.program = PROGRAM.into();
+        // Before the start, no peer can have made up for a loss.
+        for reference in &published {
+            assert!(node.title(reference).is_some(), "{reference} is lost");
+        }
+
+        node.start();
+        node.wait_ready();
+        published.extend(exchange(&town, index + 1));
+    }
+
+    for node in &town.nodes {
+        assert_eq!(node.status()["keys"]["foreign_heads"]["count"], 0);
+    }
+}
+
+/// Lets each county publish an asset, which the others adopt with its file. Returns the assets.
+fn exchange(town: &Town, round: usize) -> Vec<String> {
+    let slug = format!("runde-{round}");
+    let mut published = Vec::new();
+    for (index, publisher) in town.nodes.iter().enumerate() {
+        // The version is also the file's text, so no node has that file yet.
+        let version = format!("1.{round}.{index}");
+        let reference = format!("{}/{slug}", publisher.slug);
+        publish_asset(publisher, &slug, &version);
+
+        for adopter in town.nodes.iter().filter(|node| node.slug != publisher.slug) {
+            wait_version(adopter, &reference, &version);
+            adopter.run(&["adopt", &reference, "--yes"]).ok();
+        }
+        published.push(reference);
+    }
+    published
+}
