@@ -130,8 +130,7 @@ impl QueryView {
 
     fn check_network(&self, checks: &mut Checks, node: &RuntimeStatus) {
         let network = &node.network;
-        let own = self.membership.own;
-        let has_company = self.membership.admission.members().any(|id| id != own);
+        let has_company = self.membership.has_other_members();
         if has_company && network.alone_for >= Some(NO_PEERS_AFTER) {
             let failures = dial_failures(network, checks.language());
             checks.report(

@@ -66,7 +66,7 @@ impl QueryView {
                 charter: self.charter_status(),
             },
             peers: node
-                .map(|node| peer_counts(&node.network))
+                .map(|node| peer_counts(&node.network, self.membership.has_other_members()))
                 .unwrap_or_default(),
             traffic: node.map(|node| traffic(&node.network)),
             catalog: known
@@ -194,10 +194,11 @@ impl Disk {
     }
 }
 
-const fn peer_counts(network: &NetworkStatus) -> PeerCounts {
+const fn peer_counts(network: &NetworkStatus, has_other_members: bool) -> PeerCounts {
     PeerCounts {
         connected: network.connected as u64,
         known: network.known as u64,
+        cut_off: has_other_members && network.alone_for.is_some(),
     }
 }
 

@@ -392,7 +392,7 @@ impl Ui<'_> {
         }
         let request = StatusRequest { lang: self.lang() };
         let peers = self.source.status(&request).ok()?.data.peers;
-        (peers.connected == 0).then(|| self.say("edit-no-peers"))
+        (peers.connected == 0 || peers.cut_off).then(|| self.say("edit-no-peers"))
     }
 
     pub(crate) const fn can_save_searches(&self) -> bool {

@@ -39,6 +39,7 @@ status-members-count = { $admitted } aufgenommen, { $pending } im Aufnahmeverfah
 status-members-trouble = { $admitted } aufgenommen, { $pending } im Aufnahmeverfahren, { $disputed } umstritten
 status-network = Netz
 status-peers = { $connected } Knoten verbunden
+status-peers-cut-off = kein anderes Mitglied verbunden
 status-peers-serverless = verbindet sich beim Veröffentlichen und Abgleichen
 status-peers-stopped = nicht verbunden, da der Knoten nicht läuft
 status-program = Programm

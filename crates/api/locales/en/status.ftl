@@ -43,6 +43,7 @@ status-peers =
         [one] 1 peer
        *[other] { $connected } peers
     }
+status-peers-cut-off = no other member is connected
 status-peers-serverless = connects when you publish or sync
 status-peers-stopped = not connected, because the node is not running
 status-program = Program

@@ -90,6 +90,9 @@ pub struct PeerCounts {
     pub connected: u64,
     /// Number of nodes in the address book.
     pub known: u64,
+    /// Whether the network has other members, and none of their nodes is connected.
+    #[serde(default)]
+    pub cut_off: bool,
 }
 
 /// Traffic since startup, excluding packet, keep-alive and encryption overhead.

@@ -425,6 +425,11 @@ fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
             language.say("status-peers-stopped"),
         );
     }
+    // The check `no_peers` comes later, so that a neighbour's restart alerts nobody.
+    if data.peers.cut_off {
+        let text = language.say("status-peers-cut-off");
+        return Fact::new(screen, "status-network", text).with_hint("kreisnetz doctor");
+    }
     let peers = language.text("status-peers", &args!["connected" => data.peers.connected]);
     Fact::new(screen, "status-network", peers)
 }

@@ -157,3 +157,29 @@ fn unpublishable_address_is_reported() {
     let report = fs::read_to_string(report).unwrap();
     assert!(!report.contains("nas.intern"), "{report}");
 }
+
+#[test]
+fn guest_does_not_hide_that_no_member_is_connected() {
+    let mut town = Town::founded(2);
+    let mut guest = town.visitor("guest");
+    let [uelzen, member] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish();
+    guest.run(&["connect", &invitation(uelzen)]).ok();
+    guest.listen();
+    guest.start();
+    uelzen.wait_peers(1);
+
+    let is_cut_off = || {
+        uelzen
+            .run(&["status"])
+            .stdout
+            .contains("no other member is connected")
+    };
+    assert!(is_cut_off());
+    member.start();
+    wait_for("the member", || !is_cut_off());
+}

@@ -29,6 +29,8 @@ const UNCHANGED: &[&str] = &[
     "members.lapsed",
     "members.sole_supports",
     "members.vouches",
+    // Tested in `administration`.
+    "peers.cut_off",
     // Tested in `health`.
     "kreisnetz_check{",
     "kreisnetz_ready",

@@ -69,6 +69,10 @@ impl MembershipView {
         self.own == NOBODY
     }
 
+    pub fn has_other_members(&self) -> bool {
+        self.admission.members().any(|id| id != self.own)
+    }
+
     /// Whether this node's publisher is the only member of its network.
     pub fn is_alone(&self) -> bool {
         self.admission.members().eq([self.own])

@@ -40,7 +40,7 @@ pub(super) enum State {
 
 impl State {
     pub(super) fn of(status: Result<&StatusData, &Failure>) -> Self {
-        status.map_or_else(state_without_status, |data| service_state(data.state))
+        status.map_or_else(state_without_status, service_state)
     }
 
     /// Returns a sort key that orders states by severity. As in Checkmk, `Unknown` ranks below
@@ -158,8 +158,12 @@ pub(super) fn exit_code(response: &ApiResponse<StatusData>) -> u8 {
     slug.exit()
 }
 
-const fn service_state(state: NodeState) -> State {
-    match state {
+const fn service_state(data: &StatusData) -> State {
+    // The node still works, but its key may be stolen. `alerts.yml` has the same rule.
+    if data.keys.foreign_heads.count > 0 {
+        return State::Critical;
+    }
+    match data.state {
         NodeState::Ready => State::Ok,
         NodeState::Degraded => State::Warning,
         NodeState::NotReady => State::Critical,

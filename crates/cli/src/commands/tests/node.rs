@@ -152,14 +152,14 @@ fn status_warns_if_some_entries_were_not_saved() {
 }
 
 #[test]
-fn nagios_output_warns_about_unexpected_catalog_changes() {
+fn foreign_head_is_critical_for_monitoring() {
     let (line, code) = monitoring::line(
         Monitor::Nagios,
         "kreisnetz",
         Ok(&alarmed().data),
         Language::English,
     );
-    assert_eq!(code, 1);
+    assert_eq!(code, 2);
     for expected in [
         "kreisnetz acknowledge",
         "published: kuubu",
