@@ -198,7 +198,7 @@ def questions(text):
     sh(f"systemctl restart {' '.join(FOUNDERS)} kreisnetz")
     sh("ln -s /bin/true /usr/bin/vi")  # An administrator who leaves the text as it is.
     text.run(until="request", TITLE="Kalender", TASK="terminvergabe")
-    expect("Kalender", f"{founder('celle')} show uelzen/kalender")
+    expect("Kalender", f"{founder('celle')} show uelzen/frage-$(date +%F)")
     text.commands.clear()  # An answer would wait in the editor.
 
 @section("nginx", "Apache")

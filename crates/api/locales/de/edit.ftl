@@ -134,6 +134,7 @@ edit-item-files = Datei
 edit-item-links = Link
 
 edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: kreisnetz veröffentlichen { $path }
+edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: kreisnetz bearbeiten NAME
 edit-kinds = Andere Einträge anlegen
 
 edit-label-adoption-about = Lösung
@@ -436,6 +437,7 @@ edit-task-table-text = Wir tragen viele Produkte auf einmal ein oder bringen uns
 edit-task-use = Interesse oder Nutzung melden
 edit-task-use-text = Wir nutzen ein gekauftes Produkt oder die Lösung eines anderen Kreises, interessieren uns dafür oder haben die Nutzung beendet.
 
+edit-text-unchanged = Der Text ist unverändert. Ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
 edit-title-adoption = Ein gekauftes Produkt eintragen
 edit-title-all-clear = Entwarnung geben
 edit-title-answer = Antworten

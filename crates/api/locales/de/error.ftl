@@ -147,6 +147,7 @@ error-key_missing-sheets = Benötigt werden { $needed } verschiedene Wiederherst
 error-key_missing-undelegated = Der Signierschlüssel { $key } passt nicht zu { $path }: { $why }
 
 error-missing_input = Eine Angabe fehlt
+error-missing_input-editor = Der Editor benötigt ein Terminal
 error-missing_input-flag = { $flag } fehlt
 error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „andere“ fehlt daher der Kreis
 error-missing_input-mirror_source = Archive werden gespiegelt; dafür fehlt die Angabe der Quelle

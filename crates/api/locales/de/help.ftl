@@ -284,7 +284,8 @@ help-command-new =
 
     ART ist Lösung, Dienst, Nutzung, Bericht, Frage, Hilfsangebot, Förderprogramm
     oder eine publiccode.yml als Ausgangspunkt. DATEI.xlsx legt stattdessen eine
-    Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage.
+    Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage;
+    mit --yes werden dann die Angaben aus --title und --task veröffentlicht.
 
       --title WORTE        der Titel
       --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe

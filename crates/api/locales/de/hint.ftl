@@ -43,6 +43,7 @@ hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
 
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
 
+hint-declined-unchanged = der Text ist unverändert; ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
 hint-degraded = kreisnetz status
 
 hint-disk_full = Platz schaffen, dann wiederholen
@@ -134,6 +135,9 @@ hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: k
 hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
+hint-missing_input-editor =
+    geben Sie für eine Frage --title und --task an
+    oder lassen Sie --yes weg, speichern die Ausgabe als NAME.toml, füllen sie aus und veröffentlichen sie
 hint-missing_input-flag = geben Sie { $flag } an
 hint-missing_input-init =
     zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
@@ -419,7 +423,7 @@ hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstel
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
 hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösung
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
-hint-usage-editor = setzen Sie EDITOR, oder öffnen Sie die Datei selbst: { $path }
+hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
 hint-usage-hide_own = kreisnetz zurückziehen { $slug } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht

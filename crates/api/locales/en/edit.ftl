@@ -134,6 +134,7 @@ edit-item-files = File
 edit-item-links = Link
 
 edit-kept = Your text is kept. To publish it later: kreisnetz publish { $path }
+edit-kept-removed = { $path } is published, and has been deleted. To change the entry: kreisnetz edit SLUG
 edit-kinds = Create other entries
 
 edit-label-adoption-about = Solution
@@ -436,6 +437,7 @@ edit-task-table-text = We enter many products at once, or bring our list up to d
 edit-task-use = Report interest or use
 edit-task-use-text = We use a purchased product or another county’s solution, are interested in it, or have stopped using it.
 
+edit-text-unchanged = The text is unchanged. If your editor is still open, make it wait: EDITOR="code --wait"
 edit-title-adoption = Enter a purchased product
 edit-title-all-clear = Give the all-clear
 edit-title-answer = Answer

@@ -147,6 +147,7 @@ error-key_missing-sheets = { $needed } different recovery sheets are needed, not
 error-key_missing-undelegated = the signing key { $key } does not match { $path }: { $why }
 
 error-missing_input = a value is missing
+error-missing_input-editor = the editor needs a terminal
 error-missing_input-flag = { $flag } is missing
 error-missing_input-like = this data folder belongs to no county, so "others" needs one
 error-missing_input-mirror_source = archives are mirrored, and that needs the name of the source

@@ -276,7 +276,8 @@ help-command-new =
 
     KIND is asset, service, adoption, report, request, offer or programme, or a
     publiccode.yml to start from. FILE.xlsx creates a workbook for your software
-    list instead. In a pipe, the command only prints the template.
+    list instead. In a pipe, the command only prints the template; with --yes, it
+    publishes what --title and --task say.
 
       --title WORDS        the title
       --task TASK          the task; a question needs only a title and a task

@@ -43,6 +43,7 @@ hint-config_unknown_key-nearest = did you mean "{ $nearest }"?
 
 hint-declined = run it again and answer yes, or use --yes
 
+hint-declined-unchanged = the text is unchanged; if your editor is still open, make it wait: EDITOR="code --wait"
 hint-degraded = kreisnetz status
 
 hint-disk_full = free some space, then run it again
@@ -134,6 +135,9 @@ hint-missing_input-backup_dir = name a folder, or set a default: kreisnetz confi
 hint-missing_input-charter = get charter.cbor from any member and give --network FILE, or give the file of the sheet with --sheet FILE
 hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = compare the check digits { $digits } with a trustee by telephone, then give --yes
+hint-missing_input-editor =
+    for a question, give --title and --task
+    or leave out --yes, save the output as NAME.toml, fill it in and publish it
 hint-missing_input-flag = give { $flag }
 hint-missing_input-init =
     for example: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/sheet.html
@@ -419,7 +423,7 @@ hint-usage-connect_source = ask any member for an invitation; they get one with 
 hint-usage-document_flags = to share several files as one entry, name their folder
 hint-usage-document_software = to describe software: kreisnetz new asset
 hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
-hint-usage-editor = set EDITOR, or open the file yourself: { $path }
+hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
 hint-usage-hide_own = kreisnetz withdraw { $slug } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path

@@ -1,13 +1,14 @@
 //! `new` and `edit`: write an entry in the user's editor, and publish it.
 //!
 //! The text is in a file in the current folder until it is published, so nothing typed is lost.
-//! Without a terminal and without `--yes`, the text is printed instead.
+//! Without a terminal and without `--yes`, the text is printed instead. With `--yes`, `new` then
+//! publishes its flags, and `edit` expects an editor that needs no terminal, such as `sed -i`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{AnswerSource, ApiResponse, DraftRequest, DraftText, ShowRequest, choice};
 use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::kind::Kind;
@@ -71,7 +72,7 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
         _ => draft_from_template(session, kind, &args).await?,
     };
 
-    if !uses_editor(session) {
+    if only_prints(session) {
         let response = ApiResponse::new(draft, session.output.now, AnswerSource::Files);
         return print(session, &response, &response.data.text);
     }
@@ -79,7 +80,29 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     kreisnetz_home::Home::new(session.home()).require_publisher()?;
     // A question needs no more than these two.
     let is_complete = args.title.is_some() && args.task.is_some();
-    write(session, &draft, input::parent(path), is_complete).await
+    if has_terminal(session) {
+        write(session, &draft, input::parent(path), is_complete).await
+    } else if is_complete {
+        publish_unedited(session, draft, path).await
+    } else {
+        Err(Failure::new(ErrorCode::MissingInput).detail("editor"))
+    }
+}
+
+/// Publishes `draft` as it is. `origin` is its kind, or the file that it was converted from.
+async fn publish_unedited(
+    session: &mut Session<'_>,
+    mut draft: DraftText,
+    origin: &Path,
+) -> Result<u8, Failure> {
+    draft.path = origin.display().to_string();
+    draft.is_generated = true;
+
+    let node = handover::connect(session).await?;
+    let mut input = Input::new(session)?;
+    input.add_draft(draft, input::parent(origin))?;
+    let response = sign(session, &node, &mut input, None).await?;
+    finish(session, node, response, "").await.map(|_| 0)
 }
 
 /// Returns the template for `kind`, filled in with what the flags provide.
@@ -147,7 +170,7 @@ pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8
             document: None,
         })
         .await?;
-    if !uses_editor(session) {
+    if only_prints(session) {
         return print(session, &response, &draft_text::with_header(&response.data));
     }
     write(session, &response.data, Path::new("."), true).await
@@ -166,8 +189,12 @@ fn print(
     Ok(0)
 }
 
-fn uses_editor(session: &Session<'_>) -> bool {
-    session.global.yes || session.is_interactive() && session.output.is_terminal
+fn only_prints(session: &Session<'_>) -> bool {
+    !session.global.yes && !has_terminal(session)
+}
+
+fn has_terminal(session: &Session<'_>) -> bool {
+    session.is_interactive() && session.output.is_terminal
 }
 
 /// Lets the user edit `draft` until it is published or she gives up. Its files are in `folder`.
@@ -187,8 +214,7 @@ async fn write(
     };
     let path = create(folder.join(&name)).or_else(|_| create(std::env::temp_dir().join(&name)))?;
 
-    let template = if is_complete { None } else { Some(&text) };
-    let result = attempt(session, &path, folder, template).await;
+    let result = attempt(session, &path, folder, &text, is_complete).await;
 
     let is_edited = !input::read_draft(session, &path).is_ok_and(|saved| saved.text == text);
     if is_edited && (result.is_err() || session.global.dry_run) {
@@ -206,13 +232,17 @@ async fn attempt(
     session: &mut Session<'_>,
     path: &Path,
     folder: &Path,
-    template: Option<&String>,
+    original: &str,
+    is_complete: bool,
 ) -> Result<u8, Failure> {
     loop {
         open_editor(session, path)?;
         let draft = input::read_draft(session, path)?;
-        if template == Some(&draft.text) {
-            return Err(ErrorCode::Declined.into());
+        if draft.text == original {
+            if !is_complete {
+                return Err(Failure::new(ErrorCode::Declined).hint("unchanged"));
+            }
+            session.explain("edit-text-unchanged", &Args::default());
         }
 
         let node = handover::connect(session).await?;
@@ -244,9 +274,6 @@ fn open_editor(session: &Session<'_>, path: &Path) -> Result<(), Failure> {
         .envs(session.loaded.variables());
     match interrupt::while_left_to_child(|| session.as_user(path, || command.status())) {
         Ok(status) if status.success() => Ok(()),
-        _ => Err(Failure::new(ErrorCode::Usage)
-            .detail("editor")
-            .hint("editor")
-            .with("path", path.display())),
+        _ => Err(Failure::new(ErrorCode::Usage).detail("editor")),
     }
 }

@@ -70,7 +70,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
 
     let response = sign(session, &node, &mut input, args.wait).await?;
     if !response.data.dry_run {
-        input.save_bases(session, &node).await;
+        input.mark_published(session, &node).await;
     }
 
     let is_unread = response.data.table.as_ref().is_some_and(is_unread);
@@ -174,7 +174,7 @@ pub(super) async fn sign(
         .is_err_and(|failure| failure.context().contains_key("held_by"))
     {
         // Too few nodes have the head for `--wait`, but those that do still need the files.
-        input.save_bases(session, node).await;
+        input.mark_published(session, node).await;
         handover::run(session, node).await;
     }
     result

@@ -207,7 +207,7 @@ fn address_of_a_question_does_not_have_its_title() {
         "--task=ehrenamt",
         "--yes",
     ];
-    let question = uelzen.run_with(&asking, &[("EDITOR", "true")]).ok().stdout;
+    let question = uelzen.run(&asking).ok().stdout;
     assert!(question.contains("frage-20"), "{question}");
     run_line(uelzen, "export bundle -o all.bundle").ok();
     let bundle = fs::read(town.folder().join("all.bundle")).unwrap();

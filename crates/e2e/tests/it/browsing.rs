@@ -42,7 +42,7 @@ fn complete(node: &Node, line: &str) -> String {
 }
 
 /// Runs a shell command on a terminal of five rows, and returns what it shows.
-fn on_terminal(node: &Node, line: &str) -> String {
+pub(crate) fn on_terminal(node: &Node, line: &str) -> String {
     let script = format!("stty cols 80 rows 5; exec >/dev/tty 2>&1; {line}; echo END");
     let command = with_path(node, &["sh", "-c", &script]);
     let (mut terminal, mut child) = Terminal::spawn(&command, Stdio::null(), Stdio::null());

@@ -3,6 +3,7 @@
 use std::fs;
 
 use crate::assets::write_asset;
+use crate::browsing::on_terminal;
 use crate::town::{CommandOutput, Town, wait_for, wrap_command};
 
 /// Runs a command in the town's folder, with `sed` as the editor.
@@ -15,16 +16,63 @@ fn edit(town: &Town, words: &[&str], script: &str) -> CommandOutput {
     command.output().unwrap().into()
 }
 
+/// Runs `new` on a terminal, in the town's folder. Returns the words that it shows.
+fn new_in(editor: &str, town: &Town, arguments: &str) -> String {
+    let folder = town.folder().display();
+    let line = format!("cd {folder}; PAGER= VISUAL='{editor}' kreisnetz new {arguments} --yes");
+    let shown = on_terminal(&town.nodes[0], &line);
+    shown.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn useless_editor_gets_a_fitting_hint() {
+    let town = Town::founded(1);
+    let missing = new_in("no-such-editor", &town, "request");
+    assert!(
+        missing.contains("EDITOR=") && !missing.contains(".toml"),
+        "{missing}"
+    );
+
+    let hasty = new_in("true", &town, "request");
+    assert!(hasty.contains("--wait"), "{hasty}");
+    let unchanged = edit(&town, &["edit", "county"], "").ok();
+    assert!(unchanged.stderr.contains("--wait"), "{unchanged:?}");
+}
+
+#[test]
+fn new_starts_no_editor_without_a_terminal() {
+    let town = Town::founded(1);
+    let refused = edit(&town, &["new", "request"], "w opened");
+    assert!(refused.stderr.contains("needs a terminal"), "{refused:?}");
+    let ask = ["new", "request", "--title=Drohnen", "--task=ehrenamt"];
+    edit(&town, &ask, "w opened").ok();
+    assert!(!town.folder().join("opened").exists());
+}
+
+#[test]
+fn kept_text_makes_one_entry() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let shown = new_in(
+        "sed -i s/Bienen/Drohnen/",
+        &town,
+        "request --title Bienen --dry-run",
+    );
+    let kept = shown.split(' ').rfind(|word| word.ends_with(".toml"));
+    let kept = town.folder().join(kept.unwrap());
+
+    let publish = |flag| node.run(&["publish", kept.to_str().unwrap(), flag]);
+    publish("--dry-run").ok();
+    publish("--yes").ok();
+    assert_ne!(publish("--yes").code, 0);
+    assert_eq!(node.search("Drohnen").len(), 1);
+}
+
 #[test]
 fn editor_keeps_a_refused_text() {
     let town = Town::started(1);
     let node = &town.nodes[0];
-    edit(
-        &town,
-        &["new", "Frage"],
-        "s/^title = .*/title = \"Drohnen\"/",
-    )
-    .ok();
+    new_in("sed -i s/Bienen/Drohnen/", &town, "Frage --title Bienen");
     let question = node.search("Drohnen").remove(0);
     let refused = edit(
         &town,
@@ -226,14 +274,10 @@ fn asking_takes_two_fields_and_answering_one() {
     let ask = ["new", "Frage", "--title", "Drohnen", "--task", "ehrenamt"];
     edit(&town, &ask, "").ok();
     let question = node.search("Drohnen").remove(0);
-    let answer = ["new", "--answer", &question];
-    assert_ne!(edit(&town, &answer, "").code, 0);
-    edit(
-        &town,
-        &answer,
-        "s/^description = .*/description = \"Wir fliegen selbst.\"/",
-    )
-    .ok();
+    let answer = format!("--answer {question}");
+    assert!(new_in("true", &town, &answer).contains("declined"));
+    let editor = r#"sed -i "s/^description = .*/description = \"Wir fliegen selbst.\"/""#;
+    new_in(editor, &town, &answer);
     let shown = node.run(&["show", &question]).ok().stdout;
     assert!(shown.contains("Wir fliegen selbst."), "{shown}");
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
     ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
     PublishRequest, TableInput,
@@ -225,9 +226,35 @@ impl Input {
         Ok(response)
     }
 
+    /// Makes it harmless to publish the same files again.
+    pub(crate) async fn mark_published(&mut self, session: &mut Session<'_>, client: &Client) {
+        self.remove_kept_texts(session);
+        self.save_bases(session, client).await;
+    }
+
+    /// Deletes the texts that `new` has kept. They have no slug, so each run would add an entry.
+    fn remove_kept_texts(&self, session: &mut Session<'_>) {
+        for draft in &self.request.drafts {
+            let path = Path::new(&draft.path);
+            let name = path.file_name().unwrap_or_default().to_string_lossy();
+            let is_kept =
+                name.starts_with(&format!("{UNNAMED}{EDITED_MARK}")) && !draft.is_generated;
+            if !is_kept {
+                continue;
+            }
+
+            let language = session.screen.language;
+            let note = match session.as_user(path, || std::fs::remove_file(path)) {
+                Ok(()) => language.text("edit-kept-removed", &args!["path" => &draft.path]),
+                Err(error) => io_failure(path, &error).message(language),
+            };
+            session.output.note(&note);
+        }
+    }
+
     /// Records the entries that the files now equal, so that a later `publish` of an unchanged file
     /// cannot revert somebody else's change. Failing only makes that `publish` ask for a fresh copy.
-    pub(crate) async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
+    async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
         if let Err(failure) = self.try_save_bases(client).await {
             let language = session.screen.language;
             let problem = Problem::with_args(
