@@ -226,6 +226,7 @@ problem-table_person = Weggelassen: „{ $actual }“ sieht nach einer Person au
 problem-table_price_in_words = „{ $actual }“ ist kein eindeutiger Betrag und wird als Erläuterung zum Preis übernommen
 problem-table_private = Nicht zum Veröffentlichen freigegeben („{ $actual }“)
 problem-table_rivals = Mehrere Spalten könnten dasselbe meinen ({ $actual }); bitte legen Sie fest, welche gilt. Gleichartige Beträge werden addiert
+problem-table_secret_price = Der Preis wird nicht veröffentlicht („{ $actual }“)
 problem-table_secret_text = „{ $actual }“ erwähnt Vertrauliches; bitte prüfen Sie, ob der Text öffentlich werden darf
 problem-table_sensitive = Weggelassen: IT-Sicherheit oder IT-Betrieb
 problem-table_shared_amount = Der Betrag gilt für mehrere Zellen und wird nicht übernommen

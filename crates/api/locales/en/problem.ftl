@@ -220,6 +220,7 @@ problem-table_person = left out: "{ $actual }" looks like a person
 problem-table_price_in_words = "{ $actual }" is not a plain amount, and is taken as a note on the price
 problem-table_private = not cleared for publication ("{ $actual }")
 problem-table_rivals = several columns could mean the same ({ $actual }); please decide. Amounts of the same kind are added up
+problem-table_secret_price = the price is left out ("{ $actual }")
 problem-table_secret_text = "{ $actual }" speaks of something confidential; check whether it may become public
 problem-table_sensitive = left out: IT security or infrastructure
 problem-table_shared_amount = the amount spans several cells and is left out

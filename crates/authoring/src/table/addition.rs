@@ -9,6 +9,7 @@ use super::import::{Import, Reason, describe};
 use super::lines::{Asking, Line, Statement};
 use super::matching::NewProduct;
 use super::property::{self, Properties, Property};
+use super::values::mentions;
 use crate::import_memory::{Exclusion, RowName};
 use crate::planner::{is_error, stem, uses};
 
@@ -19,6 +20,10 @@ const SENSITIVE_TASKS: [&str; 4] = [
     "it-arbeitsplatz",
     "it-betrieb",
 ];
+/// Stems that reveal a security tool which has no task: its kind, or a vendor that makes little else.
+const SECURITY_STEMS: &str = "security antivir viren malware ransomware firewall endpoint- spam \
+    vpn- edr- xdr- siem- bitdefender crowdstrike eset- fortinet g-data- kaspersky mcafee \
+    sentinelone sophos trellix trend-micro watchguard";
 
 /// Why a product gets no use.
 struct Obstacle {
@@ -47,6 +52,14 @@ impl NewProduct {
     fn names(&self) -> impl Iterator<Item = RowName> {
         let written = self.lines.iter().flat_map(Line::names);
         written.chain([self.suggestion.product.row_name()])
+    }
+
+    fn mentions_security(&self) -> bool {
+        self.lines.iter().any(|line| {
+            let product = line.reading.product.to_string();
+            let mut texts = line.reading.purposes.iter().chain([&product]);
+            texts.any(|text| mentions(text, SECURITY_STEMS))
+        })
     }
 
     fn is_confidential(&self) -> bool {
@@ -141,7 +154,8 @@ impl Import<'_, '_> {
         if ids.iter().all(|id| hinted.contains(id)) {
             ids.extend(hinted);
         }
-        let is_sensitive = ids.iter().any(|id| SENSITIVE_TASKS.contains(id));
+        let is_sensitive = ids.iter().any(|id| SENSITIVE_TASKS.contains(id))
+            || (tasks.is_empty() && new.mentions_security());
         Ok(is_sensitive.then(|| Obstacle::lasting(Reason::SENSITIVE, "", Exclusion::Unticked)))
     }
 

@@ -18,11 +18,19 @@ const COLUMNS_MAX: usize = 200;
 /// Maximum length of a quoted heading or cell in characters.
 pub(super) const QUOTE_MAX: usize = 60;
 /// Stems that mark a text as confidential.
-pub(super) const SECRET: &str = "vertraulich confidential geheim secret nda- vs-nfd nfd dienstgebrauch nicht-oeffentlich nichtoeffentlich nicht-veroeffentlich nicht-weitergeben nur-intern internen-gebrauch passwort kennwort password pw- zugangsdaten";
+pub(super) const SECRET: &str = "vertraulich confidential geheim secret nda- vs-nfd nfd dienstgebrauch nicht-oeffentlich nichtoeffentlich nicht-veroeffentlich nicht-weitergeben nur-intern internen-gebrauch passwort- kennwort- password- pw- zugangsdaten";
 /// Stems that mark a heading as personal or internal.
 const PRIVATE: &str = "ansprech kontakt contact verantwortlich zustaendig betreuer bearbeiter person intern- interne- interner- internal-";
 /// Stems that can give an amount another meaning than gross euros.
-pub(super) const UNITS: &str = "teur tsd tausend keur mio million netto net- zzgl exkl ohne-mwst ohne-ust monat mtl quartal vierteljaehrlich halbjaehrlich usd chf dollar je-nutzer pro-nutzer je-platz pro-platz je-arbeitsplatz pro-arbeitsplatz in-1000 in-1-000";
+const UNITS: &str = "teur tsd tausend keur mio million netto net- zzgl exkl ohne-mwst ohne-ust usd chf dollar je-nutzer pro-nutzer je-platz pro-platz je-arbeitsplatz pro-arbeitsplatz in-1000 in-1-000";
+/// Numbers of payments in a year, each with its stems.
+const PAYMENTS: [(u64, &str); 5] = [
+    (12, "monat mtl"),
+    (4, "quartal vierteljaehr"),
+    (2, "halbjaehr"),
+    (1, "jaehrl jahr"),
+    (0, "einmal"),
+];
 /// Words for a product. A heading that consists of these and of [`FILLERS`] names the product.
 const PRODUCT: &str = "produkt produkts produktes product software softwareprodukt programm programms anwendung verfahren verfahrens fachverfahren fachverfahrens fachanwendung applikation application loesung";
 const FILLERS: &str = "name bezeichnung des der it eingesetzte eingesetztes modul";
@@ -242,7 +250,7 @@ pub(super) fn candidates(heading: &str) -> Vec<(bool, Field)> {
 /// Returns the unit of a plain heading for gross euros. `words` are those besides [`COST_WORDS`].
 fn gross_unit(heading: &str, words: &[&str]) -> Option<Unit> {
     let names_money = is_money(heading) || is_one_of(heading, "jaehrlich einmalig");
-    if !names_money || mentions(heading, UNITS) || words.is_empty() {
+    if !names_money || has_unit(heading) || words.is_empty() {
         return None;
     }
     let (payments, _) = [(1, YEARLY), (0, ONCE)]
@@ -280,12 +288,41 @@ fn listed_fields(heading: &str) -> Vec<(bool, Field)> {
     fields
 }
 
-fn is_money(heading: &str) -> bool {
-    let slug = slugify(heading);
-    heading.contains('€')
+/// Returns the stems that make an amount something else than gross euros, once or for a year.
+fn unit_stems() -> impl Iterator<Item = &'static str> {
+    let short_periods = PAYMENTS.into_iter().filter(|(payments, _)| *payments > 1);
+    short_periods.map(|(_, stems)| stems).chain([UNITS])
+}
+
+pub(super) fn has_unit(text: &str) -> bool {
+    unit_stems().any(|stems| mentions(text, stems))
+}
+
+pub(super) fn units_in(text: &str) -> Vec<String> {
+    unit_stems()
+        .flat_map(|stems| stems.split(' '))
+        .filter(|stem| mentions(text, stem))
+        .map(str::to_owned)
+        .collect()
+}
+
+/// Returns the number of payments in a year that `text` names.
+pub(super) fn payments_in(text: &str) -> Option<u64> {
+    let mut periods = PAYMENTS.into_iter();
+    let (payments, _) = periods.find(|(_, stems)| mentions(text, stems))?;
+    Some(payments)
+}
+
+fn best_candidate(heading: &str) -> Option<Field> {
+    candidates(heading).first().map(|&(_, field)| field)
+}
+
+pub(super) fn is_money(text: &str) -> bool {
+    let slug = slugify(text);
+    text.contains('€')
         || MONEY
             .split(' ')
-            .any(|it| slug.contains(it) && (it != "eur" || mentions(heading, it)))
+            .any(|word| slug.contains(word) && (word != "eur" || mentions(text, word)))
 }
 
 pub(super) fn quote(text: &str) -> String {

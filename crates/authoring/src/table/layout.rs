@@ -5,7 +5,7 @@ use kreisnetz_api::{Problem, ProblemLevel, TableColumn, TableData, TableInput};
 use kreisnetz_entries::text::{shorten, slugify};
 
 use super::choices::{Choices, invalid_choice};
-use super::columns::{self, Column, Field, SECRET, UNITS, quote};
+use super::columns::{self, Column, Field, SECRET, has_unit, quote};
 use super::formats;
 use super::grid::{ReadError, Row, Sheet, column_name};
 use super::property::Property;
@@ -179,9 +179,14 @@ impl<'a> Table<'a> {
 
         for (column, key) in self.columns.iter_mut().zip(&keys) {
             if !column.is_chosen
-                && let Some(answer) = answers.columns.get(key)
+                && let Some(answer) = answers.columns.get(&key.in_any_list)
             {
-                let field = answer.field.as_deref().and_then(Field::parse);
+                let mut field = chosen_field(answer);
+                if field.is_some_and(Field::is_cost)
+                    && let Some(answer) = answers.columns.get(&key.in_this_list)
+                {
+                    field = chosen_field(answer);
+                }
                 column.field = field.filter(|field| !is_taken(*field));
                 column.is_chosen = true;
             }
@@ -194,46 +199,55 @@ impl<'a> Table<'a> {
         );
 
         let text = self.text_about_units().unwrap_or_default();
-        let units = UNITS.split(' ').filter(|unit| mentions(&text, unit));
-        let units: Vec<String> = units.map(str::to_owned).collect();
+        let units = columns::units_in(&text);
         for ((column, key), is_new) in self.columns.iter_mut().zip(keys).zip(is_new) {
-            let expected = answers
-                .columns
-                .get(&key)
-                .map_or(&[][..], |answer| &answer.units);
-            if column.field.is_some_and(Field::is_cost) && !is_new && units != expected {
-                let slug = if text.is_empty() {
-                    "table_cost_heading"
+            let is_cost = column.field.is_some_and(Field::is_cost);
+            let is_unit_known = match answers.columns.get(&key.in_this_list) {
+                Some(answer) => answer.units == units,
+                None => units.is_empty() && !column.is_chosen,
+            };
+            if is_cost && !is_new && !is_unit_known {
+                if text.is_empty() {
+                    column.ask("table_cost_heading", "");
                 } else {
-                    "table_unit"
-                };
-                column.ask(slug, &text);
+                    column.ask("table_unit", &text);
+                }
             } else if column.is_chosen && !column.heading.is_empty() {
                 let answer = ColumnAnswer {
                     field: column.field.map(Field::name),
                     units: units.clone(),
                 };
-                answers.columns.insert(key, answer);
+                if is_cost {
+                    answers.columns.insert(key.in_this_list, answer.clone());
+                }
+                answers.columns.insert(key.in_any_list, answer);
             }
         }
     }
 
     /// Returns what each column is remembered by: its headings, and how many equal ones stand on
     /// either side. If one of two equal headings goes, the other does not inherit its decision.
-    fn column_keys(&self) -> Vec<Fingerprint> {
+    fn column_keys(&self) -> Vec<ColumnKey> {
         let full_heading = |column: &Column| {
             let group = columns::group_heading(self.sheet, self.heading_row, column.index);
             let group = group.map_or("", |cell| &cell.text);
             format!("{group}/{}", column.heading).to_lowercase()
         };
         let headings: Vec<String> = self.columns.iter().map(full_heading).collect();
+        let mut sorted = headings.clone();
+        sorted.sort();
+        let list = sorted.join("\n");
 
         let mut keys = Vec::new();
         for (position, heading) in headings.iter().enumerate() {
             let equal = |others: &[String]| others.iter().filter(|other| *other == heading).count();
             let before = equal(&headings[..position]);
             let after = equal(&headings[position + 1..]);
-            keys.push(Fingerprint::of(&format!("{heading}/{before}/{after}")));
+            let column = format!("{heading}/{before}/{after}");
+            keys.push(ColumnKey {
+                in_any_list: Fingerprint::of(&column),
+                in_this_list: Fingerprint::of(&format!("{column}\n{list}")),
+            });
         }
         keys
     }
@@ -271,7 +285,7 @@ impl<'a> Table<'a> {
             .map(|(_, row)| text_of(row))
             .chain(between)
             .chain([self.sheet.name.clone()])
-            .find(|text| mentions(text, UNITS))
+            .find(|text| has_unit(text))
     }
 
     /// Quotes the rows above the headings.
@@ -318,6 +332,17 @@ impl<'a> Table<'a> {
         }
         problems
     }
+}
+
+/// The keys of a column in [`Answers::columns`].
+struct ColumnKey {
+    in_any_list: Fingerprint,
+    /// Covers the other headings too. `Preis` may be thousands in one list and euros in another.
+    in_this_list: Fingerprint,
+}
+
+fn chosen_field(answer: &ColumnAnswer) -> Option<Field> {
+    answer.field.as_deref().and_then(Field::parse)
 }
 
 /// Returns the index of the row that the user has named as the headings, by `number` or earlier.
@@ -414,9 +439,9 @@ pub(super) fn is_text(row: &Row, name: u32, columns: &[Column]) -> bool {
     let looks_like_text = cell.spans_columns > 0
         || cell.font.is_bold
         || is_prose
-        || [UNITS, SECRET, NOT_IN_USE]
-            .iter()
-            .any(|stems| mentions(&text, stems));
+        || has_unit(&text)
+        || mentions(&text, SECRET)
+        || mentions(&text, NOT_IN_USE);
     is_headings(row, name, columns)
         || is_label
         || mentions(&text, TOTALS)

@@ -292,7 +292,7 @@ impl Import<'_, '_> {
             return Some(sign);
         }
 
-        let mut texts = remarks(reader).chain(other_texts);
+        let mut texts = reader.remarks().chain(other_texts);
         let remark = texts.find(|text| mentions(text, SECRET))?;
         Some(Secrecy {
             text: remark.to_owned(),
@@ -455,23 +455,12 @@ fn status<'r>(reader: &RowReader<'r>, name: &Column, section: &'r str) -> Status
     if mentions(section, NOT_IN_USE) || mentions(section, "archiv-") {
         return Status::Word(quote(section));
     }
-    let mut texts = remarks(reader).chain([reader.raw(name)]);
+    let mut texts = reader.remarks().chain([reader.raw(name)]);
     match texts.find(|text| mentions(text, NOT_IN_USE)) {
         Some(remark) => Status::Word(quote(remark)),
         None if column.is_some() => Status::Word(EMPTY.to_owned()),
         None => Status::Unstated,
     }
-}
-
-/// Returns the cells in which an office may remark on a row.
-fn remarks<'r>(reader: &RowReader<'r>) -> impl Iterator<Item = &'r str> {
-    let columns = reader.columns.iter();
-    columns
-        .filter(|column| match column.field {
-            Some(field) => field == Field::Stage,
-            None => !column.is_chosen,
-        })
-        .map(|column| reader.raw(column))
 }
 
 fn looks_personal(name: &str) -> bool {

@@ -7,7 +7,7 @@ use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::{clean_line, fits, shorten};
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE, Vocabulary};
 
-use super::columns::{Column, Field, SECRET, UNITS, Unit, quote};
+use super::columns::{Column, Field, SECRET, Unit, has_unit, is_money, payments_in, quote};
 use super::grid::{self, column_name};
 use super::property::{Properties, Property, amount_text};
 use super::register::Product;
@@ -30,14 +30,6 @@ const REDACTIONS_MAX: usize = 10;
 const VAT: u64 = 19;
 /// Stems in the heading of a column that says how often each row's amount is paid.
 const PERIOD_HEADINGS: &str = "zahlweise zahlung turnus intervall rhythmus abrechnung";
-/// Numbers of payments in a year, each with its stems.
-const PERIOD_WORDS: [(u64, &str); 5] = [
-    (12, "monat mtl"),
-    (4, "quartal vierteljaehr"),
-    (2, "halbjaehr"),
-    (1, "jaehrl jahr"),
-    (0, "einmal"),
-];
 
 /// What one row says.
 #[derive(Clone)]
@@ -217,6 +209,10 @@ impl<'a> RowReader<'a> {
             else {
                 continue;
             };
+            if let Some(remark) = self.remark_against_price(column) {
+                self.warn(column, "table_secret_price", remark);
+                continue;
+            }
             let Some((cents, is_estimate)) = values::amount(&text) else {
                 covers.extend(self.read_price_in_words(column, text));
                 continue;
@@ -252,10 +248,17 @@ impl<'a> RowReader<'a> {
         }
     }
 
+    /// Returns a remark such as `Preis vertraulich`, unless the user has typed the price in `column`.
+    fn remark_against_price(&self, column: &Column) -> Option<&'a str> {
+        self.untyped_cell(column)?;
+        self.remarks()
+            .find(|remark| values::mentions(remark, SECRET) && is_money(remark))
+    }
+
     /// Returns a price that is no amount, such as `in der Umlage enthalten`, if it has words.
     fn read_price_in_words(&mut self, column: &Column, text: String) -> Option<String> {
         // An amount in another unit would contradict the published one.
-        if !text.contains(char::is_alphabetic) || values::mentions(&text, UNITS) {
+        if !text.contains(char::is_alphabetic) || has_unit(&text) {
             self.reject(column, "table_amount", &text);
             return None;
         }
@@ -286,9 +289,7 @@ impl<'a> RowReader<'a> {
     fn payments(&self) -> Option<u64> {
         let mut columns = self.columns.iter();
         let column = columns.find(|column| values::mentions(&column.heading, PERIOD_HEADINGS))?;
-        let mut periods = PERIOD_WORDS.into_iter();
-        let (payments, _) = periods.find(|(_, stems)| values::mentions(self.raw(column), stems))?;
-        Some(payments)
+        payments_in(self.raw(column))
     }
 
     /// Reads the summary. The full text becomes the description if it is too long for that.
@@ -463,6 +464,17 @@ impl<'a> RowReader<'a> {
         let typed = self.typed.get(&column.index).copied();
         let shown = self.untyped_cell(column).map(|cell| cell.text.as_str());
         typed.or(shown).unwrap_or_default()
+    }
+
+    /// Returns the cells in which an office may remark on the row.
+    pub(super) fn remarks(&self) -> impl Iterator<Item = &'a str> {
+        let columns = self.columns.iter();
+        columns
+            .filter(|column| match column.field {
+                Some(field) => field == Field::Stage,
+                None => !column.is_chosen,
+            })
+            .map(|column| self.raw(column))
     }
 
     pub(super) fn is_struck(&self, column: &Column) -> bool {

@@ -256,7 +256,7 @@ async fn decisions_survive_moved_rows_and_columns() {
     ];
     node.import("Name;Preis;Status\nEnis;5;läuft\nZwei;6;aktiv", &choices)
         .await;
-    node.assert_settled("Status;Nr;Name;Preis\naktiv;1;Zwei;6\nLäuft;2;Enis;5")
+    node.assert_settled("Status;Name;Preis\naktiv;Zwei;6\nLäuft;Enis;5")
         .await;
 
     node.import("Preis;Name;Status\n9;Drei;läuft", &[KEEP])
@@ -264,7 +264,7 @@ async fn decisions_survive_moved_rows_and_columns() {
     assert_eq!(node.value("eins", "costs.yearly"), "7000.00");
     assert_eq!(node.value("drei", "costs.yearly"), "9000.00");
     let net = node
-        .import("Alle Beträge netto\n\nName;Preis\nDrei;8", &[])
+        .import("Alle Beträge netto\n\nName;Preis;Status\nDrei;8;aktiv", &[])
         .await;
     assert_eq!(warnings(&net), ["B unit"]);
 }
@@ -580,4 +580,52 @@ async fn lone_cell_below_an_empty_row_is_a_subheading() {
     let table = "Name;Hersteller\nEins;A\n\nFINANZEN;\nZwei;B";
     node.import(table, &["below:all=yes"]).await;
     assert_eq!(node.uses().0, ["Eins", "Zwei"]);
+}
+
+#[tokio::test]
+async fn each_list_keeps_its_own_unit() {
+    let node = county().await;
+    let budget = "Name;Preis\nEins;5";
+    node.import(budget, &["B=yearly,thousands"]).await;
+
+    let contracts = "Name;Preis;Amt\nZwei;700;20";
+    let data = node.import(contracts, &[KEEP]).await;
+    assert_eq!(warnings(&data), ["B cost_heading"]);
+    assert_eq!(node.value("zwei", "costs.yearly"), "");
+
+    node.import(contracts, &["B=yearly"]).await;
+    node.import("Name;Preis\nEins;6", &[]).await;
+    assert_eq!(node.value("eins", "costs.yearly"), "6000.00");
+    assert_eq!(node.value("zwei", "costs.yearly"), "700.00");
+}
+
+#[tokio::test]
+async fn confidential_price_goes_while_its_use_stays() {
+    let node = after(&["emptied-1"]).await;
+    let table = "Name;Kosten pro Jahr;Bemerkung\nDeichbuch;4800;Preis vertraulich";
+    let data = node.import(table, &["private:all=keep"]).await;
+    assert_eq!(warnings(&data), ["B2 secret_price"]);
+    assert_eq!(node.uses().0, ["Deichbuch"]);
+    assert_eq!(node.value("deichbuch", "costs"), "");
+    node.assert_settled(table).await;
+}
+
+#[tokio::test]
+async fn security_tool_without_a_task_starts_unticked() {
+    let node = county().await;
+    let table = "Name;Hersteller\nQuxol Security;Nord AG\nZwirn;Bitdefender\nEins;Nord AG";
+    node.import(table, &[]).await;
+    assert_eq!(node.uses().0, ["Eins"]);
+}
+
+#[tokio::test]
+async fn harmless_words_untick_no_row() {
+    let table = "Name;Bemerkung\n\
+        Office Prof. Plus;neu\n\
+        Eins;mit Kennwortverwaltung\n\
+        Zwei;Kennwort: abc\n\
+        Prof. Meier;neu";
+    let rows = county().await.preview(table, &[]).await.rows;
+    let ticks: Vec<_> = rows.iter().flat_map(|row| row.is_ticked).collect();
+    assert_eq!(ticks, [true, true, false, false]);
 }

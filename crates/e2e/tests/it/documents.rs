@@ -202,3 +202,14 @@ fn no_licence_is_granted_without_asking() {
         "{refused:?}"
     );
 }
+
+#[test]
+fn text_file_is_not_shared_and_the_way_is_named() {
+    let town = Town::founded(1);
+    let path = write(&town, "konzept.txt", "Unser Konzept\n\nDer Rufbus fährt.\n");
+    let refused = town.nodes[0].run(&["publish", &path, "--yes"]);
+    assert!(
+        refused.code != 0 && refused.stderr.contains("ending to .md"),
+        "{refused:?}"
+    );
+}

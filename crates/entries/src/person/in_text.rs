@@ -13,6 +13,8 @@ const HONORIFICS: &str = "Herr Herrn Frau Hr. Fr. Dr Dr. Prof Prof. Mr Mr. Mrs M
 /// Words after which `Frau` or `Fr.` is not an honorific, as in `jede Frau`.
 const NOT_BEFORE_HONORIFIC: &str =
     "eine einer jede jeder keine keiner als mo. di. mi. do. bis jeden am";
+/// Words before which `Prof.` stands for "Professional", as in `Office Prof. Plus`.
+const EDITIONS: &str = "Plus Edition Version Lizenz";
 /// Role titles that usually precede a name, such as `Ansprechpartner`.
 const ROLES: &str = "Ansprechpartner Ansprechpartnerin Ansprechperson Kontakt Kontaktperson Autor \
     Autorin Projektleitung Projektleiter Projektleiterin Amtsleiter Amtsleiterin Sachbearbeiter \
@@ -79,7 +81,10 @@ fn name_at(previous: &str, word: &str, rest: &[&str]) -> Option<String> {
     }
 
     let name = name_words(rest);
-    let is_person = !name.is_empty() && (is_honorific || !is_institution(&name));
+    if is_in(EDITIONS, name.first()?) {
+        return None;
+    }
+    let is_person = is_honorific || !is_institution(&name);
     is_person.then(|| format!("{word} {}", name.join(" ")))
 }
 

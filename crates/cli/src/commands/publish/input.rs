@@ -117,9 +117,12 @@ impl Input {
                 self.problems.extend(problems);
                 self.add_draft(draft, parent(path))
             }
-            "xlsx" | "xlsm" | "xls" | "ods" | "csv" | "tsv" | "txt"
-                if !name.ends_with(".toml.txt") =>
-            {
+            "xlsx" | "xlsm" | "xls" | "ods" | "csv" | "tsv" => self.add_table(session, path),
+            // Excel saves tables as `.txt`, and a shared file would reveal their private columns.
+            "txt" if !name.ends_with(".toml.txt") => {
+                let language = session.screen.language;
+                let note = language.text("publish-text-as-table", &args!["file" => name]);
+                session.output.note(&note);
                 self.add_table(session, path)
             }
             "zip" | "gz" | "tgz" | "tar" => Err(Failure::new(ErrorCode::MissingInput)
