@@ -26,7 +26,7 @@ use tokio::runtime::Handle;
 use tokio::sync::watch;
 
 use crate::client::Client;
-use crate::progress::{Progress, Unit};
+use crate::progress::{Progress, Unit, waiting};
 use crate::session::Session;
 
 /// Interval between progress updates.
@@ -38,24 +38,20 @@ pub(crate) async fn fetch(
     client: &Client,
     request: &FetchRequest,
 ) -> Result<FetchData, Failure> {
-    let (progress, progress_rx) = watch::channel(FetchProgress::default());
+    let (progress, mut progress_rx) = watch::channel(FetchProgress::default());
     let mut fetching = std::pin::pin!(client.fetch(request, &progress));
-    let mut bar: Option<Progress> = None;
-    let fetched = loop {
+
+    // New files can take minutes to reach a node that this one can dial.
+    let first_byte = async {
         tokio::select! {
-            fetched = &mut fetching => break fetched,
-            () = tokio::time::sleep(POLL_INTERVAL) => {}
-        }
-        let FetchProgress { done, total } = *progress_rx.borrow();
-        if total > 0 {
-            bar.get_or_insert_with(|| Progress::start("fetch", Unit::Bytes, Some(total)))
-                .update(&mut session.output, done);
+            fetched = &mut fetching => Some(fetched),
+            _ = progress_rx.wait_for(|progress| progress.done > 0) => None,
         }
     };
-
-    if let Some(bar) = bar {
-        bar.finish(&mut session.output, fetched.is_ok());
-    }
+    let fetched = match waiting(&mut session.output, "holder", first_byte).await {
+        Some(fetched) => fetched,
+        None => show_download(session, fetching, &progress_rx).await,
+    };
 
     let site = session.config().network.site.trim_end_matches('/');
     fetched.map_err(|failure| match failure.code() {
@@ -66,6 +62,25 @@ pub(crate) async fn fetch(
         }
         _ => failure,
     })
+}
+
+/// Awaits a download that has begun, and displays its `progress`.
+async fn show_download(
+    session: &mut Session<'_>,
+    mut fetching: impl Future<Output = Result<FetchData, Failure>> + Unpin,
+    progress: &watch::Receiver<FetchProgress>,
+) -> Result<FetchData, Failure> {
+    let total = progress.borrow().total;
+    let mut bar = Progress::start("fetch", Unit::Bytes, Some(total));
+    let fetched = loop {
+        tokio::select! {
+            fetched = &mut fetching => break fetched,
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
+        }
+        bar.update(&mut session.output, progress.borrow().done);
+    };
+    bar.finish(&mut session.output, fetched.is_ok());
+    fetched
 }
 
 /// Returns a warning if the entry `reference` was recalled.

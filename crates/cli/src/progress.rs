@@ -15,6 +15,8 @@ use super::output::{Output, OutputFormat};
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// Delay before any progress is shown.
 const INITIAL_DELAY: Duration = Duration::from_millis(300);
+/// Delay before the user is told what a command is waiting for.
+const WAITING_DELAY: Duration = Duration::from_secs(1);
 /// Minimum interval between lines of progress output.
 const LINE_INTERVAL: Duration = Duration::from_secs(10);
 
@@ -144,6 +146,35 @@ impl Progress {
         let msg_args = args!["phase" => phase(language, self.phase), "figures" => figures];
         output.note(&language.text("progress-line", &msg_args));
     }
+}
+
+/// Awaits `work`, whose progress is unknown. If it is slow, a terminal shows the phase `name`.
+pub(crate) async fn waiting<T>(
+    output: &mut Output<'_>,
+    name: &str,
+    work: impl Future<Output = T>,
+) -> T {
+    let mut work = std::pin::pin!(work);
+    if let Ok(done) = tokio::time::timeout(WAITING_DELAY, &mut work).await {
+        return done;
+    }
+    if output.format == OutputFormat::Json {
+        return work.await;
+    }
+
+    let label = phase(output.language, name);
+    if output.accessible {
+        output.note(&label);
+    }
+    if !output.show_progress_bars {
+        return work.await;
+    }
+
+    let spinner = new_bar(None, label);
+    spinner.enable_steady_tick(POLL_INTERVAL);
+    let done = work.await;
+    spinner.finish_and_clear();
+    done
 }
 
 fn new_bar(total: Option<u64>, phase: String) -> ProgressBar {

@@ -19,6 +19,7 @@ use crate::args::parse_number;
 use crate::client::Client;
 use crate::connect::Node;
 use crate::handover::{self, Handover};
+use crate::progress::waiting;
 use crate::prompts::is_yes;
 use crate::render::layout::{hanging, marked_line, message_line, next_hint, undo};
 use crate::render::preview;
@@ -159,7 +160,8 @@ pub(super) async fn sign(
         ..input.request.clone()
     };
 
-    let result = input.call(node, &request).await;
+    let phase = if request.dry_run { "check" } else { "publish" };
+    let result = waiting(&mut session.output, phase, input.call(node, &request)).await;
     let is_unanswered = result
         .as_ref()
         .is_err_and(|failure| failure.code() == ErrorCode::MissingInput);

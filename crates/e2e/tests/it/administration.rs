@@ -1,6 +1,8 @@
 //! What the commands tell an administrator who is alone, mistypes, waits or restores.
 
 use std::fs;
+use std::io::{BufRead, BufReader};
+use std::process::Stdio;
 
 use crate::bad_days::amend;
 use crate::charter::{assert_refused, data, run_line};
@@ -8,7 +10,7 @@ use crate::compromised_keys::publish_asset;
 use crate::connecting::invitation;
 use crate::erasure::wait_error;
 use crate::retention::has_file;
-use crate::town::{Node, Town, wait_for};
+use crate::town::{Node, Town, service, wait_for};
 
 fn fails_check(node: &Node, id: &str) -> bool {
     node.failing_checks().iter().any(|failing| failing == id)
@@ -182,4 +184,28 @@ fn guest_does_not_hide_that_no_member_is_connected() {
     assert!(is_cut_off());
     member.start();
     wait_for("the member", || !is_cut_off());
+}
+
+#[test]
+fn publish_says_that_it_waits() {
+    let town = Town::started(1);
+    let uelzen = &town.nodes[0];
+    uelzen.write_draft("bus", &service("Rufbus"));
+    assert_says(
+        uelzen,
+        &["publish", &uelzen.draft("bus"), "--yes", "--wait=1"],
+        "passing on",
+    );
+}
+
+/// Runs a command for a screen reader until it prints `text`.
+fn assert_says(node: &Node, words: &[&str], text: &str) {
+    let mut command = node.command(words);
+    command.env("ACCESSIBLE", "1").stderr(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
+    let has_said = lines.any(|line| line.unwrap().contains(text));
+    child.kill().unwrap();
+    child.wait().unwrap();
+    assert!(has_said);
 }
