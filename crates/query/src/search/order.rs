@@ -1,13 +1,14 @@
 //! Ranks hits by relevance, boosted by use, evaluation and recency. Those that have the task of the
-//! search come first, and unfinished and discontinued entries last.
+//! search come first, and unfinished, discontinued and ended ones last.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::task::Task;
-use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::{PublisherId, Timestamp, Voice};
 use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Row, Solution};
 use kreisnetz_search::Tier;
 
@@ -88,6 +89,9 @@ pub(super) struct Ranked<'a> {
     pub(super) solution: Solution<'a>,
     pub(super) row: &'a Row,
     known: &'a KnownPublisher,
+    /// The counties that describe the solution. Together they have one share of a page, so a product
+    /// with several users does not displace the entries of any one of them.
+    authors: BTreeSet<Voice>,
     key: SortKey,
 }
 
@@ -144,7 +148,7 @@ impl<'a> Ranker<'a> {
 
         share::deal(ranked, |one| {
             let is_by_relevance = one.key.similarity == 0 && one.key.sort_value == 0;
-            is_by_relevance.then(|| one.known.voice())
+            is_by_relevance.then(|| one.authors.clone())
         })
     }
 
@@ -163,12 +167,13 @@ impl<'a> Ranker<'a> {
             .filter_map(|one| self.weights.get(one.row.publisher()))
             .sum();
         let boost = self.merits(candidate, row, known, updated).boost();
+        let stage = row.adoption.as_ref().map(|adoption| adoption.stage);
 
         let key = SortKey {
             similarity: (similarity * SIMILARITY_STEPS) as u64,
             sort_value,
             tier: candidate.found.tier,
-            is_ready: row.is_ready(),
+            is_ready: row.is_ready() && stage != Some(Stage::Ended),
             has_task: self.task.is_some_and(|task| self.has_task(candidate, task)),
             score: (f64::from(candidate.found.score) * boost * SCORE_STEPS).round() as u64,
         };
@@ -176,8 +181,16 @@ impl<'a> Ranker<'a> {
             solution: candidate.solution.clone(),
             row,
             known,
+            authors: self.authors(candidate),
             key,
         })
+    }
+
+    fn authors(&self, candidate: &Candidate<'_>) -> BTreeSet<Voice> {
+        let rows = candidate.rows.iter();
+        rows.filter_map(|row| self.view.derived.publisher(row.publisher()))
+            .map(KnownPublisher::voice)
+            .collect()
     }
 
     /// Whether the solution's description or one of its users names `task`.

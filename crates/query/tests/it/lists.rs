@@ -188,3 +188,45 @@ fn date_filter_includes_its_day() {
     });
     assert_eq!(references(&found.items), ["uelzen/b"]);
 }
+
+#[test]
+fn shared_products_use_up_no_share_of_one_county() {
+    let mut world = world();
+    for county in [UELZEN, COESFELD] {
+        let mut changes = vec![template("vorlage", "Vorlage", "pflege")];
+        for name in ["eins", "zwei", "drei", "vier"] {
+            changes.push(product_use(name, name, "Uhrwerk", None));
+        }
+        world.publish(county, changes);
+    }
+
+    let found = find(&world.view(9), "", |_| {});
+    let hits = found.items.iter();
+    let are_products: Vec<_> = hits.map(|hit| hit.entry.is_product()).collect();
+    assert_eq!(are_products, [true, true, true, false, false, true]);
+}
+
+#[test]
+fn ended_use_of_an_erased_entry_ranks_last() {
+    let mut world = world();
+    let title = "Leitfaden für die Einführung von Quxol in den Ämtern";
+    world.publish(
+        UELZEN,
+        vec![
+            template("quxol", "Quxol", "pflege"),
+            template("leitfaden", title, "pflege"),
+        ],
+    );
+    let adopted = world.entry_ref(UELZEN, "quxol");
+    world.publish(
+        COESFELD,
+        vec![adoption("nachnutzung-quxol", &adopted, "ended")],
+    );
+    world.withdraw(UELZEN, "quxol", "legal");
+
+    let found = find(&world.view(9), "Quxol", |_| {});
+    assert_eq!(
+        references(&found.items),
+        ["uelzen/leitfaden", "coesfeld/nachnutzung-quxol"]
+    );
+}
