@@ -47,7 +47,6 @@ impl ProductKey {
     /// Parses `product/VENDOR/NAME`.
     pub fn from_address(address: &str) -> Option<Self> {
         let (vendor, name) = address.strip_prefix("product/")?.split_once('/')?;
-        let unescape = |part: &str| part.replace("%2F", "/").replace("%25", "%");
         Some(Self::new(&unescape(name), Some(&unescape(vendor))))
     }
 
@@ -65,10 +64,43 @@ impl fmt::Display for ProductKey {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [vendor, name] = [&self.vendor, &self.name].map(|part| match &**part {
             "" => NO_VENDOR.to_owned(),
-            part => part.replace('%', "%25").replace('/', "%2F"),
+            part => escape(part),
         });
         write!(formatter, "product/{vendor}/{name}")
     }
+}
+
+/// Percent-encodes the ASCII characters that a shell or an address could misread.
+fn escape(part: &str) -> String {
+    let mut escaped = String::new();
+    for c in part.chars() {
+        if c.is_ascii_punctuation() && !matches!(c, '.' | '_' | '+') {
+            let code = format!("%{:02X}", u32::from(c));
+            escaped.push_str(&code);
+        } else {
+            escaped.push(c);
+        }
+    }
+    escaped
+}
+
+/// Reverses [`escape`]. Any other `%` stands for itself.
+fn unescape(part: &str) -> String {
+    let mut pieces = part.split('%');
+    let mut text = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        if let Some((digits, rest)) = piece.split_at_checked(2)
+            && let Ok(byte) = u8::from_str_radix(digits, 16)
+            && byte.is_ascii_punctuation()
+        {
+            text.push(char::from(byte));
+            text.push_str(rest);
+        } else {
+            text.push('%');
+            text.push_str(piece);
+        }
+    }
+    text
 }
 
 /// Splits a name into its words, without case, accents and punctuation.
@@ -186,6 +218,16 @@ mod tests {
         let product = key("Terminus", "Uhrwerk, A G");
         assert_eq!(
             ProductKey::from_address(&product.to_string()),
+            Some(product)
+        );
+    }
+
+    #[test]
+    fn address_needs_no_quotes_in_a_shell() {
+        let product = key("LOGA (HR)", "P&I AG");
+        assert_eq!(product.to_string(), "product/p%26i/loga%28hr%29");
+        assert_eq!(
+            ProductKey::from_address("product/p&i/loga(hr)"),
             Some(product)
         );
     }
