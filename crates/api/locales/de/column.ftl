@@ -10,7 +10,6 @@ column-detail = Näheres
 column-digits = Prüfziffern
 column-entries = Einträge
 column-entry = Eintrag
-column-epoch = Epoche
 column-freshness = Aktualität
 column-id = Kennung
 column-issued = Signiert

@@ -10,7 +10,6 @@ column-detail = Detail
 column-digits = Check digits
 column-entries = Entries
 column-entry = Entry
-column-epoch = Epoch
 column-freshness = Freshness
 column-id = Id
 column-issued = Signed

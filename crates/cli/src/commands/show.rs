@@ -617,6 +617,7 @@ async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<Adopt
 
 /// Renders a table with the entry's current version and the version that this county uses.
 fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> String {
+    let screen = &screen.amid_text();
     let language = screen.language;
     let columns = vec![
         Column::text(screen, "column-version"),
@@ -630,7 +631,6 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
     for version in &data.versions {
         let name = version.version.as_ref();
         let day = version.at.map(|at| utc_day(language, at));
-        let moment = version.at.map(|at| at.to_string());
         let state = VersionState {
             is_current: true,
             is_ours: name.is_some() && name == in_use,
@@ -639,7 +639,7 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         table.row(vec![
             Cell::literal(name.map(line).unwrap_or_default()),
             Cell::literal(version.seq.to_string()),
-            Cell::new(day.unwrap_or_default(), moment.unwrap_or_default()),
+            Cell::literal(day.unwrap_or_default()),
             state.cell(screen),
         ]);
     }
@@ -665,9 +665,6 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         ]);
     }
 
-    if screen.layout() == Layout::Pipe {
-        return table.render();
-    }
     table.render() + &message_line(screen, "show-versions-note", &Args::default())
 }
 
@@ -681,13 +678,12 @@ struct VersionState {
 impl VersionState {
     fn cell(&self, screen: &Screen) -> Cell {
         let marks = [
-            (self.is_current, "show-version-current", "current"),
-            (self.is_ours, "show-version-ours", "in_use"),
-            (self.is_recalled, "freshness-recalled", "recalled"),
+            (self.is_current, "show-version-current"),
+            (self.is_ours, "show-version-ours"),
+            (self.is_recalled, "freshness-recalled"),
         ];
-        let texts = marks.map(|(is_set, key, _)| is_set.then(|| screen.language.say(key)));
-        let codes = marks.map(|(is_set, _, code)| is_set.then(|| code.to_owned()));
-        Cell::new(join_nonempty(texts, ", "), join_nonempty(codes, ","))
+        let texts = marks.map(|(is_set, key)| is_set.then(|| screen.language.say(key)));
+        Cell::literal(join_nonempty(texts, ", "))
     }
 }
 

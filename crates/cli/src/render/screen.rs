@@ -5,6 +5,9 @@
 use kreisnetz_api::Moment;
 use kreisnetz_api::i18n::Language;
 
+/// A line width at which no table is wrapped or truncated.
+const UNLIMITED_WIDTH: usize = 10_000;
+
 /// Output properties that affect rendering.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Screen {
@@ -48,6 +51,19 @@ impl Screen {
             (true, _) => Layout::Accessible,
             (false, true) => Layout::Terminal,
             (false, false) => Layout::Pipe,
+        }
+    }
+
+    /// Returns the screen for a table that stands amid text. People read such a table even in a
+    /// pipe, so it keeps its headings.
+    pub(crate) const fn amid_text(&self) -> Self {
+        match self.layout() {
+            Layout::Pipe => Self {
+                is_terminal: true,
+                width: UNLIMITED_WIDTH,
+                ..*self
+            },
+            Layout::Terminal | Layout::Accessible => *self,
         }
     }
 

@@ -17,10 +17,11 @@ pub(crate) enum Details {
     Contacts,
 }
 
-/// Renders `rows`, indented by `indent` on a terminal.
+/// Renders `rows`, indented by `indent` except for a screen reader.
 ///
 /// A terminal has no room for texts beside the figures, so they stand below their row.
 pub(crate) fn table(screen: &Screen, rows: &[Row<'_>], details: Details, indent: usize) -> String {
+    let screen = &screen.amid_text();
     let is_terminal = screen.layout() == Layout::Terminal;
     let indent = if is_terminal { indent } else { 0 };
     let inner = Screen {
@@ -28,9 +29,8 @@ pub(crate) fn table(screen: &Screen, rows: &[Row<'_>], details: Details, indent:
         ..*screen
     };
 
-    // A script needs the same columns for every solution.
     let figures: Vec<usize> = (0..FIGURE_HEADINGS.len())
-        .filter(|column| !is_terminal || rows.iter().any(|row| !row.figures()[*column].is_empty()))
+        .filter(|column| rows.iter().any(|row| !row.figures()[*column].is_empty()))
         .collect();
     let mut columns = vec![Column::text(screen, "column-county")];
     for column in &figures {

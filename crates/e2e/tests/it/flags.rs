@@ -26,7 +26,7 @@ const WITH_CATALOGS: &[Row] = &[
     ("search Landkreis --limit 1", "--sort adopters", "+uelzen/kuubu"),
     ("search", "-o TMP/hits.xlsx", "+hits.xlsx"),
     ("show uelzen/kuubu", "--files", "+eins.txt"),
-    ("show uelzen/kuubu", "--versions", "+2.2.0\t2\t"),
+    ("show uelzen/kuubu", "--versions", "+Version  No."),
     ("show uelzen/kuubu --json", "--diff", "-\"diff\":null"),
     ("compare uelzen/lotse uelzen/raeume", "--only-diff", "-publisher"),
     ("adoptions", "--newer", "-uelzen/raeume"),

@@ -102,7 +102,7 @@ fn render(data: &County, screen: &Screen) -> String {
     for (key, section) in [("list-offers", &data.offers), ("list-uses", &data.uses)] {
         let heading = language.text(key, &args!["count" => section.total]);
         text += &format!("\n{}\n", screen.bold(&heading));
-        text += &render_hits(&section.items, first_row, screen);
+        text += &render_hits(&section.items, first_row, &screen.amid_text());
         first_row += section.items.len();
         if section.items.len() as u64 == ROWS && section.total > ROWS {
             text += "…\n";

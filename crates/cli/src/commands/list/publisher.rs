@@ -100,13 +100,13 @@ fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
 fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     let columns = vec![
         Column::number(screen, "column-seq"),
-        Column::number(screen, "column-epoch"),
         Column::reference(screen, "column-issued"),
         Column::number(screen, "column-entries"),
         Column::reference(screen, "column-link"),
     ];
 
-    let mut table = Table::new(screen, columns);
+    let inner = screen.amid_text();
+    let mut table = Table::new(&inner, columns);
     let limit = if screen.layout() == Layout::Pipe {
         usize::MAX
     } else {
@@ -128,21 +128,17 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
 }
 
 fn head_cells(head: &HeadInfo, screen: &Screen) -> Vec<Cell> {
-    let (link, value) = match head.link {
-        HeadLink::First => ("head-first", "first"),
-        HeadLink::Linked => ("head-linked", "linked"),
-        HeadLink::Gap => ("head-gap", "gap"),
-        HeadLink::Oldest => ("head-oldest", "oldest"),
+    let link = match head.link {
+        HeadLink::First => "head-first",
+        HeadLink::Linked => "head-linked",
+        HeadLink::Gap => "head-gap",
+        HeadLink::Oldest => "head-oldest",
     };
     vec![
         Cell::literal(head.seq.to_string()),
-        Cell::literal(head.epoch.to_string()),
-        Cell::new(
-            utc_day(screen.language, head.issued),
-            head.issued.to_string(),
-        ),
+        Cell::literal(utc_day(screen.language, head.issued)),
         Cell::literal(head.count.to_string()),
-        Cell::new(screen.language.say(link), value),
+        Cell::literal(screen.language.say(link)),
     ]
 }
 

@@ -102,7 +102,8 @@ fn render_section(section: &Section<'_>, first_row: usize, screen: &Screen) -> S
         .map(|(number, solution)| render_solution(number, solution, screen))
         .collect();
     if let Some(group) = section.group {
-        let mut hits = render_hits(&group.items, first_row + section.used.len(), screen);
+        let first_hit = first_row + section.used.len();
+        let mut hits = render_hits(&group.items, first_hit, &screen.amid_text());
         if group.has_more {
             hits += "…\n";
         }

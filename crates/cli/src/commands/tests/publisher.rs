@@ -63,14 +63,11 @@ fn displays_publisher_whose_catalog_has_forked() {
 }
 
 #[test]
-fn catalog_history_is_tab_separated_when_piped() {
+fn catalog_history_keeps_its_columns_when_piped() {
     let piped = Screen {
         is_terminal: false,
         ..screen(Language::German)
     };
     let text = publisher::render(&forked(), &piped);
-    assert!(
-        text.contains("16\t1\t2026-11-21T12:00:00Z\t12\tgap\n"),
-        "{text}"
-    );
+    assert!(text.contains("16  21.11.2026        12  Lücke\n"), "{text}");
 }
