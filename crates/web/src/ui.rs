@@ -168,7 +168,22 @@ impl<'a> Ui<'a> {
 
     /// Returns the absolute URL of a public page.
     pub(crate) fn url(&self, path: &str) -> String {
-        format!("{}{}", self.origin(), self.path_below_base(path))
+        self.absolute(self.path_below_base(path))
+    }
+
+    /// Makes an internal link absolute, if the address of the public page is known.
+    pub(crate) fn absolute(&self, href: impl AsRef<str>) -> String {
+        let href = href.as_ref();
+        let origin = self.origin();
+        if origin.is_empty() || !self.is_static() {
+            return format!("{origin}{href}");
+        }
+
+        // Without the file's name, the link also fits a live page at that address.
+        let path = href
+            .trim_start_matches("../")
+            .trim_end_matches("/index.html");
+        format!("{origin}{}/{path}", self.settings.base_path)
     }
 
     /// Builds an internal link, omitting parameters with empty values.

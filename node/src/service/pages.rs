@@ -147,11 +147,7 @@ pub(super) fn public_settings(
     view: &PublicView,
     exported: Option<Moment>,
 ) -> kreisnetz_web::Settings {
-    let (origin, base_path) = if exported.is_some() {
-        ("", "")
-    } else {
-        web.public_site().unwrap_or_default()
-    };
+    let (origin, base_path) = web.public_site().unwrap_or_default();
 
     kreisnetz_web::Settings {
         language: web.lang.parse().ok(),

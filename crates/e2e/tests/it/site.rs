@@ -397,3 +397,21 @@ fn unchanged_files_keep_their_time() {
     }
     assert!(after[Path::new("entries/uelzen/bus/index.html")].contains("Rufbux"));
 }
+
+#[test]
+fn feed_links_to_the_public_address() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    node.publish_service("bus", "Rufbus");
+    for key in ["web.legal_notice", "web.privacy_statement", "web.public"] {
+        node.run(&["config", "set", key, "https://kreis.example/katalog/"])
+            .ok();
+    }
+
+    let site = town.folder().canonicalize().unwrap().join("site");
+    let files = export(node, &site);
+    assert_self_contained(&site, &files);
+    let feed = &files[Path::new("entries.atom")];
+    let link = r#"href="https://kreis.example/katalog/entries/uelzen/bus""#;
+    assert!(feed.contains(link), "{feed}");
+}

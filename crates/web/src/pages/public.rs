@@ -163,11 +163,11 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
     let newest = hits.iter().map(|hit| hit.entry.updated).max();
 
     let id = match ui.public().and_then(|public| public.operator.as_ref()) {
-        // An exported site does not know its URL.
+        // An exported site may not know its URL.
         Some(operator) if ui.is_static() => {
             format!("urn:kreisnetz:feed:{}:{}", operator.id, ui.path)
         }
-        _ => format!("{}{}", ui.origin(), ui.same_at(&ui.path)),
+        _ => ui.absolute(ui.same_at(&ui.path)),
     };
 
     let tasks = task.map(|id| labels::task(ui.language, id));
