@@ -295,6 +295,8 @@ pub enum Rejection {
     Login,
     /// The user is neither an editor nor an approver. The fields are from `Remote-User` and `Remote-Groups`.
     Role { name: String, groups: Vec<String> },
+    /// The name has no role, and `Remote-Groups` is ignored: it is repeated or not UTF-8.
+    Groups,
     /// The sign-in link or the session is no longer valid.
     Link,
     /// The host name is not configured.

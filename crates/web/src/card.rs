@@ -5,6 +5,7 @@ use kreisnetz_entries::task;
 use kreisnetz_present::wording::text::{capitalize, format_list, line};
 use kreisnetz_present::wording::{adopters, costs, labels, notices};
 
+use crate::geometry::{self, Shape};
 use crate::icons;
 use crate::pictures::Image;
 use crate::ui::Ui;
@@ -46,6 +47,8 @@ impl Tag {
 
 pub(crate) enum Cover {
     Picture(Image),
+    /// The county of the author.
+    Outline(&'static Shape),
     /// The path of the icon of a field of work.
     Icon(&'static str),
 }
@@ -76,12 +79,13 @@ impl Card {
         used_by: &[UntrustedText],
     ) -> Self {
         let language = ui.language;
-        let cover = match Image::cover(ui, entry) {
-            Some(image) => Cover::Picture(image),
-            None => {
-                let task = entry.tasks.iter().find_map(|id| task::by_id(id));
-                Cover::Icon(icons::of_topic(task.map_or("", |task| task.topic)))
-            }
+        let cover = if let Some(image) = Image::cover(ui, entry) {
+            Cover::Picture(image)
+        } else if let Some(shape) = entry.author().and_then(geometry::outline) {
+            Cover::Outline(shape)
+        } else {
+            let task = entry.tasks.iter().find_map(|id| task::by_id(id));
+            Cover::Icon(icons::of_topic(task.map_or("", |task| task.topic)))
         };
         let origin = match entry.author() {
             Some(author) => ui.fill("web-card-from", &author.name),
@@ -133,4 +137,11 @@ impl Card {
         }
         self
     }
+}
+
+/// Whether `cards` need covers. Outlines and icons only fill the gaps beside real pictures.
+pub(crate) fn has_picture(cards: &[Card]) -> bool {
+    cards
+        .iter()
+        .any(|card| matches!(card.cover, Cover::Picture(_)))
 }

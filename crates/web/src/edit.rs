@@ -157,6 +157,7 @@ fn rejection(ui: &Ui<'_>, why: Rejection, form: &Submission) -> Result<Response,
             ];
             return message(ui, 403, ui.text("edit-refused-role", &values), Some(form));
         }
+        Rejection::Groups => (403, "groups"),
         Rejection::Link => (403, "link"),
         Rejection::Host => (403, "host"),
         Rejection::Origin => (403, "origin"),

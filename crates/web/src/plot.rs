@@ -144,16 +144,17 @@ impl Plot {
             labels: Vec::new(),
         });
         let mut dots: Vec<Dot> = dots.collect();
+        let here = own_size.map(|count| (count, x(count)));
         if !is_crowded {
             for layout in LAYOUTS {
-                place_labels(&mut dots, layout);
+                place_labels(&mut dots, own_size.map(x), layout);
             }
         }
 
         Some(Self {
             rows: prices.ticks().map(|cents| (cents, y(cents))).collect(),
             columns: sizes.ticks().map(|count| (count, x(count))).collect(),
-            here: own_size.map(|count| (count, x(count))),
+            here,
             dots,
             is_crowded,
             omitted,
@@ -161,8 +162,13 @@ impl Plot {
     }
 }
 
-/// Gives each dot a label in the first free place, or none.
-fn place_labels(dots: &mut [Dot], (class, width, letter_width): (&'static str, f64, f64)) {
+/// Gives each dot a label in the first free place, or none. `line_x` is the position of the
+/// line that marks the reader's county.
+fn place_labels(
+    dots: &mut [Dot],
+    line_x: Option<f64>,
+    (class, width, letter_width): (&'static str, f64, f64),
+) {
     let centre = |dot: &Dot| dot.x / 100.0 * width;
     let marks = dots.iter().map(|dot| Strip {
         left: centre(dot) - RADIUS,
@@ -189,7 +195,9 @@ fn place_labels(dots: &mut [Dot], (class, width, letter_width): (&'static str, f
             let is_inside = strip.left >= 0.0
                 && strip.right <= width
                 && (TOP - RADIUS..=BOTTOM).contains(&strip.middle);
-            if is_inside && !taken.iter().any(|other| other.overlaps(&strip)) {
+            let crosses_line =
+                line_x.is_some_and(|x| (strip.left..strip.right).contains(&(x / 100.0 * width)));
+            if is_inside && !crosses_line && !taken.iter().any(|other| other.overlaps(&strip)) {
                 taken.push(strip);
                 dot.labels.push(Label {
                     class,
@@ -233,6 +241,18 @@ mod tests {
             .filter_map(|dot| Some(dot.labels.first()?.anchor))
             .collect();
         assert_eq!(anchors, ["start", "end", "middle", "middle"]);
+    }
+
+    #[test]
+    fn label_avoids_our_line() {
+        let points = [90_000, 150_000, 240_000].map(|inhabitants| Point {
+            name: "Uelzen".to_owned(),
+            inhabitants,
+            cents: inhabitants,
+            mark: 0,
+        });
+        let plot = Plot::new(points.into(), Some(105_000)).unwrap();
+        assert_eq!(plot.dots[0].labels[0].anchor, "end");
     }
 
     #[test]

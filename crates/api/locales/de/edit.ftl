@@ -304,6 +304,9 @@ edit-published-entry = Zum veröffentlichten Eintrag
 
 edit-refused = Das ist leider nicht möglich
 edit-refused-body = Das Formular kam unvollständig an. Bitte gehen Sie im Browser zurück und senden Sie es noch einmal.
+edit-refused-groups =
+    Sie sind angemeldet, dürfen aber keine Einträge bearbeiten. Bitte wenden Sie sich an die IT.
+    Für die IT: Die Gruppen blieben unbeachtet, weil der Header Remote-Groups mehrfach oder nicht in UTF-8 ankam. Der Webserver muss ihn mit einem einzigen Header überschreiben, der alle Gruppen enthält, getrennt durch web.group_separator.
 edit-refused-host =
     Unter dieser Adresse lässt sich nichts bearbeiten.
     Für die IT: Der Webserver muss den Header Host weitergeben, und der Name muss in web.allowed_hosts stehen.

@@ -412,6 +412,7 @@ web-news-text-request = { $name } fragt „{ $title }“. Wir haben zu dieser Au
 web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
 web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
 web-news-tidy = Nachrichten als erledigt markieren
+web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „kreisnetz posteingang“ als erledigt markieren.
 web-news-urgent = Bitte entscheiden
 
 web-next = Nächste Seite

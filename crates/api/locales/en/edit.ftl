@@ -304,6 +304,9 @@ edit-published-entry = View the published entry
 
 edit-refused = Sorry, that is not possible
 edit-refused-body = The form arrived incomplete. Please go back in the browser and send it again.
+edit-refused-groups =
+    You are signed in but may not edit entries. Please contact IT.
+    For IT: the groups were ignored, because the header Remote-Groups arrived more than once or was not UTF-8. The web server must overwrite it with one header that has all groups, separated by web.group_separator.
 edit-refused-host =
     Nothing can be edited at this address.
     For IT: the web server must pass on the Host header, and the name must be listed in web.allowed_hosts.

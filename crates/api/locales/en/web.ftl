@@ -416,6 +416,7 @@ web-news-text-request = { $name } asks “{ $title }”. We have “{ $about }�
 web-news-text-revised = { $name } has changed an entry that we adopted. Its version number is the same.
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-tidy = Mark messages as done
+web-news-tidy-command = Your IT department can mark messages as done, with the command "kreisnetz inbox".
 web-news-urgent = Please decide
 
 web-next = Next page

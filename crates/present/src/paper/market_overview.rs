@@ -1,7 +1,7 @@
 //! The market overview, an annex to a county's own paper. It proposes neither a solution nor an
 //! amount. Its readers do not know kreisnetz, so it names no entry by its reference.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Day, PaperData, ShowData};
@@ -218,32 +218,31 @@ fn directory_names(solution: &ShowData) -> Vec<String> {
     names
 }
 
-/// Names each author once, with the days of its oldest and its newest statement.
+/// Names each author once, and the days of the oldest and the newest statement.
 fn sources(language: Language, today: Day, solutions: &[Uses<'_>]) -> Vec<Block> {
-    let mut authors: BTreeMap<String, (Day, Day)> = BTreeMap::new();
+    let mut names = BTreeSet::new();
+    let mut days = BTreeSet::new();
     for uses in solutions {
         let item = &uses.solution.entry;
         let maker = item.author().map(|author| (author, item.updated));
         for (publisher, at) in uses.sources.iter().copied().chain(maker) {
-            let name = labels::full_name(publisher);
-            let (oldest, newest) = authors.entry(name).or_insert((at.day(), at.day()));
-            *oldest = at.day().min(*oldest);
-            *newest = at.day().max(*newest);
+            names.insert(labels::full_name(publisher));
+            days.insert(at.day());
         }
     }
 
-    let points = authors.into_iter().map(|(name, (oldest, newest))| {
+    let retrieved = language.text("paper-retrieved", &args!["day" => day(language, today)]);
+    let mut blocks = vec![Block::Paragraph(retrieved)];
+    if let (Some(&oldest), Some(&newest)) = (days.first(), days.last()) {
         let period = if oldest == newest {
             labels::updated(language, newest)
         } else {
             let days = labels::period(language, Some(oldest), Some(newest));
             language.text("paper-source-period", &args!["period" => days])
         };
-        format!("{name}, {period}")
-    });
-    let retrieved = language.text("paper-retrieved", &args!["day" => day(language, today)]);
-    let mut blocks = vec![Block::Paragraph(retrieved)];
-    blocks.extend(list(points.collect()));
+        let names = join_nonempty(names, "; ");
+        blocks.push(Block::Note(format!("{names} ({period})")));
+    }
     blocks
 }
 

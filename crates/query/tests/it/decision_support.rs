@@ -58,7 +58,8 @@ fn overview_includes_key_facts_in_both_formats() {
                 "Hilfe im Alltag",
                 "personenbezogene Daten",
                 "Version 2.1.0",
-                "Landkreis Uelzen, aktualisiert am 20.11.2026",
+                "Landkreis Uelzen",
+                "(Angaben vom 20.11.2026 bis 21.11.2026)",
             ],
         );
         for absent in ["uelzen/", "coesfeld/", "Beschluss", "veranschlagt"] {

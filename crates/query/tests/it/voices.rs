@@ -59,7 +59,7 @@ fn overview_names_each_source_once() {
     world.publish(UELZEN, vec![asset("a", "a", "1")]);
     let text = text(&paper(&world, &["uelzen/kuubu", "uelzen/a"]));
     let (_, sources) = text.split_once("## Quellen").unwrap();
-    assert_eq!(sources.matches("\n- ").count(), 4, "{text}");
+    assert_eq!(sources.split("; ").count(), 4, "{text}");
     assert_eq!(sources.matches("Uelzen").count(), 1, "{text}");
 }
 

@@ -3,11 +3,11 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
-use kreisnetz_api::{CompareData, CompareRequest, Entry};
+use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
 use kreisnetz_present::sheet;
-use kreisnetz_present::wording::comparison;
 use kreisnetz_present::wording::entry::age_notes;
 use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_present::wording::{comparison, costs};
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -189,7 +189,12 @@ fn position(key: &str) -> (usize, usize) {
 
 fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell> {
     let mut cells = vec![Cell::new(&row.label)];
-    for (text, item) in row.texts.iter().zip(&data.items) {
+    for ((text, value), item) in row.texts.iter().zip(row.values).zip(&data.items) {
+        if let Some(FactValue::Price(price)) = value {
+            let (amount, source) = costs::figure(ui.language, price);
+            cells.push(Cell::new(amount).note(source));
+            continue;
+        }
         cells.push(match (row.key, ui.entry_link(text)) {
             ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),
             (_, Some(link)) => Cell::new(link.text).link(link.href),

@@ -169,7 +169,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         author: entry
             .author()
             .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
-        meta: meta(ui, entry),
+        meta: meta(ui, entry, &response.warnings),
         writing_actions,
         grave_actions,
         reading_actions: actions::reading(ui, data),
@@ -199,7 +199,7 @@ fn signature(ui: &Ui<'_>, data: &ShowData) -> Option<String> {
 }
 
 /// Returns the short facts below the title, such as the version.
-fn meta(ui: &Ui<'_>, entry: &Entry) -> Vec<String> {
+fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     let language = ui.language;
     let mut meta = Vec::new();
     if entry.is_outside() {
@@ -215,6 +215,9 @@ fn meta(ui: &Ui<'_>, entry: &Entry) -> Vec<String> {
     }
     if !entry.is_product() {
         meta.push(labels::updated(language, entry.updated.day()));
+    }
+    if let Some(source) = warnings.iter().find(|warning| warning.slug == "mirrored") {
+        meta.push(source.text(language));
     }
     meta.retain(|fact| !fact.is_empty());
     meta
@@ -272,12 +275,11 @@ fn publication_notices(ui: &Ui<'_>, entry: &Entry) -> Vec<Notice> {
 
 fn warning_notice(ui: &Ui<'_>, warning: &Warning) -> Option<Notice> {
     match (warning.slug.as_str(), &warning.place) {
-        // Recalls have notices of their own.
-        ("recalled", _) => None,
+        // Recalls have notices of their own, and the source of a mirror is part of `meta`.
+        ("recalled" | "mirrored", _) => None,
         ("mirror_superseded", Some(original)) => {
             Some(Notice::new("warn", ui.say("web-superseded")).link(ui.entry_link(original)))
         }
-        ("mirrored", _) => Some(Notice::new("plain", warning.text(ui.language))),
         _ => Some(Notice::new("warn", warning.text(ui.language))),
     }
 }

@@ -2,8 +2,9 @@
 
 use super::html::Element;
 use super::site::{Site, local_links};
-use kreisnetz_testworld::entries::{adoption, asset};
+use kreisnetz_testworld::entries::{adoption, asset, put};
 use kreisnetz_testworld::world::{COESFELD, UELZEN, World};
+use serde_json::json;
 
 const KUUBU: &str = "/entries/uelzen/kuubu";
 
@@ -90,4 +91,30 @@ fn entries_stay_selected_across_searches() {
 
     let add = comparison.one(".toolbar a").attribute("href").unwrap();
     assert_eq!(submit(&site.page(add, "de"), ""), both);
+}
+
+#[test]
+fn news_without_editing_say_who_marks_them_as_done() {
+    let mut world = World::with_kuubu();
+    let adopted = world.entry_ref(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("kuubu", &adopted, "operation")]);
+    world.withdraw(UELZEN, "kuubu", "mistake");
+
+    let page = Site::new(&world, 9).page("/new", "en");
+    let mut paragraphs = page.all("main p").into_iter();
+    assert!(paragraphs.any(|paragraph| paragraph.text.contains("kreisnetz inbox")));
+}
+
+#[test]
+fn question_is_answered_by_mail_without_editing() {
+    let question = json!({
+        "kind": "request", "title": { "de": "Wer hat einen Rufbus?" }, "tasks": ["ehrenamt"],
+        "contact": { "role": { "de": "Verkehr" }, "email": "bus@kreis.example" }, "body": {},
+    });
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![put("frage", &question)]);
+
+    let page = Site::new(&world, 1).page("/entries/uelzen/frage", "de");
+    let href = page.one(".top .button").attribute("href").unwrap();
+    assert!(href.starts_with("mailto:bus"), "{href}");
 }

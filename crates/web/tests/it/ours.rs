@@ -169,3 +169,10 @@ fn own_entries_page_is_not_public() {
         assert_eq!(response.status, 404, "{path}");
     }
 }
+
+#[test]
+fn county_without_entries_is_told_how_to_begin() {
+    let page = Site::new(&World::with_kuubu(), 1).page("/ours", "en");
+    assert!(page.text.contains("We have not published a solution yet."));
+    assert!(local_links(&page).all(|link| link != "/ours.docx"));
+}

@@ -129,3 +129,21 @@ fn register_compares_only_the_same_product() {
     let page = Site::new(&world, 1).page("/software", "de");
     assert!(page.one(".others").text.contains("1 Kreis"));
 }
+
+#[test]
+fn comparison_sets_the_source_below_the_price() {
+    let mut world = world();
+    let uses = vec![
+        bought("Akte", "e-akte", 1_000),
+        bought("Mappe", "e-akte", 2_000),
+    ];
+    world.publish(UELZEN, uses);
+    let site = Site::new(&world, 1);
+
+    let task = site.page("/tasks/e-akte", "de");
+    let address = local_links(&task).find(|link| link.starts_with("/compare"));
+    let page = site.page(address.unwrap(), "de");
+    let cells = page.all("td");
+    let price = cells.iter().find(|cell| cell.text.contains("1.000"));
+    assert_eq!(price.unwrap().one("small").text, "Uelzen");
+}

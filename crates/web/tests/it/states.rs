@@ -3,6 +3,7 @@
 use kreisnetz_identity::Timestamp;
 use kreisnetz_testworld::entries::with_envelope;
 use kreisnetz_testworld::entries::{adoption, asset, kuubu, tree, with_field};
+use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
 use serde_json::json;
 
@@ -264,4 +265,27 @@ fn publishing_without_peers_says_so() {
             "No other county is connected",
         ],
     );
+}
+
+#[test]
+fn news_are_tagged_by_urgency() {
+    let mut world = adopted();
+    world.publish(UELZEN, vec![kuubu("2.2.0")]);
+    Site::new(&world, 1).page("/new", "de").one(".list .warn");
+    world.withdraw(UELZEN, "kuubu", "recall");
+    Site::new(&world, 1).page("/new", "de").one(".list .bad");
+}
+
+#[test]
+fn cards_without_any_picture_have_no_covers() {
+    let page = Site::new(&adopted(), 1).page("/tasks/ehrenamt", "de");
+    assert!(page.one(".cards").all("svg").is_empty());
+}
+
+#[test]
+fn mirror_names_its_source_below_the_title() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![mirror("karte", "Karte")]);
+    let page = Site::new(&world, 1).page("/entries/uelzen/karte", "de");
+    assert!(page.one(".top").text.contains("ungeprüft. Quelle"));
 }

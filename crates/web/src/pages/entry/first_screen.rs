@@ -154,14 +154,16 @@ fn question_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     {
         return None;
     }
+    if !ui.can_edit() {
+        return write_button(ui, data);
+    }
     if !entry.is_own() {
-        let href = ui.form_href("/edit/answer", ("ref", &entry.reference));
+        let href = ui.href("/edit/answer", [("ref", entry.reference.as_str())]);
         return Some(Link::new(ui.say("web-action-answer"), href));
     }
     let (_, slug) = entry.reference.split_once('/')?;
     let href = ui.to(&format!("/edit/entries/{}/close", encode_segments(slug)));
-    ui.can_edit()
-        .then(|| Link::new(ui.say("web-action-close"), href))
+    Some(Link::new(ui.say("web-action-close"), href))
 }
 
 fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {

@@ -12,6 +12,8 @@ use crate::users::{Columns, UserRow};
 
 /// Maximum length of a user's note or experience. Its entry has the whole text.
 const TEXT_CHARS_MAX: usize = 600;
+/// Number of users that the table shows until it is unfolded.
+pub(super) const VISIBLE_ROWS: usize = 20;
 
 pub(super) struct Usage {
     pub(super) rows: Vec<Row>,

@@ -53,13 +53,15 @@ async fn login(
 
 fn identify(headers: &HeaderMap, web: &Web) -> Result<User, Rejection> {
     let name = user_name(headers).ok_or(Rejection::Login)?;
-    let groups = groups(
-        single(headers, "remote-groups").unwrap_or_default(),
-        &web.group_separator,
-    );
+    // Of two headers, one may come from the client.
+    let header = single(headers, "remote-groups");
+    let groups = groups(header.unwrap_or_default(), &web.group_separator);
 
     let is_approver = is_listed(&web.approvers, name, &groups);
     if !is_approver && !is_listed(&web.editors, name, &groups) {
+        if header.is_none() && headers.contains_key("remote-groups") {
+            return Err(Rejection::Groups);
+        }
         return Err(Rejection::Role {
             name: name.to_owned(),
             groups,
@@ -120,6 +122,7 @@ mod tests {
 
     #[derive(Debug, PartialEq)]
     enum Refused {
+        Groups,
         Login,
         Role,
     }
@@ -134,13 +137,14 @@ mod tests {
             .map(|user| user.is_approver)
             .map_err(|why| match why {
                 Rejection::Login => Refused::Login,
+                Rejection::Groups => Refused::Groups,
                 _ => Refused::Role,
             })
     }
 
     #[test]
     fn user_name_and_groups_determine_the_role() {
-        use Refused::{Login, Role};
+        use Refused::{Groups, Login, Role};
         let mut web = Config::default().web;
         assert_eq!(is_approver(&web, "Remote-User: anna"), Err(Role));
         web.editors = vec!["m.müller".into(), "Muster, Maria".into(), "@".into()];
@@ -158,7 +162,7 @@ mod tests {
             ("Remote-User: anna\nRemote_Groups: leitung", Err(Role)),
             (
                 "Remote-User: a\nRemote-Groups: leitung\nRemote-Groups: it",
-                Err(Role),
+                Err(Groups),
             ),
             ("Remote-User: @leitung", Err(Role)),
             ("Remote-User: *", Err(Role)),
