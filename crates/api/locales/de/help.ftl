@@ -196,7 +196,7 @@ help-command-export =
 
       export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
       --all                alle Kreise; --publisher KREIS wählt einen aus
-      --format ttl|rdfxml
+      --format ttl|rdfxml  Vorgabe: rdfxml bei -o DATEI.rdf oder .xml, sonst ttl
       --kind ART           nur diese Arten
       --programme REF      nur von diesem Programm gefördert
 
@@ -392,12 +392,13 @@ help-command-search =
     Eigene Synonyme stehen in synonyms.txt im Datenordner, eine Gruppe je Zeile:
     Rufbus, Bürgerbus. Sie gelten ab dem nächsten Start des Knotens.
 help-command-show =
-    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer[@2.1.0]
+    kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer
 
     Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
-    sind und wen Sie fragen können. EINTRAG kann auch die Adresse seiner
-    Seite sein. Nennen Sie nur einen Kreis (Kurzname, AGS, Name, Kennung oder
-    self), sehen Sie seine Identität und was er anbietet und nutzt.
+    sind und wen Sie fragen können. Bei allen lesenden Befehlen genügt ein
+    eindeutiger Name ohne Kreis. EINTRAG kann auch ein Produkt, eine Aufgabe oder
+    die Adresse einer Seite sein. Zu einem Kreis (Kurzname, AGS, Name, Kennung
+    oder self) sehen Sie seine Identität und was er anbietet und nutzt.
 
       --all                alles, auch Stufe, Version, Verlauf und Kosten je
                            Kreis; nach dem Zurückziehen nur die Nutzer
@@ -562,7 +563,7 @@ help-examples-search =
 help-examples-show =
     kreisnetz zeige uelzen/heidehelfer
     kreisnetz zeige uelzen
-    kreisnetz zeige https://kreis.example/entries/uelzen/heidehelfer
+    kreisnetz zeige terminvergabe
 help-examples-status =
     kreisnetz status
     kreisnetz status --wait --timeout 60s

@@ -191,7 +191,7 @@ help-command-export =
 
       export dcat          your catalog as RDF for data portals (default: stdout)
       --all                all counties; --publisher COUNTY selects one
-      --format ttl|rdfxml
+      --format ttl|rdfxml  default: rdfxml for -o FILE.rdf or .xml, otherwise ttl
       --kind KIND          only these kinds
       --programme REF      only entries funded by this programme
 
@@ -382,12 +382,12 @@ help-command-search =
     Add your own synonyms to synonyms.txt in the data folder, one group per line:
     Rufbus, Bürgerbus. Restart the node to apply them.
 help-command-show =
-    kreisnetz show REF: show an entry, such as uelzen/heidehelfer[@2.1.0]
+    kreisnetz show REF: show an entry, such as uelzen/heidehelfer
 
-    The overview lists its users, reported costs, evaluation results and
-    a contact.
+    Lists its users, reported costs, evaluation results and a contact.
 
-    REF can also be the URL of its page. A county in place of REF (slug, AGS,
+    A name with one match needs no county, in all commands that only read. REF
+    can also be a product, a task, or the URL of a page. A county (slug, AGS,
     name, ID or self) shows who it is, and what it offers and uses.
 
       --all                show everything, including each user's stage, version,
@@ -551,7 +551,7 @@ help-examples-search =
 help-examples-show =
     kreisnetz show uelzen/heidehelfer
     kreisnetz show uelzen
-    kreisnetz show https://kreis.example/entries/uelzen/heidehelfer
+    kreisnetz show terminvergabe
 help-examples-status =
     kreisnetz status
     kreisnetz status --wait --timeout 60s

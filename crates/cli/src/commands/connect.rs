@@ -210,7 +210,9 @@ async fn set_up_home(
         })?;
 
     uninterrupted(|| {
-        network.save(loaded)?;
+        if is_new {
+            network.save(loaded)?;
+        }
         if let Input::Page(url) = input {
             loaded.set("network.site", url, false, false)?;
         }

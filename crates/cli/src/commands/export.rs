@@ -3,12 +3,13 @@
 pub(super) mod bundle;
 mod site;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::endpoint::{Rdf, Yaml};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{DcatRequest, ExportRequest, PubliccodeRequest, Warning};
 
+use super::publish::input::extension;
 use crate::connect::open;
 use crate::output_file;
 use crate::session::Session;
@@ -85,10 +86,12 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
         .programme
         .map(|name| session.reference(&name))
         .transpose()?;
-    let format = args.format.clone().unwrap_or_else(|| "ttl".to_owned());
+    let format = args
+        .format
+        .unwrap_or_else(|| format_for(file.as_deref()).to_owned());
     let is_own = args.publisher.is_empty() && !args.all;
     let request = DcatRequest {
-        format: args.format,
+        format: Some(format.clone()),
         publisher: if is_own {
             vec![SELF_ALIAS.to_owned()]
         } else {
@@ -106,6 +109,14 @@ async fn dcat(session: &mut Session<'_>, args: DcatArgs) -> Result<u8, Failure> 
     } = backend.call(&request).await?;
     let warning = (left_out > 0).then(|| Warning::new("no_export_url", Some(left_out.to_string())));
     output_file::write(session, file, bytes, &format, (source, warning))
+}
+
+/// Returns the RDF format that the name of `file` promises.
+fn format_for(file: Option<&Path>) -> &'static str {
+    match file.map(extension).as_deref() {
+        Some("rdf" | "xml") => "rdfxml",
+        _ => "ttl",
+    }
 }
 
 /// Exports an asset as `publiccode.yml`.

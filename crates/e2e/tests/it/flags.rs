@@ -39,6 +39,7 @@ const WITH_CATALOGS: &[Row] = &[
     ("export dcat --all", "--kind offer", "-a dcat:Catalog"),
     ("export dcat --all", "--programme uelzen/foerderung", "-a dcat:Catalog"),
     ("export dcat --all", "-o TMP/catalog.ttl", "-@prefix"),
+    ("export dcat --all --json", "-o TMP/catalog.rdf", "+rdfxml"),
     ("config show", "--origin", "+config.toml"),
     ("status", "--color always", "+\x1b["),
     ("status", "KREISNETZ_UI__ACCESSIBLE=true", "+County: "),
