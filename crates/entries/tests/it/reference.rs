@@ -144,7 +144,9 @@ fn shape(shape: &Shape) -> String {
         }
         Shape::Role { max } => format!("name of an office, up to {max} characters, multilingual"),
         Shape::Uint { min, max } => format!("integer, {min} to {max}"),
-        Shape::Euro => "euros, up to two decimal places".to_owned(),
+        Shape::Euro => {
+            "euros with up to two decimal places; signed as an integer of cents".to_owned()
+        }
         Shape::Date => "date".to_owned(),
         Shape::PastDate => "date, not in the future".to_owned(),
         Shape::Bool => "true or false".to_owned(),
