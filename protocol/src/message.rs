@@ -472,7 +472,8 @@ mod tests {
 
     #[test]
     fn ignores_extra_elements() {
-        let (publisher, rank) = (PublisherId::from_bytes([7; 32]), (1, 2, Digest::of(b"")));
+        let publisher = PublisherId::from_bytes([7; 32]);
+        let rank = (1, 2, Digest::of(b""));
         let longer_rank = (rank.0, rank.1, rank.2, "new");
         let delta = (2, (publisher, longer_rank, "new"), "new");
         let since = Some(rank.into());

@@ -103,7 +103,8 @@ mod tests {
 
     #[test]
     fn evicts_oldest_identity_from_most_crowded_subnet() {
-        let (mut newcomers, most) = (Newcomers::default(), STRANGERS_KNOWN_MAX as u64);
+        let mut newcomers = Newcomers::default();
+        let most = STRANGERS_KNOWN_MAX as u64;
         assert_eq!(newcomers.arrived(stranger(0), 1), None);
         for number in 1..most {
             assert_eq!(newcomers.arrived(stranger(number), 2), None);

@@ -109,7 +109,8 @@ mod tests {
 
     #[test]
     fn doubles_during_slow_start() {
-        let (mut window, mut next) = (Window::new(), 0);
+        let mut window = Window::new();
+        let mut next = 0;
         let sent: Vec<usize> = (0..3)
             .map(|number| round(&mut window, &mut next, number * LATE_MS, usize::MAX))
             .collect();
@@ -119,7 +120,8 @@ mod tests {
 
     #[test]
     fn window_shrinks_to_its_minimum_when_requests_are_late() {
-        let (mut window, mut next) = (Window::new(), 0);
+        let mut window = Window::new();
+        let mut next = 0;
         let sent: Vec<usize> = (0..40)
             .map(|number| round(&mut window, &mut next, number * LATE_MS, 0))
             .collect();
@@ -129,7 +131,9 @@ mod tests {
 
     #[test]
     fn tolerates_some_silent_peers() {
-        let (mut window, mut next, mut sent) = (Window::new(), 0, 0);
+        let mut window = Window::new();
+        let mut next = 0;
+        let mut sent = 0;
         for number in 0..200 {
             let slots = (window.size / PARTS) as usize;
             sent = round(&mut window, &mut next, number * LATE_MS, slots - slots / 10);
@@ -139,7 +143,8 @@ mod tests {
 
     #[test]
     fn window_grows_linearly_after_a_late_response() {
-        let (mut window, mut next) = (Window::new(), 0);
+        let mut window = Window::new();
+        let mut next = 0;
         round(&mut window, &mut next, 0, WINDOW_START as usize - 1);
         let before = window.size / PARTS;
         for number in 1..=4 {

@@ -309,9 +309,8 @@ fn stable(own: PublisherId, tree: &Tree) -> Tree {
                 "seq" | "digest" => !is_own,
                 _ => true,
             });
-            Tree::Map(TreeMap::from_iter(
-                kept.map(|(key, value)| (key, stable(own, value))),
-            ))
+            let fields: TreeMap = kept.map(|(key, value)| (key, stable(own, value))).collect();
+            Tree::Map(fields)
         }
         other => other.clone(),
     }

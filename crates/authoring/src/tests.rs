@@ -83,7 +83,7 @@ fn network_founded_by<const N: usize>(founders: usize, counties: [&str; N]) -> [
     });
     let founders: Vec<_> = folders[..founders]
         .iter()
-        .map(|(_, it)| it.clone())
+        .map(|(_, founder)| founder.clone())
         .collect();
     let charter = kreisnetz_testkit::charter("testnet", &founders, 1).encode();
     folders.map(|(folder, _)| {
@@ -189,10 +189,10 @@ impl TestNode {
     fn request(&self) -> PublishRequest {
         let names = fs::read_dir(self.drafts())
             .unwrap()
-            .map(|it| it.unwrap().file_name().into_string().unwrap());
-        let slugs = std::collections::BTreeSet::from_iter(
-            names.filter_map(|it| Some(it.strip_suffix(".toml")?.to_owned())),
-        );
+            .map(|file| file.unwrap().file_name().into_string().unwrap());
+        let slugs: std::collections::BTreeSet<_> = names
+            .filter_map(|name| Some(name.strip_suffix(".toml")?.to_owned()))
+            .collect();
         let drafts = slugs.iter().map(|slug| DraftText {
             skip_withdrawn: true,
             ..self.stage(slug).0.drafts.remove(0)
@@ -283,7 +283,8 @@ impl TestNode {
             .delta(&view.own(), Since::Start)
             .unwrap()
             .unwrap();
-        let (head, leaves) = (serving.head().clone(), serving.leaves().to_vec());
+        let head = serving.head().clone();
+        let leaves = serving.leaves().to_vec();
         let entries = serving.map(Result::unwrap).collect();
         other
             .authoring
@@ -916,8 +917,9 @@ async fn recall(node: &TestNode, slug: &str) {
 async fn undo_restores_the_previous_version() {
     let [_, luechow] = with_bus().await;
     let costs = async |cost: &str, dry_run| {
-        adopt(&luechow, "uelzen/buergerbus", |it| {
-            (it.cost_year, it.dry_run) = (Some(cost.into()), dry_run)
+        adopt(&luechow, "uelzen/buergerbus", |request| {
+            request.cost_year = Some(cost.into());
+            request.dry_run = dry_run;
         })
         .await
         .unwrap()
@@ -963,9 +965,9 @@ async fn outdated_draft_is_refused_with_the_difference() {
     let problems = refused
         .problems()
         .iter()
-        .map(|it| (it.slug.as_str(), it.key.as_deref()));
+        .map(|problem| (problem.slug.as_str(), problem.key.as_deref()));
     assert_eq!(
-        Vec::from_iter(problems),
+        problems.collect::<Vec<_>>(),
         [
             ("draft_outdated", None),
             ("draft_differs", Some("state")),
@@ -978,12 +980,15 @@ async fn outdated_draft_is_refused_with_the_difference() {
 async fn note_that_names_a_person_gets_a_warning() {
     let [_, luechow] = with_bus().await;
     for note in ["Fragen an Frau Schulze", "Telefon 0581 82-2500"] {
-        let adopted = adopt(&luechow, "uelzen/buergerbus", |it| {
-            (it.note, it.dry_run) = (Some(note.into()), true)
+        let adopted = adopt(&luechow, "uelzen/buergerbus", |request| {
+            request.note = Some(note.into());
+            request.dry_run = true;
         });
         let problems = adopted.await.unwrap().publication.problems;
         assert!(
-            problems.iter().any(|it| it.slug.ends_with("_in_text")),
+            problems
+                .iter()
+                .any(|problem| problem.slug.ends_with("_in_text")),
             "{problems:?}"
         );
     }
@@ -1089,7 +1094,8 @@ async fn prerequisites_are_shown_in_the_requested_language() {
         (None, "Zwei Fahrzeuge"),
     ] {
         let plan = adopt(&luechow, "uelzen/leitfaden", |request| {
-            (request.dry_run, request.lang) = (true, lang.map(str::to_owned))
+            request.dry_run = true;
+            request.lang = lang.map(str::to_owned);
         });
         assert_eq!(plan.await.unwrap().needs, Some(needs.into()), "{lang:?}");
     }

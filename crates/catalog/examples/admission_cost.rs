@@ -38,7 +38,7 @@ fn germany(vouches: usize) -> Register {
     for author in 0..COUNTIES {
         let counties = (1..=vouches).map(|step| (author + step) % COUNTIES);
         let municipalities = (author + COUNTIES..PUBLISHERS).step_by(COUNTIES);
-        let vouch = |it| Vouch::new(id(it), profile(it).class(), profile(it).ags());
+        let vouch = |number| Vouch::new(id(number), profile(number).class(), profile(number).ags());
         register.set_vouches(id(author), counties.chain(municipalities).map(vouch));
     }
     register

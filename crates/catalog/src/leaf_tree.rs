@@ -190,10 +190,8 @@ mod tests {
     use crate::merkle_root;
 
     fn leaf(number: usize, rev: u64, is_live: bool) -> Leaf {
-        let (slug, kind) = (
-            format!("entry-{number:03}").parse().unwrap(),
-            "asset".into(),
-        );
+        let slug = format!("entry-{number:03}").parse().unwrap();
+        let kind = "asset".into();
         if is_live {
             Leaf::live(slug, kind, rev, b"entry")
         } else {
@@ -209,7 +207,7 @@ mod tests {
         ) {
             let mut model: BTreeMap<_, _> =
                 (0..count).map(|half| (2 * half, leaf(2 * half, 1, true))).collect();
-            let mut tree = LeafTree::new(&Vec::from_iter(model.values().cloned()));
+            let mut tree = LeafTree::new(&model.values().cloned().collect::<Vec<_>>());
             for (rev, round) in (2..).zip(rounds) {
                 let changed: BTreeMap<_, _> =
                     round.into_iter().map(|(at, is_live)| (at, leaf(at, rev, is_live))).collect();

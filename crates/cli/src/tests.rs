@@ -24,7 +24,8 @@ fn now() -> Moment {
 
 /// Creates an initialised home whose node is stopped.
 fn stopped_home() -> TempDir {
-    let (home, media) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let home = tempfile::tempdir().unwrap();
+    let media = tempfile::tempdir().unwrap();
     let sheet = format!("--sheet={}", media.path().join("sheet.txt").display());
     let words = [
         "init",
@@ -114,7 +115,9 @@ fn invoke_in(
     input: &str,
     is_terminal: bool,
 ) -> RunOutput {
-    let (mut stdin, mut out, mut err) = (input.as_bytes(), Vec::new(), Vec::new());
+    let mut stdin = input.as_bytes();
+    let mut out = Vec::new();
+    let mut err = Vec::new();
     let named = [("KREISNETZ_HOME", home.to_str().unwrap()), ("TZ", "UTC")];
     let variables = named
         .iter()
@@ -584,7 +587,8 @@ fn closed_pipe_exits_silently() {
         }
     }
     let home = tempfile::tempdir().unwrap();
-    let (mut stdin, mut err) = ("".as_bytes(), Vec::new());
+    let mut stdin = "".as_bytes();
+    let mut err = Vec::new();
     let mut process = Process {
         args: vec!["version".to_owned()],
         env: BTreeMap::from([(

@@ -145,7 +145,8 @@ mod tests {
         ] {
             // The last name has `ỉ` in place of `l`, which is not close enough to match.
             let found = confusable_county(name).map(County::slug);
-            assert_eq!(found, Some(slug).filter(|_| name != "Ueỉzen"), "{name}");
+            let expected = if name == "Ueỉzen" { None } else { Some(slug) };
+            assert_eq!(found, expected, "{name}");
         }
     }
 

@@ -388,10 +388,13 @@ mod tests {
             Err(ManifestError::FileTooLarge { .. })
         ));
         let four = |extra| {
-            (0..4)
+            let mut files: Vec<_> = (0..4)
                 .map(|n| file(&n.to_string(), FILE_BYTES_MAX))
-                .chain((extra > 0).then(|| file("x", extra)))
-                .collect()
+                .collect();
+            if extra > 0 {
+                files.push(file("x", extra));
+            }
+            files
         };
         assert!(Manifest::new(four(0)).is_ok());
         assert!(matches!(

@@ -305,12 +305,12 @@ mod tests {
     #[test]
     fn schemas_refer_only_to_existing_fields() {
         for schema in all() {
-            let paths = (schema
+            let paths = schema
                 .overview
                 .iter()
                 .chain(schema.shown_elsewhere)
-                .copied())
-            .chain(schema.expiry);
+                .copied()
+                .chain(schema.expiry);
             for path in paths {
                 assert!(schema.shape_at(path).is_some(), "{}: {path}", schema.name);
             }

@@ -124,9 +124,13 @@ mod tests {
 
     #[test]
     fn each_heading_occurs_once_and_general_tasks_come_last() {
-        let mut headings = Vec::from_iter(all().iter().filter_map(Task::heading).map(|it| it.de));
+        let mut headings: Vec<_> = all()
+            .iter()
+            .filter_map(Task::heading)
+            .map(|heading| heading.de)
+            .collect();
         headings.dedup();
-        let distinct = std::collections::BTreeSet::from_iter(&headings);
+        let distinct: std::collections::BTreeSet<_> = headings.iter().collect();
         assert_eq!(distinct.len(), headings.len());
         assert!(all().is_sorted_by_key(Task::is_general));
     }

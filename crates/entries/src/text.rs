@@ -262,7 +262,7 @@ mod tests {
     fn latin_fast_path_agrees_with_unicode_tables() {
         for first in '\0'..='\u{301}' {
             for second in ['a', 'ä', '\n', '\u{ad}', '\u{2ff}', '\u{300}'] {
-                let text = String::from_iter([first, second, first]);
+                let text: String = [first, second, first].into_iter().collect();
                 assert_eq!(grapheme_count(&text), text.graphemes(true).count());
                 assert!(!is_below_marks(&text) || is_nfc(&text), "{text:?}");
             }

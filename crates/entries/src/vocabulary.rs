@@ -173,7 +173,7 @@ mod tests {
             ("(offen)", None),
         ] {
             assert_eq!(
-                PROCUREMENT.by_label(text).map(|it| it.value),
+                PROCUREMENT.by_label(text).map(|term| term.value),
                 value,
                 "{text}"
             );

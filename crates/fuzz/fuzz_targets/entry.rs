@@ -16,7 +16,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         entry.title(),
         entry.contact(),
         entry.body_texts(),
-        entry.product().map(|it| it.key()),
+        entry.product().map(|product| product.key()),
         entry.about(),
         entry.costs(),
     );

@@ -23,7 +23,8 @@ pub struct Node {
 impl Default for Node {
     fn default() -> Self {
         static ADMISSION: LazyLock<Arc<Admission>> = LazyLock::new(|| Arc::new(admission()));
-        let (own, known) = (founder(0), founder(1));
+        let own = founder(0);
+        let known = founder(1);
         let now = Moment {
             millis: 0,
             wall: START,

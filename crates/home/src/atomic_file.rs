@@ -86,10 +86,8 @@ mod tests {
     #[test]
     fn does_not_follow_planted_symlink() {
         let folder = tempfile::tempdir().unwrap();
-        let (target, victim) = (
-            folder.path().join("sicherung.tar"),
-            folder.path().join("brief.txt"),
-        );
+        let target = folder.path().join("sicherung.tar");
+        let victim = folder.path().join("brief.txt");
         fs::write(&victim, "unberührt").unwrap();
         symlink(&victim, folder.path().join("sicherung.tar.unfinished")).unwrap();
         let mut file = AtomicFile::create(&target, SECRET_MODE).unwrap();

@@ -54,10 +54,8 @@ mod tests {
     fn only_file_errors_are_blamed_on_an_unsuitable_file_system() {
         const EXT4: u32 = 0xef53;
         const FAT: u32 = 0x4d44;
-        let (home, denied) = (
-            Home::new("/mnt/stick"),
-            Failure::new(ErrorCode::PermissionDenied),
-        );
+        let home = Home::new("/mnt/stick");
+        let denied = Failure::new(ErrorCode::PermissionDenied);
         assert!(home.blame(FAT, denied.clone()).to_string().contains("FAT"));
         assert_eq!(home.blame(EXT4, denied.clone()), denied);
         assert_eq!(

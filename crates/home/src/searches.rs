@@ -81,7 +81,8 @@ mod tests {
         set(&home, "Kita", false).unwrap();
         assert_eq!(read(&home).unwrap(), ["Rufbus App"]);
         assert!(set(&home, &"x".repeat(CHARS_MAX + 1), true).is_err());
-        let saved = (0..SEARCHES_MAX).filter(|it| set(&home, &it.to_string(), true).is_ok());
+        let saved =
+            (0..SEARCHES_MAX).filter(|number| set(&home, &number.to_string(), true).is_ok());
         assert_eq!(saved.count(), SEARCHES_MAX - 1);
     }
 }

@@ -205,7 +205,8 @@ mod tests {
 
     #[test]
     fn address_is_skipped_after_the_wrong_peer_answers() {
-        let (mut addresses, rules) = (PeerAddresses::default(), DialRules::default());
+        let mut addresses = PeerAddresses::default();
+        let rules = DialRules::default();
         addresses.learn(AddressSource::Charter, &[address(1), address(2)]);
         assert!(addresses.wrong_peer_at(address(1), &rules));
         assert_eq!(addresses.for_dial(&rules), [address(2)]);

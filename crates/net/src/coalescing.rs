@@ -153,8 +153,9 @@ mod tests {
     async fn close_flushes_buffered_data() {
         let (near, far) = tokio::io::duplex(1_000);
         let sent: Vec<u8> = (0..=250).cycle().take(3 * BUFFER_BYTES_MAX + 7).collect();
-        let (mut near, mut far, mut received) =
-            (Coalescing::new(near.compat()), far.compat(), Vec::new());
+        let mut near = Coalescing::new(near.compat());
+        let mut far = far.compat();
+        let mut received = Vec::new();
         let sending = async {
             near.write_all(&sent).await?;
             near.close().await

@@ -310,7 +310,10 @@ impl Dialler {
         };
         let is_first_dial = |(peer, link): (&PeerId, &Link)| {
             *link == Link::Dialling
-                && (self.contacts.get(peer)).is_none_or(|known| known.failures.is_empty())
+                && self
+                    .contacts
+                    .get(peer)
+                    .is_none_or(|known| known.failures.is_empty())
         };
         let connected = self.links.values().filter(|link| **link != Link::Dialling);
         self.links.iter().any(is_first_dial)

@@ -193,7 +193,7 @@ mod tests {
     fn config_is_valid() {
         let topic = Topic::new("kreisnetz/1/00/heads");
         let gossip = build(&topic).unwrap();
-        assert_eq!(Vec::from_iter(gossip.topics()), [&topic.hash()]);
+        assert_eq!(gossip.topics().collect::<Vec<_>>(), [&topic.hash()]);
     }
 
     #[test]

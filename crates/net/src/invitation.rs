@@ -350,7 +350,7 @@ mod tests {
 
     fn invitation(members: &[&[&str]]) -> Option<Invitation> {
         let members = members.iter().map(|addresses| {
-            let addresses = addresses.iter().map(|it| it.parse().unwrap());
+            let addresses = addresses.iter().map(|address| address.parse().unwrap());
             vec![Contact::new(peer(UELZEN), addresses.collect())]
         });
         Invitation::new(&Chain::unfounded(NetworkId::production(), "heide"), members)
@@ -371,11 +371,12 @@ mod tests {
     #[test]
     fn selects_ipv4_and_https_addresses() {
         let ipv6 = "/ip6/2003:e5::1/tcp/4480";
-        let [second, third, fourth] = [1, 2, 3].map(|it| format!("/ip4/84.200.70.{it}/tcp/4480"));
+        let [second, third, fourth] =
+            [1, 2, 3].map(|host| format!("/ip4/84.200.70.{host}/tcp/4480"));
         let members: [&[&str]; 6] = [&[ipv6, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
         let invitation = invitation(&members).unwrap();
         let addresses = invitation.addresses().iter().map(ToString::to_string);
-        assert_eq!(Vec::from_iter(addresses), [TCP, &second, &third, WEB]);
+        assert_eq!(addresses.collect::<Vec<_>>(), [TCP, &second, &third, WEB]);
     }
 
     #[test]

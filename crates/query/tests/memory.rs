@@ -28,17 +28,17 @@ fn resident_bytes() -> usize {
 #[ignore = "takes a minute"]
 fn derived_state_needs_at_most_one_kilobyte_per_use() {
     let keys = county::all().iter().take(COUNTIES);
-    let keys = Vec::from_iter(keys.map(|it| &*it.ags().to_string().leak()));
+    let keys: Vec<_> = keys
+        .map(|county| &*county.ags().to_string().leak())
+        .collect();
     let mut world = World::new(UELZEN, &keys);
     let text =
         tree(&json!({ "de": "Termine der Zulassungsstelle online buchen. ".repeat(3).trim() }));
     for ags in &keys {
         // No two counties share a product, which is the most expensive case.
         let row = |number: usize| {
-            let (slug, name) = (
-                format!("nutzung-verfahren-{number}"),
-                format!("Fachverfahren {ags} {number}"),
-            );
+            let slug = format!("nutzung-verfahren-{number}");
+            let name = format!("Fachverfahren {ags} {number}");
             let used = product_use(&slug, &name, "Elbdata Kommunalsoftware GmbH", Some(4_800));
             let used = with_field(used, "provider", "Rechenzentrum Nord".into());
             let task = task::all()[number % task::all().len()].id();

@@ -162,11 +162,9 @@ mod tests {
     #[test]
     fn shifted_clock_applies_offset() {
         let days = 180 * 24 * 60 * 60 * 1_000;
-        let (before, ahead, after) = (
-            Clock::System.unix_ms(),
-            Clock::shifted("+180d").unwrap().unix_ms(),
-            Clock::System.unix_ms(),
-        );
+        let before = Clock::System.unix_ms();
+        let ahead = Clock::shifted("+180d").unwrap().unix_ms();
+        let after = Clock::System.unix_ms();
         assert!(
             (before + days..=after + days).contains(&ahead),
             "{before} {ahead} {after}"

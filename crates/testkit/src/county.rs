@@ -53,7 +53,8 @@ impl County {
     }
 
     pub fn in_network(number: usize, network: NetworkId) -> Self {
-        let (ags, name) = (format!("03{number:03}"), format!("County {number}"));
+        let ags = format!("03{number:03}");
+        let name = format!("County {number}");
         let [root, key] = [0, FIRST_EPOCH].map(|epoch| numbered_key(number, epoch));
         Self::with_keys(network, &ags, &name, root, key)
     }
@@ -131,7 +132,8 @@ impl County {
     /// Publishes `changes` and returns them as a delta. The head's timestamp is [`START`] plus one
     /// second per sequence number.
     pub fn publish_delta(&mut self, changes: Vec<Change>, purge_floor: u64) -> Delta {
-        let (seq, revision) = (self.seq(), self.revise(changes, purge_floor));
+        let seq = self.seq();
+        let revision = self.revise(changes, purge_floor);
         self.sign(revision, START.plus(seq + 1));
         self.delta(match seq {
             0 => Since::Start,
@@ -141,7 +143,8 @@ impl County {
 
     /// Applies `changes` without signing them. Pass the result to [`Self::sign`].
     pub fn revise(&self, changes: Vec<Change>, purge_floor: u64) -> Revision {
-        let (prev, empty) = (self.update.as_ref(), LeafTree::default());
+        let prev = self.update.as_ref();
+        let empty = LeafTree::default();
         let stored = prev.map_or(&empty, VerifiedUpdate::tree);
         Revision::next(prev.map(VerifiedUpdate::head), stored, changes, purge_floor)
             .expect("valid changes")
@@ -184,7 +187,8 @@ impl County {
     /// Returns a valid head with the sequence number `seq`. Its catalog is empty.
     pub fn head_at(&self, seq: u64) -> Verified<Head> {
         let mut head = Head::first(&self.signer, START);
-        (head.seq, head.prev) = (seq, (seq > 1).then(Digest::default));
+        head.seq = seq;
+        head.prev = (seq > 1).then(Digest::default);
         sign_head(&head, &self.signer)
     }
 

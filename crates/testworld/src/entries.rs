@@ -108,7 +108,7 @@ pub fn with_about(change: Change, about: &[&EntryRef]) -> Change {
     with_field(
         change,
         "about",
-        Tree::List(about.iter().map(|it| it.to_tree()).collect()),
+        Tree::List(about.iter().map(|target| target.to_tree()).collect()),
     )
 }
 

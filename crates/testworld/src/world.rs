@@ -60,10 +60,11 @@ impl World {
         {
             publishers.insert(ags, signer(ags));
         }
-        let founders = founders
+        let founders: Vec<_> = founders
             .iter()
-            .map(|ags| Arc::clone(publishers[ags].identity()));
-        let charter = Arc::new(charter("testnet", &Vec::from_iter(founders), 1));
+            .map(|ags| Arc::clone(publishers[ags].identity()))
+            .collect();
+        let charter = Arc::new(charter("testnet", &founders, 1));
         let folder = tempfile::tempdir().unwrap();
         let home = Home::new(folder.path());
         let mut store = Store::create(&home.store(), network()).unwrap();
@@ -134,7 +135,8 @@ impl World {
 
     fn sign(&self, ags: &str, revision: Revision, issued: Timestamp) -> VerifiedUpdate {
         let entry = |digest: &Digest| self.store.reader().entry(digest).unwrap();
-        let (signer, held) = (&self.publishers[ags], self.leaves(ags));
+        let signer = &self.publishers[ags];
+        let held = self.leaves(ags);
         revision.sign(signer, issued, &held, entry).unwrap()
     }
 
@@ -156,7 +158,8 @@ impl World {
 
     /// Simulates a county re-signing its catalog with a new key on another machine.
     pub fn recover(&mut self, ags: &'static str, days: u64) {
-        let (old, now) = (&self.publishers[ags], START.plus(days * DAY));
+        let old = &self.publishers[ags];
+        let now = START.plus(days * DAY);
         let epoch = next_epoch(now, Some(old.epoch()));
         let [root, key] = [1, 3].map(|purpose| prefixed_key(ags.as_bytes(), purpose));
         let signer = kreisnetz_testkit::signer(old.identity(), &root, key, epoch);
@@ -211,7 +214,7 @@ impl World {
         let entry = kreisnetz_entries::entry::Entry::parse(&bytes).ok();
         EntryRef::new(self.id(ags), leaf.slug().clone(), leaf.rev(), digest)
             .with_ags(self.publishers[ags].identity().ags())
-            .with_product(entry.and_then(|it| Some(it.product()?.key())))
+            .with_product(entry.and_then(|entry| Some(entry.product()?.key())))
     }
 
     /// Returns the query view of a running node, `days` after the start of the test.
@@ -230,10 +233,8 @@ impl World {
             membership: &membership,
         };
         let searcher = index_in_memory(&context, || Ok(())).unwrap();
-        let (index, blobs) = (
-            IndexView::from_searcher(searcher),
-            self.home().blobs().into(),
-        );
+        let index = IndexView::from_searcher(searcher);
+        let blobs = self.home().blobs().into();
         QueryView::new(reader, index, blobs, derived.into(), membership.into(), now)
     }
 
@@ -257,7 +258,8 @@ impl World {
 
     pub fn state(&self, policy: Policy) -> (Derived, MembershipView) {
         let mut derived = derive(self.store.reader()).unwrap();
-        let (own, charter) = (self.id(self.own), Arc::clone(&self.charter));
+        let own = self.id(self.own);
+        let charter = Arc::clone(&self.charter);
         let membership = compute_membership(own, charter, policy, &mut derived);
         (derived, membership)
     }

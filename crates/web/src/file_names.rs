@@ -121,7 +121,7 @@ mod tests {
             names in prop::array::uniform2("(\\.\\.|\\.htaccess|\\.php|\\.html|\\.svg|\\.pdf|[a%~ä ]){1,4}"),
         ) {
             for pattern in ["/product/x/NAME", "/entries/a/b/files/NAME/NAME.pdf"] {
-                let [one, other] = names.each_ref().map(|it| file_of(&encode_segments(&pattern.replace("NAME", it))));
+                let [one, other] = names.each_ref().map(|name| file_of(&encode_segments(&pattern.replace("NAME", name))));
                 prop_assert_eq!(one == other, names[0] == names[1]);
                 let (stem, extension) = one.split_once('.').unwrap();
                 prop_assert!(extension == "pdf" || extension == "html" && stem.ends_with("/index"), "{one}");

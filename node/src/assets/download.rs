@@ -328,9 +328,13 @@ mod tests {
     async fn download(
         answer: impl Fn(usize, Vec<u8>) -> Answer + Unpin,
     ) -> (Result<(), PeerError>, u64) {
-        let ((_source, source), (_target, target)) = (store(), store());
-        let contents = [20 * REQUEST_BYTES + 1, 100]
-            .map(|size| Vec::from_iter((0..size).map(|index| (index % 251) as u8)));
+        let (_source, source) = store();
+        let (_target, target) = store();
+        let contents = [20 * REQUEST_BYTES + 1, 100].map(|size| {
+            (0..size)
+                .map(|index| (index % 251) as u8)
+                .collect::<Vec<_>>()
+        });
         let blobs = contents.each_ref().map(|content| {
             let blob = Blob::new(*blake3::hash(content).as_bytes(), content.len() as u64);
             source.import(&blob, &content[..]).unwrap();
@@ -381,7 +385,8 @@ mod tests {
 
     #[tokio::test]
     async fn resumes_after_a_holder_stalls() {
-        let between_responses = download(|number, slice| follows(slice).filter(|_| number < 3));
+        let between_responses =
+            download(|number, slice| if number < 3 { follows(slice) } else { None });
         let inside_a_response = download(|number, slice| {
             let header = TransferResponse::Follows(slice.len() as u64);
             (number == 0).then(|| (header, slice[..50_000].to_vec()))

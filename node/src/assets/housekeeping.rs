@@ -310,21 +310,26 @@ mod tests {
 
     #[test]
     fn caller_cannot_starve_others_by_interrupting_rounds() {
-        let [caller, other] = [1, 2].map(|it| Voice::Partner(PublisherId::from_bytes([it; 32])));
-        let (mut turns, start) = (Turns::default(), Instant::now());
+        let [caller, other] =
+            [1, 2].map(|byte| Voice::Partner(PublisherId::from_bytes([byte; 32])));
+        let mut turns = Turns::default();
+        let start = Instant::now();
         // Each round is interrupted after a minute, during its first turn.
-        let firsts = Vec::from_iter((0..6).map(|minute| {
-            let is_callers = turns.rank(caller, true) < turns.rank(other, false);
-            let first = if is_callers { caller } else { other };
-            turns.begin(first, start + Duration::from_mins(minute));
-            first
-        }));
+        let firsts: Vec<_> = (0..6)
+            .map(|minute| {
+                let is_callers = turns.rank(caller, true) < turns.rank(other, false);
+                let first = if is_callers { caller } else { other };
+                turns.begin(first, start + Duration::from_mins(minute));
+                first
+            })
+            .collect();
         assert_eq!(firsts, [caller, other, caller, caller, caller, other]);
     }
 
     #[test]
     fn idle_node_retries_all_downloads_in_batches() {
-        let (mut retries, missing) = (Retries::default(), Vec::from_iter(0..60));
+        let mut retries = Retries::default();
+        let missing: Vec<_> = (0..60).collect();
         assert_eq!(retries.due(&missing), missing);
         let mut retried = Vec::<i32>::new();
         for _ in 0..20 {

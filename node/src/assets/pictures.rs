@@ -614,7 +614,10 @@ mod tests {
         };
         State {
             stored: Some(BTreeMap::new()),
-            queues: (members.iter().map(|member| (id(*member), queue(*member)))).collect(),
+            queues: members
+                .iter()
+                .map(|member| (id(*member), queue(*member)))
+                .collect(),
             scan_error: None,
         }
     }

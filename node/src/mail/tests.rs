@@ -50,7 +50,9 @@ fn check(id: &str, is_failing: bool) -> [Check; 1] {
     } else {
         Level::Ok
     };
-    let (id, message, hint) = (id.to_owned(), String::new(), None);
+    let id = id.to_owned();
+    let message = String::new();
+    let hint = None;
     [Check {
         id,
         level,
@@ -91,7 +93,8 @@ fn first_email_omits_old_all_clear_notices() {
 
 #[test]
 fn alert_limit_applies_to_each_county_separately() {
-    let (mut schedule, mut items) = (started(), Vec::new());
+    let mut schedule = started();
+    let mut items = Vec::new();
     for second in 0..50 {
         items.push(item("recall", "a", second));
         schedule.alert(&at(second), &items);
@@ -115,7 +118,8 @@ fn reissued_recall_notice_triggers_a_new_alert() {
 
 #[test]
 fn flapping_health_check_sends_one_email_per_day() {
-    let (mut schedule, mut mails) = (started(), 0);
+    let mut schedule = started();
+    let mut mails = 0;
     for minute in (0..47 * 60).step_by(10) {
         schedule.report_health(&at(minute * 60), &check("no_peers", minute % 60 < 30), None);
         mails += drain(&mut schedule).len();
@@ -150,7 +154,7 @@ fn email_digest_is_due_in_the_morning() {
 
 #[test]
 fn mail_digest_has_an_item_limit_per_county() {
-    let mut items = Vec::from_iter((0..500).map(|id| item("report", "a", id)));
+    let mut items: Vec<_> = (0..500).map(|id| item("report", "a", id)).collect();
     items.push(item("report", "b", 0));
     let mut schedule = started();
     for (day, proposals) in [(1, 0), (2, 0), (3, 2)] {
@@ -166,7 +170,9 @@ fn mail_digest_has_an_item_limit_per_county() {
 #[test]
 fn events_wait_while_the_outbox_is_full() {
     let mut schedule = started();
-    let items = Vec::from_iter((0..=MESSAGES_MAX).map(|id| item("recall", &id.to_string(), 0)));
+    let items: Vec<_> = (0..=MESSAGES_MAX)
+        .map(|id| item("recall", &id.to_string(), 0))
+        .collect();
     for mails in [MESSAGES_MAX, 1, 0] {
         schedule.alert(&at(1), &items);
         assert_eq!(drain(&mut schedule).len(), mails);
@@ -229,7 +235,8 @@ async fn send(config: &Config, limit: Duration) -> Option<&'static str> {
 
 /// Returns the settings for a relay that runs `session` on its first connection.
 fn relay(session: impl FnOnce(TcpStream) + Send + 'static) -> Config {
-    let (listener, mut config) = (TcpListener::bind("127.0.0.1:0").unwrap(), config());
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let mut config = config();
     config.mail.relay = listener.local_addr().unwrap().to_string();
     std::thread::spawn(move || session(listener.accept().unwrap().0));
     config
@@ -284,7 +291,7 @@ async fn password_is_never_sent_in_cleartext() {
     });
     config.mail.password_file = file.path().to_owned();
     assert_eq!(send(&config, PATIENCE).await, Some("no_starttls"));
-    let commands = tokio::task::spawn_blocking(|| Vec::from_iter(commands));
+    let commands = tokio::task::spawn_blocking(|| commands.into_iter().collect::<Vec<_>>());
     assert_eq!(commands.await.unwrap(), ["EHLO kreis.example"]);
     config.mail.tls = false;
     assert_eq!(send(&config, PATIENCE).await, Some("cleartext"));
@@ -292,7 +299,8 @@ async fn password_is_never_sent_in_cleartext() {
 
 #[tokio::test]
 async fn reports_outcome_of_sendmail_delivery() {
-    let (folder, mut config) = (tempfile::tempdir().unwrap(), config());
+    let folder = tempfile::tempdir().unwrap();
+    let mut config = config();
     let output = folder.path().join("output");
     for (name, script, limit, cause) in [
         (

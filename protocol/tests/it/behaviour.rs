@@ -188,7 +188,8 @@ fn first_head(county: &mut County) -> Verified<Head> {
 
 #[test]
 fn duplicate_announcements_cause_only_one_download() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     connect(&mut engine, COESFELD);
     connect(&mut engine, LOERRACH);
     let head = first_head(&mut coesfeld);
@@ -214,7 +215,8 @@ fn duplicate_announcements_cause_only_one_download() {
 
 #[test]
 fn no_catalog_is_requested_while_fetching_is_paused() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     connect(&mut engine, COESFELD);
     update(&mut engine, |view| view.is_intake_open = false);
     let (verdict, all) = gossip(&mut engine, COESFELD, first_head(&mut coesfeld).bytes());
@@ -238,7 +240,8 @@ fn no_catalog_is_requested_while_fetching_is_paused() {
 
 #[test]
 fn penalises_peer_for_gossip_with_invalid_signature() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     let mut bytes = first_head(&mut coesfeld).bytes().to_vec();
     *bytes.last_mut().unwrap() ^= 1;
     let (verdict, all) = gossip(&mut engine, LOERRACH, &bytes);
@@ -255,7 +258,8 @@ fn rejects_gossip_from_another_network() {
         County::new(COESFELD).publisher(),
         "the network is in the inception"
     );
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     let head = first_head(&mut coesfeld);
     let mut elsewhere: Engine<usize> = Engine::new(
         Config::new(other, None, 1),
@@ -282,7 +286,8 @@ fn rejects_gossip_from_another_network() {
 
 #[test]
 fn ignores_non_member_announcement_without_penalty() {
-    let (mut engine, mut stranger) = (uelzen(), County::new(40));
+    let mut engine = uelzen();
+    let mut stranger = County::new(40);
     let (verdict, all) = gossip(&mut engine, COESFELD, first_head(&mut stranger).bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
     assert!(
@@ -301,7 +306,8 @@ fn accepts_any_timestamp() {
 
 #[test]
 fn gossip_is_rate_limited() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     connect(&mut engine, COESFELD);
     let verdicts: Vec<Verdict> = (0..12)
         .map(|number| {
@@ -453,7 +459,8 @@ pub(crate) fn store(engine: &mut Engine<usize>, head: &Verified<Head>) {
 
 #[test]
 fn repeated_stale_announcement_is_examined_only_once() {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     let first = coesfeld.publish(vec![put("kuubu", "kuubu")]);
     let second = coesfeld.publish(vec![put("huhu", "huhu")]);
     store(&mut engine, &second);
@@ -510,7 +517,9 @@ fn large_networks_exchange_only_the_bucket_that_differs() {
             outbound: true,
         },
     );
-    let (mut trips, mut bytes, mut asked) = (0, 0, Vec::new());
+    let mut trips = 0;
+    let mut bytes = 0;
+    let mut asked = Vec::new();
     while let Some((id, request)) = to_send.iter().find_map(|output| match output {
         Output::Request { request, bytes, .. } => Some((*request, bytes.clone())),
         _ => None,
@@ -577,7 +586,8 @@ fn catalog_import_ends_the_need() {
 /// Returns an engine that a peer has asked for a catalog it is still fetching. Also returns that
 /// catalog's head.
 fn asked_too_early() -> (Engine<usize>, Verified<Head>) {
-    let (mut engine, mut coesfeld) = (uelzen(), coesfeld());
+    let mut engine = uelzen();
+    let mut coesfeld = coesfeld();
     connect(&mut engine, COESFELD);
     let head = first_head(&mut coesfeld);
     gossip(&mut engine, COESFELD, head.bytes());

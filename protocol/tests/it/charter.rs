@@ -38,14 +38,16 @@ fn meet(chains: [Chain; 2]) -> ([Chain; 2], usize) {
     }
     inputs.push_back((0, Input::ReconcileNow { peer: 1 }));
 
-    let (mut open, mut offences) = (Vec::new(), 0);
+    let mut open = Vec::new();
+    let mut offences = 0;
     while let Some((side, input)) = inputs.pop_front() {
         for output in outputs(&mut engines[side], input) {
             match output {
                 Output::Request { request, bytes, .. } => {
                     let stream = StreamToken(open.len() as u64);
                     open.push(request);
-                    let (peer, request) = (side, bytes);
+                    let peer = side;
+                    let request = bytes;
                     inputs.push_back((
                         1 - side,
                         Input::Requested {
@@ -115,7 +117,8 @@ fn greet(engine: &mut Engine<usize>, peer: usize) -> Vec<Output<usize>> {
         count: 0,
         charter: Some(1),
     };
-    let (stream, request) = (StreamToken(0), Request::Hello(hello).encode());
+    let stream = StreamToken(0);
+    let request = Request::Hello(hello).encode();
     outputs(
         engine,
         Input::Requested {
@@ -159,7 +162,7 @@ fn unsupported_charter_is_reported_only_from_members() {
     let mut version = founded().bytes().to_vec();
     let at = version
         .windows(3)
-        .position(|it| it == b"\x61v\x01")
+        .position(|window| window == b"\x61v\x01")
         .unwrap();
     version[at + 2] = 2;
     for (peer, left_out) in [(7, 0), (1, 1)] {
@@ -169,7 +172,7 @@ fn unsupported_charter_is_reported_only_from_members() {
         assert!(
             !outputs
                 .iter()
-                .any(|it| matches!(it, Output::Offence { .. }))
+                .any(|output| matches!(output, Output::Offence { .. }))
         );
         assert_eq!(engine.left_out(), left_out);
     }

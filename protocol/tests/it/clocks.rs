@@ -27,10 +27,8 @@ fn clocks_asked(outputs: Vec<Output<usize>>) -> Vec<(usize, kreisnetz_protocol::
 
 #[test]
 fn time_is_requested_only_from_network_members() {
-    let (mut uelzen, mut coesfeld) = (
-        engine_of(&County::new(UELZEN)),
-        engine_of(&County::new(COESFELD)),
-    );
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    let mut coesfeld = engine_of(&County::new(COESFELD));
     let owners: NodeOwners<usize> = [COESFELD, LOERRACH]
         .map(|node| (node, County::new(node).publisher()))
         .into_iter()

@@ -170,7 +170,8 @@ fn keep_loser(engine: &mut Engine<usize>, loser: &County) -> Outputs {
 #[test]
 fn only_the_publisher_can_download_a_discarded_fork() {
     let [loser, winner] = clones();
-    let (mut uelzen, publisher) = (holding(UELZEN, head(&winner)), loser.publisher());
+    let mut uelzen = holding(UELZEN, head(&winner));
+    let publisher = loser.publisher();
     let kept = keep_loser(&mut uelzen, &loser);
     assert!(matches!(kept[..], [Output::Connect { peer: COESFELD }]));
     let again = outputs_at(&mut uelzen, OFFER_MS_MIN, Input::DeadlineReached);
@@ -340,7 +341,8 @@ fn detects_own_key_being_used_by_another_node() {
 #[test]
 fn initial_sync_waits_until_local_catalog_is_stored() {
     let [county, _] = clones();
-    let (mut coesfeld, mut uelzen) = (engine_of(&county), holding(UELZEN, head(&county)));
+    let mut coesfeld = engine_of(&county);
+    let mut uelzen = holding(UELZEN, head(&county));
     let is_caught_up = |all: &Outputs| all.iter().any(|output| matches!(output, Output::CaughtUp));
     let greeting = outputs(
         &mut coesfeld,

@@ -91,7 +91,8 @@ fn ignores_unknown_gossip_unless_oversized() {
 
 #[test]
 fn unknown_frames_are_skipped() {
-    let (mut engine, mut county) = (uelzen(), County::new(COESFELD));
+    let mut engine = uelzen();
+    let mut county = County::new(COESFELD);
     let head = county.publish(vec![put("kuubu", "kuubu")]);
     let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
     let unknown = kreisnetz_canonical::encode(&(99, "new"));
@@ -102,7 +103,8 @@ fn unknown_frames_are_skipped() {
 
 #[test]
 fn unsupported_update_is_not_requested_again() {
-    let (mut engine, head) = (uelzen(), later(65_000));
+    let mut engine = uelzen();
+    let head = later(65_000);
     let offered = [(coesfeld(), &head[..])];
     let asked = offer(&mut engine, GUEST, &offered);
     let all = answer(&mut engine, &asked, head_frame(&head));
@@ -132,7 +134,8 @@ fn retries_fetch_after_an_unreadable_response() {
 
 #[test]
 fn skips_unsupported_update_in_a_batch() {
-    let (mut engine, mut loerrach) = (uelzen(), County::new(LOERRACH));
+    let mut engine = uelzen();
+    let mut loerrach = County::new(LOERRACH);
     let readable = loerrach.publish(vec![put("kuubu", "kuubu")]);
     let unreadable = later(1);
     let offered = [
@@ -164,7 +167,8 @@ fn skips_unsupported_update_in_a_batch() {
 
 #[test]
 fn unsupported_identity_is_skipped_without_penalty() {
-    let (mut engine, inception) = (uelzen(), later(65_000));
+    let mut engine = uelzen();
+    let inception = later(65_000);
     let want = |view: &mut View<usize>| {
         view.owners = [(LOERRACH, County::new(LOERRACH).publisher())]
             .into_iter()

@@ -29,7 +29,8 @@ fn after_lapse(coesfeld: &County) -> Engine<usize> {
 #[test]
 fn takes_no_heads_from_former_members() {
     let coesfeld = County::new(COESFELD);
-    let (mut engine, head) = (after_lapse(&coesfeld), coesfeld.head_at(2));
+    let mut engine = after_lapse(&coesfeld);
+    let head = coesfeld.head_at(2);
     let (verdict, pulled) = gossip(&mut engine, COESFELD, head.bytes());
     assert_eq!(verdict, Verdict::Ignore(Reason::Unadmitted));
     assert!(requests(&pulled).is_empty());
@@ -126,7 +127,8 @@ fn newcomer_applies_to_each_peer_that_it_dials() {
     update(&mut engine, |view| view.admission = admission);
     // The first announcement is due before there is a peer.
     outputs(&mut engine, Input::DeadlineReached);
-    let (peer, outbound) = (COESFELD, true);
+    let peer = COESFELD;
+    let outbound = true;
     let sent = requests(&outputs(&mut engine, Input::Connected { peer, outbound }));
     let application = Request::Introduce(newcomer.identity().bytes().to_vec());
     assert!(sent.contains(&(COESFELD, application)), "{sent:?}");

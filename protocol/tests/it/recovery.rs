@@ -55,7 +55,8 @@ fn old_key_cannot_claim_a_later_epoch() {
 
 #[test]
 fn announcement_with_new_key_bypasses_rate_limit() {
-    let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    let thief = County::new(COESFELD);
     connect(&mut uelzen, THIEF);
     connect(&mut uelzen, LOERRACH);
     let flood = (1..=HEADS_BURST + 1)
@@ -74,7 +75,8 @@ fn announcement_with_new_key_bypasses_rate_limit() {
 
 #[test]
 fn catalog_signed_with_a_replaced_key_is_ignored() {
-    let (mut uelzen, mut thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    let mut thief = County::new(COESFELD);
     thief.publish(vec![put("kuubu", "forged")]);
     connect(&mut uelzen, THIEF);
     let (_, asked) = gossip(&mut uelzen, THIEF, recovered().head_at(1).bytes());
@@ -88,7 +90,8 @@ fn catalog_signed_with_a_replaced_key_is_ignored() {
 
 #[test]
 fn key_change_clears_recorded_conflict() {
-    let (mut uelzen, thief) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    let thief = County::new(COESFELD);
     let heads = [
         thief.head_at(1),
         County::new(COESFELD).publish(vec![put("kuubu", "forged")]),

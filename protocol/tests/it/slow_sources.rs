@@ -253,7 +253,9 @@ fn sources_cannot_yield_to_each_other_for_ever() {
     let claim = |number: usize, is_higher: bool| {
         let mut item = FrontierItem::from_head(&head);
         item.publisher = County::new(number).publisher();
-        item.rank.seq += u64::from(is_higher);
+        if is_higher {
+            item.rank.seq += 1;
+        }
         item
     };
     for (millis, has_bids) in [(0, false), (LATE_MS, true)] {

@@ -260,7 +260,8 @@ fn relay_delays(peers: usize, text: &str, is_first_hand: bool) -> Vec<u64> {
     let mut now = 0;
     all.into_iter()
         .map(|held| {
-            let (change, stored_at) = (Published::by(held.county, text), now);
+            let change = Published::by(held.county, text);
+            let stored_at = now;
             hear(&mut uelzen, COESFELD, &change.message());
             let mut last = outputs(&mut uelzen, change.stored());
             while verdict(&last).is_none() {
@@ -396,7 +397,8 @@ fn gossip_includes_the_delta_only_if_small() {
 
 #[test]
 fn catalogs_missing_from_a_batch_are_requested_again() {
-    let (mut uelzen, all) = (uelzen(20, &[]), first_catalogs(20, "first"));
+    let mut uelzen = uelzen(20, &[]);
+    let all = first_catalogs(20, "first");
     let asked = compare(&mut uelzen, COESFELD, &all);
     assert_eq!(requests(&asked), [(COESFELD, batch_of(&all))]);
     let mut parts: Vec<_> = all[..15].iter().map(Published::part).collect();
@@ -415,13 +417,14 @@ fn catalogs_missing_from_a_batch_are_requested_again() {
 
 #[test]
 fn rest_of_a_full_frame_is_requested_in_parallel() {
-    let (mut uelzen, all) = (uelzen(20, &[]), first_catalogs(20, &"x".repeat(15_000)));
+    let mut uelzen = uelzen(20, &[]);
+    let all = first_catalogs(20, &"x".repeat(15_000));
     let asked = compare(&mut uelzen, COESFELD, &all);
     let parts = all[..7].iter().map(Published::part).collect();
     answer(&mut uelzen, &asked, &Response::Batch(parts));
     let next = outputs_at(&mut uelzen, 1, Input::DeadlineReached);
-    let batches = all[7..].chunks(7).map(|it| (COESFELD, batch_of(it)));
-    assert_eq!(requests(&next), Vec::from_iter(batches));
+    let batches = all[7..].chunks(7).map(|chunk| (COESFELD, batch_of(chunk)));
+    assert_eq!(requests(&next), batches.collect::<Vec<_>>());
 }
 
 #[test]
@@ -506,7 +509,8 @@ fn first_catalogs_are_news_unless_many_are_missing() {
 
 #[test]
 fn missing_catalogs_are_requested_from_another_peer() {
-    let (mut uelzen, all) = (uelzen(9, &[]), first_catalogs(9, "first"));
+    let mut uelzen = uelzen(9, &[]);
+    let all = first_catalogs(9, "first");
     let asked = compare(&mut uelzen, COESFELD, &all);
     compare(&mut uelzen, LOERRACH, &all);
     let came = answer(

@@ -16,7 +16,8 @@ fn offered_stranger() -> (Engine<usize>, County) {
     let admission = Arc::new(admission([UELZEN, COESFELD]));
     update(&mut engine, |view| view.admission = admission);
     outputs(&mut engine, Input::Sync(SyncCommand::Start));
-    let (peer, outbound) = (COESFELD, true);
+    let peer = COESFELD;
+    let outbound = true;
     let sent = outputs(&mut engine, Input::Connected { peer, outbound });
     let greeting = sent.iter().find_map(|output| match output {
         Output::Request { request, bytes, .. } => match Request::decode(bytes) {

@@ -77,7 +77,8 @@ fn blamed(outputs: &[Output<usize>]) -> Option<Offence> {
 
 #[test]
 fn resists_rollback_attack() {
-    let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    let mut coesfeld = County::new(COESFELD);
     let old = coesfeld.publish(vec![put("kuubu", "1")]);
     let new = coesfeld.publish(vec![put("kuubu", "2")]);
     store(&mut uelzen, &new);
@@ -142,7 +143,8 @@ fn resists_mix_and_match_attack() {
 
 #[test]
 fn resists_endless_data_attack() {
-    let (mut uelzen, mut coesfeld) = (engine_of(&County::new(UELZEN)), County::new(COESFELD));
+    let mut uelzen = engine_of(&County::new(UELZEN));
+    let mut coesfeld = County::new(COESFELD);
     let head = coesfeld.publish(vec![put("kuubu", "1")]);
     let request = pulling(&mut uelzen, &head);
     for frame in DeltaFrames::opening(head.bytes(), Since::Start, coesfeld.update().leaves()) {

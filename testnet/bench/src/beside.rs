@@ -130,7 +130,8 @@ pub(crate) fn filled(
     homes: &[&str],
     changes: usize,
 ) -> anyhow::Result<(Vec<PublisherId>, StoreCost)> {
-    let (homes, changes) = (homes.join(","), changes.to_string());
+    let homes = homes.join(",");
+    let changes = changes.to_string();
     let told = call(
         "fill",
         folder,

@@ -19,7 +19,15 @@ impl Sizes {
             entries >= catalogs && entries.div_ceil(catalogs) <= ENTRIES_MAX,
             "{entries} entries do not fit {catalogs} catalogs"
         );
-        let size = |catalog| entries / catalogs + usize::from(catalog < entries % catalogs);
+        let share = entries / catalogs;
+        let remainder = entries % catalogs;
+        let size = |catalog| {
+            if catalog < remainder {
+                share + 1
+            } else {
+                share
+            }
+        };
         Ok(Self((0..catalogs).map(size).collect()))
     }
 

@@ -158,7 +158,8 @@ fn load_page(host: &str, path: &str) -> anyhow::Result<Duration> {
     let request = format!(
         "GET {path} HTTP/1.1\r\nHost: {host}\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n"
     );
-    let (begun, mut response) = (Instant::now(), Vec::new());
+    let begun = Instant::now();
+    let mut response = Vec::new();
     let mut stream = TcpStream::connect(host)?;
     stream.write_all(request.as_bytes())?;
     stream.read_to_end(&mut response)?;

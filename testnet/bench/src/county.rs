@@ -73,6 +73,7 @@ impl County {
             .worker_threads(WORKER_THREADS)
             .enable_all()
             .build()?;
+
         let (storage, shelf) = storage::open(
             home,
             Arc::new(network.clone()),
@@ -82,11 +83,13 @@ impl County {
         if index == Index::Paused {
             storage.pause_index();
         }
+
         let delegation = storage.delegation().cloned();
         let delegation = delegation.ok_or_else(kreisnetz_home::store::needs_identity)?;
         let publisher = delegation.claims().publisher;
         let (storage, thread) = storage.start()?;
         let (jobs, queue) = mpsc::channel(STORE_JOBS_MAX);
+
         let key = read_key(&home.transport_key(), KeyRole::Transport)?;
         let peer = peer_id(&key);
         let mut drawn = u64::from(publisher.as_bytes()[0]);
@@ -127,6 +130,7 @@ impl County {
             let _guard = runtime.enter();
             driver::start(settings)?
         };
+
         let stop = CancellationToken::new();
         runtime.spawn(storing::run(queue, storage.clone()));
         let driving = runtime.spawn(driver.run(stop.clone()));

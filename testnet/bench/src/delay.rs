@@ -38,7 +38,8 @@ struct Link {
 }
 
 pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
-    let (folder, sizes) = (given.common.folder()?, given.sizes()?);
+    let folder = given.common.folder()?;
+    let sizes = given.sizes()?;
     let folder = folder.path();
     let git = GitServer::start(folder, &sizes)?;
     let (source, charter) = sync::source(folder, &sizes)?;
@@ -72,7 +73,8 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
 impl Link {
     fn to(target: u16) -> io::Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
-        let (port, bytes) = (listener.local_addr()?.port(), Arc::default());
+        let port = listener.local_addr()?.port();
+        let bytes = Arc::default();
         let counter = Arc::clone(&bytes);
         thread::spawn(move || -> io::Result<()> {
             loop {

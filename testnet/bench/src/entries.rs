@@ -106,7 +106,7 @@ pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String
     let entry = generate(catalog, number, version);
     let title = match entry.body {
         Body::Adoption { product, .. } => product.name,
-        Body::Asset { .. } => entry.title.map(|it| it.de).unwrap_or_default(),
+        Body::Asset { .. } => entry.title.map(|title| title.de).unwrap_or_default(),
     };
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")
 }
@@ -240,11 +240,11 @@ mod tests {
     fn a_country_has_few_common_products_and_many_rare_ones() {
         let mut users = BTreeMap::<String, usize>::new();
         for catalog in 0..400 {
-            for number in (0..105).filter(|it| kind(*it) == "adoption") {
+            for number in (0..105).filter(|number| kind(*number) == "adoption") {
                 *users.entry(title_words(catalog, number, 0)).or_default() += 1;
             }
         }
-        let mut users = Vec::from_iter(users.into_values());
+        let mut users: Vec<_> = users.into_values().collect();
         users.sort_unstable();
         assert_eq!(users.iter().sum::<usize>(), 40_000);
         assert!((1_800..2_200).contains(&users.len()), "{}", users.len());

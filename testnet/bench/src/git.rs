@@ -33,6 +33,7 @@ impl GitServer {
                 fs::write(file, entries::json(catalog, number)?)?;
             }
         }
+
         for arguments in [
             &["init", "-q"][..],
             &["add", "."],
@@ -41,6 +42,7 @@ impl GitServer {
         ] {
             timed(git_in(&repository, arguments))?;
         }
+
         // `git daemon` would run the server as a child, which outlives a kill.
         let programs = git_in(folder, &["--exec-path"]).output()?.stdout;
         let program = Path::new(String::from_utf8(programs)?.trim()).join("git-daemon");
@@ -56,6 +58,7 @@ impl GitServer {
             folder: folder.to_owned(),
             port,
         };
+
         let deadline = Instant::now() + START_TIMEOUT;
         while timed(git_in(folder, &["ls-remote", &url(port)])).is_err() {
             ensure!(Instant::now() < deadline, "git daemon did not start");

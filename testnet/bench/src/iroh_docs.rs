@@ -76,6 +76,7 @@ impl Node {
             .worker_threads(WORKERS)
             .enable_all()
             .build()?;
+
         std::fs::create_dir_all(folder.join("docs"))?;
         let (router, blobs, docs, docs_store) = runtime.block_on(async {
             let endpoint = Endpoint::builder(presets::Minimal)
@@ -86,6 +87,7 @@ impl Node {
                 .await
                 .map_err(|error| anyhow!("{error}"))?;
             let gossip = Gossip::builder().spawn(endpoint.clone());
+
             // Equivalent to `Docs::persistent`, which does not expose the handle for flushing.
             let engine = Engine::spawn(
                 endpoint.clone(),
@@ -99,6 +101,7 @@ impl Node {
             .await?;
             let docs_store = engine.sync.clone();
             let docs = Docs::new(engine);
+
             let router = Router::builder(endpoint)
                 .accept(iroh_blobs::ALPN, BlobsProtocol::new(&blobs, None))
                 .accept(iroh_gossip::ALPN, gossip)
@@ -106,6 +109,7 @@ impl Node {
                 .spawn();
             anyhow::Ok((router, blobs, docs, docs_store))
         })?;
+
         Ok(Self {
             runtime,
             router,
@@ -156,6 +160,7 @@ impl Filled {
             .flat_map(|(catalog, size)| (0..size).map(move |number| (catalog, number)))
             .collect();
         let entries = numbers.len();
+
         let (doc, author, capability) = node.runtime.block_on(async {
             let author = node.docs.author_create().await?;
             let doc = node.docs.create().await?;
@@ -174,11 +179,13 @@ impl Filled {
                 .buffer_unordered(WRITERS)
                 .try_for_each(|_| async { Ok(()) })
                 .await?;
+
             let ticket = doc
                 .share(ShareMode::Write, AddrInfoOptions::Addresses)
                 .await?;
             anyhow::Ok((doc, author, ticket.capability))
         })?;
+
         Ok(Self {
             node,
             doc,
@@ -226,6 +233,7 @@ impl Filled {
             .iter()
             .map(|(catalog, number)| Hash::new(entries::entry(*catalog, *number, 0)))
             .collect();
+
         second.runtime.block_on(async {
             let doc = second
                 .docs
@@ -234,6 +242,7 @@ impl Filled {
             let heard = Heard::of(doc.subscribe().await?);
             let mark = Mark::now()?;
             doc.start_sync(vec![address]).await?;
+
             // iroh-docs stops emitting content events after a few thousand entries, so poll the
             // blob store instead.
             for hash in hashes {
@@ -251,6 +260,7 @@ impl Filled {
                 }
             }
             let cost = mark.cost()?;
+
             let held = doc.get_many(Query::all().build()).await?.count().await;
             ensure!(
                 held == self.entries,

@@ -20,7 +20,8 @@ pub(crate) struct Watch {
 
 impl Watch {
     pub(crate) fn begin(processes: &[u32]) -> Self {
-        let (end, processes) = (Arc::new(AtomicBool::new(false)), processes.to_vec());
+        let end = Arc::new(AtomicBool::new(false));
+        let processes = processes.to_vec();
         let ended = Arc::clone(&end);
         let thread = std::thread::spawn(move || {
             let mut most = BTreeMap::new();

@@ -16,8 +16,8 @@ impl Publisher {
     /// Uelzen and Coesfeld are left out, because they run the nodes.
     pub(crate) fn new(number: usize, network: NetworkId) -> Self {
         let [root, key] = [1, 2].map(|fill| prefixed_key(&(number as u64).to_be_bytes(), fill));
-        let is_free = |it: &&County| !["uelzen", "coesfeld"].contains(&it.slug());
-        let counties = Vec::from_iter(county::all().iter().filter(is_free));
+        let is_free = |county: &&County| !["uelzen", "coesfeld"].contains(&county.slug());
+        let counties: Vec<_> = county::all().iter().filter(is_free).collect();
         let county = counties[(number - 1) % counties.len()];
         let ags = match (number - 1) / counties.len() {
             0 => county.ags().to_string(),

@@ -236,6 +236,7 @@ impl Row {
             median(ours.iter().map(|run| read(run) as f64)).round() as u64
         };
         let pulls = of(|run| run.change_traffic.asked);
+
         Self {
             entries,
             catalogs,

@@ -100,6 +100,7 @@ pub(crate) fn run(given: &Search) -> anyhow::Result<()> {
         .iter()
         .map(|row| document(&row[0], &row[1], &row[2], "", 1))
         .collect();
+
     let folder = tempfile::tempdir()?;
     let mut quality = Vec::new();
     let ours = ours(&folder.path().join("judged"), &documents)?;
@@ -116,6 +117,7 @@ pub(crate) fn run(given: &Search) -> anyhow::Result<()> {
             asked(&theirs, text, ALL_HITS)
         })?);
     }
+
     let speed = if given.entries == 0 {
         Vec::new()
     } else {
@@ -127,6 +129,7 @@ pub(crate) fn run(given: &Search) -> anyhow::Result<()> {
         quality,
         speed,
     };
+
     if given.json {
         println!("{}", serde_json::to_string_pretty(&report)?);
     } else {
@@ -224,9 +227,12 @@ fn measured(
     queries: &[Judged],
     ask: impl Fn(&str) -> anyhow::Result<Vec<String>>,
 ) -> anyhow::Result<Quality> {
-    let (mut wanted, mut good) = (0_usize, 0_usize);
-    let (mut precisions, mut answered) = (Vec::new(), Vec::new());
+    let mut wanted = 0_usize;
+    let mut good = 0_usize;
+    let mut precisions = Vec::new();
+    let mut answered = Vec::new();
     let mut nonsense_with_hits = 0;
+
     for query in queries {
         let found = ask(&query.text)?;
         let first = &found[..found.len().min(RANK_CUTOFF)];
@@ -239,15 +245,22 @@ fn measured(
             .iter()
             .filter(|slug| query.wanted.contains(*slug))
             .count();
+
         let is_correct = if query.wanted.is_empty() { 1.0 } else { 0.0 };
-        precisions.push(if first.is_empty() {
+        let precision = if first.is_empty() {
             is_correct
         } else {
             right as f64 / first.len() as f64
-        });
-        answered.extend(precisions.last().copied().filter(|_| !first.is_empty()));
-        nonsense_with_hits += usize::from(query.what == "nonsense" && !found.is_empty());
+        };
+        precisions.push(precision);
+        if !first.is_empty() {
+            answered.push(precision);
+        }
+        if query.what == "nonsense" && !found.is_empty() {
+            nonsense_with_hits += 1;
+        }
     }
+
     let mean = |shares: &[f64]| shares.iter().sum::<f64>() / shares.len().max(1) as f64;
     Ok(Quality {
         name,
@@ -380,6 +393,7 @@ fn speeds(
         .flat_map(|document| &document.texts)
         .map(|text| text.title.len() + text.summary.len() + text.description.len());
     let text_bytes = text_bytes.sum::<usize>() as u64;
+
     let mut speeds = Vec::new();
     let place = folder.join("many");
     let begun = Instant::now();
@@ -394,6 +408,7 @@ fn speeds(
         size_of(&place)?,
         text_bytes,
     ));
+
     for (name, tokenizer) in [("FTS5 default", "unicode61"), ("FTS5 trigram", "trigram")] {
         let place = folder.join(format!("many-{tokenizer}.db"));
         let begun = Instant::now();
@@ -474,11 +489,9 @@ fn speed(
             .get((times.len() * share / 100).min(times.len().saturating_sub(1)))
             .map_or(0.0, |time| time.as_secs_f64() * 1000.0)
     };
-    let (p50_ms, p99_ms, first_p99_ms) = (
-        at(&times.later, 50),
-        at(&times.later, 99),
-        at(&times.first, 99),
-    );
+    let p50_ms = at(&times.later, 50);
+    let p99_ms = at(&times.later, 99);
+    let first_p99_ms = at(&times.first, 99);
     Speed {
         name,
         entries,

@@ -118,16 +118,19 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
     } else {
         &[Index::Follows]
     };
+
     for (number, index) in (1..=arguments.runs).flat_map(|_| sides).enumerate() {
         if number > 0 {
             std::thread::sleep(QUOTAS_FULL);
         }
+
         let line = beside::line(folder, sizes)?;
         eprintln!(
             "  redb: {:.0} entries a second",
             line.redb_bulk_entries_per_s
         );
         runs.lines.push(line);
+
         let home = second_home(folder, number + 1)?;
         let now = measure(
             &uelzen,
@@ -146,10 +149,12 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
             Index::Follows => runs.indexed.push(now),
             Index::Paused => runs.unindexed.push(now),
         }
+
         // Ignore errors: the index may still be merging segments. The parent directory is removed
         // at the end anyway.
         let _ = std::fs::remove_dir_all(home.root());
     }
+
     uelzen.stop()?;
     Ok(runs)
 }

@@ -40,6 +40,7 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
         "iroh ms, flushed",
         "iroh wire B",
     ]);
+
     for row in &document.rows {
         let iroh = row.iroh_docs.as_ref();
         let or_none = |value: Option<String>| value.unwrap_or_else(|| "–".into());
@@ -81,6 +82,7 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
             or_none(iroh.map(|iroh| iroh.one_change_iroh_docs_wire_bytes.to_string())),
         ]);
     }
+
     format!(
         "{}\n\nFirst sync\n{rates}\n\nBytes and CPU time of a first sync\n{bytes}\n\nOne changed entry\n{change}",
         told(&document.machine)

@@ -47,7 +47,8 @@ fn wait_for_status(network: &Network, key: &str, expected: impl Into<Value>) {
 #[test]
 fn county_joins_and_catches_up_after_partition() {
     let temporary = tempfile::tempdir().unwrap();
-    let (folder, founders) = (Folder::at(temporary.path()), counties::first(3));
+    let folder = Folder::at(temporary.path());
+    let founders = counties::first(3);
     let (network, _) = up::start(Terminal::detect(), folder, &founders, 7).unwrap();
     let network = &mut Running(network).0;
 

@@ -137,7 +137,7 @@ fn all_references_can_be_resolved() {
             );
             let target = drafts
                 .iter()
-                .find(|it| format!("{}/{}", it.county, it.slug) == full)
+                .find(|other| format!("{}/{}", other.county, other.slug) == full)
                 .unwrap();
             assert!(
                 version.is_none() || version == target.get_str("version"),

@@ -123,6 +123,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
         }
         story.node(county)?.publish(STALL_MAX)?;
     }
+
     for characteristic in &CHARACTERISTICS {
         story
             .node(READER)?
@@ -132,6 +133,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             })?;
         story.show(READER, characteristic.command)?;
     }
+
     let exported = story
         .node(READER)?
         .json(&["export", "dcat", "--all"], STALL_MAX)?;
@@ -142,6 +144,7 @@ pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
             format!("{} bytes", text.len()),
         ));
     }
+
     Ok(story
         .text(
             "All ten are signed entries. Software and files can be exported for the data portal of a Land.",
@@ -175,12 +178,11 @@ fn check_funding(output: &Value) -> Result<(), String> {
     let row = |key: &str| {
         let row = rows.iter().find(|row| row["key"] == key);
         let cells = row.and_then(|row| row["cells"].as_array());
-        Value::from_iter(
-            cells
-                .into_iter()
-                .flatten()
-                .map(|cell| cell["value"].clone()),
-        )
+        cells
+            .into_iter()
+            .flatten()
+            .map(|cell| cell["value"].clone())
+            .collect::<Value>()
     };
     expect_eq(
         &row("amount").to_string().into(),

@@ -41,7 +41,8 @@ fn visit(story: &mut Story) -> Result<String, StepError> {
     let originals = tempfile::tempdir_in(folder).map_err(Failure::at_file(folder))?;
     set_aside(network, originals.path())?;
 
-    let (author, mut others) = (network.find(AUTHOR)?, all.clone());
+    let author = network.find(AUTHOR)?;
+    let mut others = all.clone();
     others.retain(|index| *index != author);
     network.testnet.days_ahead = DAYS;
     network.start(&others)?;

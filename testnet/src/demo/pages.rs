@@ -25,7 +25,11 @@ pub(super) fn ending(story: &Story) -> Result<String, Failure> {
         command: "web --edit",
         field: "url",
     })?;
-    let title = |english, german| (story.terminal).paint(Tone::Strong, story.text(english, german));
+    let title = |english, german| {
+        story
+            .terminal
+            .paint(Tone::Strong, story.text(english, german))
+    };
     let mut lines = vec![
         String::new(),
         title(

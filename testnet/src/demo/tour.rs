@@ -68,7 +68,8 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
 fn publish_update(story: &mut Story) -> Result<String, StepError> {
     let drafts = story.member(AUTHOR)?.home.join(crate::node::DRAFTS);
     let draft = drafts.join(format!("{SLUG}.toml"));
-    let newer = (fs::read_to_string(&draft).map_err(Failure::at_file(&draft))?)
+    let newer = fs::read_to_string(&draft)
+        .map_err(Failure::at_file(&draft))?
         .replace(
             &format!("version = \"{VERSION}\""),
             &format!("version = \"{NEXT_VERSION}\""),
@@ -83,7 +84,8 @@ fn publish_update(story: &mut Story) -> Result<String, StepError> {
     let diff = ["show", REFERENCE, "--diff"];
     let shown = story.node(READER)?.json(&diff, STALL_MAX)?;
     let changes = shown["diff"].as_array().map_or(&[][..], Vec::as_slice);
-    let changes: Value = (changes.iter())
+    let changes: Value = changes
+        .iter()
         .map(|change| json!([change["field"], change["before"], change["after"]]))
         .collect();
     let expected = json!([

@@ -147,6 +147,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     let arguments = [&ADOPT[..], &["--to", &target]].concat();
     let node = story.node(READER)?;
     let started = Instant::now();
+
     // Each `(n, county, signal)` fires once 1/n of the data has arrived.
     let mut faults = vec![(8, STALLED_HOLDER, Signal::STOP)];
     // The honest holders wait, so that the one that freezes is the one that is sending.
@@ -158,6 +159,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     }
     faults.push((3, READER, Signal::KILL));
     let mut faults = faults.into_iter().peekable();
+
     let mut signalled = Vec::new();
     let blobs = story.member(READER)?.home.join("blobs");
     let before = disk_usage(&blobs);
@@ -176,6 +178,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
             .join()
             .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     });
+
     signalled.into_iter().collect::<Result<(), _>>()?;
     match first {
         Err(error) if faults.peek().is_some() => return Err(error.into()),
@@ -187,6 +190,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
             ));
         }
     }
+
     let reader = story.network.find(READER)?;
     story.network.start_with_env(&[reader], &THROTTLE_ENV)?;
     story.show(READER, &["adopt", REFERENCE, "--dry-run"])?;
@@ -199,6 +203,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
             format!("{resumed} of {total} bytes"),
         ));
     }
+
     let adopted = adopt(&node, &arguments)?;
     let elapsed = started.elapsed().as_secs_f64();
     verify_checksums(to, &to.join("SHA256SUMS"))?;
@@ -220,7 +225,10 @@ fn adopt(node: &Node, arguments: &[&str]) -> Result<Value, CallError> {
 /// Returns the bytes allocated below `path`. Partial files are sparse, so their length says nothing.
 fn disk_usage(path: &Path) -> u64 {
     match fs::read_dir(path) {
-        Ok(entries) => entries.flatten().map(|it| disk_usage(&it.path())).sum(),
+        Ok(entries) => entries
+            .flatten()
+            .map(|entry| disk_usage(&entry.path()))
+            .sum(),
         Err(_) => fs::metadata(path).map_or(0, |file| file.blocks() * 512),
     }
 }

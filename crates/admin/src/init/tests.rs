@@ -32,7 +32,9 @@ pub(crate) fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> 
     let mut request = request(folder);
     county.clone_into(&mut request.county);
     request.network = network.map(Path::to_owned);
-    request.found = request.found.filter(|_| network.is_none());
+    if network.is_some() {
+        request.found = None;
+    }
     init(&request, clock(), &mut NonInteractive).unwrap();
     Home::new(request.home)
 }
@@ -450,8 +452,8 @@ fn founder_cannot_change_its_address_by_repeating_init() {
     let mut init_at = |port: u16| {
         request.found.as_mut().unwrap().addresses = vec![format!("/ip4/84.10.0.1/tcp/{port}")];
         init_seeded(&request)
-            .map(|it| it.unchanged)
-            .map_err(|it| it.code())
+            .map(|outcome| outcome.unchanged)
+            .map_err(|failure| failure.code())
     };
     assert_eq!([init_at(4480), init_at(4480)], [Ok(false), Ok(true)]);
     assert_eq!(init_at(448), Err(ErrorCode::AlreadyInitialised));
@@ -501,7 +503,8 @@ fn can_retry_interrupted_init_on_read_only_node() {
     let marker = fs::read(home.reader_marker()).unwrap();
     let first = init(&request, clock(), &mut NonInteractive).unwrap().data;
     let written = first.files.iter().map(|file| file.path.as_str());
-    let list: String = (written.chain(["../sheet.txt"]))
+    let list: String = written
+        .chain(["../sheet.txt"])
         .map(|path| format!("{}\0", home.resolve(path).display()))
         .collect();
     fs::write(home.run_dir().join("init.reader"), &list).unwrap();

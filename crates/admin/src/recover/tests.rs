@@ -69,7 +69,8 @@ impl County {
     }
 
     fn loaded(&self) -> LoadedConfig {
-        let (system, variables) = (self.folder.path().join("etc"), BTreeMap::new());
+        let system = self.folder.path().join("etc");
+        let variables = BTreeMap::new();
         let location = find_home(Some(self.home.root()), &variables, &system);
         load(Sources {
             location,
@@ -103,14 +104,12 @@ impl County {
     }
 
     fn raise_alarm(&self) {
-        let (
-            Catalog {
-                head,
-                leaves,
-                mut entries,
-            },
-            signer,
-        ) = (self.forged_catalog(), self.signer());
+        let Catalog {
+            head,
+            leaves,
+            mut entries,
+        } = self.forged_catalog();
+        let signer = self.signer();
         let live = leaves
             .iter()
             .filter_map(|leaf| entries.remove(&leaf.entry()?.0))
@@ -127,10 +126,8 @@ impl County {
     }
 
     fn backup(&self) -> PathBuf {
-        let (mut catalog, target) = (
-            tempfile::tempfile().unwrap(),
-            self.folder.path().join("backup"),
-        );
+        let mut catalog = tempfile::tempfile().unwrap();
+        let target = self.folder.path().join("backup");
         let reader = store::open_reader(&self.home).unwrap();
         let charter = charter_file::load(&self.home).unwrap();
         kreisnetz_replica::bundle::write_bundle(
@@ -256,7 +253,7 @@ fn recovery_discards_the_attackers_changes_by_default() {
             let ignored: Vec<_> = data
                 .ignored
                 .iter()
-                .map(|it| (it.slug.as_str(), it.change))
+                .map(|entry| (entry.slug.as_str(), entry.change))
                 .collect();
             assert_eq!(
                 ignored,
@@ -289,14 +286,10 @@ fn recovery_fails_if_a_required_entry_is_missing() {
 #[test]
 fn incomplete_backup_needs_confirmation_to_restore() {
     let county = County::new();
-    let (path, backup) = (
-        county.folder.path().join("bundle"),
-        county.folder.path().join("backup"),
-    );
-    let (held, identity) = (
-        county.local_state().catalog.unwrap(),
-        county.local_state().identity.unwrap(),
-    );
+    let path = county.folder.path().join("bundle");
+    let backup = county.folder.path().join("backup");
+    let held = county.local_state().catalog.unwrap();
+    let identity = county.local_state().identity.unwrap();
     let file = fs::File::create(&path).unwrap();
     let mut writer = kreisnetz_bundle::Writer::new(file, identity.network()).unwrap();
     let entries = std::iter::empty::<Result<Vec<u8>, std::io::Error>>();
@@ -305,7 +298,8 @@ fn incomplete_backup_needs_confirmation_to_restore() {
         .unwrap();
     writer.finish().unwrap();
 
-    let (catalog, now) = (fs::File::open(&path).unwrap(), moment_of(clock().now()));
+    let catalog = fs::File::open(&path).unwrap();
+    let now = moment_of(clock().now());
     crate::backup::create(&county.loaded(), "uelzen", catalog, &backup, now).unwrap();
     let failure = crate::backup::verify(&backup).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::HashMismatch);
@@ -358,7 +352,7 @@ fn missing_entries_are_filled_from_other_peers() {
             CatalogLimits::of(Class::County),
         );
         selection
-            .map(|it| it.bytes().count())
+            .map(|selection| selection.bytes().count())
             .map_err(|failure| failure.code())
     };
     fetched.add(newest);

@@ -238,7 +238,8 @@ fn every_error_message_belongs_to_a_known_code() {
 
 #[test]
 fn every_referenced_message_variant_is_defined() {
-    let (sources, messages) = (sources(), messages(Language::English));
+    let sources = sources();
+    let messages = messages(Language::English);
     for (call, family) in [(".detail(\"", "error-"), (".hint(\"", "hint-")] {
         for variant in quoted(&sources, call) {
             let exists = messages
@@ -251,9 +252,8 @@ fn every_referenced_message_variant_is_defined() {
 
 #[test]
 fn every_diagnostic_has_an_english_message() {
-    let (english, key_for) = (messages(Language::English), |slug: &str| {
-        format!("problem-{slug}")
-    });
+    let english = messages(Language::English);
+    let key_for = |slug: &str| format!("problem-{slug}");
     for slug in kreisnetz_entries::schema::PROBLEM_SLUGS {
         let provided = kreisnetz_entries::schema::problem_args(slug).unwrap();
         let required = english

@@ -441,7 +441,8 @@ mod tests {
         let home = tempfile::tempdir().unwrap();
         let blobs = BlobStore::open(&home.path().join("blobs"), Limits::default()).unwrap();
         let proposals = Proposals::new(home.path(), Arc::new(blobs));
-        let (first, _second) = (proposals.lock("a"), proposals.lock("b"));
+        let first = proposals.lock("a");
+        let _second = proposals.lock("b");
         std::thread::scope(|scope| {
             let waiting = scope.spawn(|| drop(proposals.lock("a")));
             assert!(!waiting.is_finished());

@@ -76,7 +76,10 @@ pub(super) fn term(text: &str, vocabulary: &Vocabulary) -> Option<&'static str> 
         let mut wordings = WORDINGS.iter();
         wordings.find(|(name, _, words)| *name == vocabulary.name && is_one_of(text, words))
     };
-    (vocabulary.by_label(text).map(|term| term.value)).or_else(|| Some(by_wording()?.1))
+    vocabulary
+        .by_label(text)
+        .map(|term| term.value)
+        .or_else(|| Some(by_wording()?.1))
 }
 
 /// Whether a word of `text` begins with one of the space-separated `stems`.

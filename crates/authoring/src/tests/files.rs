@@ -21,7 +21,7 @@ async fn publish(role: &str, files: &[(&str, Vec<u8>)]) -> (Vec<Problem>, Vec<(S
     }
     let (request, mut problems) = node.stage("plan");
     problems.extend(node.authoring.publish(request).await.unwrap().data.problems);
-    problems.retain(|it| it.slug.starts_with("file"));
+    problems.retain(|problem| problem.slug.starts_with("file"));
     let published = node
         .authoring
         .sources
@@ -41,13 +41,16 @@ async fn publish(role: &str, files: &[(&str, Vec<u8>)]) -> (Vec<Problem>, Vec<(S
 fn has_metadata(bytes: &[u8]) -> bool {
     ["Exif", "eXIf", "tEXt"]
         .iter()
-        .any(|tag| bytes.windows(4).any(|it| it == tag.as_bytes()))
+        .any(|tag| bytes.windows(4).any(|window| window == tag.as_bytes()))
 }
 
 #[tokio::test]
 async fn pictures_lose_their_metadata_whatever_their_name() {
     let mut scans = case("progressive-2048x1536.jpg");
-    let last = scans.windows(2).rposition(|it| it == [0xff, 0xda]).unwrap();
+    let last = scans
+        .windows(2)
+        .rposition(|marker| marker == [0xff, 0xda])
+        .unwrap();
     scans.splice(
         last..last,
         *b"\xff\xfe\0\x06Exif\xff\xe0\0\x12JFXX\0thumb: Exif",
@@ -58,7 +61,7 @@ async fn pictures_lose_their_metadata_whatever_their_name() {
         ("b.jpg", case("gps.jpg")),
         ("c.dat", case("gps.jpg")),
     ];
-    assert!(files.iter().all(|it| has_metadata(&it.1)));
+    assert!(files.iter().all(|(_, bytes)| has_metadata(bytes)));
     let (_, published) = publish("main", &files).await;
     assert_eq!(published.len(), 4);
     for (name, bytes) in published {
@@ -106,10 +109,11 @@ async fn temporary_files_are_left_out_and_named() {
 async fn names_that_windows_refuses_are_reported() {
     let names = ["Plan.", "Was nun?.pdf"];
     let (problems, _) = publish("main", &names.map(|name| (name, b"Text".to_vec()))).await;
-    assert_eq!(
-        Vec::from_iter(problems.iter().map(|it| it.slug.as_str())),
-        ["file_windows"; 2]
-    );
+    let slugs: Vec<_> = problems
+        .iter()
+        .map(|problem| problem.slug.as_str())
+        .collect();
+    assert_eq!(slugs, ["file_windows"; 2]);
 }
 
 #[tokio::test]

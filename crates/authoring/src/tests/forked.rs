@@ -25,7 +25,8 @@ impl TestNode {
 async fn clones() -> (TestNode, TestNode, String) {
     let [uelzen] = network(["uelzen"]);
     let published = uelzen.publish_bus("Bürgerbus").await;
-    let (folder, copy) = (uelzen.stop().await, TempDir::new().unwrap());
+    let folder = uelzen.stop().await;
+    let copy = TempDir::new().unwrap();
     let copied = std::process::Command::new("cp")
         .arg("-a")
         .args([&folder.path().join("home"), copy.path()])
@@ -125,7 +126,8 @@ async fn fork_acknowledgement_rejects_outdated_count() {
 
     there.publish_bus("Kleinbus").await;
     there.replicate_to(&here).await;
-    let (home, _folder) = (here.home(), here.stop().await);
+    let home = here.home();
+    let _folder = here.stop().await;
     let stopped = || acknowledge_stopped(&home, request(None, false), clock().now()).unwrap();
     assert_eq!(
         [stopped(), stopped()].map(|response| response.data.foreign_heads.count),
@@ -135,13 +137,15 @@ async fn fork_acknowledgement_rejects_outdated_count() {
 
 /// Recovers `node` with new keys. Returns the restarted node.
 async fn recover(node: TestNode, sheet: &std::path::Path) -> TestNode {
-    let (home, folder) = (node.home(), node.stop().await);
+    let home = node.home();
+    let folder = node.stop().await;
     let sheet = kreisnetz_admin::recovery_sheet::RecoverySheet::parse(
         "sheet",
         &fs::read_to_string(sheet).unwrap(),
     )
     .unwrap();
-    let (identity, root) = (Arc::new(own_identity(&home).unwrap()), sheet.key.root_key());
+    let identity = Arc::new(own_identity(&home).unwrap());
+    let root = sheet.key.root_key();
     let epoch = clock().now().as_seconds();
     let signer = signer(&identity, &root, key(9), epoch);
     let mut store = kreisnetz_home::store::open(&home).unwrap();
@@ -180,7 +184,8 @@ async fn suggests_recovery_when_sequence_numbers_run_out() {
     let signer = here.home().read_signer(own.identity.clone()).unwrap();
     let held = own.head.as_ref().unwrap();
     let mut head = Head::clone(held);
-    (head.seq, head.prev) = (u64::MAX, Some(held.digest()));
+    head.seq = u64::MAX;
+    head.prev = Some(held.digest());
     head.issued = Timestamp::from_seconds(u64::MAX);
     let serving = here
         .store_view

@@ -96,7 +96,7 @@ proptest! {
     fn same_facts_give_the_same_previewed_entry(facts in facts()) {
         let [office] = offices(["uelzen"]);
         let node = &office.node;
-        let value = |name: &str| facts.iter().find(|it| it.0 == name).map(|it| it.2.clone());
+        let value = |name: &str| facts.iter().find(|fact| fact.0 == name).map(|fact| fact.2.clone());
         let flags = AdoptRequest {
             title: value("product.name"),
             vendor: value("product.vendor"),
@@ -108,7 +108,7 @@ proptest! {
             contract_until: value("contract_until"),
             cost_once: value("costs.once"),
             cost_year: value("costs.yearly"),
-            tasks: Vec::from_iter(value("tasks[0]")),
+            tasks: value("tasks[0]").into_iter().collect(),
             ..AdoptRequest::default()
         };
         let shown = office.runtime.block_on(node.authoring.adopt(AdoptRequest { dry_run: true, ..flags.clone() })).unwrap().data.publication;
@@ -127,8 +127,10 @@ proptest! {
             "tasks[0]" => format!("tasks = [{value:?}]\n"),
             name => format!("{name} = {value:?}\n"),
         });
-        node.write(&slug, &format!("kind = \"adoption\"\n{}", String::from_iter(lines)));
-        let [headings, row] = [facts.iter().map(|it| it.1).collect::<Vec<_>>(), facts.iter().map(|it| it.2.as_str()).collect()].map(|it| it.join(";"));
+        let fields: String = lines.collect();
+        node.write(&slug, &format!("kind = \"adoption\"\n{fields}"));
+        let headings = facts.iter().map(|(_, heading, _)| *heading).collect::<Vec<_>>().join(";");
+        let row = facts.iter().map(|(_, _, value)| value.as_str()).collect::<Vec<_>>().join(";");
         // Only a table preselects a task.
         let choices: &[&str] = if value("tasks[0]").is_some() { &[] } else { &["task:2=-"] };
         for request in [node.stage(&slug).0, node.table_request(format!("{headings}\n{row}"), choices)] {
@@ -146,11 +148,11 @@ proptest! {
             prop_assert_eq!(&found, &signed);
         }
 
-        let typed = Vec::from_iter(facts.iter().map(|it| (it.0, it.2.as_str())));
+        let typed: Vec<_> = facts.iter().map(|fact| (fact.0, fact.2.as_str())).collect();
         let page = office.publish(&Action::New { kind: "adoption".into() }, &typed, &[]);
         prop_assert_eq!(&take(), &entry);
         for key in signed.keys() {
-            prop_assert!(page.changes[0].values_after.keys().any(|it| it.starts_with(key)), "{key}");
+            prop_assert!(page.changes[0].values_after.keys().any(|name| name.starts_with(key)), "{key}");
         }
     }
 }

@@ -87,14 +87,17 @@ async fn reporting_product_usage_twice_creates_one_entry() {
 }
 
 fn warnings(response: &ApiResponse<kreisnetz_api::AdoptData>) -> Vec<&str> {
-    let slugs = response.warnings.iter().map(|it| it.slug.as_str());
+    let slugs = response
+        .warnings
+        .iter()
+        .map(|warning| warning.slug.as_str());
     let slugs = slugs.chain(
         response
             .data
             .publication
             .problems
             .iter()
-            .map(|it| it.slug.as_str()),
+            .map(|problem| problem.slug.as_str()),
     );
     slugs.filter(|slug| slug.starts_with("product_")).collect()
 }

@@ -51,7 +51,11 @@ fn new(kind: &str) -> Action {
 /// Simulates a user who enters `changes` into the form of a proposal. Returns the posted form.
 fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
     let mut values = shown.values.clone();
-    values.extend((changes.iter()).map(|(name, value)| ((*name).into(), (*value).into())));
+    values.extend(
+        changes
+            .iter()
+            .map(|(name, value)| ((*name).into(), (*value).into())),
+    );
     Edit {
         id: shown.summary.id.clone(),
         action: shown.summary.action.clone(),
@@ -65,10 +69,12 @@ fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
 /// Returns the names of the invalid form inputs.
 fn errors(preview: &Preview) -> Vec<String> {
     let problems = preview.problems.iter();
-    let errors = problems.filter(|it| it.level == kreisnetz_api::ProblemLevel::Error);
+    let errors = problems.filter(|problem| problem.level == kreisnetz_api::ProblemLevel::Error);
     let failure = preview.failure.iter().map(|(input, _)| input);
-    let inputs = errors.map(|it| &it.key).chain(failure);
-    inputs.map(|it| it.clone().unwrap_or_default()).collect()
+    let inputs = errors.map(|problem| &problem.key).chain(failure);
+    inputs
+        .map(|input| input.clone().unwrap_or_default())
+        .collect()
 }
 
 #[track_caller]
@@ -106,11 +112,10 @@ impl Office {
             .authoring
             .sources
             .published_files(Some(&own_entry(&self.node, slug)));
-        Vec::from_iter(
-            files
-                .iter()
-                .map(|it| format!("{} {}", it.path(), it.size())),
-        )
+        files
+            .iter()
+            .map(|file| format!("{} {}", file.path(), file.size()))
+            .collect::<Vec<_>>()
     }
 
     fn send_to(&self, other: &Self) {
@@ -219,8 +224,8 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
     let files = released.changes[0]
         .files
         .iter()
-        .map(|it| (it.op, it.path.as_str()));
-    assert_eq!(Vec::from_iter(files), [(Operation::Add, "anhang.txt")]);
+        .map(|file| (file.op, file.path.as_str()));
+    assert_eq!(files.collect::<Vec<_>>(), [(Operation::Add, "anhang.txt")]);
     office.publish(&change("termine"), &[], &[("leitfaden.pdf", "%PDF 22")]);
     let removal = [("files[1].path", ""), ("files[1].role", "")];
     office.publish(&change("termine"), &removal, &[]);
@@ -510,7 +515,8 @@ fn approval_requires_a_second_person() {
     let [mut office] = offices(["uelzen"]);
     office.four_eyes = true;
     let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
-    let (digest, seq) = (preview.digest.unwrap(), office.node.seq());
+    let digest = preview.digest.unwrap();
+    let seq = office.node.seq();
     let approve = |user| office.by(user, |desk| desk.approve(&id, &digest));
     let waiting = || kreisnetz_home::proposals::list(office.home().root()).waiting;
     assert_fails(approve("chefin"), "not_submitted");
@@ -538,8 +544,12 @@ fn approval_requires_a_second_person() {
         assert_eq!(approve("chefin").unwrap(), ["uelzen/termine"]);
     }
     let log = office.by("chefin", |desk| desk.log()).unwrap();
+    let events: Vec<_> = log
+        .iter()
+        .map(|record| (record.event, record.user.as_str()))
+        .collect();
     assert_eq!(
-        Vec::from_iter(log.iter().map(|it| (it.event, it.user.as_str()))),
+        events,
         [
             (LogEvent::Approved, "chefin"),
             (LogEvent::Submitted, "chef"),
@@ -580,7 +590,8 @@ fn approval_fails_if_proposal_changed_after_preview() {
     for attack in attacks {
         let (id, shown) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Neu")]);
         attack(&id);
-        let (digest, seq) = (shown.digest.unwrap(), office.node.seq());
+        let digest = shown.digest.unwrap();
+        let seq = office.node.seq();
         assert_fails(
             office.by("chef", |desk| desk.approve(&id, &digest)),
             "preview",
@@ -729,7 +740,7 @@ fn erased_text_is_removed_from_proposal_files() {
     for office in [&maker, &user] {
         let has_text = || {
             let files = fs::read_dir(office.home().root().join("proposals")).unwrap();
-            let mut texts = files.filter_map(|it| fs::read_to_string(it.unwrap().path()).ok());
+            let mut texts = files.filter_map(|file| fs::read_to_string(file.unwrap().path()).ok());
             texts.any(|text| text.contains("Geheim"))
         };
         assert!(has_text());

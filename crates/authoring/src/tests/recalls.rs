@@ -51,6 +51,6 @@ async fn warns_if_recalled_version_looks_mistyped() {
             .unwrap()
             .warnings;
         let mut slugs = warnings.iter().map(|warning| warning.slug.as_str());
-        assert_eq!(slugs.find(|it| it.starts_with("recall_")), expected);
+        assert_eq!(slugs.find(|slug| slug.starts_with("recall_")), expected);
     }
 }

@@ -27,7 +27,7 @@ impl TestNode {
         .unwrap();
         let choices = choices
             .iter()
-            .map(|it| it.split_once('=').unwrap())
+            .map(|choice| choice.split_once('=').unwrap())
             .map(|(key, value)| (key.into(), value.into()));
         let table = TableInput {
             path: "liste".into(),
@@ -54,8 +54,8 @@ impl TestNode {
         let value = path
             .split('.')
             .try_fold(&fields, |value, key| value.get(key));
-        value.map_or(String::new(), |it| {
-            it.as_str().map_or(it.to_string(), str::to_owned)
+        value.map_or(String::new(), |value| {
+            value.as_str().map_or(value.to_string(), str::to_owned)
         })
     }
 
@@ -68,12 +68,12 @@ impl TestNode {
             .unwrap();
         let names = entries
             .iter()
-            .map(|it| it.product().unwrap().name.to_owned());
+            .map(|entry| entry.product().unwrap().name.to_owned());
         (
             names.collect(),
             entries
                 .iter()
-                .map(|it| String::from_utf8_lossy(it.bytes()))
+                .map(|entry| String::from_utf8_lossy(entry.bytes()))
                 .collect(),
         )
     }
@@ -126,25 +126,31 @@ pub(super) fn warnings(data: &PublishData) -> Vec<String> {
     } = data.table.as_ref().unwrap();
     let all = problems
         .iter()
-        .chain(columns.iter().flat_map(|it| &it.question))
+        .chain(columns.iter().flat_map(|column| &column.question))
         .chain(
             rows.iter()
                 .flat_map(|row| row.reason.iter().chain(&row.problems)),
         );
-    let all = all
-        .filter(|it| it.level != kreisnetz_api::ProblemLevel::Note && it.slug != "table_no_stage");
-    all.map(|it| format!("{} {}", it.file, it.slug.trim_start_matches("table_")))
-        .collect()
+    let all = all.filter(|problem| {
+        problem.level != kreisnetz_api::ProblemLevel::Note && problem.slug != "table_no_stage"
+    });
+    all.map(|problem| {
+        format!(
+            "{} {}",
+            problem.file,
+            problem.slug.trim_start_matches("table_")
+        )
+    })
+    .collect()
 }
 
 fn columns(data: &PublishData) -> String {
-    Vec::from_iter(
-        data.table
-            .iter()
-            .flat_map(|it| &it.columns)
-            .map(|it| it.field.as_deref().unwrap_or("-")),
-    )
-    .join(" ")
+    data.table
+        .iter()
+        .flat_map(|table| &table.columns)
+        .map(|column| column.field.as_deref().unwrap_or("-"))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 #[tokio::test]
@@ -204,7 +210,7 @@ async fn unit_above_the_headings_needs_a_decision() {
     assert!(
         warnings(&data)
             .iter()
-            .any(|it| it.ends_with(" unit") || it.ends_with(" group")),
+            .any(|warning| warning.ends_with(" unit") || warning.ends_with(" group")),
         "{:?}",
         warnings(&data)
     );
@@ -313,7 +319,7 @@ async fn omits_private_data() {
     assert!(
         ["geheim", "7.31", "meier"]
             .iter()
-            .all(|it| !public.to_lowercase().contains(it)),
+            .all(|secret| !public.to_lowercase().contains(secret)),
         "{public}"
     );
     for (heading, withheld, cleared) in [
@@ -379,9 +385,11 @@ async fn only_plain_headings_are_read() {
 async fn reimport_changes_only_what_the_table_states() {
     let mut node = county().await;
     node.import(TABLE, &[]).await;
-    adopt(&node, "nutzung-rufbus", |it| it.effort_days = Some(3))
-        .await
-        .unwrap();
+    adopt(&node, "nutzung-rufbus", |request| {
+        request.effort_days = Some(3);
+    })
+    .await
+    .unwrap();
     let changed = TABLE.replace("4.800", "5.200");
     assert_eq!(node.import(&changed, &[]).await.changes.len(), 1);
     assert_eq!(
@@ -430,7 +438,8 @@ async fn import_is_undone_or_withdrawn_in_one_head() {
 
 #[tokio::test]
 async fn reads_merged_cells_formats_and_one_sheet() {
-    let (mut workbook, plain) = (Workbook::new(), Format::new());
+    let mut workbook = Workbook::new();
+    let plain = Format::new();
     let sheet = workbook.add_worksheet().set_name("Amt 10").unwrap();
     sheet
         .merge_range(0, 0, 0, 3, "Software des Kreises", &plain)
@@ -478,7 +487,8 @@ async fn reads_merged_cells_formats_and_one_sheet() {
             .set_hidden(is_hidden);
         sheet.write_column(0, 0, ["Verfahren", "Fünf"]).unwrap();
     }
-    let (node, bytes) = (county().await, workbook.save_to_buffer().unwrap());
+    let node = county().await;
+    let bytes = workbook.save_to_buffer().unwrap();
     assert_eq!(
         warnings(&node.import(&bytes, &[]).await),
         [
@@ -578,8 +588,8 @@ async fn names_what_it_cannot_interpret() {
             .unwrap()
             .problems
             .iter()
-            .any(|it| it.slug == "table_no_stage"
-                && it.level == kreisnetz_api::ProblemLevel::Warning)
+            .any(|problem| problem.slug == "table_no_stage"
+                && problem.level == kreisnetz_api::ProblemLevel::Warning)
     );
 }
 
@@ -612,7 +622,7 @@ async fn reads_files_saved_by_libreoffice() {
                 .unwrap()
                 .rows
                 .iter()
-                .flat_map(|it| &it.slug)
+                .flat_map(|row| &row.slug)
                 .count()
         ),
         (0, 4)
@@ -621,17 +631,23 @@ async fn reads_files_saved_by_libreoffice() {
 
 /// Returns an archive whose members all share the same compressed bytes. Unpacked, they are too large.
 fn overlapping() -> Vec<u8> {
-    let noise = Vec::from_iter((0..1_000_000u32).map(|it| (it.wrapping_mul(it) >> 7) as u8 | 0x80));
-    let names = Vec::from_iter((0..50).map(|it| it.to_string()));
-    let members = names.iter().map(|name| {
-        (
-            name.as_str(),
-            if name == "0" { &noise[..] } else { &[][..] },
-        )
-    });
-    let mut bytes = archive(&Vec::from_iter(members));
-    let headers =
-        Vec::from_iter((0..bytes.len()).filter(|at| bytes[*at..].starts_with(b"PK\x01\x02")));
+    let noise: Vec<_> = (0..1_000_000u32)
+        .map(|number| (number.wrapping_mul(number) >> 7) as u8 | 0x80)
+        .collect();
+    let names: Vec<_> = (0..50).map(|number| number.to_string()).collect();
+    let members: Vec<_> = names
+        .iter()
+        .map(|name| {
+            (
+                name.as_str(),
+                if name == "0" { &noise[..] } else { &[][..] },
+            )
+        })
+        .collect();
+    let mut bytes = archive(&members);
+    let headers: Vec<_> = (0..bytes.len())
+        .filter(|at| bytes[*at..].starts_with(b"PK\x01\x02"))
+        .collect();
     for at in &headers[1..] {
         // The checksum and the sizes, and then the offset (APPNOTE.TXT, 4.3.12).
         for (start, end) in [(16, 28), (42, 46)] {
@@ -690,7 +706,10 @@ async fn amounts_and_dates_are_read_only_if_unambiguous() {
         .map(|(at, cells)| format!("P{at}x;{cells}\n"));
     let data = node
         .import(
-            format!("Name;Kosten p.a.;Vertragsende\n{}", String::from_iter(rows)),
+            format!(
+                "Name;Kosten p.a.;Vertragsende\n{}",
+                rows.collect::<String>()
+            ),
             &[],
         )
         .await;

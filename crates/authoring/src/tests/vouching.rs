@@ -80,7 +80,10 @@ async fn add_identity(node: &TestNode, ags: &str, name: &str) -> PublisherId {
 }
 
 fn slugs(publishers: &[Publisher]) -> Vec<&str> {
-    publishers.iter().map(|it| it.slug.as_str()).collect()
+    publishers
+        .iter()
+        .map(|publisher| publisher.slug.as_str())
+        .collect()
 }
 
 /// Returns three founders and a fourth county that they all vouch for.
@@ -159,7 +162,8 @@ async fn dry_run_reports_who_would_lose_membership() {
 #[tokio::test]
 async fn endorsing_a_new_identity_replaces_the_old_endorsement() {
     let nodes = with_fourth_member().await;
-    let (uelzen, old) = (&nodes[0], id(&nodes[3]));
+    let uelzen = &nodes[0];
+    let old = id(&nodes[3]);
     let new = add_identity(uelzen, "08336", "Landkreis Lörrach").await;
     assert_eq!(
         vouch(uelzen, "loerrach").await.unwrap_err().code(),
@@ -178,7 +182,8 @@ async fn endorsing_a_new_identity_replaces_the_old_endorsement() {
 #[tokio::test]
 async fn county_claimed_by_two_identities_is_ambiguous() {
     let nodes = network(["uelzen", "coesfeld"]);
-    let (uelzen, coesfeld) = (&nodes[0], id(&nodes[1]));
+    let uelzen = &nodes[0];
+    let coesfeld = id(&nodes[1]);
     introduce(&nodes, uelzen).await;
     let rival = add_identity(uelzen, "05558", "Kreis Coesfeld").await;
     let resolve = |name: &str| {
@@ -221,8 +226,8 @@ async fn publisher_cannot_impersonate_a_county_by_name() {
         };
         let shown = catalogs(&uelzen).describe_publisher(&request);
         shown
-            .map(|it| it.data.publisher.slug)
-            .map_err(|it| it.code())
+            .map(|response| response.data.publisher.slug)
+            .map_err(|failure| failure.code())
     };
     assert_eq!(shown("landkreis-celle"), Err(ErrorCode::NotFound));
     let town = "gemeinde-neustadt-03360001";

@@ -42,12 +42,10 @@ fn line(path: &str, size: u64) -> Line {
 }
 
 fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -> Case {
-    let (bytes, count) = (
-        files
-            .iter()
-            .fold(0_u64, |sum, line| sum.saturating_add(line.1)),
-        files.len() as u64,
-    );
+    let bytes = files
+        .iter()
+        .fold(0_u64, |sum, line| sum.saturating_add(line.1));
+    let count = files.len() as u64;
     let document = kreisnetz_canonical::encode(&Document { v, files });
     let summary = ManifestSummary {
         digest: Digest::of(&document),
@@ -203,7 +201,8 @@ fn paths() -> Vec<Case> {
         "path_not_normalised",
         &["a\u{308}.txt", "u\u{308}/x", "\u{212b}", "e\u{301}"],
     );
-    let (part, long) = ("p".repeat(256), vec!["d".repeat(200); 5].join("/"));
+    let part = "p".repeat(256);
+    let long = vec!["d".repeat(200); 5].join("/");
     add(
         "path_too_long",
         &[
@@ -419,7 +418,8 @@ fn corpus() -> Vec<Case> {
 #[test]
 fn rejects_hostile_manifests() {
     let parent = tempfile::tempdir().unwrap();
-    let (target, before) = (parent.path().join("target"), listing(parent.path()));
+    let target = parent.path().join("target");
+    let before = listing(parent.path());
     let corpus = corpus();
     assert!(corpus.len() >= 200, "{} cases", corpus.len());
     let mut refused: BTreeMap<&str, usize> = BTreeMap::new();

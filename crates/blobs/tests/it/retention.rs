@@ -28,10 +28,8 @@ fn keep(
 
 /// Keeps a set of one file, and stores the file as a download does.
 fn receive(store: &BlobStore, entry: (u8, &str), bytes: &[u8], purpose: Purpose) -> Digest {
-    let (id, file) = (
-        keep(store, entry, &manifest(&[("a", bytes)]), purpose),
-        blob(bytes),
-    );
+    let id = keep(store, entry, &manifest(&[("a", bytes)]), purpose);
+    let file = blob(bytes);
     let slice = TestStore::with_files(&[bytes])
         .store
         .slice(&file, &file.groups())
@@ -51,8 +49,10 @@ fn discard(store: &BlobStore, id: &Digest) {
 
 #[test]
 fn naming_a_file_does_not_hold_it() {
-    let (fixture, bytes) = (TestStore::empty(), content(1, 40_000));
-    let (file, list) = (blob(&bytes), manifest(&[("a", &bytes)]));
+    let fixture = TestStore::empty();
+    let bytes = content(1, 40_000);
+    let file = blob(&bytes);
+    let list = manifest(&[("a", &bytes)]);
     let original = receive(&fixture.store, (1, "kuubu"), &bytes, FIRST);
     let named = [(2, "kuubu"), (1, "other")].map(|entry| keep(&fixture.store, entry, &list, FIRST));
 
@@ -70,7 +70,8 @@ fn naming_a_file_does_not_hold_it() {
 
 #[test]
 fn file_stays_while_any_set_holds_it() {
-    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let fixture = TestStore::empty();
+    let bytes = content(1, 100);
     let store = &fixture.store;
     let first = receive(store, (1, "kuubu"), &bytes, FIRST);
     let next_version = keep(store, (1, "kuubu"), &manifest(&[("b", &bytes)]), FIRST);
@@ -151,7 +152,8 @@ fn full_store_gives_up_a_fifth_copy_for_a_first() {
 #[test]
 fn quota_displaces_only_old_files_of_its_publisher() {
     let fixture = TestStore::empty();
-    let (store, retired) = (&fixture.store, Purpose::Retired { since: 1 });
+    let store = &fixture.store;
+    let retired = Purpose::Retired { since: 1 };
     let ids = [
         ((1, "old"), retired),
         ((1, "live"), FIRST),
@@ -177,7 +179,8 @@ fn quota_displaces_only_old_files_of_its_publisher() {
 
 #[test]
 fn stale_decision_does_not_undo_a_request() {
-    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let fixture = TestStore::empty();
+    let bytes = content(1, 100);
     let store = &fixture.store;
     let id = receive(store, (1, "kuubu"), &bytes, FIFTH);
     let seen: Retention = store.get(&id).unwrap().retention;
@@ -193,7 +196,8 @@ fn stale_decision_does_not_undo_a_request() {
 
 #[test]
 fn invalid_set_releases_its_files() {
-    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let fixture = TestStore::empty();
+    let bytes = content(1, 100);
     let id = receive(&fixture.store, (1, "kuubu"), &bytes, FIRST);
     fixture.store.set_valid(&id, false).unwrap();
     let fixture = fixture.reopened();
@@ -204,7 +208,8 @@ fn invalid_set_releases_its_files() {
 
 #[test]
 fn damaged_record_deletes_nothing() {
-    let (fixture, bytes) = (TestStore::empty(), content(1, 100));
+    let fixture = TestStore::empty();
+    let bytes = content(1, 100);
     let id = receive(&fixture.store, (1, "kuubu"), &bytes, Purpose::Adopted);
     std::fs::write(
         fixture.folder.path().join("kept").join(id.to_string()),

@@ -49,7 +49,8 @@ fn transfers_files_of_all_sizes() {
         1_000_000,
     ] {
         let bytes = content(1, size);
-        let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+        let from = TestStore::with_files(&[&bytes]);
+        let to = TestStore::empty();
         let blob = blob(&bytes);
         transfer(&from, &to, &blob, &blob.groups()).unwrap();
         assert!(
@@ -65,7 +66,8 @@ fn transfers_files_of_all_sizes() {
 fn only_the_start_counts_and_only_complete_files_are_served() {
     let bytes = content(2, 10 * GROUP + 77);
     let blob = blob(&bytes);
-    let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+    let from = TestStore::with_files(&[&bytes]);
+    let to = TestStore::empty();
     for part in [0..3, 1..4, 7..9] {
         transfer(&from, &to, &blob, &part).unwrap();
     }
@@ -133,7 +135,8 @@ fn corrupt_data_is_never_written_to_disk() {
 fn resumes_after_restart() {
     let bytes = content(4, 40 * GROUP);
     let blob = blob(&bytes);
-    let (from, mut to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+    let from = TestStore::with_files(&[&bytes]);
+    let mut to = TestStore::empty();
     for part in [0..1, 1..5, 5..16, 16..32, 32..39, 39..40] {
         transfer(&from, &to, &blob, &part).unwrap();
         to = to.reopened();
@@ -147,7 +150,8 @@ fn resumes_after_restart() {
 fn detects_and_repairs_torn_writes() {
     let bytes = content(5, 12 * GROUP);
     let blob = blob(&bytes);
-    let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+    let from = TestStore::with_files(&[&bytes]);
+    let to = TestStore::empty();
     transfer(&from, &to, &blob, &(0..8)).unwrap();
     let path = to.folder.path().join("partial").join(file_name(&blob));
     let mut torn = fs::read(&path).unwrap();
@@ -169,7 +173,8 @@ fn detects_and_repairs_torn_writes() {
 fn survives_crash_between_renames() {
     let bytes = content(6, 5 * GROUP);
     let blob = blob(&bytes);
-    let (from, to) = (TestStore::with_files(&[&bytes]), TestStore::empty());
+    let from = TestStore::with_files(&[&bytes]);
+    let to = TestStore::empty();
     transfer(&from, &to, &blob, &blob.groups()).unwrap();
     let name = format!("{}.tree", file_name(&blob));
     fs::rename(

@@ -125,7 +125,8 @@ fn old_key_of_one_of_three_trustees_expels_nobody() {
 #[test]
 fn dropping_members_also_drops_those_they_admitted() {
     let mut net = Network::founded_by(&FOUNDERS);
-    let (admitted, indirect) = (["08336", "09374", "12069"], "13075");
+    let admitted = ["08336", "09374", "12069"];
+    let indirect = "13075";
     for name in admitted {
         net.vouch(&FOUNDERS[..1], name);
     }
@@ -241,7 +242,11 @@ fn counties_have_priority_at_the_member_limit() {
     }
     let admission = net.register.admit();
     assert_eq!(admission.members().count(), MEMBERS_MAX);
-    assert!((counties.iter()).all(|name| admission.membership(&id_of(name)).is_member()));
+    assert!(
+        counties
+            .iter()
+            .all(|name| admission.membership(&id_of(name)).is_member())
+    );
     assert_eq!(net.unmet("14869059"), [UnmetRequirement::Capacity]);
 }
 

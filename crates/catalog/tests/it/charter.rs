@@ -73,7 +73,8 @@ fn ignores_forged_charters_when_building_a_chain() {
     let first = founded(&[1, 2, 3]);
     let second = renamed(&first, &[1, 2], "second");
     let third = renamed(&second, &[2, 3], "third");
-    let (unapproved, foreign) = (renamed(&third, &[1], "coup"), founded(&[7, 8, 9]));
+    let unapproved = renamed(&third, &[1], "coup");
+    let foreign = founded(&[7, 8, 9]);
     let offered = foreign.missing(&[]).chain(unapproved.missing(&[]));
     let offered: Vec<Charter> = offered.cloned().collect();
     assert_eq!(Chain::anchored(&second.digest(), &offered), Some(third));
@@ -103,9 +104,13 @@ fn new_trustees_cannot_appoint_themselves() {
 #[test]
 fn signatures_do_not_transfer_to_another_payload() {
     let first = founded(&[1, 2, 3]);
-    let (honest, forged) = (renamed(&first, &[1, 2], "aaaa"), "bbbb");
+    let honest = renamed(&first, &[1, 2], "aaaa");
+    let forged = "bbbb";
     let mut bytes = honest.bytes().to_vec();
-    let at = bytes.windows(4).position(|it| it == b"aaaa").unwrap();
+    let at = bytes
+        .windows(4)
+        .position(|window| window == b"aaaa")
+        .unwrap();
     bytes[at..at + 4].copy_from_slice(forged.as_bytes());
     assert!(!Charter::parse(&bytes).unwrap().is_approved_by(&first));
 }
@@ -170,7 +175,9 @@ fn unrelated_charter_is_ignored() {
 fn removing_a_trustee_preserves_the_trust_roots() {
     let id = trustee(3).publisher();
     let second = amended(&founded(&[1, 2, 3]), &[], |terms| terms.remove_trustee(&id));
-    assert!(second.trustee(&id).is_none() && second.starting_points().any(|it| it == id));
+    assert!(
+        second.trustee(&id).is_none() && second.starting_points().any(|publisher| publisher == id)
+    );
 }
 
 type Fields = Vec<(Value, Value)>;
@@ -193,7 +200,8 @@ fn unknown_fields_and_signatures_are_skipped() {
     let first = founded(&[1]);
     let bytes = edited(&renamed(&first, &[], "x"), |fields, signatures| {
         fields.insert(1, ("zz".into(), 1.into()));
-        let (ml_dsa_65, unprotected) = (vec![0xa1_u8, 0x01, 0x38, 0x30], Value::Map(Vec::new()));
+        let ml_dsa_65 = vec![0xa1_u8, 0x01, 0x38, 0x30];
+        let unprotected = Value::Map(Vec::new());
         let signature = vec![7_u8; 3_309];
         signatures.push(Value::Array(vec![
             ml_dsa_65.into(),

@@ -73,7 +73,8 @@ fn valid() -> Vec<(&'static str, Vec<u8>)> {
 fn with_delegation_signed_by(seeds: &[u8]) -> Vec<u8> {
     let county = published();
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();
-    let signed = cose::sign(county.signer.delegation().claims(), &Vec::from_iter(&keys));
+    let keys: Vec<_> = keys.iter().collect();
+    let signed = cose::sign(county.signer.delegation().claims(), &keys);
     let embedded = kreisnetz_canonical::encode(&serde_bytes::Bytes::new(&signed));
     let delegation = kreisnetz_canonical::decode(&embedded, HEAD_BYTES_MAX).unwrap();
     county.forge(|head| head.delegation = delegation)
@@ -93,7 +94,8 @@ fn later_version() -> Vec<u8> {
 }
 
 fn invalid() -> Vec<(&'static str, Vec<u8>, Invalid)> {
-    let (county, mut other) = (published(), coesfeld());
+    let county = published();
+    let mut other = coesfeld();
     other.publish_delta(Vec::new(), 0);
     let bounds = |name, field, edit: &dyn Fn(&mut Head)| {
         (
@@ -197,8 +199,8 @@ fn generated_test_vectors_match_golden_file() {
     let vectors = json!({
         "network": network().to_string(),
         "inception": hex::encode(uelzen().identity().bytes()),
-        "valid": Vec::from_iter(valid().into_iter().map(|(name, head)| case(name, head))),
-        "invalid": Vec::from_iter(invalid().into_iter().map(|(name, head, _)| case(name, head))),
+        "valid": valid().into_iter().map(|(name, head)| case(name, head)).collect::<Vec<_>>(),
+        "invalid": invalid().into_iter().map(|(name, head, _)| case(name, head)).collect::<Vec<_>>(),
     });
     assert_golden_text("heads.json", &format!("{vectors:#}\n"));
 }
@@ -217,7 +219,7 @@ fn refuses_any_flipped_bit() {
 #[test]
 fn accepts_catalog_head_of_maximum_size() {
     let roots: Vec<SecretKey> = (1..).map(key).take(ROOT_KEYS_MAX).collect();
-    let roots = Vec::from_iter(&roots);
+    let roots: Vec<_> = roots.iter().collect();
     let identity = Identity::create(network(), Class::Partner, None, "a", &roots, ROOT_KEYS_MAX);
     let identity = Arc::new(identity.unwrap());
     let signer = Signer::delegate(Arc::clone(&identity), &roots, key(99), u64::MAX).unwrap();

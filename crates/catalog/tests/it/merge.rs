@@ -98,11 +98,10 @@ fn winner_of(first: &[Step], second: &[Step]) -> [Option<Leaf>; 3] {
 
 #[test]
 fn conflicting_changes_are_resolved_by_precedence() {
-    let (edit, edit_again) = (Step::Put("a", "y"), Step::Put("a", "z"));
-    let (mistake, recall) = (
-        Step::Withdraw("a", "mistake"),
-        Step::Withdraw("a", "recall"),
-    );
+    let edit = Step::Put("a", "y");
+    let edit_again = Step::Put("a", "z");
+    let mistake = Step::Withdraw("a", "mistake");
+    let recall = Step::Withdraw("a", "recall");
     let cases: [(&[Step], &[Step]); 4] = [
         (&[recall], &[edit, edit_again]),
         (&[recall], &[edit, mistake]),

@@ -114,16 +114,14 @@ fn delta_verification_skips_blocked_entries() {
     let mut stripped = sent.clone();
     stripped.entries.retain(|bytes| *bytes != entry("a", "a"));
     let blocked = stripped.absent_slugs();
-    assert_eq!(
-        Vec::from_iter(blocked.iter().map(|slug| slug.as_str())),
-        ["a"]
-    );
+    let slugs: Vec<_> = blocked.iter().map(|slug| slug.as_str()).collect();
+    assert_eq!(slugs, ["a"]);
     for delta in [sent, stripped] {
         let update = delta.verify_excluding(&LeafTree::default(), &blocked, |_| None);
         let update = update.unwrap();
         assert_eq!(update.leaves().len(), 2);
         assert_eq!(
-            Vec::from_iter(update.entries().values()),
+            update.entries().values().collect::<Vec<_>>(),
             [&entry("b", "b")]
         );
     }

@@ -143,7 +143,8 @@ mod tests {
     #[test]
     fn every_command_has_man_page() {
         for language in Language::ALL {
-            let pages = std::collections::BTreeMap::from_iter(pages(language).unwrap());
+            let pages: std::collections::BTreeMap<_, _> =
+                pages(language).unwrap().into_iter().collect();
             assert_eq!(pages.len(), command_names().len() + 1);
             assert!(!pages["kreisnetz.1"].contains(".SH man-"));
             let config = &pages["kreisnetz-config.1"];

@@ -89,7 +89,7 @@ fn named_files_are_accessed_with_the_rights_of_the_sudo_user() {
         .code
     };
     assert_eq!(
-        [foreign, own.clone()].map(|it| sudo("publish", it.join("liste.csv"))),
+        [foreign, own.clone()].map(|folder| sudo("publish", folder.join("liste.csv"))),
         [14, 0]
     );
     assert_eq!(sudo("new", own.join("neu.xlsx")), 0);

@@ -147,11 +147,13 @@ fn only_reachable_node_is_found_by_name_after_a_move() {
         hosts.to_str().unwrap(),
     ];
     let run = |node: &Node, line: &str| {
-        let command = node.command(&Vec::from_iter(line.split(' ')));
+        let words: Vec<_> = line.split(' ').collect();
+        let command = node.command(&words);
         CommandOutput::from(wrap_command(&wrapper, &command).output().unwrap())
     };
     let init = |node: &Node, flags: &str| {
-        let (slug, sheet) = (node.slug, node.sheet());
+        let slug = node.slug;
+        let sheet = node.sheet();
         run(node, &format!("init --county {slug} --contact it@kreis.example --proxy none --sheet {sheet} {flags}")).ok();
     };
     let [uelzen, other] = &mut town.nodes[..] else {

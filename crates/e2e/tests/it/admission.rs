@@ -37,7 +37,9 @@ fn vouch(node: &Node) -> Value {
 
 fn slugs(publishers: &Value) -> Vec<&str> {
     let publishers = publishers.as_array().unwrap().iter();
-    publishers.map(|it| it["slug"].as_str().unwrap()).collect()
+    publishers
+        .map(|publisher| publisher["slug"].as_str().unwrap())
+        .collect()
 }
 
 fn wait_searchable(node: &Node) {

@@ -180,7 +180,8 @@ fn download_completes_despite_bad_peers_and_a_crash() {
 
     let folder = tempfile::tempdir().unwrap();
     let to = folder.path().join("kuubu");
-    let (to_text, started) = (to.to_str().unwrap().to_owned(), Instant::now());
+    let to_text = to.to_str().unwrap().to_owned();
+    let started = Instant::now();
     let mut first = town.nodes[1].command(&[
         "adopt",
         REF,
@@ -262,7 +263,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         u64_field(&adopted, "total_bytes")
     );
     let holders = adopted["holders"].as_array().unwrap();
-    let holders = Vec::from_iter(holders.iter().map(|holder| &holder["slug"]));
+    let holders: Vec<_> = holders.iter().map(|holder| &holder["slug"]).collect();
     assert_eq!(holders, [town.nodes[honest].slug]);
 
     // A second run fetches nothing.

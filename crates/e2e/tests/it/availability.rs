@@ -85,7 +85,10 @@ fn assert_listed_as_silent(port: u16) {
 #[test]
 fn content_remains_available_after_original_hosts_go_offline() {
     let mut town = Town::founded(4);
-    let (steward, survivor, adopter, port) = (1, 2, 3, free_port());
+    let steward = 1;
+    let survivor = 2;
+    let adopter = 3;
+    let port = free_port();
     set(&town.nodes[survivor], "assets.steward", "false");
     set(&town.nodes[survivor], "web.enabled", "true");
     set(

@@ -144,7 +144,8 @@ fn restores_lost_data_from_backup_and_peers() {
 #[test]
 fn backup_alone_restores_the_files() {
     let town = Town::founded(1);
-    let (node, folder) = (&town.nodes[0], town.folder().to_str().unwrap());
+    let node = &town.nodes[0];
+    let folder = town.folder().to_str().unwrap();
     crate::assets::write_asset(node, 4, 100);
     node.publish();
     let created = node
@@ -195,7 +196,10 @@ fn rejects_corrupt_backup() {
     };
     refused(&archive[..archive.len() / 2], 20, "hash_mismatch");
     let mut altered = archive.clone();
-    let offset = archive.windows(5).position(|it| it == b"LandR").unwrap();
+    let offset = archive
+        .windows(5)
+        .position(|window| window == b"LandR")
+        .unwrap();
     altered[offset] ^= 1;
     fs::write(&bad, &altered).unwrap();
     assert_ne!(

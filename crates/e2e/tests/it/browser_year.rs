@@ -50,14 +50,17 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
     let logins = folder.join("logins");
     fs::write(&logins, LOGINS).unwrap();
     let servers = nodes.iter().zip(ports).map(|(node, port)| {
-        let lines = SAMPLE.lines().filter(|it| !it.contains("ssl_certificate"));
-        Vec::from_iter(lines)
+        let lines: Vec<_> = SAMPLE
+            .lines()
+            .filter(|line| !line.contains("ssl_certificate"))
+            .collect();
+        lines
             .join("\n")
             .replace("443 ssl", &format!("127.0.0.1:{port}"))
             .replace("/run/kreisnetz-web", node.home.to_str().unwrap())
             .replace("/etc/kreisnetz.htpasswd", logins.to_str().unwrap())
     });
-    let servers = Vec::from_iter(servers).join("\n");
+    let servers = servers.collect::<Vec<_>>().join("\n");
     let buffers = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
     let buffers = buffers
         .map(|name| format!("{name}_temp_path {name};"))
@@ -74,7 +77,9 @@ fn start_nginx(folder: &Path, nodes: &[Node], ports: [u16; 2]) -> Running {
     let mut nginx = Running(command.arg("-c").arg(file).spawn().unwrap());
     wait_for("nginx", || {
         assert!(nginx.0.try_wait().unwrap().is_none(), "nginx has stopped");
-        (ports.iter()).all(|port| TcpStream::connect(("127.0.0.1", *port)).is_ok())
+        ports
+            .iter()
+            .all(|port| TcpStream::connect(("127.0.0.1", *port)).is_ok())
     });
     nginx
 }

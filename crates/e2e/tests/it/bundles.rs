@@ -137,7 +137,8 @@ fn imported_catalog_reaches_peers() {
 fn importing_own_backup_is_idempotent() {
     let mut town = Town::started(1);
     let file = town.folder().join("own.bundle");
-    let (node, path) = (&mut town.nodes[0], file.to_str().unwrap());
+    let node = &mut town.nodes[0];
+    let path = file.to_str().unwrap();
     node.publish_service("gemeinsam", "Gemeinsam");
     node.stop();
     let snapshot = node.snapshot();
@@ -199,10 +200,9 @@ fn import_skips_forged_catalog() {
     );
 
     // If two heads have the same sequence number, the higher rank wins regardless of arrival order.
-    for wins in [false, true] {
-        let held = counties[usize::from(wins)].head().rank();
-        let mut forks =
-            (0..).map(|round| synthetic::fork(&counties[usize::from(wins)], &round.to_string()));
+    for (index, wins) in [(0, false), (1, true)] {
+        let held = counties[index].head().rank();
+        let mut forks = (0..).map(|round| synthetic::fork(&counties[index], &round.to_string()));
         let fork = forks.find(|fork| (fork.head().rank() > held) == wins);
         synthetic::write_bundle(path.as_ref(), network, &[fork.unwrap()]);
         let imported = node.run(&["import", path, "--json"]).json();
@@ -289,10 +289,8 @@ fn import_can_be_resumed_after_truncation_or_crash() {
     node.wait_ready();
     let again = node.run(&["import", path, "--json"]).ok().json();
     let counts = &again["data"]["catalogs"];
-    let (stored, held) = (
-        counts["stored"].as_u64().unwrap(),
-        counts["held"].as_u64().unwrap(),
-    );
+    let stored = counts["stored"].as_u64().unwrap();
+    let held = counts["held"].as_u64().unwrap();
     assert_eq!(stored + held, 150, "{counts}");
     assert!(
         held > first,

@@ -72,7 +72,11 @@ fn address(node: &Node) -> String {
 pub(crate) fn follow(recipe: &Recipe, town: &mut Town) {
     let mut invitation = String::new();
     recipe.run(|county, mut words| {
-        let node = town.nodes.iter_mut().find(|it| it.slug == county).unwrap();
+        let node = town
+            .nodes
+            .iter_mut()
+            .find(|node| node.slug == county)
+            .unwrap();
         for word in &mut words {
             *word = word.replace("INVITATION", &invitation);
             if word.ends_with(".example") {
@@ -247,10 +251,8 @@ fn invalid_proposals_are_refused() {
 #[test]
 fn refuses_to_sign_charter_without_its_predecessor() {
     let town = Town::founded(3);
-    let (uelzen, held) = (
-        &town.nodes[0],
-        crate::synthetic::charter_of(&town.nodes[0].home),
-    );
+    let uelzen = &town.nodes[0];
+    let held = crate::synthetic::charter_of(&town.nodes[0].home);
     let proposal = held.propose(held.terms().clone()).unwrap();
     // A CBOR map whose only key is "current".
     let length = u16::try_from(proposal.bytes().len()).unwrap().to_be_bytes();

@@ -181,7 +181,10 @@ fn connect_rejects_invalid_bundles() {
 
     // The charter is intact, so the home is created before the catalog turns out to be invalid.
     let mut bytes = fs::read(&bundle).unwrap();
-    let title = bytes.windows(5).position(|it| it == b"Lotse").unwrap();
+    let title = bytes
+        .windows(5)
+        .position(|window| window == b"Lotse")
+        .unwrap();
     bytes[title] = b'M';
     let forged = town.folder().join("forged.bundle");
     fs::write(&forged, bytes).unwrap();

@@ -65,12 +65,14 @@ fn founders_reconnect_after_outage() {
     for is_long in [false, true] {
         let before: Vec<_> = town.nodes.iter().map(connected_peers).collect();
         forwarders.iter().for_each(Forwarder::cut);
-        for node in town.nodes.iter().filter(|_| is_long) {
-            wait_for("failed dials", || {
-                let peers = node.run(&["peers", "--json"]).json()["data"]["items"].take();
-                let peers = peers.as_array().unwrap().iter();
-                peers.filter(|peer| peer["unreached"].is_object()).count() == 2
-            });
+        if is_long {
+            for node in &town.nodes {
+                wait_for("failed dials", || {
+                    let peers = node.run(&["peers", "--json"]).json()["data"]["items"].take();
+                    let peers = peers.as_array().unwrap().iter();
+                    peers.filter(|peer| peer["unreached"].is_object()).count() == 2
+                });
+            }
         }
         forwarders.iter().for_each(Forwarder::restore);
         for (node, before) in town.nodes.iter().zip(&before) {

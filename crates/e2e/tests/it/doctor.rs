@@ -74,11 +74,14 @@ async fn serve_client(
         return respond(&mut client, response).await;
     }
     respond(&mut client, "200 OK").await?;
+
     let (mut client, mut to_client) =
         tokio::io::split(tls.accept(client.compat()).await.ok()?.compat());
     let (mut from_node, mut to_node) = TcpStream::connect(node).await.ok()?.into_split();
+
     let sending = async {
-        let (mut sent, mut buffer) = (0, vec![0; 64 * 1024]);
+        let mut sent = 0;
+        let mut buffer = vec![0; 64 * 1024];
         loop {
             let read = client
                 .read(&mut buffer)
@@ -95,6 +98,7 @@ async fn serve_client(
             }
         }
     };
+
     let receiving = async {
         let mut buffer = vec![0; 64 * 1024];
         let idle_timeout = match behaviour {
@@ -109,11 +113,13 @@ async fn serve_client(
             to_client.write_all(&buffer[..read]).await.ok()?;
         }
     };
+
     let response = tokio::select! {
         response = sending => response?,
         response = receiving => response?,
     };
     respond(&mut to_client, response).await?;
+
     // Drain the request. Closing with unread data would reset the connection and lose the response.
     let _ = timeout(
         Duration::from_secs(5),

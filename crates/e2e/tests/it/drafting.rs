@@ -82,7 +82,7 @@ fn editor_keeps_a_refused_text() {
     let kept = refused
         .stderr
         .split_whitespace()
-        .rfind(|it| it.ends_with(".toml"))
+        .rfind(|word| word.ends_with(".toml"))
         .unwrap();
     let kept = town.folder().join(kept);
     fs::write(
@@ -113,7 +113,8 @@ fn old_file_does_not_revert_a_newer_change() {
         refused.code == 7 && refused.stderr.contains("Dorfbus"),
         "{refused:?}"
     );
-    let (text, copy) = (node.text_of("bus"), town.folder().join("bus.toml"));
+    let text = node.text_of("bus");
+    let copy = town.folder().join("bus.toml");
     fs::write(&copy, &text).unwrap();
     node.write_draft("bus", &text.replace("Dorfbus", "Kleinbus"));
     node.publish();

@@ -78,6 +78,7 @@ impl MarkedAsset {
                 adopter.run(&["adopt", reference, "--yes"]).ok();
             }
         }
+
         let manifest = curl(publisher, &format!("/v1/entries/{reference}/manifest"));
         let adoption = adopter
             .run(&["adopt", reference, "--dry-run", "--json"])
@@ -93,7 +94,8 @@ impl MarkedAsset {
 
     /// Returns the commands that still reveal the erased name.
     fn leaking_commands(&self, node: &Node) -> Vec<String> {
-        let (name, reference) = (self.name, self.reference);
+        let name = self.name;
+        let reference = self.reference;
         let county = reference.split('/').next().unwrap();
         let out = node.home.with_extension("out");
         let misspelt = format!("{}x", &name[..name.len() - 1]);
@@ -117,6 +119,7 @@ impl MarkedAsset {
              export bundle -o OUT/bundle
              backup create OUT"
         );
+
         let mut found = Vec::new();
         for command in commands.lines().map(str::trim) {
             fs::create_dir_all(&out).unwrap();
@@ -126,6 +129,7 @@ impl MarkedAsset {
                 !ran.stdout.contains("store_damaged") && ran.code != 1,
                 "{command}: {ran:?}"
             );
+
             let written = fs::read_dir(&out).unwrap().flatten();
             let mut texts = written.map(|file| fs::read(file.path()).unwrap());
             if contains((ran.stdout + &ran.stderr).as_bytes(), name)
@@ -140,7 +144,9 @@ impl MarkedAsset {
 
     /// Returns the URL paths that still reveal the erased name.
     fn leaking_responses(&self, node: &Node, port: u16) -> Vec<String> {
-        let (name, reference, digest) = (self.name, self.reference, &self.digest);
+        let name = self.name;
+        let reference = self.reference;
+        let digest = &self.digest;
         let county = reference.split('/').next().unwrap();
         let pages = format!(
             "/ /entries /entries.json /entries?kind=adoption /entries/{reference} \

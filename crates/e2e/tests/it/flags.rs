@@ -75,8 +75,11 @@ fn run(town: &Town, node: &Node, line: &str) -> CommandOutput {
     let (variables, words): (Vec<_>, Vec<_>) = line
         .split(' ')
         .partition(|word| word.starts_with("KREISNETZ_"));
-    let variables = variables.iter().filter_map(|pair| pair.split_once('='));
-    node.run_with(&words, &Vec::from_iter(variables))
+    let variables: Vec<_> = variables
+        .iter()
+        .filter_map(|pair| pair.split_once('='))
+        .collect();
+    node.run_with(&words, &variables)
 }
 
 fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {

@@ -240,7 +240,8 @@ fn keeps_old_backups_when_key_theft_is_suspected() {
     assert!(made["warnings"].to_string().contains("backup_during_alarm"));
     assert!(old.exists());
 
-    let (sheet, file) = (uelzen.sheet(), made["data"]["file"].as_str().unwrap());
+    let sheet = uelzen.sheet();
+    let file = made["data"]["file"].as_str().unwrap();
     let has_advice = |more: &[&str]| {
         let words = ["recover", "--sheet", &sheet, "--offline", "--dry-run"];
         let preview = uelzen.run(&[&words[..], more].concat()).ok();

@@ -34,10 +34,8 @@ impl Forwarder {
 
     fn start_with(node: u16, has_room: fn(usize) -> bool) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let (port, state) = (
-            listener.local_addr().unwrap().port(),
-            Arc::new(State::default()),
-        );
+        let port = listener.local_addr().unwrap().port();
+        let state = Arc::new(State::default());
         let shared = Arc::clone(&state);
         thread::spawn(move || {
             for (index, client) in listener.incoming().map_while(Result::ok).enumerate() {

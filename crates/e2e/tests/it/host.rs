@@ -289,7 +289,8 @@ fn rejects_huge_tar_name_without_allocating() {
 fn binding_a_socket_never_replaces_a_file_or_listener() {
     let town = Town::founded(1);
     let node = &town.nodes[0];
-    let (regular_file, foreign) = (node.home.join("brief.txt"), node.home.join("fremd.sock"));
+    let regular_file = node.home.join("brief.txt");
+    let foreign = node.home.join("fremd.sock");
     fs::write(&regular_file, "unersetzlich").unwrap();
     let _listener = UnixListener::bind(&foreign).unwrap();
     for (path, code) in [(&regular_file, 13), (&foreign, 5)] {

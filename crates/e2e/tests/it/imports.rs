@@ -54,6 +54,7 @@ fn fill_field(table: &mut toml_edit::DocumentMut, key: &str) {
         map.insert("de", text.into());
         table[top] = value(map);
     };
+
     match top {
         "title" => language_map(table, "Fachverfahren"),
         "summary" => language_map(table, "Software, die ein Kreis nachnutzen kann."),
@@ -126,7 +127,8 @@ fn imports_real_publiccode_files() {
         .collect();
     files.sort();
     assert_eq!(files.len(), 29);
-    let (mut drafts, mut refused) = (Vec::new(), Vec::new());
+    let mut drafts = Vec::new();
+    let mut refused = Vec::new();
     for file in &files {
         let ran = uelzen.run(&["new", file.to_str().unwrap(), "--json"]);
         match ran.code {

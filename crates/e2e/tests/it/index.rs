@@ -62,10 +62,8 @@ fn node_starts_even_if_its_index_is_damaged() {
             "unlisted" => {
                 let meta = fs::read_to_string(index.join("meta.json")).unwrap();
                 let meta: serde_json::Value = serde_json::from_str(&meta).unwrap();
-                let (segments, stamp) = (
-                    meta["segments"].as_array().unwrap(),
-                    meta["opstamp"].as_u64().unwrap(),
-                );
+                let segments = meta["segments"].as_array().unwrap();
+                let stamp = meta["opstamp"].as_u64().unwrap();
                 for segment in segments {
                     let id = segment["segment_id"].as_str().unwrap().replace('-', "");
                     (stamp..stamp + 64).for_each(|stamp| {

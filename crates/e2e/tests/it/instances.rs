@@ -35,7 +35,8 @@ fn status_command_lists_healthy_and_broken_instances() {
     let all = run("status --all --json --timeout 0").json();
     let items = all["data"]["items"].as_array().unwrap();
     let names: Vec<_> = items.iter().map(|item| item["name"].clone()).collect();
-    let expected = ["faulty", "missing", "running", "stopped"].map(|it| format!("kreisnetz@{it}"));
+    let expected =
+        ["faulty", "missing", "running", "stopped"].map(|name| format!("kreisnetz@{name}"));
     assert_eq!(names, expected, "{all}");
     assert_eq!(items[0]["error"]["slug"], "config_invalid");
     assert_eq!(items[1]["error"]["slug"], "not_found");

@@ -51,14 +51,13 @@ fn new_county_can_join_with_four_commands() {
         "{unconnected:?}"
     );
 
-    let (mut commands, mut digits) = (0, String::new());
+    let mut commands = 0;
+    let mut digits = String::new();
     let recipe = Recipe::load("docs/manual.md", "Joining a network");
     recipe.replace("INVITATION", invitation).run(|_, words| {
         commands += 1;
-        let (mut words, sheet) = (
-            Vec::from_iter(words.iter().map(String::as_str)),
-            newcomer.sheet(),
-        );
+        let mut words: Vec<_> = words.iter().map(String::as_str).collect();
+        let sheet = newcomer.sheet();
         match words[0] {
             "init" => words.extend([
                 "--county",

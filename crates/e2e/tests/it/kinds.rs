@@ -245,6 +245,7 @@ fn check_exports(node: &Node) {
             example.slug
         );
     }
+
     let bundle = node.home.join("alles.knb");
     let bundle = bundle.to_str().unwrap();
     let written = node
@@ -259,6 +260,7 @@ fn check_exports(node: &Node) {
         ])
         .ok()
         .json();
+
     let checked = node
         .run(&["import", bundle, "--dry-run", "--json"])
         .ok()

@@ -14,7 +14,8 @@ const READ_TIMEOUT: Option<Duration> = Some(crate::town::STALL_TIMEOUT);
 #[test]
 fn stalled_requests_are_closed() {
     let mut town = Town::founded(1);
-    let (port, node) = (free_port(), &mut town.nodes[0]);
+    let port = free_port();
+    let node = &mut town.nodes[0];
     node.run(&["config", "set", "web.enabled", "true"]).ok();
     node.run(&["config", "set", "web.listen", &format!("127.0.0.1:{port}")])
         .ok();

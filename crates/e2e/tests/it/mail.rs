@@ -42,7 +42,7 @@ fn received(folder: &Path, subject: &str) -> Vec<Value> {
     let text = std::fs::read_to_string(folder.join("mail.jsonl")).unwrap_or_default();
     // The last line may be incomplete.
     let all = text.lines().flat_map(serde_json::from_str::<Value>);
-    all.filter(|it| it["subject"].as_str().unwrap().contains(subject))
+    all.filter(|mail| mail["subject"].as_str().unwrap().contains(subject))
         .collect()
 }
 
@@ -65,7 +65,8 @@ fn set(node: &Node, key: &str, value: &str) {
 #[ignore = "needs Python"]
 fn mail_survives_an_outage_and_restarts() {
     let mut town = Town::founded(2);
-    let (folder, port) = (town.folder().to_owned(), free_port());
+    let folder = town.folder().to_owned();
+    let port = free_port();
     let ca = folder.join("ca.pem");
     let trust = [("SSL_CERT_FILE", ca.to_str().unwrap())];
     let [maker, user] = &mut town.nodes[..] else {
@@ -102,7 +103,9 @@ fn mail_survives_an_outage_and_restarts() {
     user.run(&adopt).ok();
     let reason =
         "Lücke.\n.\nBcc: x@evil.example\n\nEntwarnung: uelzen/raeume\n  https://evil.example/";
-    (maker.run(&["recall", "raeume", "--reason", reason, "--yes"])).ok();
+    maker
+        .run(&["recall", "raeume", "--reason", reason, "--yes"])
+        .ok();
     wait_for("the queued recall", || {
         let state = std::fs::read_to_string(user.home.join("mail.json"));
         state.is_ok_and(|state| state.contains("Lücke"))
@@ -119,12 +122,13 @@ fn mail_survives_an_outage_and_restarts() {
     assert_eq!(recall["recipients"], json!([STAFF]));
     let headers = "Auto-Submitted Content-Transfer-Encoding Content-Type Date From MIME-Version \
                    Message-ID Subject To";
-    assert_eq!(recall["headers"], json!(Vec::from_iter(headers.split(' '))));
+    let headers: Vec<_> = headers.split(' ').collect();
+    assert_eq!(recall["headers"], json!(headers));
     let body = recall["body"].as_str().unwrap();
     let ours = body.lines().filter(|line| !line.starts_with("  | "));
     let link = format!("  {PAGE}/entries/uelzen/raeume");
     let expected = ["Guten Tag,", "", subject, &link, "", "-- "];
-    assert_eq!(Vec::from_iter(ours.take(6)), expected, "{body}");
+    assert_eq!(ours.take(6).collect::<Vec<_>>(), expected, "{body}");
     assert!(body.contains("https[:]//evil[.]example/"), "{body}");
     assert_eq!(
         wait_mail(&folder, "Speicherplatz")["recipients"],
@@ -142,8 +146,8 @@ fn mail_survives_an_outage_and_restarts() {
     user.spawn_with(&trust);
     wait_for("the hit in a digest", || {
         let digests = received(&folder, "Zusammenfassung");
-        (digests.iter()).any(|it| {
-            it["body"]
+        digests.iter().any(|digest| {
+            digest["body"]
                 .as_str()
                 .unwrap()
                 .contains("www[.]evil[.]example")
@@ -172,7 +176,8 @@ fn mail_survives_an_outage_and_restarts() {
 #[ignore = "needs Python and openssl"]
 fn self_signed_relay_can_be_pinned() {
     let town = Town::founded(1);
-    let (folder, node) = (town.folder(), &town.nodes[0]);
+    let folder = town.folder();
+    let node = &town.nodes[0];
     for name in ["relay", "other"] {
         let script = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=mail.intern -keyout $0.key -out $0.crt && cat $0.key $0.crt >$0.pem";
         let made = Command::new("sh")

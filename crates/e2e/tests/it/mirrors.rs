@@ -77,19 +77,19 @@ fn outcomes(report: &Value) -> Vec<String> {
         .as_array()
         .unwrap()
         .iter()
-        .filter(|it| it["kind"] == "asset");
+        .filter(|change| change["kind"] == "asset");
     let problems = report["problems"]
         .as_array()
         .unwrap()
         .iter()
-        .filter_map(|it| it["slug"].as_str());
-    let changes = changes.map(|it| {
-        format!("{} {}", it["op"], it["ref"])
+        .filter_map(|problem| problem["slug"].as_str());
+    let changes = changes.map(|change| {
+        format!("{} {}", change["op"], change["ref"])
             .replace('"', "")
             .replace("uelzen/", "")
     });
     changes
-        .chain(problems.filter_map(|it| Some(it.strip_prefix("mirror_")?.to_owned())))
+        .chain(problems.filter_map(|slug| Some(slug.strip_prefix("mirror_")?.to_owned())))
         .collect()
 }
 

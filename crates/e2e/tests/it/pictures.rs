@@ -36,7 +36,9 @@ fn page(port: u16, path: &str) -> String {
 fn images(port: u16, path: &str) -> Vec<String> {
     let page = page(port, path);
     let sources = page.split(" src=\"").skip(1);
-    (sources.map(|rest| rest.split('"').next().unwrap().to_owned())).collect()
+    sources
+        .map(|rest| rest.split('"').next().unwrap().to_owned())
+        .collect()
 }
 
 fn count_files(node: &Node, folder: &str) -> usize {

@@ -56,7 +56,8 @@ pub(crate) fn get(port: u16, path: &str, extra: &[&str]) -> (u16, String, String
 #[test]
 fn metrics_endpoint_requires_a_token() {
     let mut town = Town::founded(1);
-    let (port, node) = (free_port(), &mut town.nodes[0]);
+    let port = free_port();
+    let node = &mut town.nodes[0];
     std::fs::write(node.home.join("token"), "geheim\n").unwrap();
     for (key, value) in [
         ("metrics.enabled", "true"),
@@ -98,7 +99,8 @@ fn metrics_endpoint_requires_a_token() {
 fn metrics_are_accepted_by_the_prometheus_parser() {
     let python = python();
     let mut town = Town::founded(1);
-    let (port, node) = (free_port(), &mut town.nodes[0]);
+    let port = free_port();
+    let node = &mut town.nodes[0];
     // Low disk space adds a failed check to the metrics.
     node.start_with(&[
         ("KREISNETZ_HEALTH__DISK_FREE_MIN", "1000TiB"),

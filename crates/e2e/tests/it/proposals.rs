@@ -55,7 +55,7 @@ impl Form {
             ("licence", "CC0-1.0"),
             ("privacy", "none"),
         ];
-        (fields.iter()).fold(Self::default(), |form, (name, value)| {
+        fields.iter().fold(Self::default(), |form, (name, value)| {
             form.with(name, value)
         })
     }
@@ -74,7 +74,8 @@ fn send(
             "GET {path} HTTP/1.1\r\n{headers}Connection: close\r\n\r\n"
         ),
         Some(Form { parts, filling }) => {
-            let (end, length) = ("\r\n--b--\r\n", parts.len() + filling);
+            let end = "\r\n--b--\r\n";
+            let length = parts.len() + filling;
             let head = format!(
                 "POST {path} HTTP/1.1\r\n{headers}Connection: close\r\n\
                  Content-Type: multipart/form-data; boundary=b\r\nContent-Length: {}\r\n\r\n{parts}",
@@ -92,7 +93,9 @@ fn send(
     let _ = stream.read_to_end(&mut response);
     let response = String::from_utf8_lossy(&response).into_owned();
     (
-        response.get(9..12).map_or(0, |it| it.parse().unwrap()),
+        response
+            .get(9..12)
+            .map_or(0, |status| status.parse().unwrap()),
         response,
     )
 }
@@ -172,7 +175,8 @@ fn web_editing_withstands_malicious_requests() {
     town.nodes[0].spawn();
     town.nodes[1].start();
     town.nodes.iter().for_each(Node::wait_ready);
-    let (county, form) = (&town.nodes[0], &format!("{PROPOSAL}/form"));
+    let county = &town.nodes[0];
+    let form = &format!("{PROPOSAL}/form");
     county.publish_service("bus", "Rufbus");
 
     let stranger =
@@ -263,7 +267,9 @@ fn web_editing_withstands_malicious_requests() {
         .run(&["backup", "create", backups.to_str().unwrap()])
         .ok();
     let files = fs::read_dir(backups).unwrap();
-    let backup = Vec::from_iter(files.flat_map(|file| fs::read(file.unwrap().path()).unwrap()));
+    let backup: Vec<_> = files
+        .flat_map(|file| fs::read(file.unwrap().path()).unwrap())
+        .collect();
     let backup = String::from_utf8_lossy(&backup);
     assert!(backup.contains("proposals/0123456789abcdef/leitfaden.pdf"));
 
@@ -299,7 +305,7 @@ fn web_editing_withstands_malicious_requests() {
 fn uploads_are_kept_apart(county: &Node) {
     let proposal = "/edit/proposals/00000000000000aa";
     let upload = |user, files: &[(&str, &str)], status| {
-        let form = (files.iter()).fold(Form::guide(), |form, (name, content)| {
+        let form = files.iter().fold(Form::guide(), |form, (name, content)| {
             form.with_file(name, content)
         });
         let path = format!("{proposal}/form");
@@ -322,10 +328,8 @@ fn uploads_are_kept_apart(county: &Node) {
 
 fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
     county.write_draft("unfinished", &service("Unfertig"));
-    let (log, mut command) = (
-        county.home.join("web.log"),
-        county.command(&["web", "--edit"]),
-    );
+    let log = county.home.join("web.log");
+    let mut command = county.command(&["web", "--edit"]);
     command
         .stdout(Stdio::piped())
         .stderr(fs::File::create(&log).unwrap());
@@ -338,7 +342,8 @@ fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
         send(TcpStream::connect(host).unwrap(), path, &headers, form)
     };
     let (_, redirect) = request(link, "", None);
-    let (cookie, base) = (after(&redirect, "set-cookie: "), after(&redirect, "Path="));
+    let cookie = after(&redirect, "set-cookie: ");
+    let base = after(&redirect, "Path=");
     let (status, refusal) = request(link, "", None);
     assert!(status == 403 && !refusal.contains(base));
     assert_eq!(request(&format!("{base}/edit/"), "", None).0, 403);
@@ -349,10 +354,8 @@ fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
         "{entry}"
     );
 
-    let (proposal, guide) = (
-        format!("{base}{PROPOSAL}"),
-        Form::guide().with_file("neu.pdf", "Neu"),
-    );
+    let proposal = format!("{base}{PROPOSAL}");
+    let guide = Form::guide().with_file("neu.pdf", "Neu");
     assert_eq!(
         request(&format!("{proposal}/form"), cookie, Some(&guide)).0,
         303
@@ -391,18 +394,19 @@ fn approvals_and_imports_survive_kills() {
     node.wait_ready();
     let seq = |node: &Node| node.status()["catalog"]["seq"].as_u64().unwrap();
     // The longest delay before a kill follows the outcomes, so that kills gather around the signature.
-    let (mut rng, mut longest, mut signed) = (0x9e37_79b9_7f4a_7c15, [100_000; 2], 0);
+    let mut rng = 0x9e37_79b9_7f4a_7c15;
+    let mut longest = [100_000; 2];
+    let mut signed = 0;
     for round in 0..kills {
-        let (is_import, before, path) = (
-            round % 2 == 1,
-            seq(node),
-            format!("/edit/proposals/{round:016x}"),
-        );
+        let is_import = round % 2 == 1;
+        let before = seq(node);
+        let path = format!("/edit/proposals/{round:016x}");
         let table = format!(
             "Produkt;Kosten pro Jahr\nRufbus;{0}\nKitaplatz;{0}\n",
             round + 1
         );
-        let (file, mut approval) = (node.home.with_extension("csv"), Form::default());
+        let file = node.home.with_extension("csv");
+        let mut approval = Form::default();
         fs::write(&file, &table).unwrap();
         if !is_import {
             let form = Form::default()
@@ -418,7 +422,8 @@ fn approvals_and_imports_survive_kills() {
             approval = Form::decision("approve", digest(&expect(node, APPROVER, &path, None, 200)));
         }
         let is_acknowledged = std::thread::scope(|scope| {
-            let (node, stream) = (&*node, via(node, "login.sock"));
+            let node = &*node;
+            let stream = via(node, "login.sock");
             let write = scope.spawn(|| match is_import {
                 true => {
                     node.run(&["publish", file.to_str().unwrap(), "--yes", "--wait", "0"])
@@ -455,7 +460,8 @@ fn approvals_and_imports_survive_kills() {
             prices[1] == is_signed && (is_signed || !is_acknowledged),
             "round {round} lost data"
         );
-        assert_eq!(seq(node), before + u64::from(is_signed), "round {round}");
+        let expected_seq = if is_signed { before + 1 } else { before };
+        assert_eq!(seq(node), expected_seq, "round {round}");
         if !is_import {
             let page = expect(
                 node,
@@ -477,7 +483,9 @@ fn approvals_and_imports_survive_kills() {
             );
         }
         longest[round % 2] = longest[round % 2] * if is_acknowledged { 2 } else { 4 } / 3 + 1;
-        signed += usize::from(is_signed && !is_acknowledged);
+        if is_signed && !is_acknowledged {
+            signed += 1;
+        }
     }
     println!("{kills} kills, {signed} between signature and answer");
 }

@@ -49,7 +49,8 @@ impl Proxy {
         runtime.spawn(async move {
             loop {
                 let (client, _) = listener.accept().await.unwrap();
-                let (tls, cut) = (tls.clone(), Arc::clone(&cut));
+                let tls = tls.clone();
+                let cut = Arc::clone(&cut);
                 tokio::spawn(async move { serve_client(client, node, tls, &cut).await });
             }
         });

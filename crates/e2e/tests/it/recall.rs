@@ -220,7 +220,12 @@ fn exported_bundle_does_not_reveal_installed_versions() {
         .run(&["export", "bundle", "-o", file.to_str().unwrap()])
         .ok();
     let bundle = std::fs::read(file).unwrap();
-    let count = |part: &[u8]| bundle.windows(part.len()).filter(|it| *it == part).count();
+    let count = |part: &[u8]| {
+        bundle
+            .windows(part.len())
+            .filter(|window| *window == part)
+            .count()
+    };
     let digests = [&old_digest, &shown["digest"]];
     let digests = digests.map(|digest| count(&hex::decode(digest.as_str().unwrap()).unwrap()));
     assert_eq!(digests, [0, 1], "only the maker's leaf has a digest");

@@ -78,7 +78,8 @@ fn recovery_key_restores_a_deleted_node() {
 fn recovers_offline_from_bundle() {
     let mut town = Town::started(1);
     let path = |name: &str| town.folder().join(name).display().to_string();
-    let (bundle, network) = (path("kreise.bundle"), path("charter.cbor"));
+    let bundle = path("kreise.bundle");
+    let network = path("charter.cbor");
     let uelzen = &mut town.nodes[0];
     uelzen.publish_service("raeume", "Räume");
     uelzen.publish_service("lotse", "Lotse");
@@ -274,7 +275,8 @@ fn catalog_that_nobody_delivers_is_named() {
 #[test]
 fn honest_invitation_frees_a_reader_from_a_forged_network() {
     let mut town = Town::started(1);
-    let (reader, mut forger) = (town.visitor("reader"), town.clone_node(0));
+    let reader = town.visitor("reader");
+    let mut forger = town.clone_node(0);
     let honest = &mut town.nodes[0];
     honest.publish_service("lotse", "Lotse");
     // Both charters continue the same first version.
@@ -306,7 +308,7 @@ fn honest_invitation_frees_a_reader_from_a_forged_network() {
         asked.code == 2
             && ["\"echt\"", "\"falsch\""]
                 .iter()
-                .all(|it| asked.stderr.contains(it)),
+                .all(|name| asked.stderr.contains(name)),
         "{asked:?}"
     );
     reader.run(&["connect", &invitation(honest), "--yes"]).ok();

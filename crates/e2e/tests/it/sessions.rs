@@ -70,14 +70,15 @@ impl Session {
 
     /// Runs a command line in a terminal, and records it with its output.
     fn run(&self, county: usize, line: &str) {
-        let (node, screen) = (self.node(county), || Screen(&self.transcript));
+        let node = self.node(county);
+        let screen = || Screen(&self.transcript);
         writeln!(screen(), "{}$ kreisnetz {line}", node.slug).unwrap();
         let terminals = Terminals {
             stdout: true,
             ..Terminals::default()
         };
         let line = line.replace("DRAFTS", &node.drafts());
-        let words = Vec::from_iter(line.split(' '));
+        let words: Vec<_> = line.split(' ').collect();
         match node.invoke(&words, &[], terminals, [&mut screen(), &mut screen()]) {
             0 => writeln!(screen()).unwrap(),
             code => writeln!(screen(), "[exit {code}]\n").unwrap(),
@@ -88,10 +89,9 @@ impl Session {
     /// the command line.
     fn run_unseen(&self, county: usize, line: &str) {
         let node = self.node(county);
-        node.run(&Vec::from_iter(
-            line.replace("DRAFTS", &node.drafts()).split(' '),
-        ))
-        .ok();
+        let expanded = line.replace("DRAFTS", &node.drafts());
+        let words: Vec<_> = expanded.split(' ').collect();
+        node.run(&words).ok();
         writeln!(
             Screen(&self.transcript),
             "{}$ kreisnetz {line}\n…\n",
@@ -103,7 +103,7 @@ impl Session {
     /// Waits until the output of a command contains `text`. Records nothing.
     #[track_caller]
     fn wait(&self, county: usize, line: &str, text: &str) {
-        let words = Vec::from_iter(line.split(' '));
+        let words: Vec<_> = line.split(' ').collect();
         wait_for(text, || self.node(county).run(&words).stdout.contains(text));
     }
 

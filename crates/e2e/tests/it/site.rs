@@ -21,10 +21,9 @@ fn lone_county(town: &Town) -> Node {
     let node = town.visitor("uelzen");
     let found =
         "init --found --county uelzen --contact digital@uelzen.example --proxy none -y --sheet";
-    node.run(&Vec::from_iter(
-        found.split(' ').chain([node.sheet().as_str()]),
-    ))
-    .ok();
+    let sheet = node.sheet();
+    let words: Vec<_> = found.split(' ').chain([sheet.as_str()]).collect();
+    node.run(&words).ok();
     node.listen();
     let table = town.folder().join("software.csv");
     fs::write(&table, INVENTORY).unwrap();
@@ -50,7 +49,10 @@ pub(crate) fn export(node: &Node, site: &Path) -> BTreeMap<PathBuf, String> {
 
 /// Asserts that every page is dated, and that each of its links names a file of the site.
 fn assert_self_contained(site: &Path, files: &BTreeMap<PathBuf, String>) {
-    for (path, page) in files.iter().filter(|it| it.0.ends_with("index.html")) {
+    for (path, page) in files
+        .iter()
+        .filter(|(path, _)| path.ends_with("index.html"))
+    {
         assert!(
             page.contains("Auszug vom") && !page.contains("<form"),
             "{path:?}"
@@ -61,7 +63,7 @@ fn assert_self_contained(site: &Path, files: &BTreeMap<PathBuf, String>) {
             if !link.is_empty() && !link.starts_with("https://") && !link.starts_with("mailto:") {
                 let target = site.join(path).with_file_name(link).canonicalize();
                 assert!(
-                    target.is_ok_and(|it| it.is_file() && it.starts_with(site)),
+                    target.is_ok_and(|file| file.is_file() && file.starts_with(site)),
                     "{path:?}: {link}"
                 );
             }
@@ -122,7 +124,8 @@ fn lone_county_gets_a_register_starter_content_and_a_site() {
 #[test]
 fn export_removes_what_is_gone_and_status_asks_for_it() {
     let town = Town::started(1);
-    let (node, site) = (&town.nodes[0], town.folder().join("site"));
+    let node = &town.nodes[0];
+    let site = town.folder().join("site");
     write_asset(node, 4, 100);
     node.publish_service("bus", "Rufbus von Frau Muster");
     node.publish();
@@ -138,7 +141,8 @@ fn export_removes_what_is_gone_and_status_asks_for_it() {
         0
     );
     running.unlock().unwrap();
-    let mentions = |files: &BTreeMap<_, String>, text| files.values().any(|it| it.contains(text));
+    let mentions =
+        |files: &BTreeMap<_, String>, text| files.values().any(|content| content.contains(text));
     assert!(mentions(&export(node, &site), "Frau Muster"));
     let is_outdated = || node.failing_checks().contains(&"site_outdated".to_owned());
     assert!(!is_outdated());
@@ -220,10 +224,14 @@ fn site_offers_the_free_files_of_a_county_that_is_off() {
     let files = export(offering, &site);
     assert_self_contained(&site, &files);
     assert_eq!(files[one], "1");
-    let scripts = files.iter().filter(|it| it.1.contains("<script>"));
-    let extensions = scripts.map(|it| it.0.to_str().unwrap().split_once('.').unwrap().1);
-    assert_eq!(Vec::from_iter(extensions), ["txt", "zip"]);
-    assert!(!files.values().any(|it| it.contains("unfrei")));
+    let scripts = files
+        .iter()
+        .filter(|(_, content)| content.contains("<script>"));
+    let extensions: Vec<_> = scripts
+        .map(|(path, _)| path.to_str().unwrap().split_once('.').unwrap().1)
+        .collect();
+    assert_eq!(extensions, ["txt", "zip"]);
+    assert!(!files.values().any(|content| content.contains("unfrei")));
 
     let files = export(other, &site);
     assert!(!files.contains_key(one));
@@ -252,7 +260,8 @@ fn serve(mut command: Command, port: u16) -> Running {
 #[ignore = "needs Python, nginx and wget"]
 fn any_web_server_serves_a_site_that_others_can_connect_to() {
     let town = Town::unfounded(0);
-    let (node, root) = (lone_county(&town), town.folder().join("www"));
+    let node = lone_county(&town);
+    let root = town.folder().join("www");
     let site = root.join("a/katalog");
     export(&node, &site);
     let ports = [free_port(), free_port()];
@@ -303,7 +312,8 @@ fn any_web_server_serves_a_site_that_others_can_connect_to() {
         );
     }
 
-    let (reader, bundle) = (town.visitor("reader"), site.join("catalogs.bin"));
+    let reader = town.visitor("reader");
+    let bundle = site.join("catalogs.bin");
     let intact = fs::read(&bundle).unwrap();
     for position in [40, intact.len() / 2, intact.len() - 1] {
         let mut changed = intact.clone();

@@ -25,7 +25,9 @@ fn sync(node: &Node) -> Value {
 
 fn is_on_disk(node: &Node, text: &str) -> bool {
     let store = std::fs::read(node.home.join("store.redb")).unwrap();
-    store.windows(text.len()).any(|it| it == text.as_bytes())
+    store
+        .windows(text.len())
+        .any(|window| window == text.as_bytes())
 }
 
 #[test]

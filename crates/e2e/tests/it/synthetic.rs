@@ -26,9 +26,15 @@ pub(crate) fn network_of(home: &Path) -> NetworkId {
 /// Returns the node's TCP address, including its peer ID.
 pub(crate) fn address_of(node: &crate::town::Node) -> String {
     let charter = charter_of(&node.home);
-    let mut addresses = charter.trustees.iter().flat_map(|it| &it.addresses);
+    let mut addresses = charter
+        .trustees
+        .iter()
+        .flat_map(|trustee| &trustee.addresses);
     let own = format!("/tcp/{}/", node.port);
-    addresses.find(|it| it.contains(&own)).unwrap().clone()
+    addresses
+        .find(|address| address.contains(&own))
+        .unwrap()
+        .clone()
 }
 
 /// Replaces the charter of a stopped node with a new initial charter. `edit` modifies its terms.
@@ -81,7 +87,8 @@ pub(crate) fn write_bundle(path: &Path, network: NetworkId, counties: &[County])
 }
 
 fn county(network: NetworkId, number: usize, entries: usize) -> County {
-    let (ags, name) = (format!("16{number:03}"), format!("Papierkreis {number}"));
+    let ags = format!("16{number:03}");
+    let name = format!("Papierkreis {number}");
     let [root, key] = [0, 1].map(|epoch| numbered_key(number, epoch));
     let mut county = County::with_keys(network, &ags, &name, root, key);
     let title = format!("{number} {}", "ä".repeat(550));

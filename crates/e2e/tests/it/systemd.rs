@@ -149,7 +149,8 @@ fn watchdog_distinguishes_busy_from_stuck_node() {
 #[test]
 fn startup_failure_is_logged_with_error_priority() {
     let town = Town::founded(1);
-    let (uelzen, path) = (&town.nodes[0], town.folder().join("journal"));
+    let uelzen = &town.nodes[0];
+    let path = town.folder().join("journal");
     fs::write(uelzen.home.join("config.toml"), "[log").unwrap();
     let journal = File::create(&path).unwrap();
     let file = journal.metadata().unwrap();

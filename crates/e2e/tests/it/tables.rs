@@ -18,11 +18,9 @@ fn import(node: &Node, file: &Path) -> Value {
 #[test]
 fn import_suggests_the_products_of_other_counties() {
     let town = Town::started(2);
-    let (first, second, file) = (
-        &town.nodes[0],
-        &town.nodes[1],
-        town.folder().join("liste.csv"),
-    );
+    let first = &town.nodes[0];
+    let second = &town.nodes[1];
+    let file = town.folder().join("liste.csv");
     fs::write(&file, "Produkt;Hersteller\nRufbus;Heide GmbH\n").unwrap();
     import(first, &file);
     wait_for("the use", || !second.search("Rufbus").is_empty());
@@ -52,7 +50,7 @@ fn workbook_to_fill_in_has_no_unread_column() {
         .json();
     let columns = read["data"]["table"]["columns"].as_array().unwrap();
     assert!(
-        columns.len() > 5 && columns.iter().all(|it| it["field"].is_string()),
+        columns.len() > 5 && columns.iter().all(|column| column["field"].is_string()),
         "{read}"
     );
 }
@@ -62,14 +60,13 @@ fn workbook_to_fill_in_has_no_unread_column() {
 fn imports_and_publishes_real_world_spreadsheet() {
     let mut town = Town::founded(3);
     town.nodes[0].start();
-    let (node, folder) = (&town.nodes[0], test_data("inventories"));
+    let node = &town.nodes[0];
+    let folder = test_data("inventories");
     node.wait_ready();
     node.publish();
     let data = import(node, &folder.join("muenchen.xlsx"));
-    let (rows, changes) = (
-        data["table"]["rows"].as_array().unwrap(),
-        data["changes"].as_array().unwrap(),
-    );
+    let rows = data["table"]["rows"].as_array().unwrap();
+    let changes = data["changes"].as_array().unwrap();
     let unticked = rows
         .iter()
         .filter(|row| row["reason"]["slug"] == "table_sensitive")

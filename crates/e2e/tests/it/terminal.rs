@@ -31,6 +31,7 @@ impl Terminal {
             Mode::empty(),
         )
         .unwrap();
+
         // setsid(1) makes stdin the controlling terminal. The timeout fails the test if a prompt is
         // never answered.
         let mut command = wrap_command(

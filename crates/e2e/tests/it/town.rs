@@ -190,7 +190,8 @@ impl Town {
             let mut node = Node::new(slug, folder.path().join(ags));
             node.variables.extend(owned(variables));
             let created = node.init(ags, &file).ok().json();
-            let (peer, port) = (created["data"]["peer_id"].as_str().unwrap(), node.port);
+            let peer = created["data"]["peer_id"].as_str().unwrap();
+            let port = node.port;
             let inception = std::fs::read(node.home.join("identity.cbor")).unwrap();
             let identity = kreisnetz_identity::Identity::verify(&inception, network);
             let mut terms = charter.terms().clone();
@@ -322,8 +323,9 @@ impl Node {
     }
 
     pub(crate) fn init(&self, ags: &str, network: &Path) -> CommandOutput {
-        let (arguments, sheet) = (self.init_arguments(ags, network), self.sheet());
-        let mut arguments = Vec::from_iter(arguments.iter().map(String::as_str));
+        let arguments = self.init_arguments(ags, network);
+        let sheet = self.sheet();
+        let mut arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
         arguments.extend(["--no-input", "--json", "--sheet", &sheet]);
         self.run(&arguments)
     }
@@ -396,7 +398,7 @@ impl Node {
     pub(crate) fn title(&self, reference: &str) -> Option<String> {
         let shown = self.run(&["show", reference, "--json"]);
         let title = shown.json()["data"]["title"].as_str().map(str::to_owned);
-        title.filter(|_| shown.code == 0)
+        if shown.code == 0 { title } else { None }
     }
 
     #[track_caller]
@@ -428,7 +430,8 @@ impl Node {
 
     /// Configures the node to listen on its port and to dial loopback addresses.
     pub(crate) fn listen(&self) {
-        let (path, port) = (self.home.join("config.toml"), self.port);
+        let path = self.home.join("config.toml");
+        let port = self.port;
         let text = std::fs::read_to_string(&path).unwrap_or_default();
         let mut settings: toml_edit::DocumentMut = text.parse().unwrap();
         let network = settings["network"].or_insert(toml_edit::table());
@@ -441,12 +444,13 @@ impl Node {
 
     /// Returns the environment of the node and its commands.
     fn environment(&self, extra: &[(&str, &str)]) -> BTreeMap<String, String> {
-        let mut variables = BTreeMap::from_iter(owned(&[
+        let mut variables: BTreeMap<_, _> = owned(&[
             ("KREISNETZ_HOME", self.home.to_str().unwrap()),
             ("KREISNETZ_NODE__RESERVE", "0B"),
             ("LANG", "en_GB.UTF-8"),
             ("PAGER", ""),
-        ]));
+        ])
+        .collect();
         if self.clock_offset_days > 0 {
             variables.insert(
                 "KREISNETZ_TEST_NOW".to_owned(),
@@ -486,7 +490,8 @@ impl Node {
                 .unwrap()
                 .success()
         );
-        (self.user, self.uses_processes) = (Some(user), true);
+        self.user = Some(user);
+        self.uses_processes = true;
     }
 
     pub(crate) fn run(&self, arguments: &[&str]) -> CommandOutput {
@@ -588,7 +593,8 @@ impl Node {
             return self.spawn_with(variables);
         }
         LazyLock::force(&SECOND_LOGGER);
-        let (variables, system) = (self.environment(variables), self.home.with_extension("etc"));
+        let variables = self.environment(variables);
+        let system = self.home.with_extension("etc");
         let location = find_home(None, &variables, &system);
         let loaded = load(Sources {
             location,
@@ -806,8 +812,14 @@ impl Node {
     pub(crate) fn publish_with(&self, flags: &[&str]) -> CommandOutput {
         let folder = self.drafts();
         let mut files = std::fs::read_dir(&folder).into_iter().flatten().flatten();
-        let has_drafts = files.any(|it| it.path().extension().is_some_and(|end| end == "toml"));
-        self.run(&[&["publish", &folder][..=usize::from(has_drafts)], flags].concat())
+        let has_drafts = files.any(|file| file.path().extension().is_some_and(|end| end == "toml"));
+
+        let mut arguments = vec!["publish"];
+        if has_drafts {
+            arguments.push(folder.as_str());
+        }
+        arguments.extend_from_slice(flags);
+        self.run(&arguments)
     }
 
     pub(crate) fn publish_draft(&self, slug: &str, flags: &[&str]) -> CommandOutput {
@@ -979,14 +991,16 @@ pub(crate) fn wait_until<T: PartialOrd + std::fmt::Debug>(
     mut progress: impl FnMut() -> T,
     is_done: impl Fn(&T) -> bool,
 ) {
-    let (mut best, mut since) = (None, Instant::now());
+    let mut best = None;
+    let mut since = Instant::now();
     loop {
         let now = progress();
         if is_done(&now) {
             return;
         }
         if best.as_ref() < Some(&now) {
-            (best, since) = (Some(now), Instant::now());
+            best = Some(now);
+            since = Instant::now();
         } else {
             assert!(
                 since.elapsed() < STALL_TIMEOUT,

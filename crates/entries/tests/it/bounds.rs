@@ -128,7 +128,8 @@ fn enforces_number_limits() {
 #[test]
 fn only_a_strategy_has_more_than_three_tasks() {
     let tasks = |n: usize| {
-        toml::Value::from(Vec::from_iter(task::all()[..n].iter().map(task::Task::id))).to_string()
+        let ids: Vec<_> = task::all()[..n].iter().map(task::Task::id).collect();
+        toml::Value::from(ids).to_string()
     };
     for (draft, max) in [(ASSET, 3), (ADOPTION, 3), (STRATEGY, 30)] {
         let author = county("luechow-dannenberg");

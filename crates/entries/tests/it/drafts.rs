@@ -287,7 +287,8 @@ fn reports_missing_and_oversized_files() {
 
 #[test]
 fn reuse_must_name_either_entry_or_product() {
-    let (luechow, slug) = (county("luechow-dannenberg"), "nutzung");
+    let luechow = county("luechow-dannenberg");
+    let slug = "nutzung";
     let bare = "kind = \"adoption\"\nstage = \"introduction\"\n";
     let product = "product = { name = \"Akte\", vendor = \"Beispiel GmbH\" }";
     assert_eq!(luechow.problems(slug, &add(bare, product)), []);
@@ -438,7 +439,7 @@ proptest! {
     fn arbitrary_drafts_yield_only_known_error_codes(text in "(kind = \"(asset|county|node|service|report|offer|adoption)\"\n)?([a-z_]{1,10} = (\"[^\"\n]{0,10}\"|[0-9-]{1,10}|\\[\\]|\\{ a = 1 \\}|true)\n){0,8}.{0,20}") {
         let uelzen = county("uelzen");
         let problems = match Draft::parse("a.toml", &text) {
-            Ok(draft) => draft.resolve(&uelzen).map_or_else(|problems| problems, |it| it.warnings().to_vec()),
+            Ok(draft) => draft.resolve(&uelzen).map_or_else(|problems| problems, |resolved| resolved.warnings().to_vec()),
             Err(problems) => problems,
         };
         for problem in problems {
@@ -467,7 +468,11 @@ fn warns_when_draft_reveals_installed_version() {
     ] {
         let draft = ADOPTION.replace("\"uelzen/kuubu\"", about);
         let resolved = county("coesfeld").publish("nutzung", &draft);
-        let slugs: Vec<_> = resolved.warnings().iter().map(|it| it.slug).collect();
+        let slugs: Vec<_> = resolved
+            .warnings()
+            .iter()
+            .map(|warning| warning.slug)
+            .collect();
         assert_eq!(slugs, ["version_public"], "{about}");
     }
 }

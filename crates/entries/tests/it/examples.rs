@@ -241,12 +241,14 @@ fn suggests_nearest_name_for_unknown_key() {
 
 #[test]
 fn no_kind_requires_more_than_three_fields() {
-    for schema in kreisnetz_entries::schema::all().filter(|it| it.name != "vouch") {
+    for schema in kreisnetz_entries::schema::all().filter(|schema| schema.name != "vouch") {
         let fields = kreisnetz_entries::schema::envelope(schema)
             .into_iter()
             .chain(schema.body.iter().copied());
-        let required = fields.filter(|it| {
-            it.presence == Presence::Required && it.set_by == SetBy::Author && it.name != "kind"
+        let required = fields.filter(|field| {
+            field.presence == Presence::Required
+                && field.set_by == SetBy::Author
+                && field.name != "kind"
         });
         assert!(required.count() <= 3, "{}", schema.name);
     }

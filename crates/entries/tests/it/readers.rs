@@ -285,7 +285,7 @@ fn preserves_unrecognised_field_values() {
     assert!(hidden(&reading).is_empty());
     let entry = &reading.entry;
     assert_eq!(entry.title().unwrap().best("de"), Some(("tlh", "qaStaH")));
-    assert_eq!(Vec::from_iter(entry.tasks()), ["space"]);
+    assert_eq!(entry.tasks().collect::<Vec<_>>(), ["space"]);
     assert_eq!(entry.state(), None);
     assert_eq!(entry.asset().unwrap().licence(), Some("EUPL-9.0"));
 }
@@ -301,9 +301,9 @@ fn invalid_optional_value_is_hidden() {
     });
     assert_eq!(hidden(&reading).len(), 5);
     let entry = &reading.entry;
-    let links = Vec::from_iter(entry.links().map(|link| link.url()));
+    let links: Vec<_> = entry.links().map(|link| link.url()).collect();
     assert_eq!(links, [Some("https://example.org/")]);
-    assert_eq!(Vec::from_iter(entry.tasks()), ["rufbus"]);
+    assert_eq!(entry.tasks().collect::<Vec<_>>(), ["rufbus"]);
     assert_eq!(entry.content_version(), None);
     assert!(entry.manifest().is_some());
 }
@@ -386,7 +386,7 @@ proptest! {
         if let Ok(changed) = Entry::parse(&bytes) {
             prop_assert_eq!(changed.bytes(), &bytes[..]);
             let _ = changed.conformance();
-            let _ = (changed.adoption().map(|view| view.since()), changed.costs().map(|it| it.yearly()));
+            let _ = (changed.adoption().map(|view| view.since()), changed.costs().map(|costs| costs.yearly()));
         }
     }
 

@@ -60,17 +60,16 @@ fn page() -> String {
         service
             .body
             .iter()
-            .filter(|it| ["files", "manifest"].contains(&it.name)),
+            .filter(|field| ["files", "manifest"].contains(&field.name)),
     );
     let mut described = Vec::new();
     rows(&mut page, "", &common, &mut described);
     for schema in schema::all() {
-        let writers = Vec::from_iter(
-            schema
-                .writers
-                .iter()
-                .map(|class| format!("{class:?}").to_lowercase()),
-        );
+        let writers: Vec<_> = schema
+            .writers
+            .iter()
+            .map(|class| format!("{class:?}").to_lowercase())
+            .collect();
         let adoptable = if schema.adoptable {
             " Can be adopted."
         } else {
@@ -84,11 +83,13 @@ fn page() -> String {
             writers.join(", ")
         )
         .unwrap();
-        let own = schema
+        let own: Vec<_> = schema
             .body
             .iter()
-            .filter(|field| common.iter().all(|it| it.name != field.name));
-        rows(&mut page, "", &Vec::from_iter(own.copied()), &mut described);
+            .filter(|field| common.iter().all(|shared| shared.name != field.name))
+            .copied()
+            .collect();
+        rows(&mut page, "", &own, &mut described);
     }
     page
 }

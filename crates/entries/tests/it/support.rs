@@ -99,7 +99,11 @@ impl Context for Author {
 
     fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
         let file = ManifestFile::new(path.clone(), self.file_size, [7; 32], [8; 32]);
-        Vec::from_iter((path.as_str() != "fehlt.pdf").then_some(file))
+        if path.as_str() == "fehlt.pdf" {
+            Vec::new()
+        } else {
+            vec![file]
+        }
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {

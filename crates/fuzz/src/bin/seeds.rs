@@ -214,10 +214,8 @@ fn backup(county: &County, bundle: &[u8]) -> Result<Vec<u8>> {
     fs::write(home.charter(), charter(county)?.encode())?;
     fs::write(folder.path().join("config.toml"), "[backup]\nkeep = 7\n")?;
 
-    let (catalog, target) = (
-        folder.path().join("catalog"),
-        folder.path().join("kuubu.tar"),
-    );
+    let catalog = folder.path().join("catalog");
+    let target = folder.path().join("kuubu.tar");
     fs::write(&catalog, bundle)?;
     let location = HomeLocation {
         home: folder.path().to_owned(),
@@ -245,7 +243,8 @@ fn hello() -> Hello {
 }
 
 fn requests(corpus: &Corpus, head: &Verified<kreisnetz_catalog::Head>) -> Result<()> {
-    let (publisher, rank) = (head.publisher, head.rank());
+    let publisher = head.publisher;
+    let rank = head.rank();
     let requests = [
         Request::Hello(hello()),
         Request::Frontier,

@@ -37,7 +37,8 @@ fn sample(prefix: &str) -> String {
             };
             let reload = if key.reload { " (reload)" } else { "" };
             let comment = comment(&format!("{}{values}{reload}", key.doc));
-            let (name, default) = (key.parts().1, key.default_value());
+            let name = key.parts().1;
+            let default = key.default_value();
             text += &format!("{comment}\n{prefix}{name} = {default}\n");
         }
     }

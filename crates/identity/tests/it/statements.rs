@@ -18,11 +18,13 @@ fn key(seed: u8) -> SecretKey {
 
 fn with_keys<T>(seeds: &[u8], use_keys: impl FnOnce(&[&SecretKey]) -> T) -> T {
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();
-    use_keys(&Vec::from_iter(&keys))
+    let keys: Vec<_> = keys.iter().collect();
+    use_keys(&keys)
 }
 
 fn create(roots: &[u8], threshold: usize) -> Result<Identity, IdentityError> {
-    let (ags, name) = ("03360".parse().ok(), "Landkreis Uelzen");
+    let ags = "03360".parse().ok();
+    let name = "Landkreis Uelzen";
     with_keys(roots, |keys| {
         Identity::create(network(), Class::County, ags, name, keys, threshold)
     })
@@ -113,7 +115,8 @@ fn root_key_cannot_be_the_signing_key() {
 
 #[test]
 fn delegation_is_bound_to_publisher_and_key() {
-    let (signer, other) = (uelzen(&[1], 1), uelzen(&[1, 2], 2));
+    let signer = uelzen(&[1], 1);
+    let other = uelzen(&[1, 2], 2);
     let new = |identity: &Arc<Identity>, seed| {
         Signer::new(identity.clone(), signer.delegation().bytes(), key(seed)).err()
     };

@@ -82,7 +82,8 @@ mod tests {
     #[test]
     fn only_local_authorities_have_a_publisher_type() {
         let export_as = |class| {
-            let (id, name) = (PublisherId::from_bytes([7; 32]), "Wirtschaftsförderung");
+            let id = PublisherId::from_bytes([7; 32]);
+            let name = "Wirtschaftsförderung";
             let catalog = Catalog {
                 id,
                 class,

@@ -40,7 +40,8 @@ mod tests {
 
     #[test]
     fn only_latest_arrival_times_are_kept() {
-        let (uelzen, mut arrivals) = (PublisherId::from_bytes([1; 32]), Arrivals::default());
+        let uelzen = PublisherId::from_bytes([1; 32]);
+        let mut arrivals = Arrivals::default();
         for seq in 1..=20 {
             arrivals.heard(uelzen, Position { epoch: 1, seq }, Duration::from_secs(seq));
         }

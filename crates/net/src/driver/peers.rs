@@ -233,10 +233,13 @@ mod tests {
     #[test]
     fn only_connections_to_other_members_are_counted() {
         let [own, other] = [b"a", b"b"].map(|name| PublisherId::from(Digest::of(name)));
-        let (member, sibling, guest) = (peer(COESFELD), peer(UELZEN), PeerId::random());
+        let member = peer(COESFELD);
+        let sibling = peer(UELZEN);
+        let guest = PeerId::random();
         let owners = [(member, other), (sibling, own)].into_iter().collect();
         let mut table = PeerTable::new(Some(own), &owners);
-        let (at, now) = (Duration::from_secs, Timestamp::from_seconds(1));
+        let at = Duration::from_secs;
+        let now = Timestamp::from_seconds(1);
         for peer in [member, sibling, guest] {
             table.connected(peer, Direction::Outbound, Multiaddr::empty(), now);
         }

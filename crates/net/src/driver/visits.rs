@@ -150,7 +150,8 @@ mod tests {
 
     #[test]
     fn temporary_connection_expires_unless_in_use() {
-        let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
+        let began = Duration::from_secs(100);
+        let coesfeld = peer(COESFELD);
         let mut visits = visits(began);
         assert_eq!(visits.take_expired(began + VISIT / 2, |_| false), []);
         assert_eq!(
@@ -162,7 +163,8 @@ mod tests {
 
     #[test]
     fn failed_temporary_connection_is_retried_once() {
-        let (began, coesfeld) = (Duration::from_secs(100), peer(COESFELD));
+        let began = Duration::from_secs(100);
+        let coesfeld = peer(COESFELD);
         let mut visits = visits(began);
         let mut after = |seconds| {
             visits.repeated(began + Duration::from_secs(seconds), |peer| {

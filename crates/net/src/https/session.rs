@@ -420,7 +420,8 @@ mod tests {
 
     #[test]
     fn closed_session_expires_despite_requests() {
-        let (sessions, now) = (Sessions::default(), Instant::now());
+        let sessions = Sessions::default();
+        let now = Instant::now();
         let (_in_flight, connection) = sessions.get(7, 0).unwrap();
         drop(connection);
         sessions.sweep(now);

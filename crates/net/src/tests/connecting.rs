@@ -64,11 +64,9 @@ async fn shortage_of_memory_refuses_only_guests() {
 async fn full_node_accepts_member_on_second_attempt() {
     let mut full = settings("Uelzen", &["/ip4/127.0.0.1/tcp/0"]);
     full.connections_in = 1;
-    let (mut uelzen, mut coesfeld, mut stade) = (
-        Node::new(full),
-        Node::new(settings("Coesfeld", &[])),
-        Node::new(settings("Stade", &[])),
-    );
+    let mut uelzen = Node::new(full);
+    let mut coesfeld = Node::new(settings("Coesfeld", &[]));
+    let mut stade = Node::new(settings("Stade", &[]));
     let members = [coesfeld.id(), stade.id()];
     uelzen.swarm.behaviour_mut().set_members(members.into());
     let address = connect(&mut uelzen, &mut coesfeld).await;
@@ -169,7 +167,8 @@ async fn limits_pending_connections_per_address() {
         socket.bind(([127, 0, 0, 9], 0).into()).unwrap();
         sockets.push(socket.connect(target).await.unwrap());
     }
-    let (mut pending, mut refused) = (0, 0);
+    let mut pending = 0;
+    let mut refused = 0;
     until(&mut [&mut uelzen], |_, _, event| {
         match event {
             SwarmEvent::IncomingConnection { .. } => pending += 1,

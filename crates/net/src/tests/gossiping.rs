@@ -49,11 +49,9 @@ async fn subscription_to_other_topic_is_ignored() {
 
 #[tokio::test]
 async fn message_is_relayed_only_after_validation() {
-    let (mut uelzen, mut coesfeld, mut heidekreis) = (
-        Node::tcp("Uelzen"),
-        Node::tcp("Coesfeld"),
-        Node::tcp("Heidekreis"),
-    );
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut coesfeld = Node::tcp("Coesfeld");
+    let mut heidekreis = Node::tcp("Heidekreis");
     connect(&mut coesfeld, &mut uelzen).await;
     let address = coesfeld.address().await;
     heidekreis.dial(coesfeld.id(), &address);
@@ -115,7 +113,8 @@ async fn message_is_relayed_only_after_validation() {
 
 #[tokio::test]
 async fn sender_is_ignored_after_two_invalid_messages() {
-    let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut hostile = Node::tcp("Hostile");
     connect(&mut uelzen, &mut hostile).await;
     subscribed(&mut hostile, &mut uelzen).await;
     let heads = topic();
@@ -167,7 +166,8 @@ async fn sender_is_ignored_after_two_invalid_messages() {
 
 #[tokio::test]
 async fn rejects_oversized_message() {
-    let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut coesfeld = Node::tcp("Coesfeld");
     connect(&mut uelzen, &mut coesfeld).await;
     subscribed(&mut uelzen, &mut coesfeld).await;
     let heads = topic();

@@ -53,7 +53,8 @@ async fn opened(events: &mut tokio::sync::mpsc::Receiver<StreamEvent>) -> SyncSt
 
 #[tokio::test]
 async fn request_receives_its_response() {
-    let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut coesfeld = Node::tcp("Coesfeld");
     connect(&mut uelzen, &mut coesfeld).await;
     coesfeld
         .swarm
@@ -105,11 +106,14 @@ async fn opening_a_stream_does_not_dial() {
 
 #[tokio::test]
 async fn refuses_inbound_streams_over_the_limit() {
-    let (mut uelzen, mut hostile) = (Node::tcp("Uelzen"), Node::tcp("Hostile"));
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut hostile = Node::tcp("Hostile");
     hostile.swarm.behaviour_mut().streams.lift_opening_bound();
     connect(&mut uelzen, &mut hostile).await;
     let id = uelzen.id();
-    let (mut opened, mut served, mut excess) = (Vec::new(), Vec::new(), Vec::new());
+    let mut opened = Vec::new();
+    let mut served = Vec::new();
+    let mut excess = Vec::new();
     for number in 0..SERVED_STREAMS_MAX + BUSY_STREAMS_MAX + 1 {
         hostile.swarm.behaviour_mut().streams.open(id).unwrap();
         until(&mut [&mut uelzen, &mut hostile], |_, _, event| {
@@ -171,7 +175,8 @@ async fn refuses_inbound_streams_over_the_limit() {
 
 #[tokio::test]
 async fn outbound_streams_wait_when_limit_is_reached() {
-    let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut coesfeld = Node::tcp("Coesfeld");
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();
     for _ in 0..OPENED_STREAMS_MAX {
@@ -216,7 +221,8 @@ async fn outbound_streams_wait_when_limit_is_reached() {
 
 #[tokio::test]
 async fn pending_streams_fail_when_connection_closes() {
-    let (mut uelzen, mut coesfeld) = (Node::tcp("Uelzen"), Node::tcp("Coesfeld"));
+    let mut uelzen = Node::tcp("Uelzen");
+    let mut coesfeld = Node::tcp("Coesfeld");
     connect(&mut uelzen, &mut coesfeld).await;
     let id = uelzen.id();
     let open_id = coesfeld.swarm.behaviour_mut().streams.open(id).unwrap();

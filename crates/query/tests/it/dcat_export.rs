@@ -379,7 +379,9 @@ fn county_entries(county: &County) -> Vec<Change> {
     } else {
         "county"
     };
-    let (name, ags, slug) = (county.name(), county.ags().to_string(), county.slug());
+    let name = county.name();
+    let ags = county.ags().to_string();
+    let slug = county.slug();
     let profile = json!({
         "kind": "county", "title": { "de": county.full_name() }, "summary": { "de": format!("{} in {}.", county.full_name(), county.land()) },
         "contact": { "role": { "de": "Stabsstelle Digitalisierung" }, "email": format!("digital@{slug}.example") },

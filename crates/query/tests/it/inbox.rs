@@ -197,7 +197,8 @@ fn erasure_notice_asks_users_to_delete_their_copies() {
 fn blocked_entry_is_not_reported_as_withdrawn() {
     for whole_publisher in [false, true] {
         let mut world = adopted();
-        let (uelzen, mut terms) = (world.id(UELZEN), world.charter.terms().clone());
+        let uelzen = world.id(UELZEN);
+        let mut terms = world.charter.terms().clone();
         if whole_publisher {
             terms.block(uelzen);
         } else {

@@ -26,8 +26,9 @@ fn hits(world: &World, words: &str) -> Vec<String> {
         .items
         .into_iter()
         .map(|hit| hit.entry);
-    let mut hits =
-        Vec::from_iter(entries.map(|it| format!("{} {}", it.reference, it.adopters.running())));
+    let mut hits: Vec<_> = entries
+        .map(|entry| format!("{} {}", entry.reference, entry.adopters.running()))
+        .collect();
     hits.sort();
     hits
 }
@@ -126,7 +127,7 @@ fn facet_count_equals_number_of_filtered_results() {
         for value in &all.facets[facet] {
             let filter = format!("{facet}={}", value.value);
             assert_eq!(
-                find(&world, "", |it| it.facet = vec![filter.clone()]).total,
+                find(&world, "", |request| request.facet = vec![filter.clone()]).total,
                 value.count,
                 "{filter}"
             );
@@ -145,10 +146,12 @@ fn suggests_a_similar_product_and_the_task_that_others_chose() {
             url: None,
         };
         let known = view.known(&request).unwrap();
-        (
-            Vec::from_iter(known.solutions.into_iter().map(|it| it.reference)),
-            known.task.unwrap(),
-        )
+        let references: Vec<_> = known
+            .solutions
+            .into_iter()
+            .map(|solution| solution.reference)
+            .collect();
+        (references, known.task.unwrap())
     };
     assert_eq!(known("Allris 4", "CC e-gov").0, ["product/ccegov/allris"]);
     assert_eq!(
@@ -231,9 +234,11 @@ fn product_has_the_spelling_and_tasks_of_most_counties() {
 /// Somebody who did not know the classifier collected and labelled the rows.
 #[test]
 fn suggests_tasks_for_real_purposes() {
-    let (mut right, mut wrong, mut missing) = (0, 0, 0);
+    let mut right = 0;
+    let mut wrong = 0;
+    let mut missing = 0;
     for row in include_str!("../data/purposes.tsv").lines().skip(1) {
-        let cells = Vec::from_iter(row.split('\t'));
+        let cells: Vec<_> = row.split('\t').collect();
         match kreisnetz_query::suggest_task(cells[2])
             .or_else(|| kreisnetz_query::suggest_task(cells[0]))
         {

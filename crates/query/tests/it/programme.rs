@@ -44,7 +44,10 @@ fn makers_own_evaluation_does_not_count() {
         assert_eq!(show(&world, "uelzen/kuubu").entry.evaluations, count);
     }
     let reports = show(&world, "uelzen/kuubu").reports_list;
-    assert_eq!(reports.iter().filter(|it| it.is_by_maker).count(), 2);
+    assert_eq!(
+        reports.iter().filter(|report| report.is_by_maker).count(),
+        2
+    );
 }
 
 #[test]
@@ -57,10 +60,16 @@ fn strategy_shows_who_has_solved_and_who_plans_each_task() {
         );
     }
     let tasks = show(&world, "coesfeld/strategie").tasks_list;
-    let solutions = tasks
+    let solutions: Vec<Vec<_>> = tasks
         .iter()
-        .map(|task| Vec::from_iter(task.solutions.iter().map(|it| it.reference.as_str())));
-    assert_eq!(Vec::from_iter(solutions), [vec!["uelzen/kuubu"], vec![]]);
+        .map(|task| {
+            task.solutions
+                .iter()
+                .map(|solution| solution.reference.as_str())
+                .collect()
+        })
+        .collect();
+    assert_eq!(solutions, [vec!["uelzen/kuubu"], vec![]]);
     assert_eq!(tasks[1].planned_by, ["Lüchow-Dannenberg".into()]);
 }
 

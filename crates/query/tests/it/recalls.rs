@@ -151,7 +151,10 @@ fn recall_cancellation_notice_has_a_stable_id() {
     world.publish(UELZEN, vec![cleared, kuubu("2.2.0")]);
     let id = |world: &World| {
         let mut items = inbox(world).into_iter();
-        items.find(|it| it.what == InboxKind::AllClear).unwrap().id
+        items
+            .find(|item| item.what == InboxKind::AllClear)
+            .unwrap()
+            .id
     };
     let before = id(&world);
     let updated = world.entry_ref(UELZEN, "kuubu");

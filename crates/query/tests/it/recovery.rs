@@ -52,7 +52,8 @@ fn entries_stay_searchable_when_a_catalog_is_forked() {
 fn key_recovery_clears_recorded_conflict() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, Vec::new());
-    let (id, conflict) = (world.id(UELZEN), world.fork(UELZEN));
+    let id = world.id(UELZEN);
+    let conflict = world.fork(UELZEN);
     let mut running = world.derived().publishers[&id].clone();
     world.recover(UELZEN, 3);
     let restarted = world.derived().publishers[&id].clone();
@@ -84,10 +85,8 @@ fn recovery_preserves_entry_age() {
 fn recovery_preserves_message_ids() {
     let mut world = World::with_kuubu();
     world.publish(UELZEN, vec![asset("alt", "Alter Baustein", "1")]);
-    let (about, old) = (
-        world.entry_ref(UELZEN, "kuubu"),
-        world.entry_ref(UELZEN, "alt"),
-    );
+    let about = world.entry_ref(UELZEN, "kuubu");
+    let old = world.entry_ref(UELZEN, "alt");
     world.publish(COESFELD, vec![asset("hilfe", "Hilfe im Ort", "1")]);
     let own = world.entry_ref(COESFELD, "hilfe");
     let adopted = |slug, about| adoption(slug, about, "operation");
@@ -106,7 +105,7 @@ fn recovery_preserves_message_ids() {
     );
 
     world.recover(UELZEN, 10);
-    let ids = |items: Vec<InboxItem>| Vec::from_iter(items.into_iter().map(|item| item.id));
+    let ids = |items: Vec<InboxItem>| items.into_iter().map(|item| item.id).collect::<Vec<_>>();
     assert_eq!(ids(inbox(&world)), ids(before));
 }
 

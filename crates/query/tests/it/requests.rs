@@ -48,7 +48,7 @@ fn unread(world: &World, days: u64) -> Vec<(InboxKind, String)> {
         .items;
     items
         .into_iter()
-        .map(|it| (it.what, it.reference))
+        .map(|item| (item.what, item.reference))
         .collect()
 }
 
@@ -120,7 +120,7 @@ fn flood_of_questions_hides_no_other_county() {
         messages.len() <= 6
             && messages
                 .iter()
-                .any(|(_, it)| it == "luechow-dannenberg/frage"),
+                .any(|(_, reference)| reference == "luechow-dannenberg/frage"),
         "{messages:?}"
     );
     assert!(page_in("de", &world, 9, "/").contains("/entries/luechow-dannenberg/frage"));

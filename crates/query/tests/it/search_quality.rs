@@ -60,22 +60,30 @@ fn evaluate(sets: [&str; 2]) -> (Vec<f64>, Vec<&str>) {
         let shown = ranked.iter().take(3).map(|(id, _)| slugs[id].clone());
         (hits.count() as u64, shown.collect())
     };
-    let (mut shares, mut nonsense) = (Vec::new(), Vec::new());
+    let mut shares = Vec::new();
+    let mut nonsense = Vec::new();
     for (set, find) in sets
         .into_iter()
         .zip([&in_demo as &dyn Fn(&str) -> (u64, Vec<String>), &in_titles])
     {
-        let (mut correct, mut total) = (0, 0);
+        let mut correct = 0_u32;
+        let mut total = 0_u32;
         for [_, text, expected] in rows(set) {
             let (hits, found) = find(text);
             let is_correct = expected
                 .split(' ')
                 .any(|expected| found.iter().any(|found| found == expected));
-            total += u32::from(!expected.is_empty());
-            correct += u32::from(is_correct);
+            if !expected.is_empty() {
+                total += 1;
+            }
+            if is_correct {
+                correct += 1;
+            }
             if !(is_correct || expected.is_empty() && hits == 0) {
                 println!("{text}: {found:?}");
-                nonsense.extend(expected.is_empty().then_some(text));
+                if expected.is_empty() {
+                    nonsense.push(text);
+                }
             }
         }
         println!("{correct} of {total} right");

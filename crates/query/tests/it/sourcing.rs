@@ -25,12 +25,18 @@ fn show(world: &World, days: u64, reference: &str) -> ShowData {
 }
 
 fn offers(data: &ShowData) -> Vec<&str> {
-    let offers = data.related_list.iter().filter(|it| it.kind == "offer");
+    let offers = data
+        .related_list
+        .iter()
+        .filter(|related| related.kind == "offer");
     offers.map(|offer| offer.reference.as_str()).collect()
 }
 
 fn papers(data: &ShowData) -> Vec<&str> {
-    let papers = data.related_list.iter().filter(|it| it.kind == "asset");
+    let papers = data
+        .related_list
+        .iter()
+        .filter(|related| related.kind == "asset");
     papers.map(|paper| paper.reference.as_str()).collect()
 }
 
@@ -130,7 +136,9 @@ fn user_is_reminded_to_confirm_old_product_entry() {
             .unwrap()
             .data
             .items;
-        (items.iter()).any(|item| item.next == "kreisnetz publish --confirm")
+        items
+            .iter()
+            .any(|item| item.next == "kreisnetz publish --confirm")
     };
     assert!(!is_due(5) && is_due(400));
 }

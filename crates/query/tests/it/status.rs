@@ -414,7 +414,8 @@ fn full_store_and_short_memory_name_the_largest_county() {
         let uelzen = derived.publishers[&world.id(UELZEN)].clone();
         let copies = (1..catalogs).map(|id| (PublisherId::from_bytes([id; 32]), uelzen.clone()));
         derived.publishers.extend(copies);
-        let (reader, blobs) = (world.store.reader().clone(), world.home().blobs().into());
+        let reader = world.store.reader().clone();
+        let blobs = world.home().blobs().into();
         let index = IndexView::from_searcher(Index::in_memory().unwrap().searcher());
         let view = QueryView::new(
             reader,
@@ -426,7 +427,10 @@ fn full_store_and_short_memory_name_the_largest_county() {
         );
         let mut checks = status(&world, &view, Some(node)).checks;
         checks.retain(|check| check.message.contains("are uelzen ("));
-        Vec::from_iter(checks.into_iter().map(|check| (check.id, check.level)))
+        checks
+            .into_iter()
+            .map(|check| (check.id, check.level))
+            .collect::<Vec<_>>()
     };
     let mut node = running();
     assert_eq!(reports(29, &node), []);

@@ -222,7 +222,8 @@ fn successor_chains_are_limited() {
     }
     let mut last = old.clone();
     for step in 0..18 {
-        let (ags, slug) = (turns[step % 2].0, format!("kopie-{}", step + 1));
+        let ags = turns[step % 2].0;
+        let slug = format!("kopie-{}", step + 1);
         let copy = continuing(asset(&slug, "Portal", "1"), &last);
         world.publish(ags, vec![copy]);
         last = world.entry_ref(ags, &slug);
@@ -356,7 +357,7 @@ fn does_not_suggest_endorsing_a_replaced_identity() {
         let items = catalogs.pending().data.items;
         let old = items
             .iter()
-            .find(|it| it.id == world.id(UELZEN).to_string())
+            .find(|item| item.id == world.id(UELZEN).to_string())
             .unwrap();
         assert_eq!((old.standing, &old.next), (standing, &None));
         let pending = status(&world, &catalogs, None).members.pending;

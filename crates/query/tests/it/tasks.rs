@@ -49,11 +49,11 @@ fn task(world: &World, like: Option<&str>) -> Vec<String> {
         lang: None,
     };
     let used = world.view(9).task(&request).unwrap().used;
-    let first_user = |it: &kreisnetz_api::TaskSolution| {
+    let first_user = |solution: &kreisnetz_api::TaskSolution| {
         format!(
             "{} {}",
-            it.entry.title.as_untrusted(),
-            it.users[0].publisher.slug
+            solution.entry.title.as_untrusted(),
+            solution.users[0].publisher.slug
         )
     };
     used.iter().map(first_user).collect()
@@ -69,7 +69,7 @@ fn similar_counties_come_first() {
     assert!(
         task(&world(), Some("Köln"))
             .iter()
-            .all(|it| it.contains("muenchen"))
+            .all(|line| line.contains("muenchen"))
     );
 }
 
@@ -117,7 +117,12 @@ fn user_without_a_task_counts_for_the_task_of_the_solution() {
     );
     assert!(task(&world, None).contains(&"Leitfaden luechow-dannenberg".to_owned()));
     let tasks = world.view(9).tasks(&TasksRequest::default()).unwrap();
-    assert!(tasks.items.iter().any(|it| it.id == TASK && it.is_listed));
+    assert!(
+        tasks
+            .items
+            .iter()
+            .any(|task| task.id == TASK && task.is_listed)
+    );
 }
 
 #[test]
@@ -135,7 +140,8 @@ fn one_county_cannot_fill_the_page() {
 
 #[test]
 fn named_task_stands_above_the_hits_and_in_the_record() {
-    let (world, words) = (world(), "Wartemarken");
+    let world = world();
+    let words = "Wartemarken";
     let found = search(&world.view(9), words).data;
     assert_eq!((found.total, found.task.unwrap().used.len()), (0, 2));
     let record = page_in("de", &world, 9, "/record?q=Wartemarken");
@@ -163,7 +169,10 @@ fn others_have_what_we_do_not_list() {
                 like: like.map(Into::into),
             })
             .unwrap();
-        Vec::from_iter(data.of_others().into_iter().map(|it| it.id.clone()))
+        data.of_others()
+            .into_iter()
+            .map(|task| task.id.clone())
+            .collect::<Vec<_>>()
     };
     world.publish(
         UELZEN,
@@ -224,7 +233,7 @@ fn contract_reminds_three_times_with_what_others_state() {
             .data
             .items
             .into_iter();
-        items.find(|it| it.what == InboxKind::ContractEnding)
+        items.find(|item| item.what == InboxKind::ContractEnding)
     };
     // Day 191 is 30 May 2027.
     assert!(reminder(190).is_none());

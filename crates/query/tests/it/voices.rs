@@ -66,7 +66,7 @@ fn overview_names_each_source_once() {
 #[test]
 fn one_county_cannot_flood_a_report_with_quotes() {
     let mut world = two_honest_users();
-    world.publish(UELZEN, ["a", "b"].map(|it| asset(it, it, "1")).into());
+    world.publish(UELZEN, ["a", "b"].map(|slug| asset(slug, slug, "1")).into());
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(LUECHOW, vec![evaluation("studie", &[&about])]);
     let lie = tree(&json!({ "de": "Davon ist abzuraten." }));
@@ -93,12 +93,12 @@ fn one_county_cannot_flood_a_report_with_quotes() {
 fn message_flood_does_not_hide_other_messages() {
     let mut world = World::new(UELZEN, &MEMBERS);
     let slugs = ["a", "b", "c"];
-    world.publish(UELZEN, slugs.map(|it| asset(it, it, "1")).into());
+    world.publish(UELZEN, slugs.map(|slug| asset(slug, slug, "1")).into());
     let about = slugs.map(|slug| world.entry_ref(UELZEN, slug));
     world.publish(LUECHOW, vec![evaluation("studie", &[&about[0]])]);
     for ags in [COESFELD, DUELMEN] {
         world.publish(ags, vec![asset("x", "Karte", "1")]);
-        let study = |it: usize| evaluation(&format!("s{it}"), &[&about[it % 3]]);
+        let study = |number: usize| evaluation(&format!("s{number}"), &[&about[number % 3]]);
         world.publish(ags, (0..30).map(study).collect());
     }
     let inbox = |world: &World| {
@@ -141,10 +141,8 @@ fn openly_licensed_dataset_is_shown_as_free() {
 
     let references = ["uelzen/frei", "uelzen/zu", "uelzen/kuubu"];
     let items = paper(&world, &references).items;
-    assert_eq!(
-        Vec::from_iter(items.iter().map(|it| it.costs.is_free)),
-        [true, false, false]
-    );
+    let are_free: Vec<_> = items.iter().map(|item| item.costs.is_free).collect();
+    assert_eq!(are_free, [true, false, false]);
     let text = text(&paper(&world, &references[..1]));
     assert!(
         text.contains("kostenlos") && !text.contains("keine Angabe"),

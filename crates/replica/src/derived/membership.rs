@@ -192,7 +192,8 @@ mod tests {
     #[test]
     fn lapses_and_blocks_are_not_additions() {
         let allowing = || Policy::default().allowing([id(2)]);
-        let (alone, joined) = (view(Policy::default(), None), view(allowing(), None));
+        let alone = view(Policy::default(), None);
+        let joined = view(allowing(), None);
         assert!(joined.only_adds_members(&alone));
         assert!(!alone.only_adds_members(&joined));
         assert!(!view(Policy::default().blocking([id(2)]), None).only_adds_members(&alone));

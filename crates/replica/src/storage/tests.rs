@@ -58,7 +58,8 @@ struct Node {
 impl Node {
     async fn start() -> Self {
         let folder = TempDir::new().unwrap();
-        let (own, other) = (County::new(UELZEN).signer, County::new(COESFELD));
+        let own = County::new(UELZEN).signer;
+        let other = County::new(COESFELD);
         let home = kreisnetz_testworld::home::test_home(folder.path(), "uelzen", None);
         std::fs::remove_file(home.store()).unwrap();
         drop(create_store(&home.store(), &own));
@@ -172,7 +173,10 @@ async fn bundle_import_merges_into_the_local_catalog() {
         },
     ];
     let outcomes = node.storage.import(parts).await.unwrap();
-    let counts = Vec::from_iter(outcomes.iter().map(|outcome| outcome.head().unwrap().count));
+    let counts: Vec<_> = outcomes
+        .iter()
+        .map(|outcome| outcome.head().unwrap().count)
+        .collect();
     assert_eq!((counts, node.alarm()), (vec![2, 1], 1));
 }
 
@@ -206,7 +210,8 @@ async fn publishing_fails_when_sequence_numbers_are_exhausted() {
     let thief = County::new(UELZEN);
     let mut delta = catalog(thief.clone(), "kuubu");
     let mut head = Head::clone(&delta.head);
-    (head.seq, head.prev) = (u64::MAX, Some(delta.head.digest()));
+    head.seq = u64::MAX;
+    head.prev = Some(delta.head.digest());
     head.issued = Timestamp::from_seconds(u64::MAX);
     delta.head = sign_head(&head, &thief.signer);
     assert!(matches!(
@@ -258,10 +263,8 @@ async fn records_conflict_when_another_publisher_forks() {
     }
     assert!(changes.has_changed().unwrap());
     let losers = node.view.reader.losers().unwrap();
-    assert_eq!(
-        Vec::from_iter(losers.iter().map(Ranked::rank)),
-        [loser.rank()]
-    );
+    let ranks: Vec<_> = losers.iter().map(Ranked::rank).collect();
+    assert_eq!(ranks, [loser.rank()]);
 
     let publisher = loser.publisher;
     let conflict = node

@@ -65,9 +65,9 @@ mod tests {
     #[test]
     fn word_lists_are_normalised_and_exclude_comments() {
         assert!(is_stop_word("fur", Language::German) && is_stop_word("the", Language::English));
-        assert!(parts().any(|it| it == "strasse") && parts().any(|it| it == "burger"));
+        assert!(parts().any(|part| part == "strasse") && parts().any(|part| part == "burger"));
         assert!(
-            parts().all(|it| it != "written"),
+            parts().all(|part| part != "written"),
             "a matching hash is not sufficient"
         );
     }

@@ -211,7 +211,9 @@ fn meets_quality_targets_on_unseen_queries() {
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
 fn measure(name: &str, rows: &[corpus::Row], judged: &[Judgment]) {
     let library = Library::new(corpus::from_rows(rows));
-    let (mut expected_hits, mut hits, mut relevant_hits) = (0, 0, 0);
+    let mut expected_hits = 0;
+    let mut hits = 0;
+    let mut relevant_hits = 0;
     let mut mismatches = Vec::new();
     for (category, text, expected) in judged {
         let found = slugs(&library.search(text).hits);
@@ -229,16 +231,12 @@ fn measure(name: &str, rows: &[corpus::Row], judged: &[Judgment]) {
                 "{category}: {text:?} misses {missing:?}, surplus {unexpected:?}"
             ));
         }
-        (expected_hits, hits, relevant_hits) = (
-            expected_hits + expected.len(),
-            hits + found.len(),
-            relevant_hits + relevant,
-        );
+        expected_hits += expected.len();
+        hits += found.len();
+        relevant_hits += relevant;
     }
-    let (recall, precision) = (
-        relevant_hits as f64 / expected_hits as f64,
-        relevant_hits as f64 / hits as f64,
-    );
+    let recall = relevant_hits as f64 / expected_hits as f64;
+    let precision = relevant_hits as f64 / hits as f64;
     println!(
         "{name}: {} titles, {} queries: recall {recall:.3}, precision {precision:.3}",
         rows.len(),

@@ -48,7 +48,8 @@ fn documents() -> Vec<Document> {
 #[test]
 #[allow(clippy::print_stdout, clippy::cast_precision_loss)]
 fn search_quality_meets_targets() {
-    let (documents, queries) = (documents(), read_tsv("queries.tsv"));
+    let documents = documents();
+    let queries = read_tsv("queries.tsv");
     assert!(
         documents.len() >= TITLES_MIN && queries.len() >= QUERIES_MIN,
         "{} titles, {} queries",
@@ -56,8 +57,10 @@ fn search_quality_meets_targets() {
         queries.len()
     );
     let library = Library::new(documents);
-    let (mut expected_hits, mut relevant_hits, mut precisions, mut mismatches) =
-        (0, 0, Vec::new(), Vec::new());
+    let mut expected_hits = 0;
+    let mut relevant_hits = 0;
+    let mut precisions = Vec::new();
+    let mut mismatches = Vec::new();
     for row in &queries {
         let expected: Vec<&str> = row[2].split_whitespace().collect();
         let found = slugs(&library.search(&row[1]).hits);
@@ -85,7 +88,8 @@ fn search_quality_meets_targets() {
                 row[0], row[1]
             ));
         }
-        (expected_hits, relevant_hits) = (expected_hits + expected.len(), relevant_hits + relevant);
+        expected_hits += expected.len();
+        relevant_hits += relevant;
     }
     let recall = f64::from(u32::try_from(relevant_hits).unwrap()) / expected_hits as f64;
     let precision = precisions.iter().sum::<f64>() / precisions.len() as f64;

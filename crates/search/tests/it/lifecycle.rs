@@ -233,7 +233,8 @@ fn merging_preserves_results_and_scores() {
     writer.purge(2).unwrap();
     writer.finish().unwrap();
 
-    let (merged, fresh) = (index.searcher(), build_index(&kept).searcher());
+    let merged = index.searcher();
+    let fresh = build_index(&kept).searcher();
     for text in TEXTS {
         assert_eq!(scores(&merged, text), scores(&fresh, text), "{text}");
     }

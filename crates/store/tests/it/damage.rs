@@ -48,7 +48,8 @@ fn read_all(reader: &StoreReader, county: &County) -> Result<Option<CatalogData>
     let Some(stream) = reader.delta(&county.id(), Since::Start)? else {
         return Ok(None);
     };
-    let (head, leaves) = (stream.head().bytes().to_vec(), stream.leaves().to_vec());
+    let head = stream.head().bytes().to_vec();
+    let leaves = stream.leaves().to_vec();
     let entries = stream.collect::<Result<_, _>>()?;
     Ok(Some(CatalogData {
         head,

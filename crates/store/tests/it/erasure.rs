@@ -101,14 +101,15 @@ impl Replica {
             let bytes = std::fs::read(file.unwrap().path()).unwrap();
             bytes
                 .windows(MARKER.len())
-                .any(|it| it == MARKER.as_bytes())
+                .any(|window| window == MARKER.as_bytes())
         })
     }
 }
 
 #[test]
 fn erased_data_is_purged() {
-    let (mut replica, second) = (Replica::new(), format!("{MARKER} 2"));
+    let mut replica = Replica::new();
+    let second = format!("{MARKER} 2");
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
     replica.receive(vec![put("kuubu", &second)]);
@@ -195,7 +196,8 @@ fn blocked_entry_is_destroyed() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER), put("bus", "1")]);
     replica.pin("kuubu", MARKER);
-    let (reader, id) = (replica.store.reader().clone(), uelzen().id());
+    let reader = replica.store.reader().clone();
+    let id = uelzen().id();
 
     replica.block("kuubu");
     assert!(
@@ -248,7 +250,8 @@ fn blocked_entries_are_hidden_from_readers() {
     let mut replica = Replica::new();
     replica.receive(vec![put("kuubu", MARKER)]);
     replica.pin("kuubu", MARKER);
-    let (id, reader) = (uelzen().id(), replica.store.reader().clone());
+    let id = uelzen().id();
+    let reader = replica.store.reader().clone();
     let reader = reader.with_hidden([(id, slug("kuubu"))].into()).unwrap();
     assert_eq!(reader.entry(&digest("kuubu", MARKER)).unwrap(), None);
     assert_eq!(

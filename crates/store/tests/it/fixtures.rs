@@ -27,7 +27,8 @@ pub(crate) fn coesfeld() -> County {
 }
 
 pub(crate) fn county(seed: u8, ags: &str, name: &str) -> County {
-    let (root, key) = (key(seed), key(seed + 1));
+    let root = key(seed);
+    let key = key(seed + 1);
     County::new(kreisnetz_testkit::County::with_keys(
         network(),
         ags,

@@ -136,7 +136,8 @@ fn cloned_nodes_converge_on_one_catalog() {
 
 #[test]
 fn older_version_of_own_catalog_causes_no_conflict() {
-    let (earlier, mut store) = (catalog(&store_with(&[])), store_with(&[put("a", "1")]));
+    let earlier = catalog(&store_with(&[]));
+    let mut store = store_with(&[put("a", "1")]);
     assert!(
         !inspect_head(&mut store, &uelzen().signer, &earlier.head, START)
             .unwrap()
@@ -177,10 +178,8 @@ fn recovery_undoes_changes_made_with_stolen_key() {
         Err(PublishError::Revision(RevisionError::SeqExhausted))
     ));
 
-    let (trusted, owner) = (
-        store.reader().trusted_leaves().unwrap().unwrap(),
-        uelzen().in_epoch(2),
-    );
+    let trusted = store.reader().trusted_leaves().unwrap().unwrap();
+    let owner = uelzen().in_epoch(2);
     assert!(
         recover(&mut store, &uelzen().signer, &trusted, Vec::new(), START).is_err(),
         "same epoch"
@@ -204,7 +203,8 @@ fn recovery_undoes_changes_made_with_stolen_key() {
 
 #[test]
 fn node_stops_signing_after_key_is_replaced() {
-    let (mut old, mut new) = (store_with(&[put("a", "1")]), memory_store(&[]));
+    let mut old = store_with(&[put("a", "1")]);
+    let mut new = memory_store(&[]);
     uelzen()
         .in_epoch(2)
         .publish(&mut new, vec![put("b", "1")])

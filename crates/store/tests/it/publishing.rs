@@ -51,7 +51,8 @@ fn rejected_change_does_not_consume_a_sequence_number() {
 
 #[test]
 fn expired_tombstones_are_purged() {
-    let (county, mut store) = (uelzen(), memory_store(&[]));
+    let county = uelzen();
+    let mut store = memory_store(&[]);
     let reasons = ["legal", "mistake", "personal-data", "recall"];
     county
         .publish(&mut store, reasons.map(|name| put(name, "1")).into())
@@ -87,9 +88,10 @@ fn withdrawn_entry_can_be_recalled_only_once() {
 
 #[test]
 fn last_tenth_of_a_catalog_is_left_for_recalls_and_withdrawals() {
-    let (uelzen, mut store) = (uelzen(), memory_store(&[]));
+    let uelzen = uelzen();
+    let mut store = memory_store(&[]);
     let entries =
-        (0..kreisnetz_catalog::ENTRIES_MAX / 10 * 9).map(|it| put(&format!("e{it}"), "1"));
+        (0..kreisnetz_catalog::ENTRIES_MAX / 10 * 9).map(|number| put(&format!("e{number}"), "1"));
     uelzen.publish(&mut store, entries.collect()).unwrap();
     let refused = uelzen.publish(&mut store, vec![put("more", "1")]);
     assert!(matches!(

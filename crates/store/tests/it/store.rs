@@ -183,7 +183,8 @@ fn rejected_update_does_not_fail_batch() {
 #[test]
 fn delta_contains_only_newer_entries() {
     let uelzen = uelzen();
-    let (mut source, mut target) = (memory_store(&[&uelzen]), memory_store(&[&uelzen]));
+    let mut source = memory_store(&[&uelzen]);
+    let mut target = memory_store(&[&uelzen]);
     let first = uelzen.full_update(
         &[],
         vec![put("kuubu", "alt"), put("radweg", "Karte")],
@@ -204,7 +205,8 @@ fn delta_contains_only_newer_entries() {
         .delta(&uelzen.id(), Since::Seq(1))
         .unwrap()
         .unwrap();
-    let (head, leaves) = (stream.head().clone(), stream.leaves().to_vec());
+    let head = stream.head().clone();
+    let leaves = stream.leaves().to_vec();
     let entries: Vec<_> = stream.map(Result::unwrap).collect();
     assert_eq!(
         entries,
@@ -284,7 +286,8 @@ fn serves_entries_sorted_by_slug() {
     store.put(&last).unwrap();
     expect(&store, &expected);
     for (seq, number) in (2..).zip([7, 8, 9, 0, 19, 3, 12, 7]) {
-        let (name, text) = (format!("angebot-{number:02}"), format!("neu {seq}"));
+        let name = format!("angebot-{number:02}");
+        let text = format!("neu {seq}");
         let stored: Vec<_> = expected
             .iter()
             .map(|(name, text)| entry(name, text))

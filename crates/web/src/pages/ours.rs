@@ -157,10 +157,12 @@ impl List {
         list.table.rows.truncate(PAGE_ROWS);
         let to =
             |key, page: usize| Link::new(ui.say(key), ui.with_parameter("page", &page.to_string()));
-        list.links
-            .extend((page > 1).then(|| to("web-previous", page - 1)));
-        list.links
-            .extend((page < last).then(|| to("web-next", page + 1)));
+        if page > 1 {
+            list.links.push(to("web-previous", page - 1));
+        }
+        if page < last {
+            list.links.push(to("web-next", page + 1));
+        }
         (list, page)
     }
 
@@ -398,7 +400,9 @@ fn editable<'a>(
     mut headings: Vec<&'static str>,
     rows: impl Iterator<Item = (Vec<Cell>, &'a String)>,
 ) -> Rows {
-    headings.extend(ui.can_edit().then_some("ours-action"));
+    if ui.can_edit() {
+        headings.push("ours-action");
+    }
     let rows = rows.map(|(mut cells, reference)| {
         cells.extend(edit_cell(ui, "ours-change", reference, ""));
         cells

@@ -45,10 +45,8 @@ fn entry_page_has_links_to_the_applicable_forms() {
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
     world.withdraw(UELZEN, "kuubu", "recall");
-    let (site, form) = (
-        Site::new(&world, 1).with_forms(),
-        "/edit/use?ref=uelzen%2Fkuubu",
-    );
+    let site = Site::new(&world, 1).with_forms();
+    let form = "/edit/use?ref=uelzen%2Fkuubu";
     for address in [KUUBU, "/new"] {
         let page = site.page(address, "en");
         assert!(local_links(&page).any(|link| link == form), "{address}");
@@ -85,7 +83,7 @@ fn entries_stay_selected_across_searches() {
     let comparison = site.page(&format!("/compare?{both}"), "de");
     let titles = comparison.all("thead a").into_iter().map(|link| &link.text);
     assert_eq!(
-        Vec::from_iter(titles),
+        titles.collect::<Vec<_>>(),
         ["kuubu: Portal für ehrenamtliche Hilfe", "Rufbus"]
     );
 

@@ -15,7 +15,13 @@ fn markdown_is_rendered_without_active_content() {
     );
     let page = site.document("a.md", Some(&source));
     let document = page.one(".document");
-    let texts = |name| Vec::from_iter(document.all(name).iter().map(|it| it.text.as_str()));
+    let texts = |name| {
+        document
+            .all(name)
+            .iter()
+            .map(|element| element.text.as_str())
+            .collect::<Vec<_>>()
+    };
     assert_eq!((texts("h2"), texts("h3")), (vec!["Ziel", "–"], vec!["Weg"]));
     assert_eq!(texts("td"), ["1", "2"]);
     assert_eq!(document.one("ol").attribute("start"), Some("3"));

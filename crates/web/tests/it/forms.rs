@@ -28,14 +28,14 @@ fn full_draft(kind: Kind) -> Value {
     let schema = schema::of(kind);
     let mut fields = [schema::envelope(schema), schema.body.to_vec()].concat();
     // An adoption of an entry has its own address, but the same fields as that of a product.
-    fields.retain(|it| it.name != "kind" && (kind, it.name) != (Kind::Adoption, "about"));
+    fields.retain(|field| field.name != "kind" && (kind, field.name) != (Kind::Adoption, "about"));
     table(&fields, 0)
 }
 
 fn table(fields: &[Field], row: usize) -> Value {
     let fields = fields.iter().filter(|field| field.set_by == SetBy::Author);
     fields
-        .map(|it| (it.name, example(&it.shape, row)))
+        .map(|field| (field.name, example(&field.shape, row)))
         .collect()
 }
 
@@ -79,7 +79,9 @@ fn untouched(page: &Element) -> Vec<(String, String)> {
                 .and(control.attribute("value"))?,
             ("input", _) => control.attribute("value")?,
             ("textarea", _) => &control.text,
-            ("select", _) => (control.all("option").into_iter())
+            ("select", _) => control
+                .all("option")
+                .into_iter()
                 .find(|option| option.attribute("selected").is_some())?
                 .attribute("value")?,
             _ => return None,
@@ -128,7 +130,9 @@ fn untouched_form_changes_nothing() {
         assert_eq!(edit.values, values, "{kind}");
         // The desk failed, so the input must still be in the form.
         let shown = untouched(&page).into_iter();
-        let shown = Values::from_iter(shown.map(|(name, text)| (name, text.replace('\r', ""))));
+        let shown: Values = shown
+            .map(|(name, text)| (name, text.replace('\r', "")))
+            .collect();
         for (name, text) in &values {
             let expected = match task::by_id(text) {
                 Some(task) if field_of(name) == "tasks" => task.term.label("de"),
@@ -201,10 +205,11 @@ fn forms_ask_at_most_eight_questions_and_require_four() {
             let page = site.page(address, "de");
             let hidden = [page.all(".fold .field"), page.all(".parts .field")].concat();
             let mut questions = page.all(".field");
-            questions.retain(|field| !hidden.iter().any(|it| std::ptr::eq(*it, *field)));
-            let required = questions.iter().filter(|it| {
-                let is_flag = it.all("legend").is_empty() && !it.all(".choices").is_empty();
-                !is_flag && !it.text.contains("(freiwillig)")
+            questions.retain(|field| !hidden.iter().any(|other| std::ptr::eq(*other, *field)));
+            let required = questions.iter().filter(|question| {
+                let is_flag =
+                    question.all("legend").is_empty() && !question.all(".choices").is_empty();
+                !is_flag && !question.text.contains("(freiwillig)")
             });
             let counts = (questions.len(), required.count());
             assert!(

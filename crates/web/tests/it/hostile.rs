@@ -122,7 +122,8 @@ pub(super) fn publish_as_suderburg(world: &mut World) {
 
 /// Returns the benign demo entries, each with its county's slug.
 fn entries(world: &World) -> Vec<(&'static str, Entry, EntryRef)> {
-    let (reader, mut entries) = (world.store.reader(), Vec::new());
+    let reader = world.store.reader();
+    let mut entries = Vec::new();
     for ags in demo::COUNTIES {
         for leaf in reader.leaves(&world.id(ags)).unwrap() {
             let bytes = reader.entry(&leaf.entry().unwrap().0).unwrap().unwrap();

@@ -33,7 +33,8 @@ fn municipality_is_always_shown_with_its_type_and_county() {
         adoption("nutzung", &about, "operation"),
     ];
     world.publish(BEVENSEN, entries);
-    let (site, slug) = (Site::new(&world, 3), "gemeinde-probe-03360025-03360025");
+    let site = Site::new(&world, 3);
+    let slug = "gemeinde-probe-03360025-03360025";
     for address in [
         "/entries",
         "/entries.xlsx",

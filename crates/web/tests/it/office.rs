@@ -25,8 +25,11 @@ pub(super) fn part(archive: &[u8], name: &str) -> Element {
 /// Returns the text of a document, with one line per paragraph.
 pub(super) fn docx_text(archive: &[u8]) -> String {
     let document = part(archive, "word/document.xml");
-    let lines = document.all("w:p").into_iter().map(|it| it.text.as_str());
-    Vec::from_iter(lines).join("\n")
+    let lines = document
+        .all("w:p")
+        .into_iter()
+        .map(|paragraph| paragraph.text.as_str());
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 /// Returns the rows of each sheet, including the header. Panics if any cell is a formula.
@@ -44,8 +47,18 @@ pub(super) fn sheets(archive: &[u8]) -> Vec<Vec<Vec<Data>>> {
 
 /// Returns the text of all sheets, with one line per row.
 pub(super) fn xlsx_text(archive: &[u8]) -> String {
-    let line = |row: &Vec<Data>| Vec::from_iter(row.iter().map(Data::to_string)).join("|");
-    Vec::from_iter(sheets(archive).iter().flatten().map(line)).join("\n")
+    let line = |row: &Vec<Data>| {
+        row.iter()
+            .map(Data::to_string)
+            .collect::<Vec<_>>()
+            .join("|")
+    };
+    sheets(archive)
+        .iter()
+        .flatten()
+        .map(line)
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 fn column(cells: impl IntoIterator<Item = Cell>) -> Vec<u8> {
@@ -66,7 +79,8 @@ fn exported_docx_has_the_expected_formatting() {
             ["document", "styles", "footer1"].map(|name| part(&bytes, &format!("word/{name}.xml")));
         let values = |parent: &Element, name, key| -> BTreeSet<String> {
             let all = parent.all(name).into_iter();
-            all.map(|it| it.attribute(key).unwrap().into()).collect()
+            all.map(|element| element.attribute(key).unwrap().into())
+                .collect()
         };
         let used = values(&document, "w:pStyle", "w:val");
         assert!(used.contains("Title") && used.contains("Heading1"));
@@ -74,7 +88,7 @@ fn exported_docx_has_the_expected_formatting() {
         assert_eq!(styles.one("w:lang").attribute("w:val"), Some("de-DE"));
         let rows = document.all("w:tr");
         let headers = rows.iter().map(|row| row.all("w:tblHeader").len());
-        assert_eq!(Vec::from_iter(headers), [1, 0], "{address}");
+        assert_eq!(headers.collect::<Vec<_>>(), [1, 0], "{address}");
         assert_eq!(footer.all("w:instrText")[0].text, "PAGE");
         assert!(
             document
@@ -126,7 +140,8 @@ fn recalled_solution_is_marked_in_every_export_format() {
     let about = world.entry_ref(UELZEN, "bus");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
     let exports = |world: &World| {
-        let (site, view) = (Site::new(world, 5), world.view(5));
+        let site = Site::new(world, 5);
+        let view = world.view(5);
         let get = |address| site.respond(address, "de").body;
         let xlsx = |sheet| xlsx_text(&sheet::xlsx(&[sheet], Language::German).unwrap());
         let adopters = view.adopters(&kreisnetz_api::AdoptersRequest {
@@ -179,7 +194,7 @@ fn libreoffice_does_not_alter_exported_version_numbers() {
     let locked = locked.filter_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'));
     // From publiccode.yml files, and the AGS of Uelzen.
     let others = ["1.25.0701", "1.0", "5.0.0-alpha.0", "v2.16.0", "03360"];
-    let versions = BTreeSet::from_iter(locked.chain(others));
+    let versions: BTreeSet<_> = locked.chain(others).collect();
     assert!(versions.len() >= 225);
 
     let folder = tempfile::tempdir().unwrap();
@@ -199,7 +214,7 @@ fn libreoffice_does_not_alter_exported_version_numbers() {
     assert!(status.unwrap().success());
     let shown = std::fs::read_to_string(file.with_extension("csv")).unwrap();
     assert_eq!(
-        Vec::from_iter(shown.lines().skip(1)),
-        Vec::from_iter(versions)
+        shown.lines().skip(1).collect::<Vec<_>>(),
+        versions.into_iter().collect::<Vec<_>>()
     );
 }

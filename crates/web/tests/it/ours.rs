@@ -101,7 +101,7 @@ fn read_only_site_hides_confirmation_links() {
         assert_eq!(rows(&site, "old").len(), 3);
         let page = site.page("/ours?list=old", "en");
         let links = local_links(page.one("main")).filter(|link| link.ends_with("/confirm"));
-        Vec::from_iter(links.map(str::to_owned))
+        links.map(str::to_owned).collect::<Vec<_>>()
     };
     assert!(forms(Site::new(&world, 400)).is_empty());
     assert_eq!(
@@ -113,7 +113,7 @@ fn read_only_site_hides_confirmation_links() {
 #[test]
 fn pages_stay_small_with_500_own_entries() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
-    let slugs = Vec::from_iter((0..500).map(|number| format!("loesung-{number}")));
+    let slugs: Vec<_> = (0..500).map(|number| format!("loesung-{number}")).collect();
     let title = "Eine Lösung mit einem recht langen Namen für den ländlichen Raum";
     let offers = slugs.iter().map(|slug| asset(slug, title, "1"));
     world.publish(UELZEN, offers.collect());

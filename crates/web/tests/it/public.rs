@@ -38,7 +38,7 @@ fn public_pages_use_neutral_wording() {
     assert!(
         metas
             .iter()
-            .any(|it| it.attribute("content") == Some(MARKUP))
+            .any(|meta| meta.attribute("content") == Some(MARKUP))
     );
     for address in [
         "/",
@@ -53,8 +53,10 @@ fn public_pages_use_neutral_wording() {
         assert!(page.all(".ours").is_empty(), "{address}");
         let text = page.text.replace(|c: char| !c.is_alphabetic(), " ");
         for phrase in [" ours", " our county", " us ", "Distance"] {
-            let found = text.find(phrase).map(|at| text[at..].chars().take(80));
-            assert_eq!(found.map(String::from_iter), None, "{address}");
+            let found: Option<String> = text
+                .find(phrase)
+                .map(|at| text[at..].chars().take(80).collect());
+            assert_eq!(found, None, "{address}");
         }
     }
 }

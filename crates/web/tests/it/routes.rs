@@ -135,11 +135,8 @@ fn pagination_lists_each_hit_once() {
     assert!(rows > 40);
     for order in ["relevance", "adopters", "similar", "fresh"] {
         let hits = hits(&site, &format!("/entries?sort={order}"));
-        assert_eq!(
-            (hits.len(), BTreeSet::from_iter(&hits).len()),
-            (rows, rows),
-            "{order}"
-        );
+        let distinct: BTreeSet<_> = hits.iter().collect();
+        assert_eq!((hits.len(), distinct.len()), (rows, rows), "{order}");
     }
     assert_ne!(
         site.page("/entries", "de").one("title"),
@@ -149,7 +146,8 @@ fn pagination_lists_each_hit_once() {
 
 /// Collects the hit links from all pages of a list.
 fn hits(site: &Site, address: &str) -> Vec<String> {
-    let (mut hits, mut address) = (Vec::new(), address.to_owned());
+    let mut hits = Vec::new();
+    let mut address = address.to_owned();
     for number in 2.. {
         let page = site.page(&address, "de");
         hits.extend(
@@ -197,18 +195,16 @@ fn map_page_matches_its_spreadsheet_export() {
             );
             // The map draws the table's rows in reverse order. A county must have the same outline
             // on every map of Germany.
-            for (row, area) in rows[1..]
-                .iter()
-                .zip(areas.iter().rev())
-                .filter(|_| !query.contains("land"))
-            {
-                let outline = area.attribute("d").unwrap();
-                assert_eq!(
-                    outlines
-                        .entry(row[0].to_string())
-                        .or_insert(outline.to_owned()),
-                    outline
-                );
+            if !query.contains("land") {
+                for (row, area) in rows[1..].iter().zip(areas.iter().rev()) {
+                    let outline = area.attribute("d").unwrap();
+                    assert_eq!(
+                        outlines
+                            .entry(row[0].to_string())
+                            .or_insert(outline.to_owned()),
+                        outline
+                    );
+                }
             }
         }
     }

@@ -87,8 +87,9 @@ impl Site {
             return kreisnetz_web::respond_with_files(&context, &settings, &request, Ok(list))
                 .unwrap();
         }
-        let Some(desk) = self.desk.as_ref().filter(|_| path.starts_with("/edit")) else {
-            return kreisnetz_web::respond(&context, &settings, &request).unwrap();
+        let desk = match self.desk.as_ref() {
+            Some(desk) if path.starts_with("/edit") => desk,
+            _ => return kreisnetz_web::respond(&context, &settings, &request).unwrap(),
         };
         match kreisnetz_web::edit(&context, desk, &settings, &request, form) {
             Ok(Outcome::Page(page)) => page,
@@ -108,7 +109,8 @@ impl Site {
             path: path.to_owned(),
             text: text.map(str::to_owned),
         };
-        let (settings, request) = (Settings::default(), Request::default());
+        let settings = Settings::default();
+        let request = Request::default();
         let response = kreisnetz_web::respond_with_text(&context, &settings, &request, &file);
         invariants::check(&response.unwrap())
     }
@@ -136,7 +138,9 @@ impl Site {
             .iter()
             .map(|start| (start.as_ref().to_owned(), String::new()))
             .collect();
-        let (mut pages, mut seen, mut broken) = (BTreeMap::new(), BTreeSet::new(), Vec::new());
+        let mut pages = BTreeMap::new();
+        let mut seen = BTreeSet::new();
+        let mut broken = Vec::new();
         while let Some((address, referrer)) = queue.pop_front() {
             if pages.contains_key(&address) {
                 continue;

@@ -85,7 +85,8 @@ fn entries_of_inactive_publishers_are_labelled() {
 #[test]
 fn search_without_results_suggests_asking_for_help() {
     let world = World::with_kuubu();
-    let (site, address) = (Site::new(&world, 0), "/entries?q=wohngeldantrag");
+    let site = Site::new(&world, 0);
+    let address = "/entries?q=wohngeldantrag";
     assert_page_contains(
         &site,
         address,
@@ -179,7 +180,8 @@ fn status_page_warns_if_our_key_was_used_elsewhere() {
 #[test]
 fn extreme_timestamps_do_not_break_pages() {
     for seconds in [0, u64::MAX] {
-        let (mut world, issued) = (adopted(), Timestamp::from_seconds(seconds));
+        let mut world = adopted();
+        let issued = Timestamp::from_seconds(seconds);
         world.publish_at(UELZEN, vec![kuubu("2.2.0")], issued);
         world.receive_foreign_head(vec![asset("falle", "Falle", "1")], issued);
         assert_no_dead_link(&Site::new(&world, 1), "/");
@@ -228,7 +230,7 @@ fn limits_reference_lookups_per_page() {
     for (standards, links) in [(7, 1), (8, 0)] {
         // Eight standards of eight words use up all lookups.
         let filler = (0..standards).map(|n| format!("a/{n} ").repeat(8).trim().to_owned());
-        let standards = Vec::from_iter(filler.chain(["coesfeld/x".to_owned()]));
+        let standards: Vec<_> = filler.chain(["coesfeld/x".to_owned()]).collect();
         let entry = with_field(kuubu("1"), "standards", tree(&json!(standards)));
         world.publish(
             UELZEN,

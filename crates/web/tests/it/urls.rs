@@ -9,7 +9,8 @@ use kreisnetz_testworld::world::{LUECHOW, World};
 fn odd_urls_cause_no_server_error() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0);
-    let (long, many) = ("%C3%A4".repeat(1_000), "a+".repeat(500));
+    let long = "%C3%A4".repeat(1_000);
+    let many = "a+".repeat(500);
     let values = [
         "",
         "0",
@@ -91,7 +92,8 @@ fn negotiates_language_with_german_as_default() {
 fn hides_content_of_non_members() {
     let mut world = World::with_kuubu();
     world.publish(LUECHOW, vec![asset("fremd", "Gewinnspiel", "1")]);
-    let (site, stranger) = (Site::new(&world, 0), world.id(LUECHOW));
+    let site = Site::new(&world, 0);
+    let stranger = world.id(LUECHOW);
     for route in [
         "/publishers/ID",
         "/entries/ID/fremd",

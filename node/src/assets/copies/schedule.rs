@@ -524,7 +524,7 @@ mod tests {
             (0..).find(|at| timer.poll(start + Duration::from_secs(*at), members, random))
         };
         assert!((0..400).all(|random| delay(7, random) == Some(0)));
-        let delays = BTreeSet::from_iter((0..400).map(|random| delay(400, random)));
+        let delays: BTreeSet<_> = (0..400).map(|random| delay(400, random)).collect();
         assert!(delays.len() > 250 && delays.last() <= Some(&Some(300)));
     }
 
@@ -543,15 +543,17 @@ mod tests {
 
     #[test]
     fn replication_checks_run_every_five_minutes() {
-        let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
+        let mut timer = UnwatchedTimer::default();
+        let start = Instant::now();
         let audits = (0..12).filter(|at| timer.poll(start + *at * MINUTE, 7, 0));
-        assert_eq!(Vec::from_iter(audits), [0, 5, 10]);
+        assert_eq!(audits.collect::<Vec<_>>(), [0, 5, 10]);
     }
 
     #[test]
     fn audit_rate_does_not_depend_on_network_size() {
         let audits = |members| {
-            let (mut timer, start) = (UnwatchedTimer::default(), Instant::now());
+            let mut timer = UnwatchedTimer::default();
+            let start = Instant::now();
             let is_due = |at: &u32| timer.poll(start + *at * MINUTE, members, 7_000);
             (0..600).filter(is_due).count()
         };
@@ -597,7 +599,8 @@ mod tests {
 
         /// Runs the schedule for `duration`. Returns the number of checks per member.
         fn run(&mut self, duration: Duration) -> [usize; 3] {
-            let (end, mut challenged) = (self.now + duration, Vec::<PublisherId>::new());
+            let end = self.now + duration;
+            let mut challenged = Vec::<PublisherId>::new();
             while self.now < end {
                 let round = self.schedule.plan(&self.watched, self.now);
                 let respond = |due: &DueAudit| {
@@ -609,7 +612,7 @@ mod tests {
                 self.schedule.record(&round, &results, self.now);
                 for due in &round {
                     challenged.extend(&due.members);
-                    let asset = self.watched.iter_mut().find(|it| it.key == due.key);
+                    let asset = self.watched.iter_mut().find(|asset| asset.key == due.key);
                     let asset = asset.unwrap();
                     asset.holders = self.schedule.holders(&due.key);
                     asset.age = if due.is_full { Some(0) } else { asset.age };
@@ -624,7 +627,8 @@ mod tests {
                     self.now + Duration::from_secs(3)
                 };
             }
-            [GOOD, LACKING, DEAD].map(|id| challenged.iter().filter(|it| **it == id).count())
+            [GOOD, LACKING, DEAD]
+                .map(|id| challenged.iter().filter(|member| **member == id).count())
         }
     }
 
@@ -710,7 +714,8 @@ mod tests {
             (MISSING_FILES_GRACE, vec![LACKING, DEAD]),
         ] {
             auditor.run(duration);
-            assert_eq!(Vec::from_iter(auditor.schedule.excluded(&key)), expected);
+            let excluded: Vec<_> = auditor.schedule.excluded(&key).into_iter().collect();
+            assert_eq!(excluded, expected);
         }
         auditor.responses.extend([(LACKING, true), (DEAD, true)]);
         auditor.run(HOUR);

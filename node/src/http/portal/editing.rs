@@ -268,7 +268,7 @@ mod tests {
                 body: vec![0; bytes],
             })
         };
-        let mut unread = Vec::from_iter((0..4).map(|_| reply(LARGE_PAGE_BYTES + 1)));
+        let mut unread: Vec<_> = (0..4).map(|_| reply(LARGE_PAGE_BYTES + 1)).collect();
         assert_eq!(reply(LARGE_PAGE_BYTES + 1).status(), 503);
         assert_eq!(reply(LARGE_PAGE_BYTES).status(), 200);
         unread.pop();

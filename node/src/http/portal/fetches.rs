@@ -114,7 +114,8 @@ mod tests {
 
     #[test]
     fn repeated_fetch_does_not_count_against_the_daily_limit() {
-        let (fetches, now) = (Fetches::default(), Instant::now());
+        let fetches = Fetches::default();
+        let now = Instant::now();
         let try_charge =
             |name: &str, at| fetches.try_charge(name.to_owned(), DAILY_BYTES_MAX / 2 + 1, at);
         assert!(try_charge("kuubu", now));

@@ -34,7 +34,11 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     victims.set(2, "network.bootstrap", &format!("{bootstrap:?}"))?;
 
     let proxy = Proxy::start(stage, &victims, 2, move |host| {
-        let listener = listeners[usize::from(host == NAMES[1])];
+        let listener = if host == NAMES[1] {
+            listeners[1]
+        } else {
+            listeners[0]
+        };
         move |tunnel| forward(tunnel, listener)
     })?;
     proxy.run(&mut victims)?;

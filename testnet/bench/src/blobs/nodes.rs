@@ -71,6 +71,7 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
     let file = folder.join("charter.cbor");
     let unfounded = crate::home::charter([])?;
     fs::write(&file, unfounded.encode())?;
+
     let mut terms = unfounded.terms().clone();
     let mut make = |county: &str| {
         let node = Node::at(folder.join(county));
@@ -90,7 +91,8 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
             .arg("--network")
             .arg(&file);
         let made = answer(command)?;
-        let (peer, port) = (made["peer_id"].as_str().context("a peer")?, node.port);
+        let peer = made["peer_id"].as_str().context("a peer")?;
+        let port = node.port;
         let inception = fs::read(node.home.join("identity.cbor"))?;
         terms.add_trustee(Trustee {
             identity: Identity::verify(&inception, unfounded.network())?.into(),
@@ -99,6 +101,7 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
         anyhow::Ok(node)
     };
     let nodes = [make("03360")?, make("05558")?];
+
     let charter = Chain::found(unfounded.network(), terms)?;
     for node in &nodes {
         fs::write(node.home.join("charter.cbor"), charter.encode())?;

@@ -62,11 +62,9 @@ mod tests {
 
     #[test]
     fn random_numbers_depend_on_seed_and_purpose() {
-        let (mut links, mut again, mut gossip) = (
-            SimRng::of(7, "links"),
-            SimRng::of(7, "links"),
-            SimRng::of(7, "gossip"),
-        );
+        let mut links = SimRng::of(7, "links");
+        let mut again = SimRng::of(7, "links");
+        let mut gossip = SimRng::of(7, "gossip");
         let drawn: Vec<u64> = (0..8).map(|_| links.number()).collect();
         assert_eq!(drawn, (0..8).map(|_| again.number()).collect::<Vec<_>>());
         assert_ne!(drawn, (0..8).map(|_| gossip.number()).collect::<Vec<_>>());

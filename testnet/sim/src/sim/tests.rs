@@ -291,7 +291,8 @@ fn gossip_has_lower_latency_than_fetching() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
         panic!("replay: cargo testnet sim country --seed 42")
     };
-    let (entries, sent) = (report.entries, report.sent_per_node);
+    let entries = report.entries;
+    let sent = report.sent_per_node;
     assert!(
         entries.p50_ms < 214.0 && entries.p99_ms < 293.0,
         "{entries:?}"

@@ -33,7 +33,8 @@ impl Statements {
                 .inceptions
                 .keys()
                 .filter(|id| self.has_quorum(id, &members));
-            let next: BTreeSet<_> = (vouched.chain(&self.starting_points))
+            let next: BTreeSet<_> = vouched
+                .chain(&self.starting_points)
                 .filter(|id| !self.blocked.contains(id))
                 .copied()
                 .collect();
@@ -48,12 +49,18 @@ impl Statements {
         let claim = self.inceptions[id];
         let wanted = Vouch::new(*id, claim.class(), claim.ags());
         // Only counties vouch, and each AGS counts once.
-        let authors: BTreeMap<&PublisherId, String> = (self.inceptions.iter())
-            .filter(|(author, it)| members.contains(author) && it.class() == Class::County)
-            .map(|(author, it)| (author, it.ags().unwrap().to_string()))
+        let authors: BTreeMap<&PublisherId, String> = self
+            .inceptions
+            .iter()
+            .filter(|(author, profile)| {
+                members.contains(author) && profile.class() == Class::County
+            })
+            .map(|(author, profile)| (author, profile.ags().unwrap().to_string()))
             .filter(|(author, ags)| self.within_limits(author, ags).contains(&wanted))
             .collect();
-        let trustees = authors.keys().filter(|it| self.trustees.contains(it));
+        let trustees = authors
+            .keys()
+            .filter(|author| self.trustees.contains(author));
         let has_majority = 2 * trustees.count() > self.trustees.len();
         let vouchers: BTreeSet<String> = authors.into_values().collect();
         let laender: BTreeSet<&str> = vouchers.iter().map(|ags| &ags[..2]).collect();
@@ -86,10 +93,10 @@ impl Statements {
         } else {
             24
         };
-        (own.into_iter()
+        own.into_iter()
             .take(60)
-            .chain(others.into_iter().take(others_max)))
-        .collect()
+            .chain(others.into_iter().take(others_max))
+            .collect()
     }
 
     fn register(&self) -> Register {
@@ -152,12 +159,16 @@ fn statements() -> impl Strategy<Value = Statements> {
     )
         .prop_map(
             |(trustees, starting_points, blocked, unknown, vouches)| Statements {
-                starting_points: (NAMES[..3].iter().map(|name| id_of(name)))
+                starting_points: NAMES[..3]
+                    .iter()
+                    .map(|name| id_of(name))
                     .chain(starting_points)
                     .collect(),
                 trustees: NAMES[..trustees].iter().map(|name| id_of(name)).collect(),
                 blocked: blocked.into_iter().collect(),
-                inceptions: (NAMES.iter().map(|name| (id_of(name), profile(name))))
+                inceptions: NAMES
+                    .iter()
+                    .map(|name| (id_of(name), profile(name)))
                     .filter(|(id, _)| !unknown.contains(id))
                     .collect(),
                 vouches: NAMES.map(id_of).into_iter().zip(vouches).collect(),

@@ -39,7 +39,8 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
 #[test]
 fn marks_the_version_in_use_as_recalled() {
     let mut item = adoption("uelzen/kuubu", "recalled");
-    (item.latest_version, item.newer) = (Some("2.2.0".into()), true);
+    item.latest_version = Some("2.2.0".into());
+    item.newer = true;
     let data = wrap_response(AdoptionsData { items: vec![item] });
     let text = adoptions::render(&data, &screen(Language::German));
     assert!(text.contains("2.1.0 (zurückgerufen) → 2.2.0"), "{text}");

@@ -33,6 +33,7 @@ fn render_comparison(count: usize, width: usize) -> String {
             )
         })
         .collect();
+
     let row = |key, vocabulary, cells: [&[&str]; 3]| {
         compare_row(
             key,
@@ -55,6 +56,7 @@ fn render_comparison(count: usize, width: usize) -> String {
             [&["self-hosted", "it-provider"], &["it-provider"], &[]],
         ),
     ];
+
     let text = compare::render(
         &wrap_response(CompareData {
             items,

@@ -83,6 +83,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         bytes: 148_000_000,
         held_bytes: 0,
     });
+
     let signed = SigningHead {
         epoch: 1,
         seq: 21,
@@ -90,6 +91,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         root: "2".repeat(64),
         issued: super::moment("2026-11-11T09:00:00Z"),
     };
+
     wrap_response(ShowData {
         entry,
         recalls: Vec::new(),
@@ -285,7 +287,8 @@ fn empty_result_shows_hint() {
 
 #[test]
 fn explains_empty_file_list() {
-    let (mut data, screen) = (kuubu(Language::English).data, screen(Language::English));
+    let mut data = kuubu(Language::English).data;
+    let screen = screen(Language::English);
     data.files.clear();
     let text = show::render_files(&data, &screen);
     assert!(
@@ -427,7 +430,7 @@ fn comparison_table_matches_the_snapshot() {
     let rows = vec![
         compare_row(
             "kind",
-            ["asset", "service"].map(|it| Some(FactValue::Kind(it.to_owned()))),
+            ["asset", "service"].map(|kind| Some(FactValue::Kind(kind.to_owned()))),
         ),
         compare_row("year", [Some(FactValue::Price(super::price())), None]),
         compare_row(
@@ -464,6 +467,7 @@ fn piped_search_results_include_status_and_pagination() {
         search::pipe_notes(&results.data, &pipe),
         "3 of 170 are listed; to go on: --offset 3\n2 expired hidden: --all\n"
     );
-    (results.data.total, results.data.hidden_expired) = (3, 0);
+    results.data.total = 3;
+    results.data.hidden_expired = 0;
     assert_eq!(search::pipe_notes(&results.data, &pipe), "");
 }

@@ -95,11 +95,11 @@ fn comparison_spreadsheet_preserves_cell_types() {
     let rows = vec![
         compare_row(
             "licence",
-            ["EUPL-1.2", "=MIT"].map(|it| Some(FactValue::text(it))),
+            ["EUPL-1.2", "=MIT"].map(|licence| Some(FactValue::text(licence))),
         ),
         compare_row(
             "evaluations",
-            [4, 1_200].map(|it| Some(FactValue::Number(it))),
+            [4, 1_200].map(|count| Some(FactValue::Number(count))),
         ),
         compare_row("year", [Some(FactValue::Price(super::price())), None]),
     ];

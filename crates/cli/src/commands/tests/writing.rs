@@ -13,7 +13,7 @@ use crate::render::screen::Screen;
 
 fn plan() -> ApiResponse<PublishData> {
     let version = |name: Option<&str>| {
-        name.map(|it| ("version".to_owned(), it.into()))
+        name.map(|name| ("version".to_owned(), name.into()))
             .into_iter()
             .collect()
     };
@@ -27,6 +27,7 @@ fn plan() -> ApiResponse<PublishData> {
         files: Vec::new(),
         files_held_by: None,
     };
+
     let args = BTreeMap::from([
         ("actual".to_owned(), "EUPL".to_owned()),
         ("nearest".to_owned(), "EUPL-1.2".to_owned()),
@@ -37,6 +38,7 @@ fn plan() -> ApiResponse<PublishData> {
         "unknown_value_nearest",
         args,
     );
+
     wrap_response(PublishData {
         is_alone: false,
         profile_contact: None,
@@ -215,7 +217,8 @@ fn renders_adopt_command_output_in_both_languages() {
 #[test]
 fn renders_dry_run_of_the_adopt_command() {
     let mut plan = adoption();
-    (plan.data.publication.head, plan.data.publication.dry_run) = (None, true);
+    plan.data.publication.head = None;
+    plan.data.publication.dry_run = true;
     plan.data.fetched_bytes = 120_000_000;
     plan.data.holders = vec![
         county("coesfeld", "Coesfeld", "05558"),

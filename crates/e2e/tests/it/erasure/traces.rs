@@ -62,7 +62,8 @@ fn walk(folder: &Path, word: &str, found: &mut Vec<PathBuf>) {
 /// A leftover segment file counts as a match.
 fn index_contains(folder: &Path, word: &str) -> tantivy::Result<bool> {
     let index = tantivy::Index::open_in_dir(folder)?;
-    let (schema, segments) = (index.schema(), index.searchable_segments()?);
+    let schema = index.schema();
+    let segments = index.searchable_segments()?;
     for segment in &segments {
         let reader = tantivy::SegmentReader::open(segment)?;
         for (field, _) in schema.fields().filter(|(_, field)| field.is_indexed()) {
@@ -120,6 +121,7 @@ pub(super) fn count_served(node: &Node, reference: &str, manifest: &Manifest) ->
             groups: Blob::from(file).groups(),
         },
     ];
+
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build();
@@ -138,6 +140,7 @@ pub(super) fn count_served(node: &Node, reference: &str, manifest: &Manifest) ->
             .upgrade_outbound(socket, name)
             .await
             .unwrap();
+
         let mut streams = Vec::new();
         for _ in &requests {
             streams.push(
@@ -152,6 +155,7 @@ pub(super) fn count_served(node: &Node, reference: &str, manifest: &Manifest) ->
                 .is_ok()
             {}
         });
+
         let mut count = 0;
         for (stream, request) in streams.into_iter().zip(requests) {
             let selected = dialer_select_proto(stream, ["/kreisnetz/files/1"], Version::V1).await;

@@ -65,14 +65,16 @@ fn import_admits_by_vouches_in_the_bundle() {
         .unwrap();
     let node = runtime.block_on(Node::start());
     let mut town = County::with_keys(network(), MUNICIPALITY, "Town", key(30), key(31));
-    let (mut voucher, mut stranger) = (County::new(COESFELD), County::new(9));
+    let mut voucher = County::new(COESFELD);
+    let mut stranger = County::new(9);
     town.publish(vec![put("kuubu", "kuubu")]);
     stranger.publish(vec![put("mobil", "mobil")]);
     voucher.publish(vec![vouch_for_municipality(town.publisher())]);
     let bytes = bundle([&town, &voucher, &stranger]);
 
     for is_check in [true, false] {
-        let (derived, membership) = (node.view.derived(), node.view.membership());
+        let derived = node.view.derived();
+        let membership = node.view.membership();
         let mut store_batch = |parts| runtime.block_on(node.storage.import(parts));
         let importer = Importer::new(
             &node.view.reader,

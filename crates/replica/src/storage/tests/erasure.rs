@@ -160,7 +160,8 @@ async fn purges_blocked_entry_at_startup() {
 
 #[tokio::test]
 async fn failed_erasure_is_reported_as_overdue_and_retried() {
-    let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
+    let county = Fixture::new();
+    let mut coesfeld = County::new(COESFELD);
     let backdated = Timestamp::from_seconds(NOW.as_seconds() - 99 * DAY);
     let node = county.start(Policy::default(), NOW);
     assert!(
@@ -187,7 +188,8 @@ async fn failed_erasure_is_reported_as_overdue_and_retried() {
 
 #[tokio::test]
 async fn catalog_of_former_member_is_deleted_after_a_year() {
-    let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
+    let county = Fixture::new();
+    let mut coesfeld = County::new(COESFELD);
     let node = county.start(Policy::default().allowing([id(GUEST)]), NOW);
     let catalog = sign(&mut County::new(GUEST), vec![marked()], NOW);
     assert!(node.put(catalog).await);
@@ -222,8 +224,8 @@ async fn keeps_sixty_former_municipalities_of_a_county() {
     let node = county.start(Policy::default(), NOW);
     let town =
         |number: u8| County::with_keys(network(), "05558012", "Stadt", key(100 + number), key(98));
-    let towns = Vec::from_iter((0..62).map(town));
-    let allowed = Policy::default().allowing(towns.iter().map(|it| it.identity().publisher()));
+    let towns: Vec<_> = (0..62).map(town).collect();
+    let allowed = Policy::default().allowing(towns.iter().map(|town| town.identity().publisher()));
     node.storage.admit(allowed.clone()).await.unwrap();
     for town in &towns {
         let stored = node.storage.put_identity(Arc::clone(town.identity())).await;
@@ -275,7 +277,8 @@ fn live_slugs(node: &Running, machine: &County) -> Vec<String> {
 
 #[tokio::test]
 async fn erasure_does_not_reach_another_identity() {
-    let (county, mut coesfeld) = (Fixture::new(), County::new(COESFELD));
+    let county = Fixture::new();
+    let mut coesfeld = County::new(COESFELD);
     let node = county.start(Policy::default(), NOW);
     let (old, allowed) = earlier_identity(&node).await;
     let erase = withdraw("kuubu", "personal-data");
@@ -307,7 +310,8 @@ async fn municipality_has_smaller_limits() {
         .unwrap()
         .unwrap();
     let delta = |count: usize| {
-        let (mut leaves, mut entries) = (Vec::new(), Vec::new());
+        let mut leaves = Vec::new();
+        let mut entries = Vec::new();
         for number in 0..count {
             let Change::Put { slug, kind, entry } = put(&format!("e{number:03}"), "1") else {
                 unreachable!()
@@ -317,7 +321,8 @@ async fn municipality_has_smaller_limits() {
         }
         let mut head = Head::first(&signer().signer, NOW);
         head.root = merkle_root(leaves.iter().map(Leaf::encode));
-        (head.count, head.bytes) = (count as u64, entries.concat().len() as u64);
+        head.count = count as u64;
+        head.bytes = entries.concat().len() as u64;
         let head = parse_head(&kreisnetz_identity::cose::sign1(
             &head,
             signer().signer.key(),

@@ -264,18 +264,19 @@ mod tests {
         let (form, on_disk) = read(MULTIPART, body).unwrap();
         let fields = [("title", "Rufbus"), ("summary", "Kommt")];
         assert_eq!(form.fields, fields.map(|(a, b)| (a.into(), b.into())));
-        let uploads = (form.uploads.iter()).map(|it| (it.name.as_str(), it.refusal.is_some()));
-        assert_eq!(
-            Vec::from_iter(uploads),
-            [("ä.pdf", false), ("big.iso", true)]
-        );
+        let uploads: Vec<_> = form
+            .uploads
+            .iter()
+            .map(|upload| (upload.name.as_str(), upload.refusal.is_some()))
+            .collect();
+        assert_eq!(uploads, [("ä.pdf", false), ("big.iso", true)]);
         assert_eq!(on_disk, 1);
     }
 
     #[test]
     fn parses_form_received_byte_by_byte() {
         let body = [part("name=\"a\"", "1\r\n-"), part("name=\"b\"", ""), END].concat();
-        let (form, _) = read(MULTIPART, body.into_iter().map(|it| vec![it].into())).unwrap();
+        let (form, _) = read(MULTIPART, body.into_iter().map(|byte| vec![byte].into())).unwrap();
         assert_eq!(
             form.fields,
             [("a", "1\r\n-"), ("b", "")].map(|(a, b)| (a.into(), b.into()))

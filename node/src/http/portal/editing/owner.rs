@@ -198,7 +198,8 @@ mod tests {
     #[test]
     fn session_requires_secret_path_and_cookie() {
         use Admission::{Link, Refused, Session};
-        let (secrets, local) = (Secrets::new().unwrap(), "127.0.0.1:4711");
+        let secrets = Secrets::new().unwrap();
+        let local = "127.0.0.1:4711";
         let page = format!("{}/edit/", secrets.base_path);
         let cookies = format!("other=1; {}", secrets.cookie);
         for (host, path, cookie, expected) in [

@@ -15,7 +15,9 @@ pub(crate) async fn introduce(
     for publisher in publishers {
         let request = sync::message(sync::INTRODUCE, cbor::bytes(&publisher.inception));
         let (kind, _) = connection.ask(&request).await?;
-        taken += u64::from(kind == sync::END);
+        if kind == sync::END {
+            taken += 1;
+        }
     }
     Ok(taken)
 }

@@ -100,11 +100,11 @@ mod tests {
     impl Machine {
         fn publish(&mut self, signer: &Signer, rng: &mut SimRng) {
             let before = self.simulated.catalog(UELZEN).cloned();
-            let (leaves, title) = (
-                before.as_ref().map_or(&[][..], |own| &own.leaves),
-                rng.number().to_string(),
-            );
-            let changes = Vec::from_iter(entries::change(leaves, rng, &title, 200));
+            let leaves = before.as_ref().map_or(&[][..], |own| &own.leaves);
+            let title = rng.number().to_string();
+            let changes: Vec<_> = entries::change(leaves, rng, &title, 200)
+                .into_iter()
+                .collect();
             let publication = Publication {
                 changes: changes.clone(),
                 issued: START,
@@ -142,8 +142,12 @@ mod tests {
                 (Repair::Unchanged, Vec::new())
             };
             let drafts = self.real.reader().lost_entries().unwrap();
-            let digests =
-                |leaves: &[Leaf]| BTreeSet::from_iter(leaves.iter().filter_map(Leaf::entry));
+            let digests = |leaves: &[Leaf]| {
+                leaves
+                    .iter()
+                    .filter_map(Leaf::entry)
+                    .collect::<BTreeSet<_>>()
+            };
             assert_eq!(digests(&drafts), digests(&lost));
             let alarm = self.real.reader().foreign_heads().unwrap();
             assert_eq!(
@@ -164,7 +168,8 @@ mod tests {
 
     #[test]
     fn simulated_store_merges_forks_like_the_real_store() {
-        let (cast, folder) = (Cast::new(1), tempfile::tempdir().unwrap());
+        let cast = Cast::new(1);
+        let folder = tempfile::tempdir().unwrap();
         let signer = &cast.part(UELZEN).signer;
         let mut machines = ["original", "copy"].map(|name| {
             let mut real =
@@ -174,17 +179,20 @@ mod tests {
             let simulated = Store::new(InitialState::new(&cast, Vec::new()), UELZEN);
             Machine { simulated, real }
         });
-        let (mut rng, mut merges) = (SimRng::of(1, "forks"), 0);
+        let mut rng = SimRng::of(1, "forks");
+        let mut merges = 0;
         for _ in 0..80 {
-            machines.rotate_left(usize::from(rng.below(2) == 0));
+            if rng.below(2) == 0 {
+                machines.rotate_left(1);
+            }
             let [machine, other] = &mut machines;
-            match other
-                .simulated
-                .catalog(UELZEN)
-                .filter(|_| rng.below(3) == 0)
-            {
-                Some(foreign) => merges += usize::from(machine.merge(signer, Arc::clone(foreign))),
-                None => machine.publish(signer, &mut rng),
+            match other.simulated.catalog(UELZEN) {
+                Some(foreign) if rng.below(3) == 0 => {
+                    if machine.merge(signer, Arc::clone(foreign)) {
+                        merges += 1;
+                    }
+                }
+                _ => machine.publish(signer, &mut rng),
             }
             let real = machine
                 .real
