@@ -466,7 +466,8 @@ fn fingerprint_of(subject: &Subject, leaf: &Leaf, context: &IndexContext<'_>) ->
         }
         Content::Withdrawn { .. } => return None,
     };
-    Some(hash((subject, digest)))
+    // A later release may understand more of the same bytes, such as a new field.
+    Some(hash((subject, digest, env!("CARGO_PKG_VERSION"))))
 }
 
 /// Returns the version of the entry that should be indexed, if any.
