@@ -144,7 +144,8 @@ fn counts_entries_when_no_total_is_stored() {
 
 #[test]
 fn rejects_other_layout_versions() {
-    for version in [kreisnetz_store::FORMAT - 1, kreisnetz_store::FORMAT + 1] {
+    // No release has written format 4.
+    for version in [4, kreisnetz_store::FORMAT + 1] {
         let home = Home::new();
         drop(home.create());
         let database = redb::Database::open(home.store()).unwrap();
