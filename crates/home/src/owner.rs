@@ -240,16 +240,12 @@ impl Home {
             return self.become_owner_with(arguments);
         };
 
-        let groups = user.groups().unwrap_or_default();
-        let groups: Vec<_> = groups
-            .iter()
-            .map(|group| Gid::from_raw(group.gid()))
-            .collect();
         let uid = Uid::from_raw(owner.user);
         let gid = Gid::from_raw(owner.unprivileged_group());
 
-        // These calls affect only this thread, but `exec` ends all others.
-        let switched = set_thread_groups(&groups)
+        // These calls affect only this thread, but `exec` ends all others. Her supplementary groups
+        // go, because they would also apply to the paths that the owner chooses.
+        let switched = set_thread_groups(&[])
             .and_then(|()| set_thread_res_gid(Gid::from_raw(user.primary_group_id()), gid, gid))
             .and_then(|()| set_thread_res_uid(Uid::from_raw(user.uid()), uid, uid));
         let error = match switched {
@@ -286,16 +282,16 @@ impl Home {
         result
     }
 
-    /// Whether `path` is inside the home, or it or its folder belongs to `owner`.
+    /// Whether `path` is inside the home, or leads through a link or folder of `owner`.
     fn is_controlled_by(&self, owner: Uid, path: &Path) -> bool {
         let Ok(path) = std::path::absolute(path) else {
             return false;
         };
         let is_owned = |file: fs::Metadata| file.uid() == owner.as_raw();
-        let folder = path.parent().unwrap_or(&path);
-        path.starts_with(self.root())
-            || path.symlink_metadata().is_ok_and(is_owned)
-            || folder.metadata().is_ok_and(is_owned)
+        let leads_through_owned = path.ancestors().any(|step| {
+            step.symlink_metadata().is_ok_and(is_owned) || step.metadata().is_ok_and(is_owned)
+        });
+        path.starts_with(self.root()) || leads_through_owned
     }
 
     /// Names the home's file system or its owner as the cause of `failure`, if either is.
@@ -304,8 +300,9 @@ impl Home {
         let is_about_file =
             failure.code() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
         if is_about_file && self.is_own() {
+            let acts_for_user = getuid() != geteuid();
             failure
-                .hint("runs_as")
+                .hint(if acts_for_user { "sudo" } else { "runs_as" })
                 .with("runs_as", user_name(geteuid().as_raw()))
         } else {
             failure

@@ -251,6 +251,7 @@ hint-permission_denied-owner =
     sudo -u { $owner } kreisnetz run
 hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner (chown { $runs_as }, bei einem FAT-Stick mount -o uid={ $runs_as }); /root ist dafür ungeeignet
 hint-permission_denied-site = die Website wird auch unter sudo mit Ihren eigenen Rechten geschrieben; zuvor ausführen: sudo install -d -o $USER { $path }
+hint-permission_denied-sudo = unter sudo werden die angegebenen Dateien mit Ihren eigenen Rechten geöffnet, ohne Ihre zusätzlichen Gruppen: Verwenden Sie Ihr Benutzerverzeichnis. Auf die Ordner des Knotens und auf backup.dir muss { $runs_as } zugreifen können (chown { $runs_as })
 hint-permission_denied-system = die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
 
 hint-quota = kreisnetz config show

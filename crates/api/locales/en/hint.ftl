@@ -251,6 +251,7 @@ hint-permission_denied-owner =
     sudo -u { $owner } kreisnetz run
 hint-permission_denied-runs_as = this command runs as { $runs_as }, who owns the node's data, also when root calls it: let { $runs_as } use the file or folder (chown { $runs_as }, for a FAT stick mount -o uid={ $runs_as }), and keep it outside /root
 hint-permission_denied-site = the site is written with your own rights, also under sudo; first run: sudo install -d -o $USER { $path }
+hint-permission_denied-sudo = under sudo, the files that you name are opened with your own rights, without your supplementary groups: use your home folder. The node's own folders, and backup.dir, must be open to { $runs_as } (chown { $runs_as })
 hint-permission_denied-system = only root can change the system settings: sudo kreisnetz config set --system …
 
 hint-quota = kreisnetz config show

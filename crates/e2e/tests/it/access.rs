@@ -142,6 +142,12 @@ fn backups_and_charters_can_be_files_of_the_sudo_user() {
     let link = service.path().join("link");
     symlink(own.path().join("next.cbor"), &link).unwrap();
     sudo(&format!("charter show {}", link.display())).fails(14, "permission_denied");
+    let folder_link = service.path().join("folder");
+    symlink(own.path(), &folder_link).unwrap();
+    sudo(&format!("backup create {}", folder_link.display())).fails(14, "permission_denied");
+
+    chown(&own, None, Some(1)).unwrap();
+    fs::set_permissions(&own, Permissions::from_mode(0o770)).unwrap();
     sudo(&format!("config set backup.dir {}", own.path().display())).ok();
     sudo("backup create").fails(14, "permission_denied");
 }
