@@ -34,6 +34,7 @@ hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name 
 hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: kreisnetz config set { $key } URL
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-socket_folder = den Ordner mit Schreibrecht für den Knoten anlegen; unter systemd in ReadWritePaths= eintragen
+hint-config_invalid-syntax = die Datei ist kein gültiges TOML. Berichtigen Sie sie in einem Editor; die Zeile nennt kreisnetz config check
 hint-config_invalid-web_off =
     kreisnetz config set web.enabled true
     danach den Knoten neu starten: systemctl restart kreisnetz

@@ -34,6 +34,7 @@ hint-config_invalid-proxy_password = write the name and the password that the pr
 hint-config_invalid-public_links = Enter the addresses of your legal notice and privacy statement: kreisnetz config set { $key } URL
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-socket_folder = create its folder and let the node write there; under systemd, add it to ReadWritePaths=
+hint-config_invalid-syntax = the file is not valid TOML. Correct it in an editor; kreisnetz config check names the line
 hint-config_invalid-web_off =
     kreisnetz config set web.enabled true
     then restart the node: systemctl restart kreisnetz

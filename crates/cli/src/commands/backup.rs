@@ -263,6 +263,10 @@ pub(super) fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
 /// Returns the folder `explicit` if given, or else the configured backup folder.
 fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, Failure> {
     let folder = explicit.or_else(|| session.config().backup.folder(&Home::new(session.home())));
+    if folder.is_none() {
+        // The faulty setting or file may be the one that names the folder.
+        session.loaded.require_valid()?;
+    }
     folder.ok_or_else(|| {
         Failure::new(ErrorCode::MissingInput)
             .with("flag", "DIR")

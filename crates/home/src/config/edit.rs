@@ -75,7 +75,11 @@ impl LoadedConfig {
 
     fn document(&self, system: bool) -> Result<DocumentMut, Failure> {
         let path = self.file(system);
-        let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("file", path.display());
+        let invalid = |_| {
+            Failure::new(ErrorCode::ConfigInvalid)
+                .with("file", path.display())
+                .hint("syntax")
+        };
         read(&path)?.parse().map_err(invalid)
     }
 
@@ -126,10 +130,14 @@ pub fn find(name: &str) -> Result<&'static Key, Failure> {
 /// Returns the text of `document` without `section.key`, or without an unknown name at its top.
 fn without(mut document: DocumentMut, name: &str) -> Option<String> {
     let before = document.to_string();
-    let (table, key): (&mut dyn TableLike, _) = match name.split_once('.') {
-        Some((section, key)) => (document.get_mut(section)?.as_table_like_mut()?, key),
-        None if SECTIONS.iter().any(|section| section.name == name) => return None,
-        None => (document.as_table_mut(), name),
+    let is_section = SECTIONS.iter().any(|section| section.name == name);
+    let (table, key): (&mut dyn TableLike, _) = match document.get(name) {
+        Some(item) if is_section && item.is_table_like() => return None,
+        Some(_) => (document.as_table_mut(), name),
+        None => {
+            let (section, key) = name.split_once('.')?;
+            (document.get_mut(section)?.as_table_like_mut()?, key)
+        }
     };
     let prefix = table.key(key)?.leaf_decor().prefix();
     let comments = prefix

@@ -170,6 +170,14 @@ pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
 
     let uri: Uri = text.parse().ok()?;
     let host = uri.host()?;
+    let plain_authority = match uri.port_u16() {
+        Some(port) => format!("{host}:{port}"),
+        None => host.to_owned(),
+    };
+    if uri.authority()?.as_str() != plain_authority || uri.query().is_some() {
+        return None;
+    }
+
     let address = match (uri.scheme_str(), uri.port_u16(), uri.path()) {
         (None, Some(port), _) => format!("/dns/{host}/tcp/{port}"),
         (Some("https"), None | Some(443), "/" | "/kreisnetz" | "/kreisnetz/") => {

@@ -254,8 +254,11 @@ fn unknown_name(
 ) -> Problem {
     let key = ("key", name.to_owned());
     match nearest(name, known) {
-        Some(near) => problem(file, &format!("{slug}_nearest"), [key, ("nearest", near)]),
-        None => problem(file, slug, [key]),
+        // A known name in the wrong place, such as `ui = "de"`, would suggest itself.
+        Some(near) if near != name => {
+            problem(file, &format!("{slug}_nearest"), [key, ("nearest", near)])
+        }
+        _ => problem(file, slug, [key]),
     }
     .with_key(name)
 }

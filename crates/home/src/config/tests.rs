@@ -224,7 +224,15 @@ fn external_address_can_be_host_and_port() {
     ] {
         assert_eq!(parse(text).as_deref(), Some(address));
     }
-    for text in ["", "uelzen.de", "http://uelzen.de", "https://uelzen.de/a"] {
+    for text in [
+        "",
+        "uelzen.de",
+        "http://uelzen.de",
+        "https://uelzen.de/a",
+        "https://uelzen.de:99999",
+        "https://uelzen.de/?a",
+        "it@uelzen.de:4480",
+    ] {
         assert_eq!(parse(text), None, "{text}");
     }
 }
@@ -383,13 +391,14 @@ fn dropped_setting_is_only_a_warning() {
 
 #[test]
 fn errors_can_be_corrected_one_by_one() {
-    let home = home("[backup]\nkeep = 0\nkep = 3\n[fax]\nnumber = 1\n");
+    let home = home("ui = 'de'\n[backup]\nkeep = 0\nkep = 3\n[fax]\nnumber = 1\n");
     let loaded = load_lenient(sources(home.path(), &[])).unwrap();
     assert!(loaded.unset("backup", false, false).unwrap().is_none());
 
     loaded.set("backup.keep", "3", false, false).unwrap();
     loaded.unset("backup.kep", false, false).unwrap().unwrap();
     loaded.unset("fax", false, false).unwrap().unwrap();
+    loaded.unset("ui", false, false).unwrap().unwrap();
     assert_eq!(
         load(sources(home.path(), &[])).unwrap().config.backup.keep,
         3
