@@ -11,7 +11,7 @@ use kreisnetz_admin::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
-use kreisnetz_api::{ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, Warning};
+use kreisnetz_api::{ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData};
 use kreisnetz_home::{DASH, decode, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_present::wording::labels;
@@ -185,18 +185,6 @@ impl Operator for Session<'_> {
 
     fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
         if self.global.yes {
-            // The other warnings can wait until the result is printed.
-            let is_about_loss = |warning: &&Warning| {
-                matches!(
-                    warning.slug.as_str(),
-                    "recover_missed_newer" | "recover_no_copy" | "recover_file_older"
-                )
-            };
-            for warning in preview.warnings.iter().filter(is_about_loss) {
-                let language = self.screen.language;
-                let note = language.text("note-line", &args!["text" => warning.text(language)]);
-                self.output.note(&note);
-            }
             return Ok(());
         }
         let summary = render_prompt(preview, self.screen);
