@@ -16,7 +16,7 @@ impl QueryView {
     /// and `adopt` access files only through this function or [`Self::own_asset`].
     ///
     /// `digest` selects a version that we have adopted. The default is the current
-    /// version, or the adopted one if its publisher is no longer a member.
+    /// version, or the adopted one if `text` names it or its publisher is no longer a member.
     ///
     /// # Errors
     ///
@@ -28,7 +28,16 @@ impl QueryView {
         let requested = (current.identity.publisher(), reference.slug().clone());
         let adoption = in_use(&self.derived, self.membership.own, &requested);
         let adopted_digest = adoption.and_then(|adoption| self.derived.versions.digest(adoption));
-        let digest = if self.membership.is_member_or_own(&requested.0) {
+        let adopted_name =
+            adoption.and_then(|adoption| self.derived.versions.of(adoption).name.clone());
+        let names_adopted = reference
+            .pin()
+            .is_some_and(|pin| Some(pin.version()) == adopted_name.as_deref());
+        let is_replaced = names_adopted
+            && self
+                .find_entry(text)
+                .is_err_and(|failure| failure.code() == ErrorCode::NotFound);
+        let digest = if self.membership.is_member_or_own(&requested.0) && !is_replaced {
             digest
         } else {
             digest.or(adopted_digest)
