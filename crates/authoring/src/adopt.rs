@@ -52,6 +52,8 @@ pub(crate) struct AdoptionTarget {
     /// Version that the publisher currently offers.
     offered: Option<String>,
     files: Option<ManifestSummary>,
+    /// Files that the publisher currently offers.
+    offered_files: Option<ManifestSummary>,
     licence: Option<String>,
     /// Requirements that an adopter must meet.
     needs: Option<String>,
@@ -158,6 +160,7 @@ impl AdoptionTarget {
             version: name,
             offered: None,
             files: entry.and_then(|entry| entry.manifest()),
+            offered_files: None,
             licence: None,
             needs: None,
             recalled: false,
@@ -170,6 +173,7 @@ impl AdoptionTarget {
         self.discontinued = current.is_discontinued();
         if !self.discontinued {
             self.offered = current.content_version().map(str::to_owned);
+            self.offered_files = current.manifest();
         }
         if let Some(asset) = current.asset() {
             self.licence = asset.licence().map(str::to_owned);
@@ -178,6 +182,11 @@ impl AdoptionTarget {
                 .and_then(|needs| needs.best(language))
                 .map(|(_, text)| text.to_owned());
         }
+    }
+
+    /// Whether the publisher has replaced the adopted files. A version number need not show that.
+    fn has_earlier_files(&self) -> bool {
+        self.files.is_some() && self.offered_files.is_some() && self.files != self.offered_files
     }
 
     /// Whether the published adoption pins the version in use.
@@ -221,8 +230,12 @@ impl AdoptionTarget {
     /// Returns the warnings about the entry `name` that matter to `adoption`.
     fn warnings(&self, name: &str, adoption: &Entry) -> Vec<Warning> {
         let mut warnings = Vec::new();
-        if self.discontinued && stage_of(adoption) != Some(Stage::Ended) {
+        let is_ended = stage_of(adoption) == Some(Stage::Ended);
+        if self.discontinued && !is_ended {
             warnings.push(Warning::new("discontinued", Some(name.to_owned())));
+        }
+        if self.has_earlier_files() && !is_ended {
+            warnings.push(Warning::new("earlier_files", Some(name.to_owned())));
         }
         if self.recalled {
             warnings.push(Warning::new("recalled", Some(name.to_owned())));

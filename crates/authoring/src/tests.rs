@@ -1192,6 +1192,41 @@ async fn reused_entry_is_retained_until_explicit_update() {
     );
 }
 
+/// Publishes `text` as the only file of a guide without a version number. Returns the warnings.
+async fn share_document(node: &TestNode, text: &str) -> Vec<kreisnetz_api::Warning> {
+    let draft = guide("1").replace("version = \"1\"\n", "");
+    let files = r#"files = [{ path = "konzept.md", role = "main" }]"#;
+    node.write("konzept", &format!("{draft}{files}"));
+    let folder = node.drafts().join("konzept");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("konzept.md"), text).unwrap();
+    let (request, _) = node.stage("konzept");
+    node.authoring.publish(request).await.unwrap().warnings
+}
+
+#[tokio::test]
+async fn warns_that_the_adopted_files_were_replaced() {
+    let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);
+    for (text, update, is_warned) in [
+        ("Erste Fassung", false, false),
+        ("Zweite Fassung", false, true),
+        ("Dritte Fassung", true, false),
+    ] {
+        share_document(&uelzen, text).await;
+        uelzen.replicate_to(&luechow).await;
+        let request = AdoptRequest {
+            reference: "uelzen/konzept".to_owned(),
+            update,
+            ..AdoptRequest::default()
+        };
+        let warnings = luechow.authoring.adopt(request).await.unwrap().warnings;
+        let has_warning = warnings
+            .iter()
+            .any(|warning| warning.slug == "earlier_files");
+        assert_eq!(has_warning, is_warned, "{text}");
+    }
+}
+
 #[tokio::test]
 async fn can_record_reuse_of_an_older_version() {
     let [uelzen, luechow] = network(["uelzen", "luechow-dannenberg"]);

@@ -11,6 +11,7 @@ warning-charter_no_node = Hier ist kein Knoten dieses Netzes eingerichtet. Die D
 warning-charter_two_trustees = Zwei Kreise als Treuhänder müssen sich stets einig sein; fällt einer aus, ist keine Entscheidung mehr möglich. Empfohlen sind drei
 warning-continued = Dieser Eintrag führt { $where } fort. Den alten Eintrag sehen Sie, wenn Sie @VERSION an dessen Namen anhängen
 warning-discontinued = Der Herausgeber hat { $where } eingestellt
+warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis übernommen hat; der Herausgeber hat die Dateien seitdem geändert. Die aktuelle Fassung erhalten Sie mit: kreisnetz nachnutzen { $where } --update
 warning-entry_broken = { $where }: verletzt eine Regel für Einträge dieser Art
 warning-entry_broken-why = { $ref } verletzt eine Regel für Einträge dieser Art, { $field }: { $why }
 warning-erasure_limits = Kein Knoten, der von der Rücknahme erfährt, zeigt den Eintrag noch an; binnen eines Tages löscht ihn jeder laufende Knoten. Ausgeschaltete oder nicht verbundene Knoten behalten ihn, bis sie davon erfahren. Wer die Dateien nachnutzt, wird gebeten, sie zu löschen. Nicht erreicht werden Sicherungen, Exporte und Ordner, in die jemand Dateien gespeichert hat. Der Kurzname und die Versionsnummer bleiben öffentlich.

@@ -11,6 +11,7 @@ warning-charter_no_node = there is no node of this network here, so the file was
 warning-charter_two_trustees = two counties as trustees must always agree, and are stuck when one falls silent. Three are advised
 warning-continued = this entry continues { $where }; add @VERSION to that name to see the old entry
 warning-discontinued = its publisher has discontinued { $where }
+warning-earlier_files = this is the earlier version that your county adopted; the publisher has changed the files since. To get the current one: kreisnetz adopt { $where } --update
 warning-entry_broken = { $where }: breaks a rule of its kind
 warning-entry_broken-why = { $ref } breaks a rule of its kind, { $field }: { $why }
 warning-erasure_limits = once withdrawn, no node that learns of it shows the entry, and every running node deletes it within a day. A node that is switched off or has no connection keeps it until it learns of the withdrawal. Adopters are asked to delete the files that they adopted. This does not reach backups, exports, or folders that people saved files to. The slug and the version number stay public.
