@@ -18,7 +18,7 @@ adoption-summary =
     { $stage ->
         [interest] { $adopter } interessiert sich für { $title } aus { $provider }.
         [introduction] { $adopter } führt { $title } aus { $provider } ein.
-        [ended] { $adopter } verfolgt { $title } aus { $provider } nicht weiter.
+        [ended] { $adopter } hat die Prüfung oder Nutzung von { $title } aus { $provider } beendet.
        *[other] { $adopter } nutzt { $title } aus { $provider }.
     }
 adoption-title = { $title } in { $adopter }
@@ -565,7 +565,7 @@ use-ended =
     { $count ->
         [one] 1 Kreis hat
        *[other] { $count } Kreise haben
-    } die Nutzung beendet
+    } die Prüfung oder Nutzung beendet
 use-nobody = keine Meldung
 use-none = keine Nutzung durch andere Kreise gemeldet
 use-on-the-way =

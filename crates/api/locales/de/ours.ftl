@@ -3,7 +3,7 @@
 ours-action = Bearbeiten
 ours-change = Ändern
 ours-column-author = Verfasst von
-ours-column-ended = Kreise mit beendeter Nutzung
+ours-column-ended = Kreise mit beendeter Prüfung oder Nutzung
 ours-column-finding = Bericht
 ours-column-preparing = Kreise mit Interesse oder in Vorbereitung
 ours-column-running = Kreise mit bestätigtem Betrieb

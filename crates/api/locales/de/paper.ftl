@@ -9,7 +9,7 @@ paper-more-ended =
     { $count ->
         [one] Ein weiterer Kreis hat
        *[other] { $count } weitere Kreise haben
-    } die Nutzung beendet.
+    } die Prüfung oder Nutzung beendet.
 paper-more-solutions = Aufgeführt ist ein Teil der gemeldeten Lösungen.
 paper-more-users =
     { $count ->

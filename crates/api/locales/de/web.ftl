@@ -399,7 +399,7 @@ web-news-text-adoption =
     { $stage ->
         [interest] { $name } interessiert sich für „{ $about }“.
         [introduction] { $name } führt „{ $about }“ ein.
-        [ended] { $name } verfolgt „{ $about }“ nicht weiter.
+        [ended] { $name } hat die Prüfung oder Nutzung von „{ $about }“ beendet.
        *[other] { $name } nutzt jetzt „{ $about }“.
     }
 web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.

@@ -18,7 +18,7 @@ adoption-summary =
     { $stage ->
         [interest] { $adopter } is interested in { $title } from { $provider }.
         [introduction] { $adopter } is introducing { $title } from { $provider }.
-        [ended] { $adopter } does not use { $title } from { $provider } any more.
+        [ended] { $adopter } has stopped considering or using { $title } from { $provider }.
        *[other] { $adopter } uses { $title } from { $provider }.
     }
 adoption-title = { $title } in { $adopter }

@@ -9,7 +9,7 @@ paper-more-ended =
     { $count ->
         [one] One more county has
        *[other] { $count } more counties have
-    } stopped using it.
+    } stopped considering or using it.
 paper-more-solutions = It lists only some of the reported solutions.
 paper-more-users =
     The table omits { $count ->

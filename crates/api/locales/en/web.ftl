@@ -403,7 +403,7 @@ web-news-text-adoption =
     { $stage ->
         [interest] { $name } is interested in “{ $about }”.
         [introduction] { $name } is introducing “{ $about }”.
-        [ended] { $name } does not use “{ $about }” any more.
+        [ended] { $name } has stopped considering or using “{ $about }”.
        *[other] { $name } now uses “{ $about }”.
     }
 web-news-text-answer = { $name } has answered our question "{ $about }".

@@ -42,7 +42,7 @@ fn summary_fits_one_screen() {
         &show::render(&response, &screen(Language::German)),
         &[
             "2 Kreise nutzen es",
-            "1 Kreis hat die Nutzung beendet",
+            "1 Kreis hat die Prüfung oder Nutzung beendet",
             "3.900 € im Jahr (laut Neustadt",
             "Erfahrung 1/2",
             "Grenzen: Zwei Kreise.",
