@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
+use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel, Warning};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
@@ -186,6 +186,8 @@ impl<'a> Planner<'a> {
         if let Some(entry) = checked.entry {
             if checked.before.as_ref() != Some(&entry) {
                 self.set.put(&entry, checked.before.as_ref());
+                let warning = covered_fix(&self.view, checked.before.as_ref(), &entry);
+                self.set.warnings.extend(warning);
             }
             if let Some(files) = checked.files {
                 self.set.files.insert(entry.slug().clone(), files);
@@ -544,4 +546,20 @@ fn problem(found: draft::Problem) -> Problem {
     } else {
         problem.with_key(found.key)
     }
+}
+
+/// Returns a warning if `entry` brings new files or a new version, and a recall covers them too.
+fn covered_fix(view: &View, before: Option<&Entry>, entry: &Entry) -> Option<Warning> {
+    let version = entry.content_version();
+    let is_same_release = before.is_some_and(|before| {
+        before.content_version() == version && before.manifest() == entry.manifest()
+    });
+    if entry.kind() != Some(Kind::Asset) || is_same_release {
+        return None;
+    }
+
+    let subject = (view.own(), entry.slug().clone());
+    let mut recalls = view.derived.recalls_of(&subject, &view.membership);
+    let is_covered = recalls.any(|recall| recall.affects(version));
+    is_covered.then(|| Warning::new("recall_covers_fix", Some(entry.slug().to_string())))
 }

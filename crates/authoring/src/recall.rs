@@ -61,6 +61,10 @@ fn version_warnings(
         .collect();
 
     let entry = sources.published(&slug)?;
+    let is_asset = entry.as_ref().and_then(Entry::kind) == Some(Kind::Asset);
+    if is_asset && request.versions.is_empty() {
+        warnings.push(Warning::new("recall_covers_fix", Some(slug.to_string())));
+    }
     if let Some(current) = entry.as_ref().and_then(Entry::content_version)
         && !request.versions.is_empty()
         && !names.clone().any(|name| may_cover(name, current))

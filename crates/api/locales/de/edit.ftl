@@ -479,6 +479,7 @@ edit-version = derzeit Version { $value }
 edit-version-in-use = Intern vermerkte Version (wird nicht veröffentlicht)
 edit-view = Zum Eintrag:
 edit-warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis übernommen hat. Der Herausgeber hat die Dateien seitdem geändert.
+edit-warning-recall_covers_fix = Der Rückruf gilt auch für eine berichtigte Fassung. Ausgenommen ist sie nur, wenn sie eine Versionsnummer trägt und jeder Rückruf auf andere Versionen beschränkt ist.
 edit-warning-recall_unexplained = Bitte rufen Sie die Lösung zusätzlich mit einer Begründung zurück. Erst dann werden alle betroffenen Kreise gewarnt.
 edit-warning-recalled = Der Herausgeber hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
 edit-warning-undo_publication = Rückgängig gemacht wird die letzte Änderung an den folgenden Einträgen.

@@ -479,6 +479,7 @@ edit-version = currently version { $value }
 edit-version-in-use = Version noted internally (not published)
 edit-view = View the entry:
 edit-warning-earlier_files = Your county keeps the earlier version that it adopted. The publisher has changed the files since.
+edit-warning-recall_covers_fix = The recall covers a corrected version too. That version is exempt only if it has a number and every recall is limited to other versions.
 edit-warning-recall_unexplained = Please also recall the solution with a reason. Only then are all affected counties warned.
 edit-warning-recalled = The publisher has recalled this solution. The reason is on the solution’s page.
 edit-warning-undo_publication = This reverts the last change to the following entries.

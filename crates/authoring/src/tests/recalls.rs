@@ -54,3 +54,23 @@ async fn warns_if_recalled_version_looks_mistyped() {
         assert_eq!(slugs.find(|slug| slug.starts_with("recall_")), expected);
     }
 }
+
+#[tokio::test]
+async fn warns_that_a_recall_covers_the_corrected_document() {
+    let is_warned = |warnings: &[kreisnetz_api::Warning]| {
+        warnings
+            .iter()
+            .any(|warning| warning.slug == "recall_covers_fix")
+    };
+    let [uelzen] = network(["uelzen"]);
+    assert!(!is_warned(&share_document(&uelzen, "Falsch").await));
+
+    let recall = RecallRequest {
+        slug: "konzept".to_owned(),
+        reason: Some("Die Summen stimmen nicht.".to_owned()),
+        ..RecallRequest::default()
+    };
+    let recalled = uelzen.authoring.recall(recall).await.unwrap();
+    assert!(is_warned(&recalled.warnings));
+    assert!(is_warned(&share_document(&uelzen, "Berichtigt").await));
+}
