@@ -7,6 +7,7 @@ use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
+use kreisnetz_entries::vocabulary::State;
 use kreisnetz_identity::Timestamp;
 
 use super::QueryView;
@@ -162,7 +163,7 @@ impl QueryView {
             seq: Some(found.leaf.rev()),
             digest: Some(entry.digest().to_string()),
             publisher: Some(self.membership.publisher(found.known)),
-            state: entry.state(),
+            state: self.current_state(found),
             stage: entry.adoption().map(|adoption| adoption.stage()),
             freshness: self.freshness(found, updated),
             silent_since: self.silent_since(found).map(moment_of),
@@ -247,6 +248,14 @@ impl QueryView {
             .entry
             .expiry_date()
             .is_some_and(|last| last < self.today())
+    }
+
+    /// Returns the entry's state. A question past its deadline is neither open nor settled.
+    fn current_state(&self, found: &ResolvedEntry<'_>) -> Option<State> {
+        match found.entry.state() {
+            Some(State::Open) if self.is_expired(found) => None,
+            state => state,
+        }
     }
 
     /// Returns since when the entry's publisher has been silent. That says nothing about the

@@ -10,7 +10,7 @@ use kreisnetz_api::i18n::args;
 use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{Stage, State};
 use kreisnetz_replica::derived::Silence;
 
 use super::QueryView;
@@ -407,7 +407,10 @@ impl QueryView {
             if schema::by_name(leaf.kind()).is_none_or(|schema| schema.can_go_stale)
                 && let Some(live) = self.live_entry(&(id, leaf.slug().clone()))?
                 && live.entry.mirror().is_none()
-                && !live.entry.is_discontinued()
+                && !matches!(
+                    live.entry.state(),
+                    Some(State::Discontinued | State::Closed)
+                )
                 && day_of(own.updated_at(leaf.rev(), Some(&live.entry))) < limit
             {
                 slugs.push(leaf.slug().to_string());

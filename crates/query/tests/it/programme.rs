@@ -153,6 +153,7 @@ fn search_hides_expired_entries_but_reports_their_number() {
         show(&world, "uelzen/angebot").entry.freshness,
         Freshness::Expired
     );
+    assert_eq!(show(&world, "uelzen/frage").entry.state, None);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 
 use super::output::page;
-use kreisnetz_testworld::entries::{adoption, county, kuubu, with_envelope, with_field};
+use kreisnetz_testworld::entries::{adoption, county, kuubu, put, with_envelope, with_field};
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 
@@ -149,6 +149,16 @@ fn warns_about_entries_older_than_one_year() {
     world.publish_at(UELZEN, vec![profile], START.plus(366 * DAY));
     assert!(failing_checks(&world, 366).is_empty() && failing_checks(&world, 732).is_empty());
     assert_eq!(failing_checks(&world, 733), ["entries_old"]);
+}
+
+#[test]
+fn closed_question_needs_no_confirmation() {
+    for (state, expected) in [("open", 1), ("closed", 0)] {
+        let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
+        let question = serde_json::json!({ "kind": "request", "title": { "de": "Drohnen" }, "tasks": ["ehrenamt"], "body": { "state": state } });
+        world.publish(UELZEN, vec![put("frage", &question)]);
+        assert_eq!(failing_checks(&world, 400).len(), expected, "{state}");
+    }
 }
 
 #[test]

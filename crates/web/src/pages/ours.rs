@@ -198,7 +198,7 @@ fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
     }
     for own in &entries.others {
         let entry = &own.entry;
-        if entry.state == Some(State::Open) && entry.freshness != Freshness::Expired {
+        if entry.state == Some(State::Open) {
             rows.push(open_request_row(ui, report, entry));
         }
     }
