@@ -136,9 +136,7 @@ hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: k
 hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
-hint-missing_input-editor =
-    geben Sie für eine Frage --title und --task an
-    oder lassen Sie --yes weg, speichern die Ausgabe als NAME.toml, füllen sie aus und veröffentlichen sie
+hint-missing_input-editor = lassen Sie --yes weg, speichern die Ausgabe als NAME.toml, füllen sie aus und veröffentlichen sie
 hint-missing_input-flag = geben Sie { $flag } an
 hint-missing_input-init =
     zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
@@ -155,6 +153,7 @@ hint-missing_input-network =
     ein neues Netz gründen: kreisnetz init --found
 hint-missing_input-product_source = nennen Sie seine Webseite oder den Hersteller: kreisnetz nachnutzen ADRESSE --title NAME, oder --vendor HERSTELLER
 hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref } --title NAME
+hint-missing_input-question = geben Sie für eine Frage --title und --task an
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
 hint-missing_input-table_questions = antworten Sie im Terminal ohne --yes, oder mit --map { $key }=ANTWORT ({ $answers })

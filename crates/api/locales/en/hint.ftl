@@ -136,9 +136,7 @@ hint-missing_input-backup_dir = name a folder, or set a default: kreisnetz confi
 hint-missing_input-charter = get charter.cbor from any member and give --network FILE, or give the file of the sheet with --sheet FILE
 hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = compare the check digits { $digits } with a trustee by telephone, then give --yes
-hint-missing_input-editor =
-    for a question, give --title and --task
-    or leave out --yes, save the output as NAME.toml, fill it in and publish it
+hint-missing_input-editor = leave out --yes, save the output as NAME.toml, fill it in and publish it
 hint-missing_input-flag = give { $flag }
 hint-missing_input-init =
     for example: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/sheet.html
@@ -155,6 +153,7 @@ hint-missing_input-network =
     to found a new network: kreisnetz init --found
 hint-missing_input-product_source = give its website or its vendor: kreisnetz adopt URL --title NAME, or --vendor VENDOR
 hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAME
+hint-missing_input-question = for a question, give --title and --task
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
 hint-missing_input-table_questions = answer in a terminal without --yes, or with --map { $key }=ANSWER ({ $answers })

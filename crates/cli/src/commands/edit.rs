@@ -85,7 +85,11 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     } else if is_complete {
         publish_unedited(session, draft, path).await
     } else {
-        Err(Failure::new(ErrorCode::MissingInput).detail("editor"))
+        let failure = Failure::new(ErrorCode::MissingInput).detail("editor");
+        match choice::kind("KIND", kind) {
+            Ok(Kind::Request) => Err(failure.hint("question")),
+            _ => Err(failure),
+        }
     }
 }
 

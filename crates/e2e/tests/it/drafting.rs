@@ -44,6 +44,9 @@ fn new_starts_no_editor_without_a_terminal() {
     let town = Town::founded(1);
     let refused = edit(&town, &["new", "request"], "w opened");
     assert!(refused.stderr.contains("needs a terminal"), "{refused:?}");
+    assert!(refused.stderr.contains("for a question"), "{refused:?}");
+    let offer = edit(&town, &["new", "offer"], "w opened");
+    assert!(!offer.stderr.contains("for a question"), "{offer:?}");
     let ask = ["new", "request", "--title=Drohnen", "--task=ehrenamt"];
     edit(&town, &ask, "w opened").ok();
     assert!(!town.folder().join("opened").exists());
