@@ -7,7 +7,7 @@ mod usage;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::i18n::args;
 use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
@@ -193,8 +193,9 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 }
 
 fn signature(ui: &Ui<'_>, data: &ShowData) -> Option<String> {
-    let day = utc_day(ui.language, data.signed.as_ref()?.issued);
-    let args = args!["name" => data.entry.publisher_name()?, "day" => day];
+    // The date of the signature is that of the whole catalog, and says nothing about the entry.
+    data.signed.as_ref()?;
+    let args = args!["name" => data.entry.publisher_name()?];
     Some(ui.text("web-signature", &args))
 }
 
