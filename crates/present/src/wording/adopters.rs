@@ -31,8 +31,9 @@ pub fn usage_summary(
 
 /// Formats the numbers of unconfirmed, in-progress and ended adoptions.
 pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
+    let args = args!["count" => counts.unconfirmed, "running" => counts.running()];
     let parts = [
-        count_phrase(language, "use-unconfirmed", counts.unconfirmed),
+        (counts.unconfirmed > 0).then(|| language.text("use-unconfirmed", &args)),
         count_phrase(language, "use-on-the-way", counts.on_the_way),
         count_phrase(language, "use-ended", counts.ended),
     ];
@@ -99,4 +100,24 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
     lines.extend(adopter.contact.iter().map(labels::format_contact));
     lines.retain(|line| !line.is_empty());
     lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_user_is_not_one_of_several() {
+        for (confirmed, expected) in [
+            (0, "seit über einem Jahr unbestätigt"),
+            (1, "1 davon seit über einem Jahr unbestätigt"),
+        ] {
+            let counts = AdoptionCounts {
+                confirmed,
+                unconfirmed: 1,
+                ..AdoptionCounts::default()
+            };
+            assert_eq!(other_counts(Language::German, counts), expected);
+        }
+    }
 }
