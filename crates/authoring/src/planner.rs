@@ -15,7 +15,7 @@ use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Level};
 use kreisnetz_entries::text::slugify;
-use kreisnetz_entries::{LocalNode, Slug};
+use kreisnetz_entries::{LocalNode, ProductKey, Slug};
 use kreisnetz_identity::Ags;
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
@@ -460,6 +460,10 @@ impl Context for Planner<'_> {
         kinds: &[&str],
     ) -> Result<EntryRef, draft::RefError> {
         self.find(reference, kinds)
+    }
+
+    fn entry_for(&self, product: &ProductKey, kinds: &[&str]) -> Option<Reference> {
+        self.find_product(product, kinds)
     }
 
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile> {

@@ -188,3 +188,29 @@ async fn renaming_a_mirror_changes_nothing_that_others_said() {
         "Kassomat"
     );
 }
+
+#[tokio::test]
+async fn address_of_a_product_refers_to_a_use_of_it() {
+    let [uelzen, celle] = network(["uelzen", "celle"]);
+    adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
+    uelzen.replicate_to(&celle).await;
+    let report = r#"kind = "report"
+        title = "Ein Jahr Aktenwerk"
+        type = "trial"
+        about = ["product/-/aktenwerk"]"#;
+
+    celle.write("fremd", report);
+    celle.authoring.publish(celle.request()).await.unwrap();
+    adopt(&celle, URL, titled("Aktenwerk")).await.unwrap();
+    let foreign = own_entry(&celle, "fremd").about();
+    celle.write("eigen", report);
+    celle.authoring.publish(celle.request()).await.unwrap();
+    let own = own_entry(&celle, "eigen").about();
+
+    assert_eq!(
+        foreign[0].publisher(),
+        uelzen.authoring.sources.view().own()
+    );
+    assert_eq!(own[0].publisher(), celle.authoring.sources.view().own());
+    assert_eq!(own[0].product().unwrap().name(), "aktenwerk");
+}

@@ -272,3 +272,15 @@ fn preview_offers_the_product_that_others_use() {
         ["TEVIS", "Kommunix GmbH"]
     );
 }
+
+#[test]
+fn chosen_product_is_shown_by_its_name() {
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![product_use("a", "TEVIS", "Kommunix", None)]);
+    let mut site = Site::new(&world, 2);
+    let draft = json!({ "about": ["product/kommunix/tevis"] });
+    site.desk = Some(FakeDesk::new("report", values_of(Kind::Report, draft)));
+    let page = site.page(CHANGE, "de");
+    assert!(page.text.contains("TEVIS"), "{}", page.text);
+    assert!(!page.text.contains("Dazu wurde nichts gefunden"));
+}
