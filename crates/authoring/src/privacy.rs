@@ -117,6 +117,14 @@ pub(crate) fn without_version(name: &str) -> &str {
         .unwrap_or(name)
 }
 
+/// Returns `name` without a last word such as `11` or `2021`, which may be a version. Other numbers
+/// belong to the name, as in `Microsoft 365`.
+pub(crate) fn before_number(name: &str) -> Option<&str> {
+    let (head, last) = name.rsplit_once(' ')?;
+    let number: u16 = last.parse().ok()?;
+    matches!(number, 0..100 | 2000..2100).then_some(head)
+}
+
 /// Whether `name` has a number that may be a version or an update, unlike those in `TYPO3` and `7-Zip`.
 pub(crate) fn has_number(name: &str) -> bool {
     let mut later_words = name.split_whitespace().skip(1);

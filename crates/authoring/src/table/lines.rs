@@ -10,6 +10,7 @@ use super::grid::{Row, column_name};
 use super::import::{Import, Reason, question, row_warning};
 use super::layout::{NOT_IN_USE, TOTALS, is_headings, is_text, text_of};
 use super::property::{self, Properties, Property};
+use super::register::Product;
 use super::row::{Reading, RowReader};
 use super::values::{self, is_one_of, mentions};
 use crate::import_memory::{Fingerprint, RowName};
@@ -128,6 +129,23 @@ impl Import<'_, '_> {
             && !self.memory.left_out.contains(name)
     }
 
+    /// Returns the name of a row. A known name with a new number is a version of the known product.
+    fn known_name(&self, product: &Product) -> RowName {
+        let written = product.row_name();
+        if self.is_new(&written)
+            && let Some(head) = privacy::before_number(&product.public_name())
+        {
+            let shorter = Product {
+                name: head.to_owned(),
+                vendor: product.vendor.clone(),
+            };
+            if !self.is_new(&shorter.row_name()) {
+                return shorter.row_name();
+            }
+        }
+        written
+    }
+
     fn is_published(&self, name: &RowName) -> bool {
         self.register.named(name).is_some() || !self.register.fitting(name).is_empty()
     }
@@ -173,7 +191,11 @@ impl Import<'_, '_> {
             untyped.read(name_column)
         };
 
-        let name = reading.product.row_name();
+        let name = if is_name_typed || self.choices.product(number).is_some() {
+            reading.product.row_name()
+        } else {
+            self.known_name(&reading.product)
+        };
         let is_ticked = self.choices.tick(number) == Some(true);
         let is_published = self.is_published(&name);
         let is_vetted = is_ticked || is_name_typed || is_published;

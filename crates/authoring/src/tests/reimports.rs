@@ -566,6 +566,25 @@ async fn next_number_is_offered_as_a_rename_and_pointed_out() {
 }
 
 #[tokio::test]
+async fn known_name_with_a_number_is_the_same_use() {
+    let node = county().await;
+    let first = "Name;Kosten p.a.\nDeichbuch 10.1;1\nAtlas 2.1;1";
+    node.import(first, &["3=no"]).await;
+    for version in ["11", "12", "2030"] {
+        let table = format!("Name;Kosten p.a.\nDeichbuch {version};{version}\nAtlas {version};1");
+        node.import(table, &[]).await;
+        assert_eq!(node.uses().0, ["Deichbuch"]);
+        assert_eq!(
+            node.value("deichbuch", "costs.yearly"),
+            format!("{version}.00")
+        );
+    }
+
+    node.import("Name\nDeichbuch\nDeichbuch 365", &[]).await;
+    assert_eq!(node.uses().0, ["Deichbuch", "Deichbuch 365"]);
+}
+
+#[tokio::test]
 async fn amount_for_another_period_is_left_out() {
     let node = county().await;
     let table = "Name;Betrag;Zahlweise\nEins;100;monatlich\nZwei;100;jährlich";
