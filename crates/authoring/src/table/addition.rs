@@ -49,7 +49,7 @@ impl Obstacle {
 }
 
 impl NewProduct {
-    fn names(&self) -> impl Iterator<Item = RowName> {
+    pub(super) fn names(&self) -> impl Iterator<Item = RowName> {
         let written = self.lines.iter().flat_map(Line::names);
         written.chain([self.suggestion.product.row_name()])
     }

@@ -7,6 +7,7 @@ use kreisnetz_api::{Problem, RowOutcome, TableOption, TableQuestion, TableTopic}
 use kreisnetz_entries::product;
 use kreisnetz_entries::vocabulary::Stage;
 
+use super::columns::Field;
 use super::import::{Import, Reason, question, row_warning};
 use super::lines::Line;
 use super::register::{Product, Use};
@@ -79,6 +80,7 @@ impl<'a> Import<'a, '_> {
                         renamed_to: None,
                     });
                     named.lines.extend(lines);
+                    named.renamed_to = self.corrected_product(own, &named.lines);
                 }
                 Target::New(suggestion) => {
                     let new = products
@@ -162,6 +164,28 @@ impl<'a> Import<'a, '_> {
         }
     }
 
+    /// Returns the product of `own` with the name and the vendor that the user has typed in `lines`,
+    /// if that changes it.
+    fn corrected_product(&self, own: &Use, lines: &[Line]) -> Option<Product> {
+        let typed = |field: Field| {
+            let column = self.table.column(field)?;
+            let line = lines.iter().find(|line| {
+                let cells = self.choices.cells.get(&line.number);
+                cells.is_some_and(|cells| cells.contains_key(&column.index))
+            })?;
+            Some(line.reading.product.clone())
+        };
+
+        let mut product = own.product.clone();
+        if let Some(corrected) = typed(Field::Name) {
+            product.name = corrected.public_name();
+        }
+        if let Some(corrected) = typed(Field::Vendor) {
+            product.vendor = corrected.vendor.or(product.vendor);
+        }
+        (own.names_product() && product != own.product).then_some(product)
+    }
+
     /// Asks which of the `candidates` the `lines` mean. Returns its slug, or [`NEW`].
     fn ask_which(
         &mut self,
@@ -194,20 +218,21 @@ impl<'a> Import<'a, '_> {
             let subject = own.product.to_string();
             let options = ["keep", "ended", "withdraw"];
             let mut question = question(TableTopic::Missing, own.slug(), &subject, &options);
-            let typed = self.choices.answer(&question.key);
+            let former_row = self.former_row(own, &matched.products);
+            let chosen = self.choices.answer(&question.key).or(former_row.as_deref());
 
             // Offices delete the rows of ended products. Only a renamed one is worth mentioning.
             let is_ended = own.stage == Stage::Ended;
-            if is_ended && !has_new_rows && typed.is_none() {
+            if is_ended && !has_new_rows && chosen.is_none() {
                 continue;
             }
-            let successors = self.successors(own, &matched.products, typed);
+            let successors = self.successors(own, &matched.products, chosen);
             let is_harmless = if is_ended {
                 successors.is_empty()
             } else {
                 !has_new_rows && for_all.is_none()
             };
-            question.answer = is_harmless.then(|| "keep".to_owned());
+            question.answer = former_row.or_else(|| is_harmless.then(|| "keep".to_owned()));
             question.options.extend(successors);
 
             match self.ask(question).as_deref() {
@@ -215,19 +240,31 @@ impl<'a> Import<'a, '_> {
                 Some("ended") => matched.missing.push((own, Fate::Ended)),
                 Some("withdraw") => matched.missing.push((own, Fate::Withdrawn)),
                 Some(number) => {
-                    let chosen = matched.products.extract_if(.., |new| new.has_row(number));
-                    matched.uses.extend(chosen.map(|new| new.into_renamed(own)));
+                    let renamed = matched.products.extract_if(.., |new| new.has_row(number));
+                    matched
+                        .uses
+                        .extend(renamed.map(|new| new.into_renamed(own)));
                 }
             }
         }
     }
 
-    /// Returns the row that the user has `typed`, and the new rows whose name or vendor fits `own`.
+    /// Returns the number of a row that has a name of `own`, but that the user has made another product.
+    fn former_row(&self, own: &Use, products: &[NewProduct]) -> Option<String> {
+        let former = products.iter().find(|new| {
+            new.names()
+                .filter_map(|name| self.register.named(&name))
+                .any(|named| named.slug() == own.slug())
+        })?;
+        Some(former.lines[0].number.to_string())
+    }
+
+    /// Returns the `chosen` row, and the new rows whose name or vendor fits `own`.
     fn successors(
         &self,
         own: &Use,
         products: &[NewProduct],
-        typed: Option<&str>,
+        chosen: Option<&str>,
     ) -> Vec<TableOption> {
         let ours = &own.product;
         let without_digits = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
@@ -236,7 +273,7 @@ impl<'a> Import<'a, '_> {
         let mut by_vendor = Vec::new();
         for line in products.iter().flat_map(|new| &new.lines) {
             let theirs = &line.reading.product;
-            if typed.and_then(|typed| typed.parse().ok()) == Some(line.number) {
+            if chosen.and_then(|chosen| chosen.parse().ok()) == Some(line.number) {
                 by_name.insert(0, line);
             } else if product::names_resemble(&our_name, &without_digits(&theirs.name))
                 && self.is_new(&line.name)

@@ -585,6 +585,23 @@ async fn known_name_with_a_number_is_the_same_use() {
 }
 
 #[tokio::test]
+async fn typed_name_or_chosen_product_renames_the_use() {
+    let table = "Name;Hersteller\nenaio 11;Optimal Systems";
+    for choice in ["A2=enaio", "product:2=product/optimalsystems/enaio"] {
+        let node = county().await;
+        node.import("Name;Hersteller\nenaio;Optimal Systems", &[])
+            .await;
+        node.import(table, &["A2=enaio 11", "missing:nutzung-enaio=2"])
+            .await;
+        assert_eq!(node.uses().0, ["enaio 11"]);
+
+        node.import(table, &[choice]).await;
+        assert_eq!(node.uses().0, ["enaio"], "{choice}");
+        node.assert_settled(table).await;
+    }
+}
+
+#[tokio::test]
 async fn amount_for_another_period_is_left_out() {
     let node = county().await;
     let table = "Name;Betrag;Zahlweise\nEins;100;monatlich\nZwei;100;jährlich";
