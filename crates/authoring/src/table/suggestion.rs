@@ -94,10 +94,12 @@ impl Suggestion {
         // Offers need the search index, and an import must not.
         let mut known = query.known(&request).unwrap_or_default();
 
-        if let Some(listed) = self
-            .listed
-            .filter(|listed| listed.key() != self.product.key())
-        {
+        // Where the list knows no vendor, it has nothing to add to the same name.
+        let differs = |listed: &&WellKnown| {
+            let vendor = listed.vendor.or(self.product.vendor.as_deref());
+            ProductKey::new(listed.name, vendor) != self.product.key()
+        };
+        if let Some(listed) = self.listed.filter(differs) {
             let reference = listed.key().to_string();
             let mut offered = known.solutions.iter();
             if !offered.any(|solution| solution.reference == reference) {

@@ -396,6 +396,14 @@ async fn accepted_suggestion_is_remembered() {
 }
 
 #[tokio::test]
+async fn same_name_without_the_vendor_is_not_suggested() {
+    let node = county().await;
+    let table = node.preview("Name;Hersteller\nsmartCJM;Nord AG", &[]).await;
+    assert_eq!(table.rows[0].outcome, RowOutcome::New);
+    assert!(table.rows[0].known.is_empty());
+}
+
+#[tokio::test]
 async fn round_trip_changes_nothing() {
     let [_, node] = with_bus().await;
     node.set_price("uelzen/buergerbus", "12,50").await;
