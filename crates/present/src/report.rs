@@ -107,12 +107,9 @@ impl<'a> Report<'a> {
     /// Returns the caveats about an adopter, such as a recall.
     pub fn caveats(&self, item: &Adopter) -> String {
         let language = self.language;
-        let confirmed = match item.confirmed {
-            Some(on) if item.stage == Stage::Operation => {
-                Some(language.text("ours-confirmed-on", &args!["day" => day(language, on)]))
-            }
-            _ => None,
-        };
+        let confirmed = item
+            .confirmed
+            .map(|on| language.text("ours-confirmed-on", &args!["day" => day(language, on)]));
         join_nonempty([confirmed, recalls::of_adopter(language, item)], "; ")
     }
 

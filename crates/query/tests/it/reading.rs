@@ -274,6 +274,8 @@ fn usage_counts_are_aggregated_by_county() {
         (0, 1),
         "ending an adoption lowers the count immediately"
     );
+    let all = adopters(&world.view(3), true).items;
+    assert!(all.iter().all(|item| item.confirmed.is_none()));
 }
 
 #[test]
