@@ -350,10 +350,12 @@ pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Fail
                 adoption.is_some_and(|adoption| adoption.stage() == Stage::Operation);
             if is_in_operation && !planner.is_retired(entry.slug())? {
                 renew_use(planner, &entry)?;
+                warn_of_passed_contract(planner, &entry);
             }
         }
     }
     if matches!(before.kind(), Some(Kind::County | Kind::Adoption)) {
+        warn_of_passed_contract(planner, &before);
         let mut fields = planner.fields(Some(&before));
         fields.insert("confirmed_on".into(), today.to_string().into());
         return planner.add_fields(slug, &fields, None);
@@ -365,6 +367,22 @@ pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Fail
         planner.set.put(&entry, Some(&before));
     }
     Ok(())
+}
+
+/// Points out a use in operation whose contract has ended. It is confirmed all the same, because
+/// many contracts renew themselves.
+fn warn_of_passed_contract(planner: &mut Planner<'_>, entry: &Entry) {
+    let today = planner.sources.clock.today();
+    if let Some(adoption) = entry.adoption()
+        && adoption.stage() == Stage::Operation
+        && adoption.contract_until().is_some_and(|until| until < today)
+    {
+        let name = entry
+            .product()
+            .map_or(entry.slug().as_str(), |product| product.name);
+        let warning = Warning::new("contract_passed", Some(name.to_owned()));
+        planner.set.warnings.push(warning);
+    }
 }
 
 /// Sets only the dates of a use, so that this also works if the adopted entry is gone.

@@ -10,6 +10,7 @@ warning-charter_no_address = Für den neuen Treuhänder { $where } ist keine Adr
 warning-charter_no_node = Hier ist kein Knoten dieses Netzes eingerichtet. Die Datei wurde daher nicht mit der geltenden Satzung verglichen, und ausscheidende Mitglieder werden nicht genannt
 warning-charter_two_trustees = Zwei Kreise als Treuhänder müssen sich stets einig sein; fällt einer aus, ist keine Entscheidung mehr möglich. Empfohlen sind drei
 warning-continued = Dieser Eintrag führt { $where } fort. Den alten Eintrag sehen Sie, wenn Sie @VERSION an dessen Namen anhängen
+warning-contract_passed = Der Vertrag über { $where } ist laut Ihrer Angabe abgelaufen; die Nutzung gilt dennoch weiter als in Betrieb. Bitte tragen Sie das neue Vertragsende ein oder melden Sie das Ende der Nutzung
 warning-discontinued = Der Herausgeber hat { $where } eingestellt
 warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis übernommen hat; der Herausgeber hat die Dateien seitdem geändert. Die aktuelle Fassung erhalten Sie mit: kreisnetz nachnutzen { $where } --update
 warning-entry_broken = { $where }: verletzt eine Regel für Einträge dieser Art

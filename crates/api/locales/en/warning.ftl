@@ -10,6 +10,7 @@ warning-charter_no_address = no address is known for the new trustee { $where },
 warning-charter_no_node = there is no node of this network here, so the file was not compared with the charter in force, and members that would lapse are not listed
 warning-charter_two_trustees = two counties as trustees must always agree, and are stuck when one falls silent. Three are advised
 warning-continued = this entry continues { $where }; add @VERSION to that name to see the old entry
+warning-contract_passed = by your entry, the contract for { $where } has ended, but the use still counts as in operation. Enter the new date, or report that the use has ended
 warning-discontinued = its publisher has discontinued { $where }
 warning-earlier_files = this is the earlier version that your county adopted; the publisher has changed the files since. To get the current one: kreisnetz adopt { $where } --update
 warning-entry_broken = { $where }: breaks a rule of its kind

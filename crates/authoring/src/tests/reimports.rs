@@ -485,6 +485,21 @@ async fn one_confirmation_renews_all_uses() {
 }
 
 #[tokio::test]
+async fn confirmation_points_out_an_ended_contract() {
+    let node = county().await;
+    node.import("Name;Vertragsende\nEins;30.06.2027\nZwei;31.10.2026", &[])
+        .await;
+    let request = PublishRequest {
+        confirm: true,
+        ..PublishRequest::default()
+    };
+    let mut found = node.authoring.publish(request).await.unwrap().warnings;
+    found.retain(|warning| warning.slug == "contract_passed");
+    assert_eq!(found.len(), 1);
+    assert_eq!(found[0].place.as_deref(), Some("Zwei"));
+}
+
+#[tokio::test]
 async fn reminders_precede_the_notice_and_follow_the_end() {
     let mut node = after(&["notice"]).await;
     assert_eq!(
