@@ -61,6 +61,8 @@ impl QueryView {
             }
             // A reader needs no running node, and neither does a publisher without a server.
             None if own.is_none() || !home.expects_service() => {}
+            // After `leave` the service is meant to be off.
+            None if keys.epoch.is_none() && own.is_some_and(|own| own.has_left) => {}
             None => checks.report(CheckId::Stopped, &Args::default()),
         }
 

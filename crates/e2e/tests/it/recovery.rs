@@ -345,6 +345,9 @@ fn leaving_keeps_the_work_and_destroys_the_keys() {
     trustee.wait_ready();
     leave(celle).ok();
     assert_eq!(fs::read_dir(celle.home.join("keys")).unwrap().count(), 0);
+    let status = celle.run(&["status"]).stdout;
+    assert!(status.contains("help key_missing"), "{status}");
+    assert!(!status.contains("help stopped"), "{status}");
     let has_left = || trustee.run(&["show", "celle"]).stdout.contains("Left on");
     assert!(has_left() && crate::retention::has_file(trustee, "1.0.0"));
 
