@@ -239,7 +239,7 @@ impl Inputs {
         }
 
         let known = known_identity(home, &request.sheets, &local_state, file.as_ref())?;
-        let charter = local::charter(loaded, request, file.as_ref(), known.as_ref())?;
+        let mut charter = local::charter(loaded, request, file.as_ref(), known.as_ref())?;
         let peers = Peers::new(
             loaded,
             &charter,
@@ -258,6 +258,8 @@ impl Inputs {
             )?,
         };
         charter_file::require_network(&charter, identity.network())?;
+        // The trustees and the blocks may have changed since this home last ran.
+        peers.update_charter(&mut charter);
         Ok(Self {
             identity,
             charter,

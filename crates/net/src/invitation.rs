@@ -272,7 +272,7 @@ async fn ask(rules: &DialRules, route: Multiaddr) -> Result<(PeerId, Vec<Charter
 }
 
 /// Reads a node's charter versions, oldest first. They are not verified.
-async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
+pub async fn read_versions(client: &mut Client) -> io::Result<Vec<Charter>> {
     let mut versions: Vec<Charter> = Vec::new();
     for _ in 0..PAGES_MAX {
         let known = versions.iter().rev().map(Charter::digest);

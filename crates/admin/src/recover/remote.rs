@@ -1,5 +1,5 @@
-//! Fetches the county's identity and catalog from peers, connecting as a guest. All responses are
-//! verified, so a dishonest peer can only withhold data.
+//! Fetches the charter and the county's identity and catalog from peers, connecting as a guest. All
+//! responses are verified, so a dishonest peer can only withhold data.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -10,11 +10,12 @@ use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{
-    Chain, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
+    Chain, Charter, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
 };
 use kreisnetz_identity::{Identity, NetworkId, PublicKey, PublisherId, Verified};
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::{DialRules, Refusal};
+use kreisnetz_net::invitation::read_versions;
 use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::SyncStream;
 use kreisnetz_protocol::limits::{PUBLISHERS_MAX, REQUEST_MS_MAX};
@@ -29,6 +30,8 @@ use kreisnetz_home::config::LoadedConfig;
 /// Maximum number of peers to query. Each may send a catalog of up to 8 MiB.
 const PEERS_MAX: usize = 16;
 const FETCH_TIMEOUT: Duration = Duration::from_millis(REQUEST_MS_MAX);
+/// Timeout for reading the charter. It is short, because the node catches up once it runs.
+const CHARTER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Timeout for searching the network for an identity. The search may download thousands of
 /// identities.
 const SEARCH_TIMEOUT: Duration = Duration::from_secs(600);
@@ -112,6 +115,27 @@ impl Peers {
             rules,
             runtime: runtime.map_err(Failure::internal)?,
         })
+    }
+
+    /// Adds the versions to `charter` that the peers have and a majority of the trustees has signed.
+    pub(super) fn update_charter(&self, charter: &mut Chain) {
+        self.runtime.block_on(async {
+            let mut reads: FuturesUnordered<_> = self
+                .contacts
+                .iter()
+                .map(|contact| timeout(CHARTER_TIMEOUT, self.charter_versions(contact)))
+                .collect();
+            while let Some(read) = reads.next().await {
+                if let Ok(Ok(versions)) = read {
+                    charter.extend(versions);
+                }
+            }
+        });
+    }
+
+    async fn charter_versions(&self, contact: &Contact) -> std::io::Result<Vec<Charter>> {
+        let mut client = Client::connect(&self.rules, contact.addresses()).await?;
+        read_versions(&mut client).await
     }
 
     /// Requests the catalog from all peers concurrently.

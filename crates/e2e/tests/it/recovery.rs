@@ -357,6 +357,23 @@ fn leaving_keeps_the_work_and_destroys_the_keys() {
 }
 
 #[test]
+fn recovery_takes_the_charter_that_it_has_missed() {
+    let mut town = Town::started(1);
+    town.nodes[0].publish();
+    town.join("03351", "celle");
+    let [trustee, celle] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    celle.publish();
+    celle.stop();
+    crate::bad_days::amend(trustee, "--name Heidenetz");
+
+    celle.recover(&[]).ok();
+    let digits = |node: &Node| crate::charter::data(node, "charter")["check_digits"].take();
+    assert_eq!(digits(celle), digits(trustee));
+}
+
+#[test]
 fn store_of_another_version_is_refused_and_can_be_replaced() {
     let mut town = Town::started(2);
     let [uelzen, neighbour] = &mut town.nodes[..] else {
