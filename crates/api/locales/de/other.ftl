@@ -249,6 +249,7 @@ head-gap = Lücke
 head-linked = lückenlos
 head-oldest = ältester hier
 
+head-restarted = erster nach Wiederherstellung oder Austritt
 import-altered = die Datei wurde nachträglich verändert; übernommen wurden nur geprüfte Kataloge
 import-cut_off = die Datei ist abgeschnitten; kopieren Sie sie neu und wiederholen Sie den Befehl
 import-done =

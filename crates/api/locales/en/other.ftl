@@ -231,6 +231,7 @@ head-gap = gap
 head-linked = linked
 head-oldest = oldest held
 
+head-restarted = first after recovering or leaving
 import-altered = the file was modified or damaged; the imported catalogs are still verified
 import-cut_off = the file is cut off; copy it again and run the command again
 import-done =

@@ -112,8 +112,9 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     } else {
         HEADS_SHOWN_MAX
     };
-    for head in data.heads.iter().take(limit) {
-        table.row(head_cells(head, screen));
+    for (index, head) in data.heads.iter().enumerate().take(limit) {
+        let has_older = index + 1 < data.heads.len();
+        table.row(head_cells(head, has_older, screen));
     }
 
     match data.heads.len().saturating_sub(limit) {
@@ -127,8 +128,9 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     }
 }
 
-fn head_cells(head: &HeadInfo, screen: &Screen) -> Vec<Cell> {
+fn head_cells(head: &HeadInfo, has_older: bool, screen: &Screen) -> Vec<Cell> {
     let link = match head.link {
+        HeadLink::First if has_older => "head-restarted",
         HeadLink::First => "head-first",
         HeadLink::Linked => "head-linked",
         HeadLink::Gap => "head-gap",

@@ -71,3 +71,11 @@ fn catalog_history_keeps_its_columns_when_piped() {
     let text = publisher::render(&forked(), &piped);
     assert!(text.contains("16  21.11.2026        12  Lücke\n"), "{text}");
 }
+
+#[test]
+fn catalog_history_says_why_the_numbers_start_again() {
+    let mut response = forked();
+    response.data.heads = [1, 1].map(|seq| head(seq, HeadLink::First)).into();
+    let text = publisher::render(&response, &screen(Language::English));
+    assert_eq!(text.matches("first after recovering").count(), 1, "{text}");
+}
