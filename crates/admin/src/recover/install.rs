@@ -92,12 +92,16 @@ impl Installation<'_> {
             let key = home.signing_key().display().to_string();
             warnings.push(Warning::new("renew_credential", Some(key)));
         }
-        let trustee = self.charter.trustee(&self.signer.publisher());
-        if self.is_new_peer && trustee.is_some_and(|trustee| !trustee.addresses.is_empty()) {
-            warnings.push(Warning::new(
-                "recover_trustee",
-                Some(peer_id(self.transport)),
-            ));
+        if self.is_new_peer
+            && let Some(trustee) = self.charter.trustee(&self.signer.publisher())
+            && !trustee.addresses.is_empty()
+        {
+            let identity = self.signer.identity();
+            let name = identity
+                .ags()
+                .map_or_else(|| identity.publisher().to_string(), |ags| ags.to_string());
+            let flags = address_flags(&name, &trustee.addresses, &peer_id(self.transport));
+            warnings.push(Warning::new("recover_trustee", Some(flags)));
         }
         warnings
     }
@@ -140,4 +144,13 @@ impl Installation<'_> {
                 .with("why", error)),
         }
     }
+}
+
+/// Returns the flags of `charter propose` that put `peer` into the `addresses` of `trustee`.
+fn address_flags(trustee: &str, addresses: &[String], peer: &str) -> String {
+    let flag = |address: &String| {
+        let host = address.split("/p2p/").next().unwrap_or_default();
+        format!("--address {trustee}={host}/p2p/{peer}")
+    };
+    addresses.iter().map(flag).collect::<Vec<_>>().join(" ")
 }

@@ -61,7 +61,7 @@ warning-recover_no_copy = Es liegt keine Kopie Ihres Katalogs von einem anderen 
 warning-recover_offline = Kein anderer Knoten hat geantwortet; im Netz kann es einen neueren Katalog geben
 warning-recover_recalls = Die Fassungen mit Dateien des Diebes werden anhand ihrer Versionsnummer zurückgerufen. Hat er eine Ihrer Nummern beibehalten, trifft der Rückruf auch Ihre Fassung: Veröffentlichen Sie diese unter einer neuen Nummer
 warning-recover_store = Die Datenbank war beschädigt und wurde ersetzt; die alte liegt unter { $where }
-warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie für neue Mitglieder Adressen vor, die auf /p2p/{ $where } enden: kreisnetz satzung vorschlagen --address
+warning-recover_trustee = Die Satzung nennt die alte Peer-ID dieses Treuhänders. Mitglieder erfahren die neue automatisch. Schlagen Sie sie für neue Mitglieder vor; nach einem Umzug passen Sie dabei die Adresse an: kreisnetz satzung vorschlagen -o satzung-neu.cbor { $where }
 warning-renew_credential = Der Knoten erhält seinen Signierschlüssel als Credential von systemd. Erneuern Sie es jetzt: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
 warning-setting_hidden = Eine Einstellung im Datenordner verdeckt einen abweichenden Wert von { $where }. Damit dieser gilt: kreisnetz config unset NAME
 warning-site_date = Der neueste Katalog auf dieser Website wurde am { $where } signiert.

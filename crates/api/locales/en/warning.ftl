@@ -61,7 +61,7 @@ warning-recover_no_copy = No other member's copy of your catalog was found. What
 warning-recover_offline = no other node answered, so the network may have a newer catalog than this one
 warning-recover_recalls = the versions with files of the thief are recalled by their number. If the thief kept one of your numbers, your version is recalled too: publish it again under a new number
 warning-recover_store = the store was damaged and has been replaced; the old one is { $where }
-warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose addresses that end in /p2p/{ $where } with: kreisnetz charter propose --address
+warning-recover_trustee = the charter names the old peer id of this trustee. Members learn the new one by themselves. For new members, propose it, and correct the host if the node has moved: kreisnetz charter propose -o next.cbor { $where }
 warning-renew_credential = the node gets its signing key as a credential from systemd. Renew that now: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
 warning-setting_hidden = a setting in the data folder hides a different value of { $where }. To use that value: kreisnetz config unset KEY
 warning-site_date = The newest catalog on that site was signed on { $where }.

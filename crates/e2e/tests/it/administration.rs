@@ -52,6 +52,23 @@ fn lone_founder_can_leave() {
 }
 
 #[test]
+fn recover_gives_a_trustee_a_complete_command() {
+    let town = Town::founded(1);
+    let uelzen = &town.nodes[0];
+    uelzen.publish_service("bus", "Rufbus");
+
+    let recovered = uelzen.recover(&[]).ok().json();
+    let warnings = recovered["warnings"].as_array().unwrap();
+    let mut messages = warnings.iter().filter_map(|one| one["message"].as_str());
+    let (_, flags) = messages
+        .find_map(|message| message.split_once("charter propose "))
+        .unwrap();
+    let proposed = run_line(uelzen, &format!("charter propose {flags}")).ok();
+    let peer = recovered["data"]["peer_id"].as_str().unwrap();
+    assert!(proposed.stdout.contains(peer), "{proposed:?}");
+}
+
+#[test]
 fn recover_names_the_backup_of_a_lone_county() {
     let town = Town::founded(1);
     let uelzen = &town.nodes[0];
