@@ -32,7 +32,10 @@ pub struct Founder {
 impl Founder {
     /// Resolves `hosts` to the addresses of the founding node.
     pub fn new(hosts: &[String], config: &Config) -> Result<Self, Failure> {
-        let listening: Vec<u16> = sockets(&config.network.listen)
+        let addresses = config.network.listen_addresses();
+        let listening: Vec<u16> = addresses
+            .iter()
+            .filter_map(|address| socket_of(address).ok())
             .map(|socket| socket.port())
             .collect();
         let fixed_port = listening.iter().copied().find(|port| *port != 0);
@@ -238,12 +241,6 @@ pub fn private_ips(addresses: &[String]) -> BTreeSet<IpAddr> {
         _ => None,
     };
     addresses.iter().filter_map(private).collect()
-}
-
-fn sockets(addresses: &[String]) -> impl Iterator<Item = SocketAddr> {
-    addresses
-        .iter()
-        .filter_map(|text| socket_of(&text.parse().ok()?).ok())
 }
 
 /// Returns the local address to bind for the public address `public`.

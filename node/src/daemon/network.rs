@@ -77,7 +77,7 @@ fn network_settings(
 ) -> Result<NetworkSettings, Failure> {
     Ok(NetworkSettings {
         transport_key,
-        listen: parse_all("network.listen", &config.network.listen)?,
+        listen: config.network.listen_addresses(),
         external: config.network.external_addresses(),
         proxy: Proxy::none(),
         https: https_settings(config)?,

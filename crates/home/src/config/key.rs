@@ -188,9 +188,9 @@ pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
     address.parse().ok()
 }
 
-/// A multiaddress of an IP address and a TCP port.
+/// An IP address and a TCP port, as `IP:PORT` or as a multiaddress.
 pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |text| {
-    text.parse().is_ok_and(|address: Multiaddr| {
+    parse_address(text).is_some_and(|address| {
         let parts: Vec<_> = address.iter().collect();
         matches!(
             parts[..],

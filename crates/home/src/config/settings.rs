@@ -34,7 +34,7 @@ settings! {
 
     /// Addresses and connections.
     network: NetworkSettings {
-        /// Multiaddresses to listen on.
+        /// Addresses to listen on, as multiaddresses or like "0.0.0.0:4480".
         listen: Vec<String> = ["/ip4/0.0.0.0/tcp/4480", "/ip6/::/tcp/4480"], List(LISTEN_ADDRESS), Restart;
         /// Public addresses of this node, if they differ from `listen`, for example because a
         /// firewall forwards tcp/443. These addresses are published. A host name, as in
@@ -238,6 +238,14 @@ pub enum LogAddresses {
 }
 
 impl NetworkSettings {
+    /// Returns `listen`, which was validated when the settings were loaded.
+    pub fn listen_addresses(&self) -> Vec<Multiaddr> {
+        self.listen
+            .iter()
+            .filter_map(|text| parse_address(text))
+            .collect()
+    }
+
     /// Returns `external`, which was validated when the settings were loaded.
     pub fn external_addresses(&self) -> Vec<Multiaddr> {
         self.external

@@ -535,6 +535,14 @@ fn rejects_unusable_addresses() {
 }
 
 #[test]
+fn listen_address_may_be_an_ip_address_and_a_port() {
+    let home = home("[network]\nlisten = ['127.0.0.1:4481']\n");
+    let loaded = load(sources(home.path(), &[])).unwrap();
+    let addresses = loaded.config.network.listen_addresses();
+    assert_eq!(addresses[0].to_string(), "/ip4/127.0.0.1/tcp/4481");
+}
+
+#[test]
 fn single_list_item_needs_no_brackets() {
     let key = find("network.private_ranges").unwrap();
     for text in ["10.0.0.0/8", "[\"10.0.0.0/8\"]"] {
