@@ -29,6 +29,7 @@ error-config_invalid-key_file = { $file } ist kein Schlüssel dieses Knotens: { 
 error-config_invalid-key_log = { $key } ist gesetzt; damit würden die Sitzungsschlüssel in eine Datei geschrieben
 error-config_invalid-listen = Der Knoten kann keine Verbindungen annehmen: { $why }
 error-config_invalid-no_socket = { $key }: Unter { $path } liegt bereits eine andere Datei; sie wurde nicht verändert
+error-config_invalid-not_saved = Der Wert ist ungültig; es wurde nichts gespeichert
 error-config_invalid-policy_file = Die lokale Regeldatei { $path } ist ungültig: { $why }
 error-config_invalid-proxy = { $key } nennt keinen Proxy, den der Knoten benutzen kann
 error-config_invalid-proxy_password = { $path }: Die erste Zeile muss Name:Kennwort lauten

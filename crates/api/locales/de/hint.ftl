@@ -29,6 +29,7 @@ hint-config_invalid-charter = charter.cbor aus einer Sicherung oder von einem Mi
 hint-config_invalid-file_system = ein lokales Linux-Dateisystem wie ext4 verwenden, das Rechte, Sperren und Sockets kennt; in WSL keinen Ordner unter /mnt/c
 hint-config_invalid-key_log = unset { $key }
 hint-config_invalid-no_socket = die Datei verschieben oder mit { $key } einen anderen Pfad wählen
+hint-config_invalid-not_saved = den weiterhin geltenden Wert anzeigen: kreisnetz config get { $key }
 hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128; aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
 hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
 hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: kreisnetz config set { $key } URL

@@ -29,6 +29,7 @@ error-config_invalid-key_file = { $file } is not a key of this node: { $why }
 error-config_invalid-key_log = { $key } is set: the secrets of connections would be written to a file
 error-config_invalid-listen = the node cannot listen: { $why }
 error-config_invalid-no_socket = { $key }: something else exists at { $path }; it was not touched
+error-config_invalid-not_saved = the value is not accepted; nothing was written
 error-config_invalid-policy_file = the local policy { $path } is not accepted: { $why }
 error-config_invalid-proxy = { $key } names no proxy that the node can use
 error-config_invalid-proxy_password = { $path }: the first line must be name:password

@@ -29,6 +29,7 @@ hint-config_invalid-charter = copy charter.cbor there from a backup or from a me
 hint-config_invalid-file_system = use a local Linux file system such as ext4, which has permissions, locks and sockets; in WSL, not a folder below /mnt/c
 hint-config_invalid-key_log = unset { $key }
 hint-config_invalid-no_socket = move the file away, or name another path with { $key }
+hint-config_invalid-not_saved = to see the value that still applies: kreisnetz config get { $key }
 hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128; from a wpad.dat or .pac file, take the host and port after PROXY
 hint-config_invalid-proxy_password = write the name and the password that the proxy wants into the file
 hint-config_invalid-public_links = Enter the addresses of your legal notice and privacy statement: kreisnetz config set { $key } URL

@@ -2,9 +2,9 @@
 
 use std::io::ErrorKind;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey};
+use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey, Problem};
 use kreisnetz_home::config::{Key, LoadedConfig, find, load_lenient};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
@@ -103,7 +103,9 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
     let loaded = session.loaded;
     let key = find(name)?;
     let undo = undo_arguments(loaded, key, system)?;
-    let changed = loaded.set(name, value, system, session.global.dry_run)?;
+    let changed = loaded
+        .set(name, value, system, session.global.dry_run)
+        .map_err(|failure| blame_the_value(failure, name))?;
 
     let before = shell_quote(&first_value(&loaded.describe(Some(key))));
     let msg_args = args!["key" => name, "value" => value, "before" => before, "undo" => undo];
@@ -118,6 +120,22 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
     note_unpublishable(session, &changed);
     warn_if_invalid(session, &changed);
     Ok(())
+}
+
+/// Reports a refused value as a fault of the command line. The file does not have it.
+fn blame_the_value(failure: Failure, name: &str) -> Failure {
+    if failure.problems().is_empty() {
+        return failure;
+    }
+    let relocate = |problem: &Problem| Problem {
+        file: "config set".to_owned(),
+        ..problem.clone().at(None, None)
+    };
+    Failure::new(ErrorCode::ConfigInvalid)
+        .detail("not_saved")
+        .hint("not_saved")
+        .with("key", name)
+        .with_problems(failure.problems().iter().map(relocate).collect())
 }
 
 /// Removes a setting, known or not, and prints the value that applies instead.

@@ -162,6 +162,14 @@ fn update_ends_the_warning_after_a_block() {
 }
 
 #[test]
+fn refused_value_is_not_blamed_on_the_file() {
+    let town = Town::founded(1);
+    let set = run_line(&town.nodes[0], "config set web.enabled ja");
+    assert!(set.stderr.contains("nothing was written"), "{set:?}");
+    assert!(!set.stderr.contains("config.toml"), "{set:?}");
+}
+
+#[test]
 fn unpublishable_address_is_reported() {
     let mut town = Town::founded(1);
     let report = town.folder().join("report.txt");
