@@ -110,6 +110,7 @@ compared-shortened = Gekürzt; alle Zeilen mit --all.
 
 config-effective = Es gilt { $value } ({ $origin }).
 config-ignored = Der Knoten startet erst wieder, wenn diese Einstellungen berichtigt oder entfernt sind.
+config-no-backups = Hinweis: Der Ordner { $folder } fehlt oder ist nicht zugänglich. Solange das so ist, schlagen Sicherungen fehl.
 config-ok = Die Einstellungen sind in Ordnung.
 config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config { $undo }
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }

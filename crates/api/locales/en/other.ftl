@@ -91,6 +91,7 @@ compared-shortened = Shortened; --all shows every row.
 
 config-effective = The value is { $value } ({ $origin }).
 config-ignored = The node will not start until these settings are corrected or removed.
+config-no-backups = note: the folder { $folder } is missing or cannot be reached. Backups fail until that is corrected.
 config-ok = The settings are valid.
 config-set = { $key } is now { $value }. Undo: kreisnetz config { $undo }
 config-set-but = note: the node will not start with these settings: { $why }

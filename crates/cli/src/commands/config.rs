@@ -90,6 +90,7 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
         Some(ConfigAction::Check) => {
             check_settings(loaded)?;
             note_unpublishable(session, loaded);
+            note_missing_backup_folder(session, loaded);
             session.note_ignored_settings();
             let language = session.output.language;
             print_data(session, loaded.describe(None), language.say("config-ok"))?;
@@ -118,6 +119,9 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
     };
     print_data(session, changed.describe(Some(key)), text)?;
     note_unpublishable(session, &changed);
+    if name == "backup.dir" && !session.global.dry_run {
+        note_missing_backup_folder(session, &changed);
+    }
     warn_if_invalid(session, &changed);
     Ok(())
 }
@@ -213,6 +217,17 @@ fn note_unpublishable(session: &mut Session<'_>, loaded: &LoadedConfig) {
     let language = session.output.language;
     for address in unpublishable_addresses(loaded) {
         let note = language.text("config-unpublishable", &args!["address" => address]);
+        session.output.note(&note);
+    }
+}
+
+/// A missing folder is no error, because it may be mounted later.
+fn note_missing_backup_folder(session: &mut Session<'_>, loaded: &LoadedConfig) {
+    if let Some(folder) = loaded.config.backup.folder(&Home::new(loaded.home()))
+        && !folder.is_dir()
+    {
+        let folder = args!["folder" => folder.display().to_string()];
+        let note = session.output.language.text("config-no-backups", &folder);
         session.output.note(&note);
     }
 }

@@ -170,6 +170,13 @@ fn refused_value_is_not_blamed_on_the_file() {
 }
 
 #[test]
+fn missing_backup_folder_is_reported() {
+    let town = Town::founded(1);
+    let set = run_line(&town.nodes[0], "config set backup.dir missing").ok();
+    assert!(set.stderr.contains("Backups fail"), "{set:?}");
+}
+
+#[test]
 fn unpublishable_address_is_reported() {
     let mut town = Town::founded(1);
     let report = town.folder().join("report.txt");
