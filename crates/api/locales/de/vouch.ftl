@@ -7,6 +7,7 @@ vouch-ours = Ihre Ziffern
 vouch-plan = Sie bestätigen öffentlich die Identität von { $name }
 vouch-replaces = Damit endet Ihre Bürgschaft für die bisherige Identität dieses AGS: { $id }
 vouch-theirs = Ziffern der Gegenseite
+vouch-title = Bürgschaft für { $name }
 vouch-unchanged = Sie bürgen bereits für { $name }; nichts wurde signiert.
 vouch-withdraw = Sie nehmen Ihre Bürgschaft für { $name } öffentlich zurück. Bleiben zu wenige Bürgen, erscheinen die Einträge dieses Herausgebers in keiner Suche mehr.
 vouch-withdraw-go-on = Bürgschaft zurücknehmen? [j/N]

@@ -7,6 +7,7 @@ vouch-ours = Your digits
 vouch-plan = You publicly confirm that this identity is genuine: { $name }
 vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
 vouch-theirs = Their digits
+vouch-title = Vouch for { $name }
 vouch-unchanged = You already vouch for { $name }; nothing was signed.
 vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.
 vouch-withdraw-go-on = Take the vouch back? [y/N]

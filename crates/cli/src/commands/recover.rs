@@ -11,7 +11,9 @@ use kreisnetz_admin::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, args, utc_day};
-use kreisnetz_api::{ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData};
+use kreisnetz_api::{
+    ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry,
+};
 use kreisnetz_home::{DASH, decode, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_present::wording::labels;
@@ -291,17 +293,23 @@ fn render_entries(data: &RecoverData, screen: &Screen) -> String {
 
     let mut rows = Vec::new();
     for entry in entries.into_iter().take(LISTED_MAX) {
-        rows.push(match (&entry.withdrawn, &entry.title) {
-            (Some(reason), _) => Fact::with_label(&entry.slug, describe_withdrawal(reason, screen)),
-            (None, Some(title)) => Fact::with_label(&entry.slug, title.as_untrusted()),
-            (None, None) => Fact::with_label(&entry.slug, &entry.kind),
-        });
+        rows.push(Fact::with_label(&entry.slug, describe_entry(entry, screen)));
     }
 
     let count = data.entries.len();
     message_line(screen, "recover-entries", &args!["count" => count])
         + &facts(screen, &rows)
         + &render_unlisted(count, screen)
+}
+
+fn describe_entry(entry: &RecoveredEntry, screen: &Screen) -> String {
+    let language = screen.language;
+    match (&entry.withdrawn, &entry.title) {
+        (Some(reason), _) => describe_withdrawal(reason, screen),
+        (None, Some(title)) => labels::vouch_title(language, &entry.kind, &entry.slug)
+            .unwrap_or_else(|| title.as_untrusted().to_owned()),
+        (None, None) => labels::kind(language, &entry.kind),
+    }
 }
 
 fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {

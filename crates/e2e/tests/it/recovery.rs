@@ -337,6 +337,12 @@ fn leaving_keeps_the_work_and_destroys_the_keys() {
     trustee.stop();
     let leave = |node: &Node| node.run(&["leave", "--sheet", &node.sheet(), "--yes", "--json"]);
     leave(trustee).fails(2, "usage");
+    let sheet = trustee.sheet();
+    let preview = trustee.run(&["recover", "--sheet", &sheet, "--offline", "--dry-run"]);
+    assert!(
+        preview.stdout.contains("Vouch for Landkreis Celle"),
+        "{preview:?}"
+    );
     publish_asset(celle, "kuubu", "1.0.0");
     assert_ne!(leave(celle).code, 0, "nobody holds the files");
     assert!(celle.home.join("keys/signing.key").exists());

@@ -24,6 +24,17 @@ pub fn kind(language: Language, value: &str) -> String {
     )
 }
 
+/// Returns a title with the county's name, if the entry is a vouch for a county. The signed title
+/// has only its code.
+pub fn vouch_title(language: Language, kind: &str, slug: &str) -> Option<String> {
+    if kind != Kind::Vouch.name() {
+        return None;
+    }
+    let ags = slug.strip_prefix("vouch-")?.parse().ok()?;
+    let county = county::by_ags(ags).filter(|county| county.ags() == ags)?;
+    Some(language.text("vouch-title", &args!["name" => county.full_name()]))
+}
+
 pub fn licence(language: Language, value: &str) -> String {
     match value {
         PROPRIETARY => language.say("licence-proprietary"),

@@ -503,7 +503,9 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Operation::Withdraw => ("edit-change-withdraw", before.values),
     };
     let kind = capitalize(&labels::kind(ui.language, &change.kind));
-    let title = entry_title(ui, titled_values)
+    let slug = change.reference.rsplit('/').next().unwrap_or_default();
+    let title = labels::vouch_title(ui.language, &change.kind, slug)
+        .or_else(|| entry_title(ui, titled_values))
         .unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
 
     let differences = if change.op == Operation::Change {
