@@ -8,10 +8,10 @@ notice-charter =
     Fassung { $version } der Satzung ist in Kraft ({ $digits }), { $signers ->
         [0] ohne Unterschrift
        *[other] unterzeichnet von { $signed }
-    }: { $changes }{ $more ->
-        [0] {""}
-       *[other] ; { $more } weitere
-    }. Wenn Sie damit nicht gerechnet haben, rufen Sie einen Treuhänder an.
+    }:
+notice-charter-address = Adressen von { $party } aktualisiert
+notice-charter-advice = Wenn Sie damit nicht gerechnet haben, rufen Sie einen Treuhänder an.
+notice-charter-more = { $count } weitere
 notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-contract-alternatives = Für die Aufgabe sind außerdem im Einsatz: { $list }.
 notice-contract-others = Um dieselbe Zeit laufen auch anderswo Verträge darüber aus: { $list }.

@@ -8,10 +8,10 @@ notice-charter =
     Version { $version } of the charter is in force ({ $digits }), { $signers ->
         [0] without a signature
        *[other] signed by { $signed }
-    }: { $changes }{ $more ->
-        [0] {""}
-       *[other] ; { $more } more
-    }. If you did not expect this, call a trustee.
+    }:
+notice-charter-address = addresses of { $party } updated
+notice-charter-advice = If you did not expect this, call a trustee.
+notice-charter-more = { $count } more
 notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
 notice-contract-alternatives = Also in use for the task: { $list }.
 notice-contract-others = These contracts for it end within a year of ours: { $list }.
