@@ -75,8 +75,9 @@ fn use_link(ui: &Ui<'_>, entry: &Entry) -> Link {
 /// Returns the action that creates or updates our adoption of `reference`.
 pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
     let entry = ui.show(reference).ok().map(|response| response.data.entry);
+    // A mirror names a product too, but is no use of it.
     let own =
-        entry.filter(|entry| is_own(ui, entry) && entry.product.is_some() && !entry.is_product());
+        entry.filter(|entry| is_own(ui, entry) && entry.product.is_some() && !entry.is_outside());
     match own
         .as_ref()
         .and_then(|entry| entry.reference.split_once('/'))

@@ -291,3 +291,12 @@ fn mirror_names_its_source_below_the_title() {
     let page = Site::new(&world, 1).page("/entries/uelzen/karte", "de");
     assert!(page.one(".top").text.contains("ungeprüft. Quelle"));
 }
+
+#[test]
+fn use_of_our_own_mirror_can_be_reported() {
+    let mut world = World::new(COESFELD, &[COESFELD]);
+    world.publish(COESFELD, vec![mirror("karte", "Karte")]);
+    let site = Site::new(&world, 0).with_forms();
+    let page = site.page("/edit/use?ref=coesfeld/karte", "de");
+    assert_eq!(page.one("h1").text, "Interesse oder Nutzung melden");
+}
