@@ -567,6 +567,8 @@ web-start = Was ein Kreis gebaut hat, können andere nutzen
 web-start-all = Alle ansehen
 web-start-empty = Es ist noch keine Lösung eingetragen.
 web-start-examples = Zum Beispiel:
+web-start-first = { $value } ist der erste Kreis in diesem Netz
+web-start-invite = Einen Kreis einladen
 web-start-lead = Finden Sie Lösungen anderer Kreise, lesen Sie deren Erfahrungen und übernehmen Sie, was passt.
 web-start-members =
     { $value ->
@@ -574,6 +576,7 @@ web-start-members =
        *[other] { $value } Mitglieder
     } im Netz
 web-start-shelves = Von anderen lernen
+web-start-steps = So fangen Sie an
 web-start-tasks = Nach Arbeitsfeld
 
 web-starting =

@@ -571,6 +571,8 @@ web-start = What one county has built, others can use
 web-start-all = See all
 web-start-empty = No solution has arrived here yet.
 web-start-examples = For example:
+web-start-first = { $value } is the first county in this network
+web-start-invite = Invite a county
 web-start-lead = Find the solutions of other counties, read their experience, and adopt what fits.
 web-start-members =
     { $value ->
@@ -578,6 +580,7 @@ web-start-members =
        *[other] { $value } members
     } in the network
 web-start-shelves = Learn from others
+web-start-steps = How to begin
 web-start-tasks = By field of work
 
 web-starting =

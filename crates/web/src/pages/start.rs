@@ -47,6 +47,10 @@ struct Page<'a> {
     germany: &'static Geometry,
     members: Vec<&'static Shape>,
     own: Option<&'static Shape>,
+    /// The name of our county, if it is the only member.
+    alone: Option<String>,
+    share_href: String,
+    upload_href: String,
     cards: Vec<Card>,
     /// The URL of the list of all assets and services.
     all_reusable: String,
@@ -81,6 +85,16 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .filter_map(geometry::place)
             .collect(),
         own: ui.overview.own.as_ref().and_then(geometry::place),
+        alone: match ui.overview.members.as_slice() {
+            [only] if only.id == ui.own_id() => Some(line(&only.name)),
+            _ => None,
+        },
+        share_href: ui.form_href("/edit/new/asset", ("type", "guide")),
+        upload_href: ui.to(if ui.can_edit() {
+            "/edit/table"
+        } else {
+            "/contribute"
+        }),
         cards: reusable(ui)?
             .iter()
             .map(|hit| Card::of_hit(ui, hit))

@@ -300,3 +300,15 @@ fn use_of_our_own_mirror_can_be_reported() {
     let page = site.page("/edit/use?ref=coesfeld/karte", "de");
     assert_eq!(page.one("h1").text, "Interesse oder Nutzung melden");
 }
+
+#[test]
+fn only_member_is_shown_the_first_steps() {
+    let mut world = World::new(COESFELD, &[COESFELD]);
+    world.publish(COESFELD, vec![kuubu("1")]);
+    let page = Site::new(&world, 0).with_forms().page("/", "de");
+    assert_eq!(page.one("#begin").text, "So fangen Sie an");
+    assert!(page.text.contains("Coesfeld ist der erste Kreis"));
+
+    let page = Site::new(&adopted(), 0).page("/", "de");
+    assert!(page.all("#begin").is_empty());
+}
