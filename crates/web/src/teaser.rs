@@ -1,8 +1,9 @@
 //! Summary of an entry for lists.
 
 use kreisnetz_api::SearchHit;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_present::wording::text::line;
-use kreisnetz_present::wording::{costs, labels, notices, solution};
+use kreisnetz_present::wording::{costs, fields, labels, notices, solution};
 
 use crate::card::Tag;
 use crate::pictures::Logo;
@@ -39,6 +40,9 @@ impl Teaser {
             ..Span::plain(&text)
         };
         let mut facts = vec![Span::plain(&solution::origin(language, entry))];
+        if entry.kind == Kind::Programme.name() {
+            facts.extend(programme_facts(ui, &entry.reference));
+        }
         facts.extend(notices::badges(language, hit).map(strong));
         let price = costs::headline(language, &hit.usage.costs)
             .unwrap_or_else(|| costs::brief(language, hit));
@@ -66,6 +70,26 @@ impl Teaser {
             is_picked: ui.all("ref").contains(&entry.reference),
         }
     }
+}
+
+/// Returns what tells programmes apart: the funder, the amount and the number of results.
+fn programme_facts(ui: &Ui<'_>, reference: &str) -> Vec<Span> {
+    let Ok(response) = ui.show(reference) else {
+        return Vec::new();
+    };
+    let data = response.data;
+
+    let names = ["funder", "amount"];
+    let mut facts: Vec<Span> = fields::selected(ui.language, &data.entry.kind, &data.body, &names)
+        .iter()
+        .map(|fact| Span::plain(&format!("{}: {}", fact.name, fact.text)))
+        .collect();
+    if !data.related_list.is_empty() {
+        let count = ui.fill("web-figure-entries", data.related_list.len());
+        let funded = ui.say("web-figure-funded");
+        facts.push(Span::plain(&format!("{count} {funded}")));
+    }
+    facts
 }
 
 fn passage(hit: &SearchHit) -> Option<Vec<Span>> {

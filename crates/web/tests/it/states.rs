@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::Timestamp;
 use kreisnetz_testworld::entries::with_envelope;
-use kreisnetz_testworld::entries::{adoption, asset, kuubu, tree, with_field};
+use kreisnetz_testworld::entries::{adoption, asset, kuubu, put, tree, with_field};
 use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
 use serde_json::json;
@@ -311,4 +311,22 @@ fn only_member_is_shown_the_first_steps() {
 
     let page = Site::new(&adopted(), 0).page("/", "de");
     assert!(page.all("#begin").is_empty());
+}
+
+#[test]
+fn programme_is_listed_with_its_funder_after_its_deadline() {
+    let programme = json!({
+        "kind": "programme", "title": { "de": "Land digital" },
+        "summary": { "de": "Fördert digitale Dienste auf dem Land." },
+        "body": { "funder": "BMEL", "amount": 5_000_000, "deadline": "2026-01-31" },
+    });
+    let mut world = World::with_kuubu();
+    world.publish(UELZEN, vec![put("land-digital", &programme)]);
+    let site = Site::new(&world, 1).with_forms();
+    let list = "/entries?kind=programme";
+    assert_page_contains(&site, list, ["Fördergeber: BMEL", "Funder: BMEL"]);
+    assert_page_contains(&site, list, ["50.000 €", "€50,000"]);
+
+    let form = site.page("/edit/new/programme", "de");
+    assert!(!form.text.contains("nicht mehr in der Suche"));
 }
