@@ -359,7 +359,7 @@ edit-state-submitted = wartet auf Freigabe
 edit-strategy = Strategie
 edit-submit = Zur Freigabe einreichen
 
-edit-table-all = Eine Antwort für die { $value } vorstehenden Fragen
+edit-table-all = Eine Antwort für die { $value } folgenden Fragen
 edit-table-all-hint = Sie gilt überall dort, wo Sie nichts anderes wählen.
 edit-table-answered = { $value } vorgewählte oder bereits gegebene Antworten
 edit-table-apply = Vorschau aktualisieren

@@ -359,7 +359,7 @@ edit-state-submitted = awaiting approval
 edit-strategy = Strategy
 edit-submit = Submit for approval
 
-edit-table-all = One answer for the { $value } questions above
+edit-table-all = One answer for the { $value } questions below
 edit-table-all-hint = It holds wherever you choose nothing else.
 edit-table-answered = { $value } answers that are preselected or already given
 edit-table-apply = Refresh the preview

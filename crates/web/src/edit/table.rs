@@ -101,11 +101,14 @@ impl View {
         let sections = sections(ui, table, shown);
         let mut decisions = decisions(ui, table);
         let open = decisions.partition_point(|decision| decision.select.value.is_empty());
-        let folded_decisions = if decisions.len() - open >= ANSWERED_FOLDED {
+        let mut folded_decisions = if decisions.len() - open >= ANSWERED_FOLDED {
             decisions.split_off(open)
         } else {
             Vec::new()
         };
+
+        drop_repeated_hints(&mut decisions);
+        drop_repeated_hints(&mut folded_decisions);
 
         let field_options = field_options(ui);
         let mut layout = settings(ui, table);
@@ -192,7 +195,7 @@ fn sections(ui: &Ui<'_>, table: &TableData, shown: Range<usize>) -> Vec<Section>
     sections
 }
 
-/// Returns the open questions, then one answer for all of each topic, then the answered questions.
+/// Returns the open questions of each topic, led by one answer for all, then the answered questions.
 fn decisions(ui: &Ui<'_>, table: &TableData) -> Vec<Decision> {
     let questions = table.questions.iter();
     let (open, answered): (Vec<_>, Vec<_>) =
@@ -201,13 +204,13 @@ fn decisions(ui: &Ui<'_>, table: &TableData) -> Vec<Decision> {
     let mut decisions = Vec::new();
     for alike in open.chunk_by(|one, other| one.topic == other.topic) {
         let capacity = QUESTIONS_MAX.saturating_sub(decisions.len());
+        decisions.extend(decision_for_all(ui, alike));
         decisions.extend(
             alike
                 .iter()
                 .take(capacity)
                 .map(|question| decision(ui, table, question)),
         );
-        decisions.extend(decision_for_all(ui, alike));
     }
     let capacity = QUESTIONS_MAX.saturating_sub(decisions.len());
     decisions.extend(
@@ -217,6 +220,19 @@ fn decisions(ui: &Ui<'_>, table: &TableData) -> Vec<Decision> {
             .map(|question| decision(ui, table, question)),
     );
     decisions
+}
+
+/// Leaves a hint only with the first of the consecutive decisions that share it.
+fn drop_repeated_hints(decisions: &mut [Decision]) {
+    let mut previous = String::new();
+    for decision in decisions {
+        let hint = &mut decision.select.hint;
+        if *hint == previous {
+            hint.clear();
+        } else {
+            previous.clone_from(hint);
+        }
+    }
 }
 
 fn decision(ui: &Ui<'_>, table: &TableData, question: &TableQuestion) -> Decision {
