@@ -68,6 +68,7 @@ web-county-uses-lead = Nach Arbeitsfeld und nach eigener Angabe. Die Liste kann 
 web-county-vouchers = mit Bürgschaft von { $value }
 
 web-density = je km²
+web-details = Angaben
 
 web-download-all = Alle Dateien anzeigen
 web-download-archive = Alle Dateien als ZIP-Archiv herunterladen

@@ -68,6 +68,7 @@ web-county-uses-lead = By field of work, as reported. The list may be incomplete
 web-county-vouchers = vouched for by { $value }
 
 web-density = per km²
+web-details = Details
 
 web-download-all = Show all files
 web-download-archive = Download all files as a zip archive

@@ -67,11 +67,15 @@ pub fn statements(language: Language, data: &ShowData, max: usize) -> Vec<Fact> 
         facts.extend(summaries.into_iter().take(max));
     }
 
-    let urls = data
+    let urls: Vec<_> = data
         .statements
         .iter()
-        .filter_map(|statement| Some((line(statement.url.as_ref()?), statement.author())));
-    let urls = attributed(language, "heading-address", urls);
+        .filter_map(|statement| Some((line(statement.url.as_ref()?), statement.author())))
+        .collect();
+    let merged = urls
+        .iter()
+        .map(|(url, author)| (best_spelling(url, &urls).to_owned(), *author));
+    let urls = attributed(language, "heading-address", merged);
     facts.extend(urls.into_iter().take(max));
 
     if let Some(date) = entry
@@ -99,6 +103,22 @@ pub fn statements(language: Language, data: &ShowData, max: usize) -> Vec<Fact> 
         .filter_map(|statement| directory(language, statement, names_max));
     facts.extend(directories.take(max));
     facts
+}
+
+/// Returns the spelling of `url` that stands for all that differ only in the scheme, `www.` or a
+/// final slash. It prefers `https`, because only that becomes a link.
+fn best_spelling<'a>(url: &'a str, stated: &'a [(String, &UntrustedText)]) -> &'a str {
+    fn bare(url: &str) -> &str {
+        let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
+        rest.trim_start_matches("www.").trim_end_matches('/')
+    }
+
+    stated
+        .iter()
+        .map(|(other, _)| other.as_str())
+        .filter(|other| bare(other) == bare(url))
+        .min_by_key(|other| (!other.starts_with("https:"), other.len()))
+        .unwrap_or(url)
 }
 
 /// Summarises what a mirror says about a product. Returns `None` for other statements.

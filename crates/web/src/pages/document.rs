@@ -8,6 +8,7 @@ use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::terminal;
+use kreisnetz_present::wording::text::line;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 
 use crate::exchange::{Response, TextFile};
@@ -88,7 +89,7 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
     let download = format!("/entries/{}/files/{}", entry.reference, file.path);
     Response::html(&Page {
         ui,
-        title: file_label(ui, &data, &file.path).unwrap_or(path),
+        title: file_label(ui, &data, &file.path).unwrap_or_else(|| line(&entry.title)),
         origin: ui.text("web-read-origin", &origin),
         entry_href: ui.entry_href(&entry.reference),
         download_href: ui.to(&encode_segments(&download)),

@@ -14,6 +14,7 @@ fn markdown_is_rendered_without_active_content() {
          <https://kreis.example> ![Plan](https://evil.example/a.png) &#x202E;\n\n{MARKUP}"
     );
     let page = site.document("a.md", Some(&source));
+    assert_eq!(page.one("h1").text, "Heidehelfer");
     let document = page.one(".document");
     let texts = |name| {
         document

@@ -2,7 +2,7 @@
 
 use kreisnetz_identity::Timestamp;
 use kreisnetz_testworld::entries::with_envelope;
-use kreisnetz_testworld::entries::{adoption, asset, kuubu, put, tree, with_field};
+use kreisnetz_testworld::entries::{adoption, asset, kuubu, product_use, put, tree, with_field};
 use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
 use serde_json::json;
@@ -329,4 +329,25 @@ fn programme_is_listed_with_its_funder_after_its_deadline() {
 
     let form = site.page("/edit/new/programme", "de");
     assert!(!form.text.contains("nicht mehr in der Suche"));
+}
+
+#[test]
+fn product_without_a_text_lists_its_address_once() {
+    let mut world = World::with_kuubu();
+    for (ags, url) in [
+        (UELZEN, "http://hafen.example"),
+        (COESFELD, "https://www.hafen.example/"),
+    ] {
+        let product = tree(&json!({ "name": "Hafen", "vendor": "Werk", "url": url }));
+        let entry = with_field(
+            product_use("hafen", "Hafen", "Werk", None),
+            "product",
+            product,
+        );
+        world.publish(ags, vec![entry]);
+    }
+    let page = Site::new(&world, 1).page("/product/werk/hafen", "de");
+    assert_eq!(page.one("#what").text, "Angaben");
+    assert_eq!(page.text.matches("hafen.example").count(), 1);
+    assert!(page.text.contains("https://www.hafen.example/"));
 }
