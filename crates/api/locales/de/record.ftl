@@ -5,9 +5,9 @@ record-assessment = Bewertung
 record-assessment-text = [Was daraus für das Vorhaben folgt.] [Datum, Unterschrift]
 record-catalogs =
     Durchsucht { $count ->
-        [one] wurde ein Katalog
-       *[other] wurden { $count } Kataloge
-    } von Mitgliedern des Netzes.
+        [one] wurde der Katalog eines Mitglieds
+       *[other] wurden { $count } Kataloge von Mitgliedern
+    } des Netzes.
 record-changed = Aktualisiert
 record-expired = Abgelaufene Einträge sind nicht mitgezählt ({ $count }).
 record-filter =

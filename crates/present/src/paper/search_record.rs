@@ -197,6 +197,7 @@ fn task_blocks(language: Language, task: &TaskData) -> Vec<Block> {
         let parts = [
             line(&solution.entry.title),
             task::origin(language, solution),
+            labels::mirror(language, &solution.entry),
             task::used_by(language, solution),
         ];
         join_nonempty(parts, ", ")
@@ -265,7 +266,13 @@ fn row(language: Language, hit: &SearchHit) -> Vec<TableCell> {
         ),
         cell(
             solution::origin(language, entry),
-            terminal::line(&entry.reference),
+            join_nonempty(
+                [
+                    labels::mirror(language, entry),
+                    terminal::line(&entry.reference),
+                ],
+                "; ",
+            ),
         ),
         cell(utc_day(language, entry.updated), String::new()),
     ]
