@@ -336,6 +336,7 @@ web-map-ended = Beendet
 web-map-germany = Ganz Deutschland
 web-map-member = Im Netz
 web-map-nobody = In diesem Gebiet nimmt noch kein Kreis teil.
+web-map-other-topic = Anderes Handlungsfeld wählen
 web-map-own = Unser Kreis
 web-map-preparing = In Vorbereitung
 web-map-provider = Herausgeber
@@ -346,6 +347,7 @@ web-map-topic = Kreise mit Einträgen zu „{ $value }“
 web-map-unused = keine Nutzung gemeldet
 web-map-we = Wir
 web-map-who = Wer nutzt { $value }?
+web-map-with-entries = Mit Einträgen
 web-map-zoom = Anderer Ausschnitt:
 
 web-menu = Hauptmenü

@@ -340,6 +340,7 @@ web-map-ended = Ended
 web-map-germany = All of Germany
 web-map-member = In the network
 web-map-nobody = No county here takes part yet.
+web-map-other-topic = Choose another field of work
 web-map-own = Our county
 web-map-preparing = In preparation
 web-map-provider = Publisher
@@ -350,6 +351,7 @@ web-map-topic = Who has something on “{ $value }”?
 web-map-unused = no use reported
 web-map-we = We
 web-map-who = Who uses { $value }?
+web-map-with-entries = With entries
 web-map-zoom = Another area:
 
 web-menu = Main menu

@@ -111,17 +111,21 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .map(|area| (area.shape, area.place.role.name()))
             .collect(),
         numbers: numbered.map(|area| (area.number, area.shape)).collect(),
-        key: legend(ui, &areas),
+        key: legend(ui, view, &areas),
         table: table(ui, view),
         zoom: zoom_links(ui, view.geometry, &areas),
     })
 }
 
-fn legend(ui: &Ui<'_>, areas: &[Area<'_>]) -> Vec<(&'static str, String)> {
+fn legend(ui: &Ui<'_>, view: &View, areas: &[Area<'_>]) -> Vec<(&'static str, String)> {
     let roles: BTreeSet<_> = areas.iter().map(|area| area.place.role).collect();
+    let meaning = |role: Role| match role {
+        Role::Member if !view.topics.is_empty() => ui.say("web-map-with-entries"),
+        _ => ui.say(&format!("web-map-{}", role.name())),
+    };
     roles
         .into_iter()
-        .map(|role| (role.name(), ui.say(&format!("web-map-{}", role.name()))))
+        .map(|role| (role.name(), meaning(role)))
         .collect()
 }
 

@@ -354,3 +354,10 @@ fn product_without_a_text_lists_its_address_once() {
     assert_eq!(page.text.matches("hafen.example").count(), 1);
     assert!(page.text.contains("https://www.hafen.example/"));
 }
+
+#[test]
+fn map_of_a_topic_folds_the_other_topics() {
+    let page = Site::new(&World::with_kuubu(), 0).page("/map?show=topic", "de");
+    page.one("main details .chips");
+    assert!(page.one(".key").text.contains("Mit Einträgen"));
+}
