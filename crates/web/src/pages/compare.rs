@@ -195,6 +195,14 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
             cells.push(Cell::new(amount).note(source));
             continue;
         }
+        if let ("experience", Some(FactValue::List(quotations))) = (row.key, value) {
+            let paragraphs = quotations.iter().map(|quotation| match quotation {
+                FactValue::Text(words) => Some(line(words)),
+                _ => None,
+            });
+            cells.push(Cell::new(join_nonempty(paragraphs, "\n\n")));
+            continue;
+        }
         cells.push(match (row.key, ui.entry_link(text)) {
             ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),
             (_, Some(link)) => Cell::new(link.text).link(link.href),

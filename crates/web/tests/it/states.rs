@@ -1,6 +1,7 @@
 //! Pages for missing, stale, recalled or conflicting data.
 
 use kreisnetz_identity::Timestamp;
+use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::with_envelope;
 use kreisnetz_testworld::entries::{adoption, asset, kuubu, product_use, put, tree, with_field};
 use kreisnetz_testworld::scenarios::products::mirror;
@@ -360,4 +361,13 @@ fn map_of_a_topic_folds_the_other_topics() {
     let page = Site::new(&World::with_kuubu(), 0).page("/map?show=topic", "de");
     page.one("main details .chips");
     assert!(page.one(".key").text.contains("Mit Einträgen"));
+}
+
+#[test]
+fn comparison_sets_quotations_apart() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    let address = "/compare?ref=uelzen/heidehelfer&ref=coesfeld/raumkauz-software";
+    let page = site.page(address, "de");
+    assert!(page.one(".comparison").text.contains("“\n\n"));
 }
