@@ -53,6 +53,13 @@ pub(crate) enum Cover {
     Icon(&'static str),
 }
 
+impl Cover {
+    fn icon(entry: &Entry) -> Self {
+        let task = entry.tasks.iter().find_map(|id| task::by_id(id));
+        Self::Icon(icons::of_topic(task.map_or("", |task| task.topic)))
+    }
+}
+
 pub(crate) struct Card {
     pub(crate) cover: Cover,
     pub(crate) tags: Vec<Tag>,
@@ -71,6 +78,18 @@ impl Card {
         card.warning(notices::unsupported_badge(ui.language, hit))
     }
 
+    /// Returns the card for the page of its publisher, which names and draws the county already.
+    pub(crate) fn without_author(ui: &Ui<'_>, hit: &SearchHit) -> Self {
+        let mut card = Self::of_hit(ui, hit);
+        if matches!(card.cover, Cover::Outline(_)) {
+            card.cover = Cover::icon(&hit.entry);
+        }
+        if hit.entry.author().is_some() {
+            card.origin.clear();
+        }
+        card
+    }
+
     /// `used_by` names counties that operate the entry.
     pub(crate) fn new(
         ui: &Ui<'_>,
@@ -84,8 +103,7 @@ impl Card {
         } else if let Some(shape) = entry.author().and_then(geometry::outline) {
             Cover::Outline(shape)
         } else {
-            let task = entry.tasks.iter().find_map(|id| task::by_id(id));
-            Cover::Icon(icons::of_topic(task.map_or("", |task| task.topic)))
+            Cover::icon(entry)
         };
         let origin = match entry.author() {
             Some(author) => ui.fill("web-card-from", &author.name),

@@ -115,7 +115,10 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         meta: meta(ui, &data, profile),
         shapes: geometry::outline(publisher).zip(geometry::place(publisher)),
         germany: geometry::germany(),
-        cards: shared.iter().map(|hit| Card::of_hit(ui, hit)).collect(),
+        cards: shared
+            .iter()
+            .map(|hit| Card::without_author(ui, hit))
+            .collect(),
         software: by_field(ui, publisher, software),
         lists: [(
             ui.fill("web-county-offers", &publisher.name),

@@ -371,3 +371,9 @@ fn comparison_sets_quotations_apart() {
     let page = site.page(address, "de");
     assert!(page.one(".comparison").text.contains("“\n\n"));
 }
+
+#[test]
+fn cards_on_the_page_of_a_county_do_not_repeat_its_name() {
+    let page = Site::new(&World::with_kuubu(), 0).page("/publishers/uelzen", "de");
+    assert!(!page.one(".cards").text.contains("Von Uelzen"));
+}
