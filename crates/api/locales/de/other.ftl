@@ -531,6 +531,7 @@ solution-mirror = { $source }, übernommen von { $name }
 solution-product = Produkt
 solution-quoted-users = dort als Nutzer genannt: { $names }
 solution-used-by = genutzt von { $names }
+solution-used-there = dort genutzt
 solution-vendor = Hersteller: { $vendor }
 
 sourcing-free = kostenfrei

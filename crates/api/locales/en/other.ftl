@@ -513,6 +513,7 @@ solution-mirror = { $source }, copied by { $name }
 solution-product = product
 solution-quoted-users = which names as users: { $names }
 solution-used-by = used by { $names }
+solution-used-there = used there
 solution-vendor = Vendor: { $vendor }
 
 sourcing-free = free of charge

@@ -40,8 +40,13 @@ pub fn with_maker(title: &UntrustedText, maker: Option<&UntrustedText>) -> Strin
 pub fn known(language: Language, solution: &KnownSolution) -> String {
     let title = with_maker(&solution.title, solution.maker.as_ref());
     let names = format_list(language, solution.used_by.iter().map(line), NAMES_MAX);
-    let users =
-        (!names.is_empty()).then(|| language.text("solution-used-by", &args!["names" => names]));
+    let users = match solution.used_by.as_slice() {
+        [] => None,
+        [only] if Some(only) == solution.maker.as_ref() => {
+            Some(language.say("solution-used-there"))
+        }
+        _ => Some(language.text("solution-used-by", &args!["names" => names])),
+    };
     join_nonempty([Some(title), users], ", ")
 }
 

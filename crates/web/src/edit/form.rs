@@ -7,6 +7,7 @@ use kreisnetz_api::{ProblemLevel, ShowData};
 use kreisnetz_authoring::form_values::rows;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
+use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::line;
 
 use super::controls::{Builder, Control, Widget};
@@ -14,9 +15,9 @@ use super::description::Description;
 use super::editor::{Editor, Outcome};
 use super::layout::requires_task;
 use super::layout::{Layout, writable};
+use super::prefill;
 use super::tasks;
 use super::wording::{self, Wording};
-use super::{prefill, references};
 use crate::links::Link;
 use crate::table::Detail;
 use crate::ui::Ui;
@@ -289,7 +290,12 @@ fn is_recalled(data: &ShowData) -> bool {
 
 fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
     let entry = &data.entry;
-    let text = references::describe(ui, &entry.reference).unwrap_or_else(|| line(&entry.title));
+    // The title of a profile is the name of its publisher.
+    let text = if entry.kind == Kind::County.name() {
+        line(&entry.title)
+    } else {
+        solution::with_maker(&entry.title, entry.maker())
+    };
     let version = entry
         .version
         .as_ref()

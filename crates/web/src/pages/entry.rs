@@ -5,9 +5,12 @@ mod fields;
 mod first_screen;
 mod usage;
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
+use kreisnetz_api::terminal;
 use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
@@ -180,7 +183,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             .collect(),
         fields: fields::Fields::new(ui, data),
         related: related(ui, data),
-        tasks: linked(ui, &wording::solution::tasks(language, data, LISTED_MAX)),
+        tasks: task_details(ui, data),
         usage: Usage::new(ui, data),
         findings: finding_list(ui, data),
         steps,
@@ -308,13 +311,28 @@ fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
     Some(Notice::new("plain", ui.say("web-runs-on")).link(Some(asset)))
 }
 
-/// Groups `facts` by heading, and links those that refer to an entry.
-fn linked(ui: &Ui<'_>, facts: &[wording::Fact]) -> Vec<Detail> {
-    let spans = |fact: &wording::Fact| match &fact.see {
-        Some(reference) => vec![Span::link(&fact.text, ui.entry_href(reference))],
-        None => vec![Span::plain(&fact.text)],
+/// Lists the tasks with their other solutions. Of a solution, only the title is a link.
+fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
+    let solutions = data.tasks_list.iter().flat_map(|task| &task.solutions);
+    let titles: BTreeMap<&str, String> = solutions
+        .chain(&data.same_vendor)
+        .map(|solution| (solution.reference.as_str(), line(&solution.title)))
+        .collect();
+
+    let spans = |fact: &wording::Fact| {
+        let Some(reference) = &fact.see else {
+            return vec![Span::plain(&fact.text)];
+        };
+        let href = ui.entry_href(reference);
+        if let Some(title) = titles.get(reference.as_str())
+            && !terminal::is_blank(title)
+            && let Some(rest) = fact.text.strip_prefix(title.as_str())
+        {
+            return vec![Span::link(title, href), Span::plain(rest)];
+        }
+        vec![Span::link(&fact.text, href)]
     };
-    facts
+    wording::solution::tasks(ui.language, data, LISTED_MAX)
         .chunk_by(|a, b| a.name == b.name)
         .map(|group| Detail {
             name: group[0].name.clone(),

@@ -303,6 +303,7 @@ fn use_of_our_own_mirror_can_be_reported() {
     let site = Site::new(&world, 0).with_forms();
     let page = site.page("/edit/use?ref=coesfeld/karte", "de");
     assert_eq!(page.one("h1").text, "Interesse oder Nutzung melden");
+    assert!(!page.one(".top").text.contains("Coesfeld"));
 }
 
 #[test]
@@ -376,4 +377,19 @@ fn comparison_sets_quotations_apart() {
 fn cards_on_the_page_of_a_county_do_not_repeat_its_name() {
     let page = Site::new(&World::with_kuubu(), 0).page("/publishers/uelzen", "de");
     assert!(!page.one(".cards").text.contains("Von Uelzen"));
+}
+
+#[test]
+fn strategy_links_only_the_titles_of_solutions() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS);
+    let page = site.page("/entries/vorpommern-greifswald/digitalstrategie", "de");
+    let tasks = page.one("#tasks");
+    assert!(tasks.text.contains("(Vorpommern-Greifswald), dort genutzt"));
+    assert!(
+        tasks
+            .all("a")
+            .iter()
+            .all(|link| !link.text.contains("genutzt"))
+    );
 }
