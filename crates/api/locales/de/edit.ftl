@@ -348,6 +348,7 @@ edit-search-hint = Suchen Sie nach dem Titel und wählen Sie dann einen Treffer.
 edit-solution = Um welche Lösung oder welches Produkt geht es?
 edit-solution-hint = Suchen Sie nach dem Namen und wählen Sie einen Treffer.
 edit-solution-missing = Steht es nicht in der Liste?
+edit-solution-more = Dies sind nur die ersten Treffer. Weitere finden Sie über die Suche nach dem Namen.
 edit-solution-none = Dazu wurde nichts gefunden.
 
 edit-start = Was möchten Sie beitragen?

@@ -348,6 +348,7 @@ edit-search-hint = Search by title, then choose a hit.
 edit-solution = Which solution or product is it about?
 edit-solution-hint = Search by name and choose a result.
 edit-solution-missing = Is it not in the list?
+edit-solution-more = These are only the first results. Search by name to find others.
 edit-solution-none = Nothing was found.
 
 edit-start = What would you like to contribute?

@@ -21,6 +21,8 @@ struct Page<'a> {
     words: &'a str,
     /// A link to each solution found, paired with the language of its title.
     solutions: Vec<(Link, String)>,
+    /// Whether there are more hits than the page lists.
+    has_more: bool,
     /// URL of the form for reporting an unlisted product.
     product: String,
 }
@@ -28,7 +30,8 @@ struct Page<'a> {
 pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let words = ui.parameter("q").unwrap_or_default();
-    let solutions = search(ui, words)?
+    let (hits, total) = search(ui, words)?;
+    let solutions = hits
         .into_iter()
         .map(|hit| hit.entry)
         .filter(|entry| can_report_use(ui, entry))
@@ -38,13 +41,14 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         ui,
         words,
         solutions: solutions.collect(),
+        has_more: total > HITS_MAX,
         product: ui.href("/edit/new/adoption", [("title", words)]),
     };
     Outcome::html(200, &page)
 }
 
-/// Searches for solutions. Without `words`, returns the most used ones.
-fn search(ui: &Ui<'_>, words: &str) -> Result<Vec<SearchHit>, Failure> {
+/// Returns the first hits and the number of all. Without `words`, the most used come first.
+fn search(ui: &Ui<'_>, words: &str) -> Result<(Vec<SearchHit>, u64), Failure> {
     let mut request = ui.search_request(HITS_MAX);
     // A product is found through an adoption of it.
     let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
@@ -53,9 +57,9 @@ fn search(ui: &Ui<'_>, words: &str) -> Result<Vec<SearchHit>, Failure> {
     request.sort = words.is_empty().then(|| "adopters".to_owned());
 
     match ui.source.search(&request) {
-        Ok(response) => Ok(response.data.items),
+        Ok(response) => Ok((response.data.items, response.data.total)),
         // Treat an invalid query as having no hits.
-        Err(failure) if failure.http_status() < 500 => Ok(Vec::new()),
+        Err(failure) if failure.http_status() < 500 => Ok((Vec::new(), 0)),
         Err(failure) => Err(failure),
     }
 }

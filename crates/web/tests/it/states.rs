@@ -393,3 +393,12 @@ fn strategy_links_only_the_titles_of_solutions() {
             .all(|link| !link.text.contains("genutzt"))
     );
 }
+
+#[test]
+fn choice_of_a_solution_says_that_it_is_cut_short() {
+    let world = demo::world();
+    let site = Site::new(&world, demo::DAYS).with_forms();
+    let is_cut = |address: &str| site.page(address, "de").text.contains("die ersten Treffer");
+    assert!(is_cut("/edit/use"));
+    assert!(!is_cut("/edit/use?q=xylophonquartett"));
+}
