@@ -28,5 +28,5 @@ label-software = Technik
 label-source = Quelle
 label-text = Wortlaut
 label-type = Art
-label-url = Adresse
+label-url = Internetadresse
 label-uses = Läuft mit

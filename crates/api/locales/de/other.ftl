@@ -557,7 +557,7 @@ sync-done =
 
 tasks-all = Alle Aufgaben
 tasks-empty-too = Auch Aufgaben ohne Einträge anzeigen
-tasks-jump = Zu einem Arbeitsfeld springen
+tasks-jump = Zu einem Handlungsfeld springen
 tasks-lead = Wählen Sie eine Aufgabe, um zu sehen, was sich nachnutzen lässt und was Kreise dafür einsetzen.
 tasks-title = Aufgaben
 

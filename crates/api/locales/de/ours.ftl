@@ -19,8 +19,8 @@ ours-count-offers =
     }
 ours-count-preparing =
     { $count ->
-        [one] Weiterer mit Interesse oder in Vorbereitung
-       *[other] Weitere mit Interesse oder in Vorbereitung
+        [one] Kreis mit Interesse oder in Vorbereitung
+       *[other] Kreise mit Interesse oder in Vorbereitung
     }
 ours-count-products =
     { $count ->
@@ -34,13 +34,13 @@ ours-count-reused =
     }
 ours-count-running =
     { $count ->
-        [one] Anderer Kreis, der davon etwas betreibt
-       *[other] Andere Kreise, die davon etwas betreiben
+        [one] Kreis, der eine unserer Lösungen nachnutzt
+       *[other] Kreise, die unsere Lösungen nachnutzen
     }
 ours-count-unconfirmed =
     { $count ->
-        [one] Weiterer, dessen Bestätigung über ein Jahr alt ist
-       *[other] Weitere, deren Bestätigung über ein Jahr alt ist
+        [one] Kreis, dessen Nachnutzung seit über einem Jahr unbestätigt ist
+       *[other] Kreise, deren Nachnutzung seit über einem Jahr unbestätigt ist
     }
 ours-download = Softwareliste herunterladen
 ours-empty-adopters = Bisher hat kein anderer Kreis eine Nachnutzung gemeldet.

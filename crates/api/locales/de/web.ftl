@@ -64,7 +64,7 @@ web-county-shares = Was { $value } teilt
 web-county-similar = Ähnliche Kreise
 web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
 web-county-uses = Was { $value } einsetzt
-web-county-uses-lead = Nach Arbeitsfeld und nach eigener Angabe. Die Liste kann unvollständig sein.
+web-county-uses-lead = Nach Handlungsfeld und nach eigener Angabe. Die Liste kann unvollständig sein.
 web-county-vouchers = mit Bürgschaft von { $value }
 
 web-density = je km²
@@ -319,7 +319,7 @@ web-language = Deutsch
 
 web-licence-copyleft = frei nutzbar; Änderungen dürfen nur unter derselben Lizenz weitergegeben werden
 web-licence-not-open = Bedingungen beim Herausgeber erfragen
-web-licence-open-data = frei nutzbar; die Lizenz kann eine Quellenangabe verlangen
+web-licence-open-data = frei nutzbar; die Quelle ist anzugeben
 web-licence-permissive = frei nutzbar und veränderbar
 web-licence-public-domain = frei, ohne Bedingungen
 web-licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
@@ -580,7 +580,7 @@ web-start-members =
     } im Netz
 web-start-shelves = Von anderen lernen
 web-start-steps = So fangen Sie an
-web-start-tasks = Nach Arbeitsfeld
+web-start-tasks = Nach Handlungsfeld
 
 web-starting =
     Die Kataloge der anderen Kreise werden gerade abgerufen. Bisher { $held ->

@@ -68,8 +68,6 @@ edit-done-returned = The proposal has been returned with your comment.
 edit-done-submitted = Your proposal has been submitted. It will be published once it is approved.
 edit-done-withdrawn = The entry has been withdrawn.
 
-edit-error-label = { $value }:
-
 edit-event-approved = approved by { $value }
 edit-event-discarded = discarded by { $value }
 edit-event-erased = Deleted because the entry was withdrawn or blocked
@@ -172,6 +170,7 @@ edit-label-privacy = Which data does it process?
 edit-label-product = Product
 edit-label-product-name = Name of the product
 edit-label-product-url = Web address
+edit-label-programme-amount = Maximum amount for each project, in euros
 edit-label-recall-reason = Reason for the recall
 edit-label-release-release_notes = What is new?
 edit-label-release-version = New version number
@@ -185,6 +184,7 @@ edit-label-summary = Summary
 edit-label-table = Table
 edit-label-tasks = Which task is it about?
 edit-label-update = We have upgraded to the latest version (internal note only)
+edit-label-url = Web address
 edit-label-uses = What does the service run on?
 edit-label-versions = Affected versions
 edit-label-vouch-county = County, municipality or partner

@@ -24,7 +24,7 @@ web-alone = No other county takes part yet. Ask IT for an invitation that you ca
 web-archive-only = only in the ZIP archive
 web-ask = Whom to ask
 web-by = Published by
-web-by-topic = By topic
+web-by-topic = By field of work
 web-card-from = From { $value }
 web-card-mirror = From a public list, unchecked
 web-card-use = In use
@@ -119,7 +119,7 @@ web-facet-model = Operation
 web-facet-proven = Use
 web-facet-publisher = County
 web-facet-task = Task
-web-facet-topic = Field of action
+web-facet-topic = Field of work
 
 web-facet-type = Type
 web-figure-amount = at most for each project
@@ -323,7 +323,7 @@ web-language = English
 
 web-licence-copyleft = free to use; changes are passed on under the same licence
 web-licence-not-open = ask the publisher for the terms
-web-licence-open-data = free to use, usually with attribution
+web-licence-open-data = free to use, with attribution
 web-licence-permissive = free to use and to change
 web-licence-public-domain = free, without conditions
 web-licence-unstated = not stated; ask the publisher for the terms

@@ -1,7 +1,6 @@
 //! Text describing an entry's adopters and their experience.
 
-use kreisnetz_entries::vocabulary::OPERATING_MODEL;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 
 use super::text::{format_list, join_nonempty, line, quoted};
 use super::{costs, labels, sourcing};
@@ -47,7 +46,10 @@ fn count_phrase(language: Language, key: &str, count: u64) -> Option<String> {
 /// Formats an adoption stage with its start date, such as "in Betrieb seit 01.12.2022".
 pub fn stage(language: Language, stage: Stage, since: Option<Day>) -> String {
     let Some(since) = since else {
-        return labels::stage(language, stage);
+        return match stage {
+            Stage::Operation => labels::inline(&STAGE, language, stage.value()),
+            _ => labels::stage(language, stage),
+        };
     };
     let key = match stage {
         Stage::Ended => "course-on",

@@ -541,8 +541,12 @@ impl<'a> Builder<'a> {
         let stored = rows(&self.proposal.values, &list.name);
         // One row beyond the limit is enough to show the error.
         for &row in shown.iter().take(list.max + 1) {
-            let args = args!["label" => &list.item_label, "number" => u64::from(row) + 1];
-            let label = self.wording.ui.text("edit-row", &args);
+            let label = if shown.len() == 1 {
+                list.item_label.clone()
+            } else {
+                let args = args!["label" => &list.item_label, "number" => u64::from(row) + 1];
+                self.wording.ui.text("edit-row", &args)
+            };
             let control = part(format!("{}[{row}]", list.name), label);
             match list.element {
                 Shape::Table(fields) => {

@@ -173,7 +173,7 @@ pub(super) fn page(
     hidden.extend(context_inputs(proposal)?);
 
     let mut controls: Vec<&mut Control> = first.iter_mut().chain(&mut more).collect();
-    let errors = assign(ui, &mut controls, mistakes);
+    let errors = assign(&mut controls, mistakes);
     if errors.is_empty() {
         focus_requested(ui, &mut controls);
     }
@@ -348,7 +348,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
 }
 
 /// Attaches each mistake to its control. Returns the links for the error summary.
-fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
+fn assign(controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
     let mut links = Vec::new();
     for mistake in mistakes {
         let is_visible = |control: &Control| !control.label.is_empty() && !control.key.is_empty();
@@ -368,7 +368,7 @@ fn assign(ui: &Ui<'_>, controls: &mut [&mut Control], mistakes: &[Mistake]) -> V
 
     let invalid = controls.iter().filter(|control| !control.error.is_empty());
     links.extend(invalid.map(|control| {
-        let label = ui.fill("edit-error-label", &control.full_label);
+        let label = wording::with_colon(&control.full_label);
         Link::new(&control.error, format!("#{}", control.id())).note(label)
     }));
     links

@@ -47,8 +47,7 @@ impl Wording<'_> {
     pub(super) fn labelled(&self, name: &str, field: &Field, value: &str) -> String {
         let label = self.label(name, field);
         let label = label.trim_end_matches(self.ui.fill("edit-optional", "").as_str());
-        let colon = if label.ends_with('?') { "" } else { ":" };
-        format!("{label}{colon} {value}")
+        format!("{} {value}", with_colon(label))
     }
 
     pub(super) fn hint(&self, name: &str, field: &Field) -> String {
@@ -109,6 +108,12 @@ impl Wording<'_> {
         optional(self.ui, &format!("edit-language-{tag}"))
             .unwrap_or_else(|| self.ui.text("language-name", &args!["tag" => tag]))
     }
+}
+
+/// Appends a colon to `label`, unless it is a question.
+pub(super) fn with_colon(label: &str) -> String {
+    let colon = if label.ends_with('?') { "" } else { ":" };
+    format!("{label}{colon}")
 }
 
 /// Returns the message `key`, or `None` if there is no such message.

@@ -353,6 +353,7 @@ fn product_without_a_text_lists_its_address_once() {
     }
     let page = Site::new(&world, 1).page("/product/werk/hafen", "de");
     assert_eq!(page.one("#what").text, "Angaben");
+    assert_eq!(page.all(".said summary")[0].text, "in Betrieb");
     assert_eq!(page.text.matches("hafen.example").count(), 1);
     assert!(page.text.contains("https://www.hafen.example/"));
 }
@@ -401,4 +402,11 @@ fn choice_of_a_solution_says_that_it_is_cut_short() {
     let is_cut = |address: &str| site.page(address, "de").text.contains("die ersten Treffer");
     assert!(is_cut("/edit/use"));
     assert!(!is_cut("/edit/use?q=xylophonquartett"));
+}
+
+#[test]
+fn single_row_of_a_form_has_no_number() {
+    let site = Site::new(&World::with_kuubu(), 0).with_forms();
+    let page = site.page("/edit/new/service", "de");
+    assert!(!page.text.contains("Eintrag 1"));
 }
