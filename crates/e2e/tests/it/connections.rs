@@ -63,7 +63,6 @@ fn founders_reconnect_after_outage() {
     });
     // One brief outage, and one that lasts until every dial has failed.
     for is_long in [false, true] {
-        let before: Vec<_> = town.nodes.iter().map(connected_peers).collect();
         forwarders.iter().for_each(Forwarder::cut);
         if is_long {
             for node in &town.nodes {
@@ -75,14 +74,17 @@ fn founders_reconnect_after_outage() {
             }
         }
         forwarders.iter().for_each(Forwarder::restore);
-        for (node, before) in town.nodes.iter().zip(&before) {
-            wait_for(&format!("both peers of {} to be back", node.slug), || {
-                let now = connected_peers(node);
-                now.len() == 2
-                    && now
-                        .iter()
-                        .all(|(peer, since)| before.get(peer) != Some(since))
-            });
+
+        // A node may still list a connection that was cut, but no entry can arrive over it.
+        let slug = if is_long { "lang" } else { "kurz" };
+        for author in &town.nodes {
+            author.publish_service(slug, "Wieder da");
+            for node in &town.nodes {
+                node.wait_title(&format!("{}/{slug}", author.slug), "Wieder da");
+            }
+        }
+        for node in &town.nodes {
+            node.wait_peers(2);
         }
     }
 }

@@ -42,11 +42,8 @@ impl Forwarder {
                 if !has_room(index) {
                     continue;
                 }
-                match TcpStream::connect(("127.0.0.1", node)) {
-                    Ok(upstream) if !shared.is_blocked.load(Ordering::SeqCst) => {
-                        shared.splice(client, upstream)
-                    }
-                    _ => drop(client),
+                if let Ok(upstream) = TcpStream::connect(("127.0.0.1", node)) {
+                    shared.splice(client, upstream);
                 }
             }
         });
@@ -70,10 +67,13 @@ impl Forwarder {
 impl State {
     fn splice(&self, client: TcpStream, upstream: TcpStream) {
         let clone = |socket: &TcpStream| socket.try_clone().unwrap();
-        self.sockets
-            .lock()
-            .unwrap()
-            .extend([clone(&client), clone(&upstream)]);
+        // Under the lock, so that no connection slips past `cut`.
+        let mut sockets = self.sockets.lock().unwrap();
+        if self.is_blocked.load(Ordering::SeqCst) {
+            return;
+        }
+        sockets.extend([clone(&client), clone(&upstream)]);
+
         let directions = [(clone(&client), clone(&upstream)), (upstream, client)];
         for (from, start) in directions {
             thread::spawn(move || forward(from, start));
