@@ -216,6 +216,7 @@ impl QueryView {
             reference: found.reference(),
             title: self.name(found, lang),
             maker,
+            recalled: matches!(found, Resolved::Entry(found) if self.is_recalled(found)),
             used_by: users
                 .iter()
                 .map(|known| known.name().as_ref().into())

@@ -17,6 +17,9 @@ pub struct KnownSolution {
     pub maker: Option<UntrustedText>,
     /// Names of the counties that introduce or operate the solution.
     pub used_by: Vec<UntrustedText>,
+    /// Whether its publisher has recalled the current version.
+    #[serde(default)]
+    pub recalled: bool,
 }
 
 impl KnownSolution {

@@ -108,6 +108,7 @@ impl Suggestion {
                     title: listed.name.into(),
                     maker: listed.vendor.map(Into::into),
                     used_by: Vec::new(),
+                    recalled: false,
                 });
             }
         }

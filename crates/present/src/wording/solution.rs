@@ -47,7 +47,10 @@ pub fn known(language: Language, solution: &KnownSolution) -> String {
         }
         _ => Some(language.text("solution-used-by", &args!["names" => names])),
     };
-    join_nonempty([Some(title), users], ", ")
+    let recall = solution
+        .recalled
+        .then(|| language.say("freshness-recalled"));
+    join_nonempty([Some(title), recall, users], ", ")
 }
 
 /// Returns what the counties and directories say about a product, each text with its authors. For

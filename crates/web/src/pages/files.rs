@@ -20,6 +20,7 @@ struct Page<'a> {
     title: String,
     text: String,
     entry: Option<Link>,
+    is_recalled: bool,
     files: Option<FileList<'a>>,
 }
 
@@ -160,6 +161,9 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         title: ui.fill(&format!("web-download-title-{case}"), name),
         text: ui.say(&format!("web-download-text-{case}")),
         entry,
+        is_recalled: ui
+            .show(&reference)
+            .is_ok_and(|shown| shown.data.entry.recalled),
         files: list
             .ok()
             .filter(|list| !list.files.is_empty())
@@ -196,6 +200,7 @@ pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Fail
         title: ui.fill("web-download-title-list", &data.entry.title),
         text: ui.say("web-public-files"),
         entry: ui.entry_link(reference),
+        is_recalled: data.entry.recalled,
         files: Some(FileList::complete(ui, reference, &data.files)),
     })
 }

@@ -137,6 +137,7 @@ fn reusable(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
                 .all(|other| other.entry.reference != hit.entry.reference);
             if is_new
                 && hit.entry.is_reusable()
+                && !hit.entry.recalled
                 && notices::unsupported_badge(ui.language, &hit).is_none()
             {
                 hits.push(hit);

@@ -3,7 +3,9 @@
 use kreisnetz_identity::Timestamp;
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::with_envelope;
-use kreisnetz_testworld::entries::{adoption, asset, kuubu, product_use, put, tree, with_field};
+use kreisnetz_testworld::entries::{
+    adoption, asset, kuubu, product_use, put, recall, tree, with_field,
+};
 use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, World};
 use serde_json::json;
@@ -409,4 +411,21 @@ fn single_row_of_a_form_has_no_number() {
     let site = Site::new(&World::with_kuubu(), 0).with_forms();
     let page = site.page("/edit/new/service", "de");
     assert!(!page.text.contains("Eintrag 1"));
+}
+
+#[test]
+fn recalled_solution_is_not_advertised() {
+    let mut world = adopted();
+    let about = world.entry_ref(UELZEN, "kuubu");
+    world.publish(UELZEN, vec![recall("rueckruf", &about, "<9")]);
+    let site = Site::new(&world, 1);
+
+    let start = site.page("/", "de");
+    assert!(
+        start
+            .all(".card")
+            .iter()
+            .all(|card| !card.text.contains("kuubu"))
+    );
+    assert!(!site.page(KUUBU, "de").text.contains("So übernehmen Sie es"));
 }

@@ -61,7 +61,7 @@ impl FirstScreen {
 }
 
 pub(super) fn steps_title(ui: &Ui<'_>, data: &ShowData) -> String {
-    ui.say(if data.entry.is_reusable() {
+    ui.say(if data.entry.is_reusable() && !data.entry.recalled {
         "web-steps"
     } else {
         "task-steps"
