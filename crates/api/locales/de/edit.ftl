@@ -1,6 +1,7 @@
 ### The forms. `crates/web/src/edit/wording.rs` explains the keys of the fields.
 
 edit-add = { $value } hinzufügen
+edit-add-entry = Weiteren Eintrag angeben
 edit-affected = Betroffen
 edit-after = Künftig
 edit-again = Erneut bearbeiten? [J/n]
@@ -230,7 +231,7 @@ edit-mistakes =
        *[other] Bitte prüfen Sie { $value } Angaben
     }
 edit-more = Weitere Angaben (freiwillig)
-edit-more-asset = Weitere Angaben (freiwillig): Lizenz, Beschreibung, Kosten, Kontakt
+edit-more-asset = Weitere Angaben (freiwillig), etwa Kosten und Kontakt
 edit-new = { $value } anlegen
 edit-no-hits = Dazu wurde nichts gefunden. Versuchen Sie es mit einem anderen Wort.
 edit-no-peers = Zurzeit ist kein anderer Kreis verbunden. Die anderen erfahren davon, sobald eine Verbindung besteht.

@@ -1,6 +1,7 @@
 ### The forms. `crates/web/src/edit/wording.rs` explains the keys of the fields.
 
 edit-add = Add: { $value }
+edit-add-entry = Name another entry
 edit-affected = Affected
 edit-after = After
 edit-again = Edit it again? [Y/n]
@@ -230,7 +231,7 @@ edit-mistakes =
        *[other] Please check { $value } details
     }
 edit-more = More details (optional)
-edit-more-asset = More details (optional): licence, description, costs, contact
+edit-more-asset = More details (optional), such as costs and contact
 edit-new = New { $value }
 edit-no-hits = Nothing was found. Try another word.
 edit-no-peers = No other county is connected at the moment. The others will learn of this once there is a connection.

@@ -530,7 +530,11 @@ impl<'a> Builder<'a> {
         self.group(control, |this| {
             this.list_rows(&list, &shown);
             if shown.len() < max {
-                let text = this.wording.ui.fill("edit-add", &list.item_label);
+                // Below a search for an entry, "add" would read as confirming the choice.
+                let text = match list.element {
+                    Shape::Ref(_) => this.wording.ui.say("edit-add-entry"),
+                    _ => this.wording.ui.fill("edit-add", &list.item_label),
+                };
                 this.button(text, format!("add:{}", list.name));
             }
         });

@@ -25,6 +25,7 @@ use self::usage::Usage;
 use crate::card::Tag;
 use crate::exchange::Response;
 use crate::links::{Link, external_host, mailto};
+use crate::pages::files::download_button;
 use crate::pictures::Pictures;
 use crate::rich_text::{self, Block, Span};
 use crate::table::Detail;
@@ -415,10 +416,7 @@ fn steps(
     if data.entry.is_offered() {
         steps.extend(contact_step(ui, data));
         if let Some(link) = download {
-            steps.push(step(
-                "try",
-                Link::new(ui.say("web-action-download"), link.href.clone()),
-            ));
+            steps.push(step("try", download_button(ui, data, link)));
         } else if let Some(link) = website {
             steps.push(step("visit", Link::new(&link.note, link.href.clone())));
         }

@@ -122,6 +122,16 @@ impl<'a> FileList<'a> {
     }
 }
 
+/// Returns the button for [`FileList::download`]. It promises a download only if `link` is one.
+pub(crate) fn download_button(ui: &Ui<'_>, data: &ShowData, link: &Link) -> Link {
+    let text = if ui.is_public() && data.files.is_empty() {
+        link.text.clone()
+    } else {
+        ui.say("web-action-download")
+    };
+    Link::new(text, link.href.clone())
+}
+
 /// Returns a link to where the files are that this page does not offer.
 fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
     if let Some(publisher) = &entry.publisher

@@ -9,6 +9,7 @@ use kreisnetz_present::wording::{adopters, costs, labels};
 
 use crate::card::Tag;
 use crate::links::{Link, encode_segments, mailto};
+use crate::pages::files::download_button;
 use crate::table::Figure;
 use crate::ui::Ui;
 
@@ -35,9 +36,7 @@ impl FirstScreen {
         tags.extend(recommendation.and_then(|value| Tag::of_recommendation(ui, value)));
 
         let download = match download {
-            Some(link) if !entry.recalled => {
-                Some(Link::new(ui.say("web-action-download"), link.href.clone()))
-            }
+            Some(link) if !entry.recalled => Some(download_button(ui, data, link)),
             _ => None,
         };
         let steps = has_steps.then(|| Link::new(steps_title(ui, data), "#next".to_owned()));
