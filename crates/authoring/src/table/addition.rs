@@ -186,6 +186,10 @@ impl Import<'_, '_> {
                 self.memory.left_out.insert(name);
             }
         }
+        if obstacle.exclusion == Some(Exclusion::Confidential) {
+            self.exclude_versions(&new.lines[0].reading.product);
+        }
+
         self.report_merged(&new.lines, lead);
         self.explain(lead, RowOutcome::LeftOut, &obstacle.reason);
     }

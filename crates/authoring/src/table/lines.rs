@@ -13,7 +13,7 @@ use super::property::{self, Properties, Property};
 use super::register::Product;
 use super::row::{Reading, RowReader};
 use super::values::{self, is_one_of, mentions};
-use crate::import_memory::{Fingerprint, RowName};
+use crate::import_memory::{Exclusion, Fingerprint, RowName};
 use crate::privacy;
 
 /// The stages, from the least advanced to the most.
@@ -119,6 +119,8 @@ impl Import<'_, '_> {
                 self.explain(line.number, RowOutcome::Unread, &reason);
             }
         }
+
+        self.separate_numbered(&mut lines);
         lines
     }
 
@@ -132,18 +134,40 @@ impl Import<'_, '_> {
     /// Returns the name of a row. A known name with a new number is a version of the known product.
     fn known_name(&self, product: &Product) -> RowName {
         let written = product.row_name();
-        if self.is_new(&written)
-            && let Some(head) = privacy::before_number(&product.public_name())
-        {
-            let shorter = Product {
-                name: head.to_owned(),
-                vendor: product.vendor.clone(),
-            };
-            if !self.is_new(&shorter.row_name()) {
-                return shorter.row_name();
+        match product.unnumbered_name() {
+            Some(shorter) if self.is_new(&written) && !self.is_new(&shorter) => shorter,
+            _ => written,
+        }
+    }
+
+    /// Gives a numbered row its own name back if another row names the same use. Side by side,
+    /// `Modul` and `Modul 2` are two products, and their prices must not be added.
+    fn separate_numbered(&self, lines: &mut [Line]) {
+        let mut spellings: BTreeMap<RowName, BTreeSet<RowName>> = BTreeMap::new();
+        for line in lines.iter().filter(|line| self.is_published(&line.name)) {
+            let written = line.reading.product.row_name();
+            spellings
+                .entry(line.name.clone())
+                .or_default()
+                .insert(written);
+        }
+        for line in lines {
+            if spellings
+                .get(&line.name)
+                .is_some_and(|names| names.len() > 1)
+            {
+                line.name = line.reading.product.row_name();
             }
         }
-        written
+    }
+
+    /// Keeps out the later versions of the confidential `product`, unless one of them is published.
+    pub(super) fn exclude_versions(&mut self, product: &Product) {
+        if let Some(name) = product.unnumbered_name()
+            && !self.is_published(&name)
+        {
+            self.memory.excluded.insert(name, Exclusion::Confidential);
+        }
     }
 
     fn is_published(&self, name: &RowName) -> bool {

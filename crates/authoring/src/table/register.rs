@@ -43,6 +43,13 @@ impl Product {
         RowName::of(&self.key())
     }
 
+    /// Returns the name without its last word, if that is a number that may be a version.
+    pub(super) fn unnumbered_name(&self) -> Option<RowName> {
+        let name = self.public_name();
+        let key = ProductKey::new(privacy::before_number(&name)?, self.vendor.as_deref());
+        Some(RowName::of(&key))
+    }
+
     /// Sets the name in the `fields` of an adoption, and the vendor if there is one.
     pub(super) fn write(&self, fields: &mut toml::Table) {
         let mut inputs = Values::from([("product.name".to_owned(), self.name.clone())]);

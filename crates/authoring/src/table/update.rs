@@ -46,6 +46,7 @@ impl Import<'_, '_> {
                 Some((number, reason)) => {
                     self.assign(named.own.slug(), &named.lines, number);
                     self.withdraw(named.own, "legal", Exclusion::Confidential)?;
+                    self.exclude_versions(&named.own.product);
                     self.explain(number, RowOutcome::Withdrawn, &reason);
                     self.row(number).problems.clear();
                 }

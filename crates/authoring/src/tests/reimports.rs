@@ -688,3 +688,29 @@ async fn harmless_words_untick_no_row() {
     let ticks: Vec<_> = rows.iter().flat_map(|row| row.is_ticked).collect();
     assert_eq!(ticks, [true, true, false, false]);
 }
+
+#[tokio::test]
+async fn next_version_of_a_confidential_product_stays_out() {
+    let node = county().await;
+    node.import("Name;Vertraulich\nEins;\nWachbuch 3;ja\nPlaner 2023;", &[])
+        .await;
+    node.import(
+        "Name;Vertraulich\nEins;\nWachbuch 3;ja\nPlaner 2023;ja",
+        &[],
+    )
+    .await;
+
+    node.import("Name;Vertraulich\nEins;\nWachbuch 4;\nPlaner 2024;", &[])
+        .await;
+    assert_eq!(node.uses().0, ["Eins"]);
+}
+
+#[tokio::test]
+async fn numbered_row_beside_its_namesake_is_another_product() {
+    let node = county().await;
+    node.import("Name;Kosten p.a.\nModul;2000", &[]).await;
+    node.import("Name;Kosten p.a.\nModul 2;3000\nModul;2000", &[])
+        .await;
+    assert_eq!(node.uses().0, ["Modul", "Modul 2"]);
+    assert_eq!(node.value("modul", "costs.yearly"), "2000.00");
+}
