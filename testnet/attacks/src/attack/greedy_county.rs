@@ -20,7 +20,7 @@ use super::dishonest_member::{list, node, require, software};
 use super::foreign::catalog::{Catalog, Entry};
 use super::foreign::files::{TinyFiles, node_entry};
 use super::foreign::gossip::{Gossip, Topic};
-use super::foreign::{Connection, Publisher, Target, Visitor, sync};
+use super::foreign::{Connection, Publisher, Target, Visitor, cbor, sync};
 use super::observer::memory;
 use super::stage::Stage;
 use super::victims::{Victims, network_id};
@@ -94,6 +94,7 @@ fn generation(
 #[derive(Clone)]
 struct Offer {
     publisher: Publisher,
+    seq: u64,
     head: Vec<u8>,
     catalog: Catalog,
 }
@@ -115,6 +116,7 @@ impl Offer {
         let head = publisher.head(seq, (seq > 1).then_some([1; 32]), catalog.summary);
         Self {
             publisher,
+            seq,
             head,
             catalog,
         }
@@ -315,20 +317,28 @@ fn word(number: u64) -> String {
 /// Announces and serves all catalogs and files. The municipalities' heads count only once the county has arrived.
 async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
     let heads: Vec<_> = offers.iter().map(|offer| offer.head.clone()).collect();
+    let mut listed = Vec::new();
     let mut served = Vec::new();
     for Offer {
         publisher,
+        seq,
         head,
         catalog,
     } in offers
     {
+        listed.push((publisher.id, seq, cbor::sha256(&head), None));
         served.push((
             publisher.id,
             catalog.served_under(head, &target, &publisher),
         ));
     }
+    listed.sort_unstable();
 
     let handler: sync::Handler = Arc::new(move |kind, body| {
+        // A list without a catalog would end the offer that its announcement has made.
+        if kind == sync::FRONTIER {
+            return sync::frontier(listed.clone());
+        }
         if let Some(frames) = files.respond(kind, body) {
             return Box::new(frames.into_iter());
         }
