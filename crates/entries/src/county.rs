@@ -119,6 +119,11 @@ impl County {
         &self.row.name
     }
 
+    /// Whether no other county has this name, unlike the city and the county of München.
+    pub(crate) fn has_unique_name(&self) -> bool {
+        self.slug == slugify(&self.row.name)
+    }
+
     /// Returns the official designation: `Landkreis`, `Kreis`, `Kreisfreie Stadt`, `Stadtkreis`.
     pub fn designation(&self) -> &str {
         &self.row.designation
@@ -550,6 +555,8 @@ mod tests {
         assert_eq!(find("muenchen-land").unwrap().ags().as_str(), "09184");
         assert_eq!(find("Landkreis München").unwrap().ags().as_str(), "09184");
         assert_eq!(find("09162").unwrap().slug(), "muenchen-stadt");
+        assert!(!find("09162").unwrap().has_unique_name());
+        assert!(find("Altenburger Land").unwrap().has_unique_name());
     }
 
     #[test]

@@ -45,8 +45,10 @@ impl<'a> Claim<'a> {
     /// for a county's name.
     pub fn name(&self) -> String {
         match (self.class, self.ags) {
-            (Class::County, Some(ags)) => county::by_ags(ags)
-                .map_or_else(|| county_name(ags), |county| county.name().to_owned()),
+            (Class::County, Some(ags)) => match county::by_ags(ags) {
+                Some(county) if county.has_unique_name() => county.name().to_owned(),
+                _ => county_name(ags),
+            },
             (Class::Municipality, Some(ags)) => {
                 let name = quoted(self.name_without_class());
                 format!("Gemeinde {name} ({})", county_name(ags))
