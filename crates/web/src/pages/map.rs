@@ -19,8 +19,7 @@ use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::{Ui, county_of};
 
-/// Maximum number of counties that are numbered on the map. If there are more, only our own county
-/// is numbered.
+/// Maximum number of counties that are numbered on the map.
 const NUMBERED_MAX: usize = 12;
 
 #[derive(Template)]
@@ -99,7 +98,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         .shapes
         .iter()
         .filter(|shape| !marked.contains(shape.ags));
-    let numbered = areas.iter().filter(|area| view.is_numbered(area.place));
+    let numbered = if view.is_numbered() { &areas[..] } else { &[] };
     // The most important roles come first, and must be drawn on top.
     let in_drawing_order = areas.iter().rev();
 
@@ -110,7 +109,10 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         areas: in_drawing_order
             .map(|area| (area.shape, area.place.role.name()))
             .collect(),
-        numbers: numbered.map(|area| (area.number, area.shape)).collect(),
+        numbers: numbered
+            .iter()
+            .map(|area| (area.number, area.shape))
+            .collect(),
         key: legend(ui, view, &areas),
         table: table(ui, view),
         zoom: zoom_links(ui, view.geometry, &areas),
@@ -148,7 +150,7 @@ fn zoom_links(ui: &Ui<'_>, geometry: &Geometry, areas: &[Area<'_>]) -> Vec<Link>
 fn table(ui: &Ui<'_>, view: &View) -> Table {
     let rows = view.places.iter().enumerate().map(|(index, place)| {
         let [name, land, fact] = place.texts();
-        let name = if view.is_numbered(place) {
+        let name = if view.is_numbered() {
             format!("{}. {name}", index + 1)
         } else {
             name
@@ -344,8 +346,8 @@ impl View {
         areas.collect()
     }
 
-    fn is_numbered(&self, place: &MapItem) -> bool {
-        self.places.len() <= NUMBERED_MAX || place.publisher.admission == Admission::Own
+    const fn is_numbered(&self) -> bool {
+        self.places.len() <= NUMBERED_MAX
     }
 
     fn headings(&self, ui: &Ui<'_>) -> [String; 3] {

@@ -239,7 +239,7 @@ fn pages_stay_small_in_a_nationwide_network() {
     for map in maps {
         assert_eq!(
             ["tbody tr", "figure .area", ".marker"].map(|selector| pages[map].all(selector).len()),
-            [counties.len(), counties.len(), 1]
+            [counties.len(), counties.len(), 0]
         );
     }
 }
