@@ -13,8 +13,9 @@ use redb::{
 
 use crate::{OpenError, StorageError};
 
-/// Size of the page cache. Kept small because hundreds of nodes may share a machine.
-const CACHE_BYTES: usize = 8 * 1024 * 1024;
+/// Size of the page cache. Any large catalog fills it for good, and the kernel caches the file as
+/// well, so it need hold little more than the inner pages of the tables.
+const CACHE_BYTES: usize = 2 * 1024 * 1024;
 
 /// Shared handle to the database. Dropping the last clone closes the file. Any ongoing reads then
 /// fail.
