@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Admission, TaskData, TaskGroupKind, TaskRequest, TaskSolution, args};
+use kreisnetz_api::{
+    Admission, PriceRange, TaskData, TaskGroupKind, TaskRequest, TaskSolution, args,
+};
 use kreisnetz_entries::county;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::Stage;
@@ -58,7 +60,7 @@ struct Product {
     omitted: String,
 }
 
-/// A yearly amount of the table that counts in the range and the plot.
+/// A yearly amount of the table that counts in the plot.
 struct Paid<'a> {
     /// The position of its product in the table.
     product: usize,
@@ -88,11 +90,8 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         .collect();
 
     // The products of a catch-all task cannot replace each other.
-    let prices = if task.is_general() {
-        Vec::new()
-    } else {
-        prices(ui, &bought)
-    };
+    let comparable = if task.is_general() { &[] } else { &bought[..] };
+    let prices = prices(ui, comparable);
     let compared = match &request.like {
         Some(name) => county::find_by_prefix(name).ok(),
         None => ui.overview.own.as_ref().and_then(county_of),
@@ -121,7 +120,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
             task.heading()
                 .map_or("", |term| term.label(ui.language.tag())),
         ),
-        figures: figures(ui, cards.len(), products.len(), &prices),
+        figures: figures(ui, cards.len(), products.len(), comparable),
         is_unused: !data.has_solution(),
         columns: Columns::of(products.iter().flat_map(|product| &product.rows)),
         closest: own_size.and_then(|size| closest(ui, &prices, &products, size)),
@@ -256,7 +255,12 @@ fn closest(ui: &Ui<'_>, prices: &[Paid<'_>], products: &[Product], size: u64) ->
     Some(ui.text("task-closest-text", &values))
 }
 
-fn figures(ui: &Ui<'_>, reusable: usize, products: usize, prices: &[Paid<'_>]) -> Vec<Figure> {
+fn figures(
+    ui: &Ui<'_>,
+    reusable: usize,
+    products: usize,
+    comparable: &[&TaskSolution],
+) -> Vec<Figure> {
     let mut figures = Vec::new();
     if reusable > 0 {
         figures.push(Figure::new(
@@ -273,19 +277,32 @@ fn figures(ui: &Ui<'_>, reusable: usize, products: usize, prices: &[Paid<'_>]) -
         ));
     }
 
-    let amounts = || prices.iter().map(|paid| paid.cents);
-    if let Some((lowest, highest)) = amounts().min().zip(amounts().max()) {
-        let source = match prices {
-            [only] => line(&only.row.user.publisher.name),
-            _ => ui.fill("web-figure-prices", prices.len()),
-        };
-        figures.push(Figure::new(
-            costs::range(ui.language, lowest, highest),
-            ui.fill("web-figure-yearly", source),
-            "#used",
-        ));
-    }
+    figures.extend(yearly_range(ui, comparable));
     figures
+}
+
+/// Returns the range that spans those of all `products`, which include the users without a row.
+fn yearly_range(ui: &Ui<'_>, products: &[&TaskSolution]) -> Option<Figure> {
+    let ranges: Vec<&PriceRange> = products
+        .iter()
+        .filter_map(|product| product.costs.year.as_ref()?.range())
+        .collect();
+    let lowest = ranges
+        .iter()
+        .map(|range| &range.lowest)
+        .min_by_key(|end| end.cents)?;
+    let highest = ranges.iter().map(|range| range.highest.cents).max()?;
+
+    let count: u64 = ranges.iter().map(|range| range.counties).sum();
+    let source = match count {
+        1 => line(&lowest.name),
+        _ => ui.fill("web-figure-prices", count),
+    };
+    Some(Figure::new(
+        costs::range(ui.language, lowest.cents, highest),
+        ui.fill("web-figure-yearly", source),
+        "#used",
+    ))
 }
 
 fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {

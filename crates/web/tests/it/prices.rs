@@ -38,6 +38,17 @@ fn plot_starts_with_three_prices() {
 }
 
 #[test]
+fn headline_spans_the_prices_without_a_row() {
+    let mut world = world();
+    world.publish(UELZEN, vec![bought("Akte", "e-akte", 1_000)]);
+    world.publish(LUECHOW, vec![bought("Akte", "ehrenamt", 9_000)]);
+    let page = Site::new(&world, 1).page("/tasks/e-akte", "de");
+
+    assert!(page.one(".group").text.contains("1.000–9.000"));
+    assert!(page.one(".top").text.contains("1.000–9.000"));
+}
+
+#[test]
 fn catch_all_task_has_no_range_and_no_plot() {
     let page = task_page("sonstiges", &[UELZEN, LUECHOW, COESFELD]);
     assert!(page.all(".chart").is_empty());
