@@ -35,7 +35,9 @@ pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String
             notes => format!("{} ({notes})", line(&entry.title)),
         }
     };
-    let names = format_list(language, data.offered().map(describe), max);
+    // The groups are cut off, so the rest cannot be counted.
+    let examples = data.offered().take(max);
+    let names = format_list(language, examples.map(describe), max);
     (!names.is_empty()).then(|| language.text("task-offered", &args!["names" => names]))
 }
 
