@@ -13,9 +13,9 @@ use kreisnetz_api::{
     ApiResponse, ApiResult, ApplyCharter, CharterData, CharterEffect, CharterOperation,
     CharterProposal, CharterRelation, CharterRequest, CharterStatus, Warning,
 };
-use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_net::peer_address::Contact;
 
 use super::{Context, Query, QueryView, RuntimeStatus};
 use kreisnetz_home::charter_file::{self, Update};
@@ -64,7 +64,7 @@ impl QueryView {
         &self,
         request: &CharterProposal,
     ) -> Result<ApiResponse<CharterData>, Failure> {
-        let published = |id: &PublisherId| self.published_addresses(id);
+        let published = |id: &PublisherId| self.published_contacts(id);
         let chain = proposal::propose(&self.derived, &self.membership, request, published)?;
         self.require_entries(request)?;
 
@@ -79,18 +79,19 @@ impl QueryView {
         Ok(response)
     }
 
-    /// Returns the network addresses that a member has published.
-    pub(super) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
+    /// Returns the nodes that a member has published.
+    fn published_contacts(&self, id: &PublisherId) -> Result<Vec<Contact>, Failure> {
         let Some(found) = self.live_entry(&(*id, NODE_SLUG.parse().map_err(Failure::internal)?))?
         else {
             return Ok(Vec::new());
         };
         let nodes = AddressBook::nodes(id, &found.entry, &self.membership.charter);
-        let addresses = nodes.iter().flat_map(|node| {
-            let addresses = node.contact.addresses().iter();
-            addresses.map(|address| format!("{address}/p2p/{}", node.contact.peer()))
-        });
-        Ok(addresses.take(ADDRESSES_MAX).collect())
+        Ok(nodes.into_iter().map(|node| node.contact).collect())
+    }
+
+    /// Returns the network addresses that a member has published.
+    pub(super) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
+        Ok(proposal::addresses(&self.published_contacts(id)?))
     }
 
     /// Adds a warning for each new trustee without an address.

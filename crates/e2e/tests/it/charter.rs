@@ -371,3 +371,25 @@ fn old_peer_id_loses_membership_after_recovery() {
         owner(&town.nodes[0]) == Some(Value::Null)
     });
 }
+
+#[test]
+fn proposed_address_gets_the_peer_id_from_after_a_recovery() {
+    let mut town = Town::founded(2);
+    let slug = town.nodes[1].slug;
+    let line = format!("charter propose -o moved.cbor --address {slug}=https://kreis-netz.de");
+    town.nodes[1].recover(&["--offline"]).ok();
+    assert_refused(&town.nodes[1], &line, "with the peer id");
+
+    start(&mut town.nodes);
+    let recovered = &town.nodes[1];
+    let current = address(recovered);
+    let (_, peer) = current.rsplit_once('/').unwrap();
+    wait_for("the node's entry", || {
+        let shown = run_line(recovered, &format!("show {slug}/node --json"));
+        shown.stdout.contains(peer)
+    });
+
+    let trustees = data(recovered, &line)["trustees"].to_string();
+    let expected = format!("/dns/kreis-netz.de/tcp/443/https/p2p/{peer}");
+    assert!(trustees.contains(&expected), "{trustees}");
+}

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
+use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
 use kreisnetz_identity::{Class, Identity, NetworkId, PublisherId};
 use kreisnetz_net::peer_address::Contact;
@@ -18,7 +19,7 @@ pub(super) fn propose(
     derived: &Derived,
     membership: &MembershipView,
     request: &CharterProposal,
-    published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
+    published: impl Fn(&PublisherId) -> Result<Vec<Contact>, Failure>,
 ) -> Result<Chain, Failure> {
     let current = &membership.charter;
     let mut register = membership.current_register(derived);
@@ -33,8 +34,8 @@ pub(super) fn propose(
     // Process removals first. A county's name then resolves to its old identity in the removal, and
     // to its new identity in the additions below.
     let dropped = draft.remove(request)?;
-    draft.add_trustees(request, published_addresses)?;
-    draft.set_addresses(&request.address)?;
+    draft.add_trustees(request, &published)?;
+    draft.set_addresses(&request.address, &published)?;
     let mut terms = draft.terms;
     if let Some(name) = &request.name {
         name.trim().clone_into(&mut terms.name);
@@ -134,7 +135,7 @@ impl TermsBuilder<'_> {
     fn add_trustees(
         &mut self,
         request: &CharterProposal,
-        published_addresses: impl Fn(&PublisherId) -> Result<Vec<String>, Failure>,
+        published: impl Fn(&PublisherId) -> Result<Vec<Contact>, Failure>,
     ) -> Result<(), Failure> {
         let mut identities = Vec::new();
         for name in &request.trustee {
@@ -151,7 +152,7 @@ impl TermsBuilder<'_> {
             }
             self.names.add(&identity);
             if self.terms.trustee(&id).is_none() {
-                let addresses = published_addresses(&id)?;
+                let addresses = addresses(&published(&id)?);
                 self.terms.add_trustee(Trustee {
                     identity,
                     addresses,
@@ -180,7 +181,11 @@ impl TermsBuilder<'_> {
         Ok(Arc::new(identity))
     }
 
-    fn set_addresses(&mut self, inputs: &[String]) -> Result<(), Failure> {
+    fn set_addresses(
+        &mut self,
+        inputs: &[String],
+        published: impl Fn(&PublisherId) -> Result<Vec<Contact>, Failure>,
+    ) -> Result<(), Failure> {
         let mut addresses: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
         for text in inputs {
             let invalid = || usage("charter_address").with("value", text);
@@ -188,7 +193,7 @@ impl TermsBuilder<'_> {
             let id = self.trustee(name)?;
             let list = addresses.entry(id).or_default();
             if !address.is_empty() {
-                list.push(self.with_peer(&id, address).ok_or_else(invalid)?);
+                list.push(with_peer(address, &published(&id)?).ok_or_else(invalid)?);
             }
         }
         for trustee in &mut self.terms.trustees {
@@ -197,16 +202,6 @@ impl TermsBuilder<'_> {
             }
         }
         Ok(())
-    }
-
-    /// Appends the trustee's peer id to `address` if it has none.
-    fn with_peer(&self, id: &PublisherId, address: &str) -> Option<String> {
-        if Contact::parse(address).is_ok() {
-            return Some(address.to_owned());
-        }
-        let known = Contact::parse(self.terms.trustee(id)?.addresses.first()?).ok()?;
-        let address = format!("{address}/p2p/{}", known.peer());
-        Contact::parse(&address).is_ok().then_some(address)
     }
 
     fn trustee(&self, name: &str) -> Result<PublisherId, Failure> {
@@ -223,6 +218,29 @@ impl TermsBuilder<'_> {
         let found = self.names.resolve_among(name, candidates)?;
         found.ok_or_else(|| usage(detail).with("name", name))
     }
+}
+
+/// Returns the addresses of `nodes` as a charter lists them.
+pub(super) fn addresses(nodes: &[Contact]) -> Vec<String> {
+    let addresses = nodes.iter().flat_map(|node| {
+        let addresses = node.addresses().iter();
+        addresses.map(|address| format!("{address}/p2p/{}", node.peer()))
+    });
+    addresses.take(ADDRESSES_MAX).collect()
+}
+
+/// Appends the peer id of the only one of `nodes` to `address` if it has none.
+///
+/// The charter's own peer id is no substitute, because a recovery may have replaced it.
+fn with_peer(address: &str, nodes: &[Contact]) -> Option<String> {
+    if Contact::parse(address).is_ok() {
+        return Some(address.to_owned());
+    }
+    let [node] = nodes else {
+        return None;
+    };
+    let address = format!("{address}/p2p/{}", node.peer());
+    Contact::parse(&address).is_ok().then_some(address)
 }
 
 /// Checks that the trustees include a county, which can admit new members, and no county twice.
