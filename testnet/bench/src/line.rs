@@ -1,6 +1,6 @@
 //! Baseline throughput of plain redb and SHA-256 on the benchmark entries.
 //!
-//! Here redb uses its default page cache of one gigabyte, whereas a node's store uses 8 MiB.
+//! Here redb uses its default page cache of one gigabyte, whereas a node's store uses 2 MiB.
 
 use std::path::Path;
 use std::time::Instant;
