@@ -23,7 +23,7 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(20);
 /// Closing the file is not enough. A child process shares the lock from `fork` until `exec`, so the
 /// lock would outlive its guard whenever another thread starts a program (see flock(2)).
 #[derive(Debug)]
-struct LockFile(File);
+pub struct LockFile(pub File);
 
 impl Drop for LockFile {
     fn drop(&mut self) {

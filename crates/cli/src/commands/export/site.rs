@@ -10,7 +10,7 @@ use std::path::{Component, Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
-use kreisnetz_home::{Home, PLAIN_MODE, io_failure, open_file, replace};
+use kreisnetz_home::{Home, LockFile, PLAIN_MODE, io_failure, open_file, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
 
 use crate::connect::node_or_embedded;
@@ -82,7 +82,9 @@ fn write(archive: impl Read, folder: &Path) -> Result<(SiteData, Vec<u8>), Failu
 }
 
 /// The list of the files that exports have written into a folder. Its lock keeps other exports out.
-struct FileList(File);
+struct FileList {
+    file: LockFile,
+}
 
 impl FileList {
     fn lock(folder: &Path) -> io::Result<Self> {
@@ -96,12 +98,14 @@ impl FileList {
             Err(TryLockError::WouldBlock) => {
                 Err(io::Error::other(Failure::new(ErrorCode::NodeBusy)))
             }
-            locked => Ok(locked.map(|()| Self(file))?),
+            locked => Ok(locked.map(|()| Self {
+                file: LockFile(file),
+            })?),
         }
     }
 
     fn read(&mut self) -> io::Result<BTreeSet<PathBuf>> {
-        let text = io::read_to_string(&self.0)?;
+        let text = io::read_to_string(&self.file.0)?;
         let is_inside = |path: &PathBuf| {
             path.components()
                 .all(|component| matches!(component, Component::Normal(_)))
@@ -114,8 +118,8 @@ impl FileList {
             .iter()
             .map(|path| format!("{}\n", path.display()))
             .collect();
-        self.0.write_all(lines.as_bytes())?;
-        self.0.sync_all()
+        self.file.0.write_all(lines.as_bytes())?;
+        self.file.0.sync_all()
     }
 }
 
@@ -186,7 +190,7 @@ fn install(
         remove_with_empty_parents(folder, gone)?;
     }
 
-    list.0.set_len(0)?;
+    list.file.0.set_len(0)?;
     list.append(paths)
 }
 
@@ -297,6 +301,15 @@ mod tests {
             archive.append_data(&mut header, path, io::empty()).unwrap();
         }
         write(&archive.into_inner().unwrap()[..], folder).map(drop)
+    }
+
+    #[test]
+    fn lock_ends_while_a_child_process_shares_its_file() {
+        let site = tempfile::tempdir().unwrap();
+        let list = FileList::lock(site.path()).unwrap();
+        let _inherited = list.file.0.try_clone().unwrap();
+        drop(list);
+        export("index.html", site.path()).unwrap();
     }
 
     #[test]
