@@ -240,19 +240,20 @@ pub enum LogAddresses {
 impl NetworkSettings {
     /// Returns `listen`, which was validated when the settings were loaded.
     pub fn listen_addresses(&self) -> Vec<Multiaddr> {
-        self.listen
-            .iter()
-            .filter_map(|text| parse_address(text))
-            .collect()
+        parse_addresses(&self.listen)
     }
 
     /// Returns `external`, which was validated when the settings were loaded.
     pub fn external_addresses(&self) -> Vec<Multiaddr> {
-        self.external
-            .iter()
-            .filter_map(|text| parse_address(text))
-            .collect()
+        parse_addresses(&self.external)
     }
+}
+
+fn parse_addresses(texts: &[String]) -> Vec<Multiaddr> {
+    texts
+        .iter()
+        .filter_map(|text| parse_address(text))
+        .collect()
 }
 
 impl Web {
