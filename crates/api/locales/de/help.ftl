@@ -561,9 +561,9 @@ help-examples-search =
     kreisnetz suche Helfer für Vereine
     kreisnetz suche Buchung --kind Lösung --land NI
 help-examples-show =
-    kreisnetz zeige uelzen/heidehelfer
-    kreisnetz zeige uelzen
+    kreisnetz zeige ehrenamtjustiz
     kreisnetz zeige terminvergabe
+    kreisnetz zeige self
 help-examples-status =
     kreisnetz status
     kreisnetz status --wait --timeout 60s

@@ -549,9 +549,9 @@ help-examples-search =
     kreisnetz search volunteers
     kreisnetz search booking --kind asset --land NI
 help-examples-show =
-    kreisnetz show uelzen/heidehelfer
-    kreisnetz show uelzen
+    kreisnetz show ehrenamtjustiz
     kreisnetz show terminvergabe
+    kreisnetz show self
 help-examples-status =
     kreisnetz status
     kreisnetz status --wait --timeout 60s

@@ -196,6 +196,23 @@ fn check(readme: &str, language: &str) {
             .join("heidehelfer/einfuehrung.md")
             .is_file()
     );
+
+    assert_examples_of_show_work(&stage.lone);
+}
+
+/// `show` is the next command for a county that has followed the README, and is still alone.
+fn assert_examples_of_show_work(node: &Node) {
+    let help = node.run(&["show", "--help"]).ok();
+    let lines = help.stdout.lines();
+    let examples: Vec<&str> = lines
+        .filter_map(|line| line.strip_prefix("  kreisnetz "))
+        .collect();
+    assert!(!examples.is_empty(), "{help:?}");
+
+    for example in examples {
+        let words: Vec<&str> = example.split(' ').collect();
+        node.run(&words).ok();
+    }
 }
 
 #[test]
