@@ -318,6 +318,7 @@ pub(crate) fn plan(
         defaults,
         entry,
     } = select(&planner, request, values)?;
+    check_estimate(before.as_ref(), request)?;
 
     let mut values = values.clone();
     for (name, value) in defaults {
@@ -376,6 +377,25 @@ pub(crate) fn plan(
         entry,
     };
     Ok((planner.finish()?, planned))
+}
+
+/// One mark says whether both amounts are estimates. Fails if `request` would change it for an
+/// amount that it does not give.
+fn check_estimate(before: Option<&Entry>, request: &AdoptRequest) -> Result<(), Failure> {
+    let Some(costs) = before.and_then(Entry::costs) else {
+        return Ok(());
+    };
+    let kept = match (&request.cost_once, &request.cost_year) {
+        (Some(_), None) => costs.yearly(),
+        (None, Some(_)) => costs.once(),
+        _ => None,
+    };
+    if kept.is_some() && costs.is_estimate() != request.estimate {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("estimate")
+            .hint("estimate"));
+    }
+    Ok(())
 }
 
 /// Whether `adoption` begins or resumes a use, or moves it to a later stage without ending it.

@@ -352,6 +352,7 @@ error-usage-document_flags = --title, --type, --task und --licence gelten nur f�
 error-usage-document_software = Ein Dokument ist keine Software
 error-usage-draft_copy = { $file } ist eine Kopie des Eintrags { $slug }, heißt aber anders
 error-usage-editor = Der Editor wurde mit einem Fehler beendet oder ist nicht installiert
+error-usage-estimate = Die Angabe „geschätzt“ gilt für beide Beträge und würde sich auch für den anderen ändern
 error-usage-extra = Unerwartete Angabe „{ $value }“
 error-usage-flag = „{ $value }“ ist kein gültiger Wert für { $flag }
 error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $name }“

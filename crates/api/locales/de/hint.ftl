@@ -426,6 +426,7 @@ hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ih
 hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösung
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
+hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten Beträgen mit --estimate
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
 hint-usage-hide_own = kreisnetz zurückziehen { $slug } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht

@@ -348,6 +348,7 @@ error-usage-document_flags = --title, --type, --task and --licence apply only to
 error-usage-document_software = a document is not software
 error-usage-draft_copy = { $file } is a copy of the entry { $slug }, but has another name
 error-usage-editor = the editor failed or is not installed
+error-usage-estimate = the mark "estimated" applies to both amounts, and would also change for the other one
 error-usage-extra = unexpected argument "{ $value }"
 error-usage-flag = "{ $value }" is not a valid value for { $flag }
 error-usage-found_connected = this home already belongs to the network "{ $name }"

@@ -426,6 +426,7 @@ hint-usage-document_flags = to share several files as one entry, name their fold
 hint-usage-document_software = to describe software: kreisnetz new asset
 hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
 hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano
+hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if they are estimates
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
 hint-usage-hide_own = kreisnetz withdraw { $slug } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path

@@ -214,3 +214,29 @@ async fn address_of_a_product_refers_to_a_use_of_it() {
     assert_eq!(own[0].publisher(), celle.authoring.sources.view().own());
     assert_eq!(own[0].product().unwrap().name(), "aktenwerk");
 }
+
+#[tokio::test]
+async fn one_amount_does_not_decide_whether_the_other_is_an_estimate() {
+    let amounts = |yearly: Option<&'static str>, once: Option<&'static str>, estimate| {
+        move |request: &mut AdoptRequest| {
+            request.cost_year = yearly.map(str::to_owned);
+            request.cost_once = once.map(str::to_owned);
+            request.estimate = estimate;
+        }
+    };
+    for estimate in [true, false] {
+        let [uelzen] = network(["uelzen"]);
+        adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
+        let yearly = amounts(Some("5000"), None, estimate);
+        adopt(&uelzen, URL, yearly).await.unwrap();
+
+        let once = amounts(None, Some("800"), !estimate);
+        let failure = adopt(&uelzen, URL, once).await.unwrap_err();
+        assert_eq!(failure.context()["detail"], "estimate");
+
+        let both = amounts(Some("5000"), Some("800"), !estimate);
+        adopt(&uelzen, URL, both).await.unwrap();
+        let entry = own_entry(&uelzen, "nutzung-aktenwerk");
+        assert_eq!(entry.costs().unwrap().is_estimate(), !estimate);
+    }
+}
