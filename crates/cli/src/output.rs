@@ -178,15 +178,21 @@ impl<'a> Output<'a> {
     /// Writes an error in the selected format.
     pub(super) fn failure(&mut self, failure: &Failure) {
         match self.format {
-            OutputFormat::Text => self.explain_failure(failure),
+            OutputFormat::Text => {
+                let text = failure_text(failure, self.language, self.accessible);
+                self.write_error(&(text + &code_line(failure, self.language)));
+            }
             OutputFormat::Json => drop(self.json(failure)),
         }
     }
 
-    /// Writes an error as text to stderr.
+    /// Explains why an answer is refused. The command goes on, so no exit code is named.
     pub(super) fn explain_failure(&mut self, failure: &Failure) {
-        let text = failure_text(failure, self.language, self.accessible);
-        let text = fit::lines(&self.with_home_flag(&text), self.widths.stderr);
+        self.write_error(&failure_text(failure, self.language, self.accessible));
+    }
+
+    fn write_error(&mut self, text: &str) {
+        let text = fit::lines(&self.with_home_flag(text), self.widths.stderr);
         let text = kreisnetz_node::daemon::as_journal_error(&text).unwrap_or(text);
         let _ = self.stderr.write_all(text.as_bytes());
     }
@@ -325,14 +331,17 @@ pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bo
         let line = language.text("failure-hint", &args!["text" => hint]);
         text.push_str(&format!("  {line}\n"));
     }
+    text
+}
 
+/// Formats the last line of an error that ends the command: its help topic, code and exit code.
+fn code_line(failure: &Failure, language: Language) -> String {
     let help = language.text("failure-help", &args!["topic" => failure.help_topic()]);
     let code = language.text(
         "failure-code",
         &args!["slug" => failure.code().as_str(), "exit" => failure.exit_code().to_string()],
     );
-    text.push_str(&format!("  {help:<45} {code}\n"));
-    text
+    format!("  {help:<45} {code}\n")
 }
 
 /// Formats a problem as `! file:line:column: key: sentence`.

@@ -25,10 +25,12 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => invalid_value(error),
         ErrorKind::MissingRequiredArgument => missing(&flag(error)),
         ErrorKind::ArgumentConflict => conflict(error),
-        ErrorKind::TooManyValues
-        | ErrorKind::WrongNumberOfValues
-        | ErrorKind::TooFewValues
-        | ErrorKind::NoEquals => usage("no_value").with("flag", flag(error)),
+        ErrorKind::TooManyValues => {
+            usage("extra").with("value", context_text(error, ContextKind::InvalidValue))
+        }
+        ErrorKind::WrongNumberOfValues | ErrorKind::TooFewValues | ErrorKind::NoEquals => {
+            usage("no_value").with("flag", flag(error))
+        }
         _ => Failure::new(ErrorCode::Usage),
     };
 

@@ -720,4 +720,11 @@ fn init_repeats_a_question_after_a_wrong_answer() {
     assert_eq!(run.exit, 0, "{run:?}");
     assert!(run.out.contains("Uelzen"), "{run:?}");
     assert!(run.err.contains("Uelsen"), "{run:?}");
+    assert!(!run.err.contains(", exit "), "{run:?}");
+}
+
+#[test]
+fn value_for_a_switch_is_unexpected() {
+    let run = invoke(&["adopt", "a/b", "--estimate=no"], &[], "", false);
+    assert!(run.err.contains("unexpected argument \"no\""), "{run:?}");
 }

@@ -259,7 +259,7 @@ async fn attempt(
                     && session.is_interactive()
                     && !session.global.yes =>
             {
-                session.output.failure(&failure);
+                session.output.explain_failure(&failure);
                 drop(node);
                 session.confirm_default_yes("edit-again")?;
             }

@@ -231,7 +231,7 @@ async fn review(
                 planned = changed;
                 is_shown = false;
             }
-            Err(failure) => session.output.failure(&failure),
+            Err(failure) => session.output.explain_failure(&failure),
         }
     }
 }
