@@ -110,7 +110,7 @@ impl NodeStatus {
             cell(self.pid),
             state,
             cell(self.peers),
-            format!("seq {}", cell(self.seq)),
+            format!("no. {}", cell(self.seq)),
             format!(
                 "{} entries of {}",
                 cell(self.entries),

@@ -105,7 +105,7 @@ check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem 
 check-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
 check-no_peers =
-    kein anderer Knoten ist verbunden{ $tried ->
+    kein anderes Mitglied ist verbunden{ $tried ->
         [0] {""}
        *[other] ; letzte Versuche: { $tries }
     }{ $proxy ->

@@ -105,7 +105,7 @@ check-memory_short-hint = if one of them abuses the network, tell a trustee or b
 check-moved = the county has moved to another machine; this one signs nothing
 check-moved-hint = shut this node down; to move the county back here, stop the node and run: kreisnetz recover
 check-no_peers =
-    no other node is connected{ $tried ->
+    no other member is connected{ $tried ->
         [0] {""}
        *[other] ; last tries: { $tries }
     }{ $proxy ->

@@ -557,7 +557,7 @@ use-on-the-way =
     { $count ->
         [one] 1 county is
        *[other] { $count } counties are
-    } on the way
+    } considering or introducing it
 use-running =
     { $count ->
         [one] 1 county uses it
