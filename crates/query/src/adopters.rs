@@ -16,7 +16,7 @@ use super::resolve::Resolved;
 use super::similar::distance;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{RECALL, Solution, SolutionId, Subject, Use};
+use kreisnetz_replica::derived::{RECALL, SolutionId, Subject, Use};
 
 impl QueryView {
     /// Lists the adopters of an entry.
@@ -50,7 +50,7 @@ impl QueryView {
         let Some(solution) = solution else {
             return Ok(self.respond(data));
         };
-        data.items = self.describe_users(&solution, lang)?;
+        data.items = self.describe_users(solution.users(), lang)?;
         data.items
             .retain(|item| request.all || item.stage != Stage::Ended);
         data.counts = self.adoption_counts(&solution);
@@ -78,13 +78,12 @@ impl QueryView {
             .unwrap_or_default()
     }
 
-    /// Describes the users of `solution`, from "in operation" to "ended" and counties first.
+    /// Describes `users`, from "in operation" to "ended" and counties first.
     pub(super) fn describe_users(
         &self,
-        solution: &Solution<'_>,
+        mut users: Vec<Use<'_>>,
         lang: &str,
     ) -> Result<Vec<Adopter>, Failure> {
-        let mut users = solution.users();
         users.sort_by_cached_key(|one| {
             (
                 one.class(self.today()),

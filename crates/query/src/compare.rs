@@ -115,7 +115,7 @@ impl QueryView {
         let mut reports = self.reports(&solution, lang)?;
         reports.retain(|report| !report.is_by_maker);
         reports.sort_by_key(|report| report.recommendation.as_deref() != Some("stop"));
-        let users = self.describe_users(&solution, lang)?;
+        let users = self.describe_users(solution.users(), lang)?;
 
         let findings = reports
             .iter()

@@ -53,14 +53,14 @@ pub(crate) fn price(
         .collect();
 
     // 0 € mostly means that a flat fee covers the solution, which says nothing about its price.
-    let paid: Vec<&Stated<'_>> = stated
+    let (estimated, paid): (Vec<&Stated<'_>>, Vec<_>) = stated
         .iter()
-        .filter(|one| !one.is_estimate && one.cents > 0)
-        .collect();
+        .filter(|one| one.cents > 0)
+        .partition(|one| one.is_estimate);
     if let Some(range) = range(&paid) {
         return Some(Price::Range(range));
     }
-    if let Some(estimate) = closest(stated.iter().filter(|one| one.is_estimate)) {
+    if let Some(estimate) = closest(estimated.into_iter()) {
         return Some(Price::Estimate(estimate.figure()));
     }
     (!stated.is_empty()).then_some(Price::Zero(stated.len() as u64))

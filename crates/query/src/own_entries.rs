@@ -65,7 +65,7 @@ impl QueryView {
                 let best = counties.entry(one.known.voice()).or_insert(class);
                 *best = class.min(*best);
             }
-            item.adopters = self.describe_users(&solution, lang)?;
+            item.adopters = self.describe_users(solution.users(), lang)?;
             item.adopters.retain(|adopter| is_other(&adopter.publisher));
             all.offers.push(item);
         }

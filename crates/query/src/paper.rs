@@ -7,9 +7,12 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_entries::vocabulary::{AssetType, Stage};
+use kreisnetz_replica::derived::Use;
 
+use super::item::count_classes;
 use super::resolve::Resolved;
+use super::usage::cost_summary;
 use super::{Context, Query, QueryView};
 
 /// Allowed number of references in a request.
@@ -57,8 +60,12 @@ impl QueryView {
                 lang: request.lang.clone(),
             })?;
             has_more = omits_solutions(&page);
-            let used = page.used.iter().map(|solution| &solution.entry);
-            for entry in used.chain(page.offered()) {
+            for used in &page.used {
+                if !contains(&items, &used.entry.reference) {
+                    items.push(self.show_for_task(&used.entry.reference, task, lang)?);
+                }
+            }
+            for entry in page.offered() {
                 if !contains(&items, &entry.reference) {
                     items.push(self.show(&show_request(&entry.reference, lang))?.data);
                 }
@@ -80,6 +87,33 @@ impl QueryView {
         });
         response.warnings.extend(warnings);
         Ok(response)
+    }
+
+    /// Shows a solution without its uses for other tasks, whose prices say nothing about `task`.
+    fn show_for_task(
+        &self,
+        reference: &str,
+        task: &Task,
+        lang: Option<&str>,
+    ) -> Result<ShowData, Failure> {
+        let mut data = self.show(&show_request(reference, lang))?.data;
+        let found = self.find(reference)?;
+        let Some(solution) = self.solution_of(&found) else {
+            return Ok(data);
+        };
+
+        let mut uses = solution.uses();
+        uses.retain(|one| one.row.tasks.is_empty() || one.row.has_task(task));
+        let users = Use::one_per_publisher(&uses);
+        let today = self.today();
+        let counties = Use::one_per_county(&users, today);
+
+        data.entry.adopters = count_classes(counties.iter().map(|one| one.class(today)));
+        data.costs = cost_summary(&found, &users, self.own_county(), &data.entry.lang);
+        let described = self.describe_users(users, &data.entry.lang)?.into_iter();
+        (data.ended_list, data.adopters_list) =
+            described.partition(|user| user.stage == Stage::Ended);
+        Ok(data)
     }
 
     /// Returns the task that a single reference names.

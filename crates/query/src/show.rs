@@ -74,7 +74,7 @@ impl QueryView {
         };
 
         if let Some(solution) = self.solution_of(found) {
-            let users = self.describe_users(&solution, &lang)?.into_iter();
+            let users = self.describe_users(solution.users(), &lang)?.into_iter();
             (data.ended_list, data.adopters_list) =
                 users.partition(|user| user.stage == Stage::Ended);
             data.reports_list = self.reports(&solution, &lang)?;

@@ -20,6 +20,7 @@ use super::fair_share::Shares;
 use super::resolve::Resolved;
 use super::similar::profile;
 use super::tasks::{is_in_use, is_own_work, is_plan};
+use super::usage::cost_summary;
 use crate::{Context, Query, QueryView};
 
 /// Maximum number of solutions in use on the page of a task.
@@ -293,6 +294,8 @@ impl QueryView {
         let Some(found) = self.shown_as(&used.solution)? else {
             return Ok(None);
         };
+        // A product may cost much more or less for another task.
+        let priced = [&used.users[..], &used.without_task].concat();
         let users = self.closest_users(used.users, county, lang)?;
         let without_task = self.closest_users(used.without_task, county, lang)?;
 
@@ -315,7 +318,7 @@ impl QueryView {
             reports,
             open_source: mirror.filter(kreisnetz_api::Entry::is_reusable),
             entry: self.summary(&found, Some(lang)),
-            costs: self.cost_summary(&found, county, lang),
+            costs: cost_summary(&found, &priced, county, lang),
             more_users: (used.all_users - users.len() - without_task.len()) as u64,
             users,
             without_task,

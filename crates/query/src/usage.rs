@@ -17,7 +17,7 @@ impl QueryView {
     pub(super) fn usage(&self, found: &Resolved<'_>, lang: &str) -> Result<Usage, Failure> {
         let users = self.users(found);
         let mut usage = Usage {
-            costs: self.cost_summary(found, self.own_county(), lang),
+            costs: cost_summary(found, &users, self.own_county(), lang),
             used_by: operator_names(&users),
             maintenance_ended: false,
             contact: None,
@@ -34,29 +34,28 @@ impl QueryView {
         }
         Ok(usage)
     }
+}
 
-    /// Returns the costs of `found`, with the figure of the county that is most like `compared`.
-    pub(super) fn cost_summary(
-        &self,
-        found: &Resolved<'_>,
-        compared: Option<&'static County>,
-        lang: &str,
-    ) -> CostSummary {
-        let users = self.users(found);
-        let mut costs = CostSummary {
-            once: price(&users, compared, |amounts| amounts.once),
-            year: price(&users, compared, |amounts| amounts.yearly),
-            publisher: None,
-            is_free: false,
-        };
-        if let Resolved::Entry(found) = found
-            && let Some(asset) = found.entry.asset()
-        {
-            costs.publisher = stated(&found.entry, lang);
-            costs.is_free = costs == CostSummary::default() && is_free_to_use(asset);
-        }
-        costs
+/// Returns the costs of `found` among `users`, with the figure of the county most like `compared`.
+pub(super) fn cost_summary(
+    found: &Resolved<'_>,
+    users: &[Use<'_>],
+    compared: Option<&'static County>,
+    lang: &str,
+) -> CostSummary {
+    let mut costs = CostSummary {
+        once: price(users, compared, |amounts| amounts.once),
+        year: price(users, compared, |amounts| amounts.yearly),
+        publisher: None,
+        is_free: false,
+    };
+    if let Resolved::Entry(found) = found
+        && let Some(asset) = found.entry.asset()
+    {
+        costs.publisher = stated(&found.entry, lang);
+        costs.is_free = costs == CostSummary::default() && is_free_to_use(asset);
     }
+    costs
 }
 
 /// Whether `asset` has an open licence and is not software, which has running costs in any case.

@@ -173,6 +173,7 @@ web-figure-use =
     } die Lösung in Betrieb
 
 web-figure-yearly = im Jahr · { $value }
+web-figure-yearly-product = je Produkt im Jahr · { $value }
 web-file-comparison = vergleich
 web-file-counties = kreise
 web-file-hits = treffer
@@ -415,7 +416,7 @@ web-news-text-request = { $name } fragt „{ $title }“. Wir haben zu dieser Au
 web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
 web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
 web-news-tidy = Nachrichten als erledigt markieren
-web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „kreisnetz posteingang“ als erledigt markieren.
+web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „kreisnetz posteingang clear“ als erledigt markieren.
 web-news-urgent = Bitte entscheiden
 
 web-next = Nächste Seite

@@ -173,6 +173,7 @@ web-figure-use =
     } it in operation
 
 web-figure-yearly = a year · { $value }
+web-figure-yearly-product = a year per product · { $value }
 web-file-comparison = comparison
 web-file-counties = counties
 web-file-hits = hits
@@ -419,7 +420,7 @@ web-news-text-request = { $name } asks “{ $title }”. We have “{ $about }�
 web-news-text-revised = { $name } has changed an entry that we adopted. Its version number is the same.
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-tidy = Mark messages as done
-web-news-tidy-command = Your IT department can mark messages as done, with the command "kreisnetz inbox".
+web-news-tidy-command = Your IT department can mark messages as done, with the command "kreisnetz inbox clear".
 web-news-urgent = Please decide
 
 web-next = Next page

@@ -23,7 +23,7 @@ pub struct TaskData {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TaskSolution {
     pub entry: Entry,
-    /// The price among all users, whatever their task.
+    /// The price among all who use it for this task or named none.
     pub costs: CostSummary,
     /// Up to ten users for this task: the compared county, and then the most similar ones. Their
     /// `distance` refers to that county.

@@ -178,6 +178,7 @@ fn usage(language: Language, uses: &Uses<'_>) -> String {
     facts.extend(costs::of_users(language, &uses.solution.costs));
     if item.is_outside() {
         facts.push(labels::mirror(language, item));
+        facts.extend(mirrored_licence(language, uses.solution));
         facts.extend(notices::warning_badge(language, item));
     }
 
@@ -185,6 +186,17 @@ fn usage(language: Language, uses: &Uses<'_>) -> String {
     let mut sentences = vec![format!("{name}: {}.", join_nonempty(facts, "; "))];
     sentences.extend(uses.omissions.iter().cloned());
     sentences.join(" ")
+}
+
+fn mirrored_licence(language: Language, solution: &ShowData) -> Option<String> {
+    solution.statements.iter().find_map(|statement| {
+        let licence = statement.licence.as_ref()?;
+        Some(labels::mirrored_licence(
+            language,
+            licence,
+            statement.mirror.as_ref()?,
+        ))
+    })
 }
 
 fn directories(language: Language, solutions: &[Uses<'_>]) -> Vec<Block> {

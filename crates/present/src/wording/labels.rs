@@ -2,8 +2,8 @@
 
 use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, PublisherKind,
-    terminal,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Mirror, Operation, Publisher,
+    PublisherKind, UntrustedText, terminal,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -163,6 +163,14 @@ pub fn mirror(language: Language, entry: &Entry) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {
         language.text("mirror-mark", &args!["source" => &mirror.source])
     })
+}
+
+/// Formats the licence that a directory states, such as "Lizenz MIT (Angaben aus …, ungeprüft)".
+pub fn mirrored_licence(language: Language, name: &UntrustedText, mirror: &Mirror) -> String {
+    let name = licence(language, name.as_untrusted());
+    let stated = language.text("solution-licence", &args!["licence" => name]);
+    let source = language.text("mirror-mark", &args!["source" => &mirror.source]);
+    format!("{stated} ({source})")
 }
 
 /// Formats the day of the last change, such as "Stand 18.12.2026".

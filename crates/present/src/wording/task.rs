@@ -54,6 +54,17 @@ pub fn origin(language: Language, solution: &TaskSolution) -> String {
     )
 }
 
+/// Formats the open licence that a directory gives a product.
+pub fn open_licence(language: Language, solution: &TaskSolution) -> Option<String> {
+    let entry = solution.open_source.as_ref()?;
+    let licence = entry.licence.as_ref()?;
+    Some(labels::mirrored_licence(
+        language,
+        licence,
+        entry.mirror.as_ref()?,
+    ))
+}
+
 /// Formats the price of a solution, or returns an empty string.
 pub fn price(language: Language, solution: &TaskSolution) -> String {
     costs::summary(language, &solution.costs, solution.entry.publisher_name()).join("; ")
@@ -63,7 +74,7 @@ pub fn price(language: Language, solution: &TaskSolution) -> String {
 pub fn used_by(language: Language, solution: &TaskSolution) -> String {
     let users = || solution.users.iter().chain(&solution.without_task);
     let first = users().take(NAMES_MAX);
-    let names: Vec<String> = first.map(|user| line(&user.publisher.name)).collect();
+    let names: Vec<String> = first.map(|user| name_with_stage(language, user)).collect();
     let more = (users().count() - names.len()) as u64 + solution.more_users;
     match more {
         0 => language.text(
@@ -74,6 +85,14 @@ pub fn used_by(language: Language, solution: &TaskSolution) -> String {
             "task-used-by-more",
             &args!["names" => names.join(", "), "count" => more],
         ),
+    }
+}
+
+fn name_with_stage(language: Language, user: &Adopter) -> String {
+    let name = line(&user.publisher.name);
+    match user.stage {
+        Stage::Operation => name,
+        stage => format!("{name} ({})", labels::stage(language, stage)),
     }
 }
 

@@ -199,18 +199,19 @@ fn county_figure_outranks_that_of_its_municipality() {
 
 #[test]
 fn end_of_a_range_is_named_if_its_row_is_not_shown() {
-    let mut world = world(&[(COESFELD, Some(9_000))]);
-    world.publish(UELZEN, vec![use_with(&json!({ "yearly": 390_000 }))]);
-    let for_other_task = with_envelope(
-        product_use("a", "Terminus", "Uhrwerk GmbH", Some(9_000)),
-        "tasks",
-        tree(&json!(["rufbus"])),
-    );
-    world.publish(COESFELD, vec![for_other_task]);
+    // Ten counties fill the table, and a municipality comes after them.
+    let counties = [
+        "03151", "03153", "03154", "03155", "03157", "03158", "03351", "03352", UELZEN, LUECHOW,
+    ];
+    let mut world = World::new(LUECHOW, &[&counties[..], &[COESFELD, DUELMEN]].concat());
+    for county in counties {
+        world.publish(county, vec![use_with(&json!({ "yearly": 390_000 }))]);
+    }
+    world.publish(DUELMEN, vec![use_with(&json!({ "yearly": 900_000 }))]);
 
     let page = page_in("de", &world, 9, &format!("/tasks/{TASK}")).replace('\u{a0}', " ");
-    assert_contains(&page, &["9.000 € im Jahr stammt von Coesfeld"]);
-    assert!(!page.contains("stammt von Uelzen"), "{page}");
+    assert_contains(&page, &["9.000 € im Jahr stammt von Gemeinde"]);
+    assert!(!page.contains("3.900 € im Jahr stammt von"), "{page}");
 }
 
 #[test]
@@ -254,5 +255,18 @@ fn market_overview_needs_no_user() {
     assert_contains(&paper, &["zur Nachnutzung", "Baukasten", "Kreis Coesfeld"]);
     for absent in ["Nutzung in den Kreisen", "kit-7", TASK] {
         assert!(!paper.contains(absent), "{absent} in {paper}");
+    }
+}
+
+#[test]
+fn estimate_of_nothing_hides_no_other_estimate() {
+    for amounts in [[0, 500_000], [500_000, 0]] {
+        let mut world = world(&[]);
+        for (ags, cents) in [UELZEN, COESFELD].into_iter().zip(amounts) {
+            let estimate = json!({ "yearly": cents, "estimate": true });
+            world.publish(ags, vec![use_with(&estimate)]);
+        }
+        let [page, _] = views(&world);
+        assert_contains(&page, &["5.000 €</b> im Jahr · geschätzt von"]);
     }
 }

@@ -1,19 +1,22 @@
 //! Who counts as a user of a solution, under which tasks it stands, and how it is named.
 
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     Adopter, PubliccodeRequest, SearchRequest, ShowRequest, TaskData, TaskRequest,
 };
 use kreisnetz_catalog::Change;
+use kreisnetz_present::wording::task::used_by;
 use kreisnetz_replica::derived::rows_touched;
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{
     adoption, asset, county, evaluation, kuubu, product_use, service_on, tree, with_envelope,
+    with_field,
 };
 use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
 
-use crate::output::{compared, page_in, page_of, show};
+use crate::output::{compared, page_in, page_of, paper_text, show};
 
 const CELLE: &str = "03351";
 
@@ -173,6 +176,44 @@ fn product_stands_under_each_task_that_a_county_gave_it() {
     world.publish(COESFELD, vec![for_task(used("Terminus"), "terminvergabe")]);
     world.publish(CELLE, vec![for_task(used("Terminus"), "rufbus")]);
     assert_eq!(slugs(&task(&world, "rufbus").used[0].users), ["celle"]);
+}
+
+#[test]
+fn price_for_another_task_does_not_count() {
+    let paying = |euros| product_use("a", "Terminus", "Uhrwerk GmbH", Some(euros));
+    let mut world = world();
+    world.publish(UELZEN, vec![for_task(paying(1_000), "terminvergabe")]);
+    world.publish(COESFELD, vec![paying(2_000)]);
+    world.publish(CELLE, vec![for_task(paying(77_777), "rufbus")]);
+
+    let page = page_in("de", &world, 9, "/tasks/terminvergabe");
+    let paper = paper_text(&world, &["terminvergabe"]);
+    assert!(!paper.contains("3 Kreise"), "{paper}");
+    for text in [page, paper] {
+        assert!(text.contains("1.000–2.000"), "{text}");
+        assert!(!text.contains("77.777"), "{text}");
+    }
+}
+
+#[test]
+fn paper_names_the_licence_of_open_source_in_use() {
+    let mut world = world();
+    world.publish(UELZEN, vec![mirror("helfer", "Helfer")]);
+    let used = product_use("a", "Helfer", "Heide-IT", Some(150));
+    world.publish(CELLE, vec![for_task(used, "ehrenamt")]);
+
+    let paper = paper_text(&world, &["ehrenamt"]);
+    assert!(paper.contains("Lizenz EUPL"), "{paper}");
+}
+
+#[test]
+fn county_that_still_introduces_a_product_is_marked() {
+    let mut world = world();
+    let introduced = with_field(used("Terminus"), "stage", "introduction".into());
+    world.publish(CELLE, vec![for_task(introduced, "rufbus")]);
+
+    let text = used_by(Language::German, &task(&world, "rufbus").used[0]);
+    assert!(text.ends_with("Einführung)"), "{text}");
 }
 
 #[test]

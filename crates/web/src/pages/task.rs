@@ -4,10 +4,8 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    Admission, PriceRange, TaskData, TaskGroupKind, TaskRequest, TaskSolution, args,
-};
-use kreisnetz_entries::county;
+use kreisnetz_api::{PriceRange, TaskData, TaskGroupKind, TaskRequest, TaskSolution, args};
+use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line};
@@ -123,7 +121,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         figures: figures(ui, cards.len(), products.len(), comparable),
         is_unused: !data.has_solution(),
         columns: Columns::of(products.iter().flat_map(|product| &product.rows)),
-        closest: own_size.and_then(|size| closest(ui, &prices, &products, size)),
+        closest: compared.and_then(|county| closest(ui, &prices, &products, county)),
         cards,
         products,
         comparison,
@@ -240,11 +238,16 @@ fn plot(prices: &[Paid<'_>], products: &mut [Product], own_size: Option<u64>) ->
     Plot::new(points.collect(), own_size)
 }
 
-fn closest(ui: &Ui<'_>, prices: &[Paid<'_>], products: &[Product], size: u64) -> Option<String> {
-    let others = prices
-        .iter()
-        .filter(|paid| paid.row.user.publisher.admission != Admission::Own);
-    let paid = others.min_by_key(|paid| paid.inhabitants.abs_diff(size))?;
+fn closest(
+    ui: &Ui<'_>,
+    prices: &[Paid<'_>],
+    products: &[Product],
+    compared: &County,
+) -> Option<String> {
+    let others = prices.iter().filter(|paid| {
+        county_of(&paid.row.user.publisher).map(County::ags) != Some(compared.ags())
+    });
+    let paid = others.min_by_key(|paid| paid.inhabitants.abs_diff(compared.population()))?;
     let values = args![
         "name" => &paid.row.user.publisher.name,
         "inhabitants" => &paid.row.inhabitants,
@@ -300,7 +303,7 @@ fn yearly_range(ui: &Ui<'_>, products: &[&TaskSolution]) -> Option<Figure> {
     };
     Some(Figure::new(
         costs::range(ui.language, lowest.cents, highest),
-        ui.fill("web-figure-yearly", source),
+        ui.fill("web-figure-yearly-product", source),
         "#used",
     ))
 }

@@ -3,7 +3,7 @@
 use kreisnetz_catalog::Change;
 use kreisnetz_testworld::entries::{product_use, tree, with_envelope, with_field};
 use kreisnetz_testworld::scenarios::products::world;
-use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
 
 use super::html::Element;
@@ -39,13 +39,30 @@ fn plot_starts_with_three_prices() {
 
 #[test]
 fn headline_spans_the_prices_without_a_row() {
-    let mut world = world();
-    world.publish(UELZEN, vec![bought("Akte", "e-akte", 1_000)]);
-    world.publish(LUECHOW, vec![bought("Akte", "ehrenamt", 9_000)]);
+    // One more than the table has rows for.
+    let counties = [
+        "03151", "03153", "03154", "03155", "03157", "03158", "03351", "03352", UELZEN, LUECHOW,
+        COESFELD,
+    ];
+    let mut world = World::new(COESFELD, &counties);
+    for (county, thousands) in counties.iter().zip(1..) {
+        world.publish(county, vec![bought("Akte", "e-akte", thousands * 1_000)]);
+    }
     let page = Site::new(&world, 1).page("/tasks/e-akte", "de");
 
-    assert!(page.one(".group").text.contains("1.000–9.000"));
-    assert!(page.one(".top").text.contains("1.000–9.000"));
+    assert!(page.text.contains("Eine weitere Verwaltung"));
+    assert!(page.one(".top").text.contains("1.000–11.000"));
+    assert!(page.one(".top").text.contains("11 Preise"));
+}
+
+#[test]
+fn compared_county_is_not_the_closest_to_itself() {
+    let mut world = world();
+    for county in [UELZEN, LUECHOW, COESFELD] {
+        world.publish(county, vec![bought("Akte", "e-akte", 1_000)]);
+    }
+    let page = Site::new(&world, 1).page("/tasks/e-akte?like=uelzen", "de");
+    assert!(page.text.contains("Lüchow-Dannenberg hat"), "{}", page.text);
 }
 
 #[test]

@@ -65,13 +65,13 @@ impl Section<'_> {
     }
 }
 
-/// Orders the page: what counties have made, what they have bought, and then the rest.
+/// Orders the page: what can be reused, what counties have bought, and then the rest.
 fn sections(data: &TaskData) -> Vec<Section<'_>> {
     use TaskGroupKind::{Reusable, Services};
-    let (bought, made): (Vec<_>, Vec<_>) = data
+    let (bought, reusable): (Vec<_>, Vec<_>) = data
         .used
         .iter()
-        .partition(|solution| solution.entry.is_outside());
+        .partition(|solution| solution.entry.is_outside() && solution.open_source.is_none());
     let section = |what, used| Section {
         what,
         used,
@@ -79,7 +79,7 @@ fn sections(data: &TaskData) -> Vec<Section<'_>> {
     };
 
     let mut sections = vec![
-        section(Some(Reusable), made),
+        section(Some(Reusable), reusable),
         section(Some(Services), Vec::new()),
         section(None, bought),
     ];
@@ -157,6 +157,7 @@ fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> S
             [task::origin(language, solution), entry.reference.clone()],
             " · ",
         ),
+        task::open_licence(language, solution).unwrap_or_default(),
         task::price(language, solution),
     ];
     for text_line in lines.iter().filter(|text_line| !text_line.is_empty()) {
@@ -317,6 +318,7 @@ fn hints(items: &[TaskCount], more: Option<&str>, screen: &Screen) -> String {
 mod tests {
     use kreisnetz_api::i18n::Language;
     use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope, with_field};
+    use kreisnetz_testworld::scenarios::products::{mirror, used};
     use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, at};
     use serde_json::json;
 
@@ -332,8 +334,23 @@ mod tests {
         let guide = for_task(asset("leitfaden", "Leitfaden", "1"));
         world.publish(COESFELD, vec![used(19_000), guide]);
 
+        insta::assert_snapshot!(rendered(&world, "terminvergabe"));
+    }
+
+    #[test]
+    fn open_source_in_use_can_be_reused() {
+        let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW]);
+        world.publish(UELZEN, vec![mirror("helfer", "Helfer")]);
+        world.publish(COESFELD, vec![used("a", "Helfer", "Heide-IT", "ehrenamt")]);
+
+        let text = rendered(&world, "ehrenamt");
+        assert!(text.contains("zur Nachnutzung\n1   Helfer"), "{text}");
+        assert!(text.contains("Lizenz EUPL"), "{text}");
+    }
+
+    fn rendered(world: &World, task: &str) -> String {
         let request = TaskRequest {
-            task: "terminvergabe".to_owned(),
+            task: task.to_owned(),
             like: None,
             lang: Some("de".to_owned()),
         };
@@ -346,6 +363,6 @@ mod tests {
             accessible: false,
             now: at(9),
         };
-        insta::assert_snapshot!(render(&world.view(9).task(&request).unwrap(), &screen));
+        render(&world.view(9).task(&request).unwrap(), &screen)
     }
 }
