@@ -58,7 +58,7 @@ const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
 /// Maximum number of hits examined per saved search.
 const HITS_MAX: u64 = 200;
 
-/// Queues and delivers mail until `stop` is cancelled. Idles while `mail.relay` is empty.
+/// Queues and delivers mail until `stop` is cancelled. Idles while mail is off.
 pub(crate) async fn run(node: Node, stop: CancellationToken) {
     let net = &node.net;
     let mut changes = node.store_view.changes();
@@ -70,9 +70,11 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         let current = Arc::clone(&reloads.borrow_and_update());
         let home = Home::new(current.loaded.home());
         let config = &current.loaded.config;
-        if config.mail.relay.is_empty() {
+        if !config.mail.is_enabled() {
             mailer = None;
-            node.mail_problem.send_replace(None);
+            let error = relay::refuse_program(config).err();
+            let problem = error.map(|error| MailProblem { waiting: 0, error });
+            node.mail_problem.send_replace(problem);
             stop.run_until_cancelled(reloads.changed()).await;
             continue;
         }
@@ -137,12 +139,11 @@ pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language
     }
 
     let mailboxes = mailboxes.into_iter().collect::<Vec<_>>().join(", ");
-    let is_sendmail = config.mail.relay.starts_with('/');
     Some(Check {
         id: CheckId::Mail.as_str().to_owned(),
         level: Level::Ok,
         message: language.text("mail-test-sent", &args!["mailboxes" => mailboxes]),
-        hint: is_sendmail.then(|| language.say("mail-test-sendmail")),
+        hint: None,
     })
 }
 

@@ -1,12 +1,11 @@
-//! Hands one message for one mailbox to an SMTP relay or to sendmail.
+//! Hands one message for one mailbox to an SMTP relay.
 //!
 //! lettre limits each response (100 kB), but not the duration of a session. So every delivery runs
-//! under a timeout, which closes the connection or kills sendmail.
+//! under a timeout, which closes the connection.
 
 use std::error::Error;
 use std::io;
-use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::path::Path;
 use std::time::{Duration, UNIX_EPOCH};
 
 use futures_rustls::rustls;
@@ -21,9 +20,6 @@ use lettre::message::{Mailbox, Message as Email};
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
 use lettre::transport::smtp::extension::ClientId;
-use rustix::process::{Pid, Signal, kill_process_group};
-use tokio::io::AsyncWriteExt;
-use tokio::process::{Child, Command};
 use tokio::time::timeout;
 
 use super::compose;
@@ -41,14 +37,18 @@ pub(super) fn is_refusal(error: &MailError) -> bool {
     error.cause == "refused"
 }
 
-pub(super) struct Relay {
-    from: Address,
-    transport: Transport,
+/// Refuses the path of a program in `mail.relay`, which 0.10.0 ran. The service's user can change
+/// the settings, and would thereby choose what root's `doctor` runs.
+pub(super) fn refuse_program(config: &Config) -> Result<(), MailError> {
+    if config.mail.names_program() {
+        return Err(MailError::new("program", &config.mail.relay));
+    }
+    Ok(())
 }
 
-enum Transport {
-    Smtp(Smtp),
-    Sendmail(PathBuf),
+pub(super) struct Relay {
+    from: Address,
+    smtp: Smtp,
 }
 
 struct Smtp {
@@ -64,6 +64,7 @@ struct Smtp {
 impl Relay {
     /// Validates the settings and reads the password file.
     pub(super) fn new(home: &Home, config: &Config) -> Result<Self, MailError> {
+        refuse_program(config)?;
         let mail = &config.mail;
         if Audience::Staff.mailboxes(config).is_empty() {
             return Err(MailError::new("settings", "mail.to"));
@@ -75,12 +76,8 @@ impl Relay {
         let from = from
             .parse()
             .map_err(|_| MailError::new("settings", "mail.from"))?;
-        let transport = if mail.relay.starts_with('/') {
-            Transport::Sendmail(PathBuf::from(&mail.relay))
-        } else {
-            Transport::Smtp(Smtp::new(home, config)?)
-        };
-        Ok(Self { from, transport })
+        let smtp = Smtp::new(home, config)?;
+        Ok(Self { from, smtp })
     }
 
     pub(super) async fn send(
@@ -91,16 +88,9 @@ impl Relay {
     ) -> Result<(), MailError> {
         let refused = |why: &dyn std::fmt::Display| MailError::new("refused", why);
         let to: Address = mailbox.parse().map_err(|_| refused(&mailbox))?;
-        let email = self
-            .email(message, to.clone())
-            .map_err(|error| refused(&error))?;
+        let email = self.email(message, to).map_err(|error| refused(&error))?;
 
-        let sending = async {
-            match &self.transport {
-                Transport::Smtp(smtp) => smtp.send(&self.from, &email, limit).await,
-                Transport::Sendmail(program) => sendmail(program, &self.from, &to, &email).await,
-            }
-        };
+        let sending = self.smtp.send(&self.from, &email, limit);
         match timeout(limit, sending).await {
             Ok(Err(error)) if is_refusal(&error) => {
                 Err(refused(&format!("{mailbox}: {}", error.detail)))
@@ -277,49 +267,4 @@ fn read_login(path: &Path) -> Result<Credentials, MailError> {
         .and_then(|line| line.split_once(':'))
         .ok_or_else(|| MailError::new("password_file", path.display()))?;
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
-}
-
-/// Passes `email` to the sendmail `program`. lettre's own transport would pass on the service's
-/// environment and buffer unlimited output.
-async fn sendmail(
-    program: &Path,
-    from: &Address,
-    to: &Address,
-    email: &Email,
-) -> Result<(), MailError> {
-    let failed = |error: io::Error| MailError::new("sendmail", error);
-    let child = Command::new(program)
-        .args(["-i", "-f", from.as_ref(), "--", to.as_ref()])
-        .env_remove("NOTIFY_SOCKET")
-        .env_remove("CREDENTIALS_DIRECTORY")
-        .stdin(Stdio::piped())
-        .stdout(Stdio::null())
-        .process_group(0)
-        .spawn();
-    let mut group = ProcessGroup(child.map_err(failed)?);
-    let child = &mut group.0;
-
-    // sendmail expects the line endings of the system.
-    let text = String::from_utf8_lossy(&email.formatted()).replace("\r\n", "\n");
-    if let Some(mut input) = child.stdin.take() {
-        // If sendmail stops reading, its exit status gives the reason.
-        let _ = input.write_all(text.as_bytes()).await;
-    }
-
-    match child.wait().await.map_err(failed)? {
-        status if status.success() => Ok(()),
-        status => Err(MailError::new("refused", format!("sendmail, {status}"))),
-    }
-}
-
-/// Kills a child's process group on drop, unless the child has exited. Otherwise the children of a
-/// wrapper script would still deliver a message that is then repeated.
-struct ProcessGroup(Child);
-
-impl Drop for ProcessGroup {
-    fn drop(&mut self) {
-        if let Some(leader) = self.0.id().and_then(|id| Pid::from_raw(id.cast_signed())) {
-            let _ = kill_process_group(leader, Signal::KILL);
-        }
-    }
 }

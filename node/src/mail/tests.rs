@@ -298,46 +298,10 @@ async fn password_is_never_sent_in_cleartext() {
 }
 
 #[tokio::test]
-async fn reports_outcome_of_sendmail_delivery() {
-    let folder = tempfile::tempdir().unwrap();
+async fn program_as_relay_is_refused() {
     let mut config = config();
-    let output = folder.path().join("output");
-    for (name, script, limit, cause) in [
-        (
-            "works",
-            format!("(echo \"$@\"; cat) > {}", output.display()),
-            PATIENCE,
-            None,
-        ),
-        ("fails", "exit 75".to_owned(), PATIENCE, Some("refused")),
-        (
-            "hangs",
-            "exec sleep 400".to_owned(),
-            Duration::from_millis(200),
-            Some("timeout"),
-        ),
-    ] {
-        let program = folder.path().join(name);
-        // A child writes the script. If this process had it open for writing while another test
-        // forked, executing it would fail with ETXTBSY.
-        let written = std::process::Command::new("sh")
-            .args(["-c", r#"printf '%s\n' "$1" > "$0" && chmod 700 "$0""#])
-            .arg(&program)
-            .arg(format!("#!/bin/sh\n{script}"))
-            .status();
-        assert!(written.unwrap().success());
-        config.mail.relay = program.display().to_string();
-        assert_eq!(send(&config, limit).await, cause, "{name}");
-    }
-    let text = std::fs::read_to_string(output).unwrap();
-    assert!(
-        text.starts_with(&format!("-i -f {STAFF} -- {STAFF}\n")),
-        "{text}"
-    );
-    assert!(
-        text.contains("\nSubject: [kreisnetz] Test message\n"),
-        "{text}"
-    );
+    config.mail.relay = "/bin/true".to_owned();
+    assert_eq!(send(&config, PATIENCE).await, Some("program"));
 }
 
 #[test]

@@ -63,7 +63,7 @@ check-lag-hint = kreisnetz peers
 check-mail =
     { $cause ->
         [unreachable] der Mailserver ist nicht erreichbar ({ $detail })
-        [timeout] der Mailserver oder sendmail antwortet nicht rechtzeitig
+        [timeout] der Mailserver antwortet nicht rechtzeitig
         [no_starttls] der Mailserver bietet keine Verschlüsselung (STARTTLS) an
         [tls] die verschlüsselte Verbindung zum Mailserver ist gescheitert ({ $detail })
         [certificate] dieser Rechner erkennt das Zertifikat des Mailservers nicht an ({ $detail })
@@ -74,7 +74,7 @@ check-mail =
         [cleartext] ohne Verschlüsselung sendet der Knoten kein Kennwort an den Mailserver
         [password_file] die Datei { $detail } ist nicht lesbar oder beginnt nicht mit Name:Kennwort
         [settings] für E-Mails fehlt eine gültige Einstellung { $detail }
-        [sendmail] sendmail lässt sich nicht starten ({ $detail })
+        [program] der Versand von E-Mails ist abgeschaltet: mail.relay nennt das Programm { $detail }, gesendet wird aber nur über SMTP
         [refused] eine E-Mail wurde nicht angenommen ({ $detail })
        *[storage] der Versand von E-Mails kann seine Daten nicht lesen oder speichern ({ $detail })
     }{ $waiting ->
@@ -85,7 +85,7 @@ check-mail =
 check-mail-hint =
     { $cause ->
         [unreachable] mail.relay und die Firewall prüfen; einen Test sendet: kreisnetz doctor
-        [timeout] den Betreiber des Mailservers fragen; zu sendmail: kreisnetz hilfe mail
+        [timeout] den Betreiber des Mailservers fragen
         [no_starttls] einen Port mit STARTTLS eintragen, oder in einem vertrauenswürdigen Netz: kreisnetz config set mail.tls false
         [tls] den Port in mail.relay prüfen: 465 nutzt TLS von Anfang an, alle anderen STARTTLS
         [certificate] ein selbst signiertes oder internes Zertifikat als PEM-Datei speichern und festlegen: kreisnetz config set mail.certificate DATEI; sonst in mail.relay den Namen aus dem Zertifikat eintragen
@@ -96,7 +96,7 @@ check-mail-hint =
         [cleartext] kreisnetz config set mail.tls true
         [password_file] eine Zeile Name:Kennwort hineinschreiben und die Datei für den Benutzer des Knotens lesbar machen
         [settings] kreisnetz config set { $detail } ADRESSE
-        [sendmail] den Pfad in mail.relay prüfen
+        [program] für einen Mailserver auf diesem Rechner mail.tls auf false setzen, dann: kreisnetz config set mail.relay localhost:25
         [refused] mail.to, mail.admins und mail.from prüfen oder den Betreiber des Mailservers fragen: kreisnetz hilfe mail
        *[storage] den freien Platz und die Rechte im Datenordner prüfen
     }

@@ -68,7 +68,6 @@ mail-submitted =
     }
 mail-submitted-text = Bitte prüfen Sie die Vorschau. Geben Sie den Vorschlag frei oder mit einem Hinweis zurück.
 mail-test = Diese Nachricht wurde mit „kreisnetz doctor“ versandt. Sie müssen nichts tun.
-mail-test-sendmail = der Test lief außerhalb der Sandbox des Dienstes, in der das sendmail von Postfix und Exim nicht arbeitet: kreisnetz hilfe mail
 mail-test-sent = der Mailserver hat eine Testnachricht angenommen; bitte sehen Sie in diesen Postfächern nach: { $mailboxes }
 mail-to-do-contract_ending = Bitte prüfen Sie die Kündigungsfrist und ob der Vertrag verlängert oder neu vergeben werden soll.
 mail-to-do-recall = Bitte lassen Sie die IT prüfen, ob wir eine betroffene Version einsetzen.

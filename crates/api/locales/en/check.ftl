@@ -63,7 +63,7 @@ check-lag-hint = kreisnetz peers
 check-mail =
     { $cause ->
         [unreachable] the mail server is unreachable ({ $detail })
-        [timeout] the mail server or sendmail does not respond in time
+        [timeout] the mail server does not respond in time
         [no_starttls] the mail server does not offer encryption (STARTTLS)
         [tls] the encrypted connection to the mail server failed ({ $detail })
         [certificate] this machine does not accept the certificate of the mail server ({ $detail })
@@ -74,7 +74,7 @@ check-mail =
         [cleartext] the node sends no password to the mail server without encryption
         [password_file] the file { $detail } is unreadable or does not begin with name:password
         [settings] mail needs a valid setting { $detail }
-        [sendmail] sendmail cannot be started ({ $detail })
+        [program] mail is switched off: mail.relay names the program { $detail }, and mail is only sent by SMTP
         [refused] a message was not accepted ({ $detail })
        *[storage] mail delivery cannot read or store its data ({ $detail })
     }{ $waiting ->
@@ -85,7 +85,7 @@ check-mail =
 check-mail-hint =
     { $cause ->
         [unreachable] check mail.relay and the firewall; to send a test: kreisnetz doctor
-        [timeout] ask the operator of the mail server; about sendmail: kreisnetz help mail
+        [timeout] ask the operator of the mail server
         [no_starttls] use a port with STARTTLS, or in a trusted network: kreisnetz config set mail.tls false
         [tls] check the port in mail.relay: 465 uses TLS from the start, all others use STARTTLS
         [certificate] if it is self-signed or internal, save it as a PEM file and pin it: kreisnetz config set mail.certificate FILE; otherwise use the name from the certificate in mail.relay
@@ -96,7 +96,7 @@ check-mail-hint =
         [cleartext] kreisnetz config set mail.tls true
         [password_file] write one line name:password into it, and make it readable for the node's user
         [settings] kreisnetz config set { $detail } ADDRESS
-        [sendmail] check the path in mail.relay
+        [program] for a mail server on this machine, set mail.tls to false and run: kreisnetz config set mail.relay localhost:25
         [refused] check mail.to, mail.admins and mail.from, or ask the operator of the mail server: kreisnetz help mail
        *[storage] check the free space and the permissions in the data folder
     }

@@ -68,7 +68,6 @@ mail-submitted =
     }
 mail-submitted-text = Please check the preview, and approve the proposal or return it with a comment.
 mail-test = This message was sent by "kreisnetz doctor". No action is needed.
-mail-test-sendmail = the test ran outside the service's sandbox, in which the sendmail of Postfix and Exim does not work: kreisnetz help mail
 mail-test-sent = the mail server accepted a test message; please look in these mailboxes: { $mailboxes }
 mail-to-do-contract_ending = Please check the period of notice, and decide whether to extend or to tender.
 mail-to-do-recall = Please have IT check whether we run an affected version.

@@ -239,3 +239,19 @@ fn change_of_the_charter_reaches_the_administrators() {
         "{mail}"
     );
 }
+
+#[test]
+fn program_as_relay_switches_mail_off() {
+    let mut town = Town::founded(1);
+    let node = &mut town.nodes[0];
+    set(node, "mail.relay", "/bin/true");
+    node.start();
+    node.wait_ready();
+
+    wait_for("the warning", || {
+        node.run(&["status"])
+            .stdout
+            .contains("mail is switched off")
+    });
+    assert!(!node.home.join("mail.json").exists());
+}

@@ -13,7 +13,7 @@ use std::path::PathBuf;
 
 use serde_json::json;
 
-use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, USE};
+use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, UNREACHABLE_RELAY, USE};
 use crate::proposals::approve_guide;
 use crate::town::{Node, wait_for};
 
@@ -35,6 +35,9 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
         node.start();
         node.wait_ready();
         node.stop();
+        // The state of the mail is read only while mail is on.
+        node.run(&["config", "set", "mail.relay", UNREACHABLE_RELAY])
+            .ok();
         node.start();
         node.wait_ready();
 

@@ -134,6 +134,7 @@ pub(super) const ROLE_MAILBOX: Format = Format::new("config_wrong_role_mailbox",
 });
 
 /// Accepts `host:port`, an absolute path or the empty string.
+/// A path is tolerated, so that a node with the settings of 0.10.0 starts. `status` warns of it.
 pub(super) const RELAY: Format = Format::new("config_wrong_relay", |text| {
     text.is_empty() || text.starts_with('/') || (HOST_PORT.accepts)(text)
 });

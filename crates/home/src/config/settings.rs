@@ -139,8 +139,8 @@ settings! {
     /// Email notifications. Recalls and failing health checks are sent immediately, and other news
     /// is collected in a digest. `kreisnetz doctor` sends a test message.
     mail: Mail {
-        /// Host and port of the SMTP relay, such as "mail.kreis.example:587", or the absolute path
-        /// of sendmail. Empty to disable.
+        /// Host and port of the SMTP relay, such as "mail.kreis.example:587" or "localhost:25".
+        /// Empty to disable.
         relay: String = "", Text(RELAY), Reload;
         /// Require STARTTLS, or TLS on port 465, with a certificate that this machine trusts.
         tls: bool = true, Bool, Reload;
@@ -235,6 +235,17 @@ pub enum LogAddresses {
     Short,
     Full,
     None,
+}
+
+impl Mail {
+    pub fn is_enabled(&self) -> bool {
+        !self.relay.is_empty() && !self.names_program()
+    }
+
+    /// Whether `relay` is a path, as 0.10.0 allowed. That switches mail off.
+    pub fn names_program(&self) -> bool {
+        self.relay.starts_with('/')
+    }
 }
 
 impl NetworkSettings {

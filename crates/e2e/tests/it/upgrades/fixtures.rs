@@ -18,6 +18,7 @@ const PORTS: [u16; 2] = [14_480, 14_490];
 const TABLE: &str =
     "Produkt;Hersteller;Aufgabe;Kosten pro Jahr\nDeichbuch;Marsch GmbH;E-Akte;4800\n";
 
+pub(super) const UNREACHABLE_RELAY: &str = "127.0.0.1:1";
 pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
 pub(super) const OWN_ASSET: &str = "uelzen/daten";
 pub(super) const USE: &str = "nutzung-deichbuch";
@@ -94,7 +95,7 @@ fn write_fixture_of_this_release() {
     town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
     enable_editors_and_approvers(&town.nodes[0]);
     town.nodes[0]
-        .run(&["config", "set", "mail.relay", "/bin/true"])
+        .run(&["config", "set", "mail.relay", UNREACHABLE_RELAY])
         .ok();
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
