@@ -32,7 +32,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AnswerSource, ApiResponse, Document};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, moment_of};
 use kreisnetz_authoring::Authoring;
 use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
@@ -45,7 +45,7 @@ use kreisnetz_query::{Context, HomeView, Query, QueryView};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::clock::Clock;
 use tokio::sync::{Semaphore, watch};
 
 use crate::assets::Assets;

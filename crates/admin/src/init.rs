@@ -23,7 +23,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher};
+use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher, moment_of};
 use kreisnetz_identity::{
     FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
 };
@@ -33,7 +33,7 @@ use kreisnetz_home::{
     FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
     peer_id, read_key, store, write_key, write_new,
 };
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::clock::Clock;
 use kreisnetz_system::entropy::Entropy;
 use plan::Plan;
 
@@ -82,7 +82,12 @@ pub fn init(
     clock: Clock,
     presenter: &mut dyn SheetPresenter,
 ) -> Result<InitOutcome, Failure> {
-    init_with(request, clock, |_| Entropy::system(), presenter)
+    init_with(
+        request,
+        clock,
+        |_| Entropy::system().map_err(Failure::internal),
+        presenter,
+    )
 }
 
 /// Like [`init`], but gets its randomness from `source`, which receives the county's official code.

@@ -21,7 +21,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, CatalogSource, IgnoredChange, RecoverData, Warning,
+    AnswerSource, ApiResponse, CatalogSource, IgnoredChange, RecoverData, Warning, moment_of,
 };
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::admission::Policy;
@@ -37,7 +37,7 @@ use crate::recovery_sheet::RecoverySheet;
 use install::Installation;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, HomeLock, charter_file, peer_id};
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::clock::Clock;
 use kreisnetz_system::entropy::Entropy;
 use local::{LocalState, SourceFile};
 use remote::{Fetched, Peers};
@@ -477,7 +477,7 @@ impl Recovery<'_> {
         kept_transport: Option<SecretKey>,
         clock: Clock,
     ) -> Result<Installed, Failure> {
-        let mut entropy = Entropy::system()?;
+        let mut entropy = Entropy::system().map_err(Failure::internal)?;
         let identity = Arc::new(self.inputs.identity.clone());
         let roots: Vec<&SecretKey> = roots.values().collect();
         let signer = Signer::delegate(identity, &roots, entropy.secret_key(), self.epoch)

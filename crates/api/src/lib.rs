@@ -76,6 +76,6 @@ pub use response::task::*;
 pub use response::version::*;
 pub use response::web::*;
 pub use response::{AnswerSource, ApiResponse, ApiResult, Document, Warning};
-pub use time::{Day, InvalidTime, Moment};
+pub use time::{Day, InvalidTime, Moment, midnight, moment_of};
 pub use untrusted::UntrustedText;
 pub use uri::encode_path;

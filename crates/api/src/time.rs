@@ -137,6 +137,23 @@ macro_rules! impl_string_serde {
 impl_string_serde!(Moment, "date-time");
 impl_string_serde!(Day, "date");
 
+/// Converts a timestamp to the API type, saturating at its maximum.
+pub fn moment_of(moment: kreisnetz_identity::Timestamp) -> Moment {
+    Moment::from_unix(moment.as_seconds())
+        .unwrap_or_else(|_| Moment::from_timestamp(Timestamp::MAX))
+}
+
+/// Returns the start of `day` in UTC, or the Unix epoch for earlier dates.
+pub fn midnight(day: Date) -> Moment {
+    let seconds = day
+        .to_zoned(TimeZone::UTC)
+        .ok()
+        .and_then(|day| u64::try_from(day.timestamp().as_second()).ok());
+    moment_of(kreisnetz_identity::Timestamp::from_seconds(
+        seconds.unwrap_or_default(),
+    ))
+}
+
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {

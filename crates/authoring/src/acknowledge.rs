@@ -1,14 +1,13 @@
 //! `acknowledge`: clears the alarm that is raised when another machine signs a head with our key.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, AnswerSource, ApiResponse};
+use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, AnswerSource, ApiResponse, moment_of};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
 use super::{Announce, Authoring, blocking};
 use kreisnetz_home::{Home, HomeLock, store};
 use kreisnetz_query::foreign_heads;
-use kreisnetz_system::clock::moment_of;
 
 impl<N: Announce> Authoring<N> {
     /// Clears the alarm raised when another machine signs with our key. Returns the

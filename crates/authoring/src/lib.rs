@@ -45,7 +45,7 @@ use std::path::{Component, Path};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, moment_of};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::LocalNode;
@@ -63,7 +63,7 @@ use tokio::sync::{Mutex, watch};
 use kreisnetz_replica::derived::{Derived, MembershipView, Suggester};
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::clock::Clock;
 
 /// Maximum number of planning attempts if the catalog changes concurrently.
 const PLAN_ATTEMPTS_MAX: usize = 4;

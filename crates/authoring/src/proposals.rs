@@ -73,7 +73,7 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
     }
 
     fn start(&self, action: &Action) -> Result<Proposal, Failure> {
-        let (record, target) = self.new_record(&token()?[..ID_DIGITS], action)?;
+        let (record, target) = self.new_record(&token()[..ID_DIGITS], action)?;
         self.describe(record, Some(&target), false)
     }
 
@@ -328,7 +328,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
                 comment: None,
             },
             // Random, so that a discarded proposal cannot be recreated with its old digest.
-            revision: u64::from_str_radix(&token()?[..12], 16).map_err(Failure::internal)?,
+            revision: u64::from_str_radix(&token()[..12], 16).map_err(Failure::internal)?,
             signing: BTreeMap::new(),
             choices: Values::new(),
             table_upload: None,
@@ -401,7 +401,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
             is_saved,
             was_closed: false,
             slug: entry.map(|entry| entry.slug().to_string()),
-            seen: merge::seen(&record, &token()?, is_saved),
+            seen: merge::seen(&record, &token(), is_saved),
             files,
             summary: record.summary,
             values: record.values,

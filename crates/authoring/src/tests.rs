@@ -165,7 +165,7 @@ impl TestNode {
             fs::read_to_string(self.folder.path().join(&path)).unwrap(),
         )
         .unwrap();
-        let staging = kreisnetz_system::entropy::token().unwrap();
+        let staging = kreisnetz_system::entropy::token();
         let problems = Draft::parse(&path, &draft.text).map_or(Vec::new(), |parsed| {
             crate::files::stage(
                 &self.home(),

@@ -45,7 +45,8 @@ use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_api::moment_of;
+use kreisnetz_system::clock::Clock;
 use kreisnetz_system::hardening::protect_memory;
 use rustix::termios::tcgetwinsize;
 

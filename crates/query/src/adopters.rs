@@ -1,14 +1,13 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Adopter, AdoptionCounts, Contract};
+use kreisnetz_api::{Adopter, AdoptionCounts, Contract, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Class;
-use kreisnetz_system::clock::moment_of;
 
 use super::costs;
 use super::item::best_text;

@@ -5,7 +5,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
-    Publisher, PublisherKind, UntrustedText, choice,
+    Publisher, PublisherKind, UntrustedText, choice, moment_of,
 };
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::vocabulary::STAGE;
@@ -16,7 +16,6 @@ use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, Subject};
-use kreisnetz_system::clock::moment_of;
 
 /// State reported for an entry that its publisher recalled.
 const RECALLED: &str = "recalled";

@@ -2,9 +2,8 @@
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ContractNotice, InboxItem, InboxKind, KnownSolution};
+use kreisnetz_api::{ContractNotice, InboxItem, InboxKind, KnownSolution, midnight};
 use kreisnetz_replica::derived::{Adoption, Key, Subject};
-use kreisnetz_system::clock::midnight;
 
 use super::costs::price;
 use super::tasks::is_in_use;

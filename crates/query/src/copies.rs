@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::Copies;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Copies, moment_of};
 
 use super::QueryView;
 use super::resolve::ResolvedEntry;
@@ -12,7 +12,6 @@ use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::copies::{self, Audit, COPIES_MIN};
 use kreisnetz_replica::derived::{Subject, in_use};
-use kreisnetz_system::clock::moment_of;
 
 /// Grace period before warning that an asset has too few copies. It gives other nodes time to fetch
 /// a new asset.

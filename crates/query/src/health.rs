@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
-use kreisnetz_api::{Check, KeysStatus};
+use kreisnetz_api::{Check, KeysStatus, moment_of};
 use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::Timestamp;
@@ -16,7 +16,7 @@ use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
-use kreisnetz_system::clock::{ClockComparison, moment_of};
+use kreisnetz_system::clock::ClockComparison;
 
 use super::status::Disk;
 use super::stopped::modified_time;

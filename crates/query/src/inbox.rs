@@ -12,7 +12,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
-    UntrustedText,
+    UntrustedText, midnight, moment_of,
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::entry::{Entry, Status};
@@ -26,7 +26,6 @@ use super::resolve::{Resolved, ResolvedEntry};
 use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject, Use};
-use kreisnetz_system::clock::{midnight, moment_of};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";

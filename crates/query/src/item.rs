@@ -4,7 +4,9 @@ use jiff::ToSpan;
 use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText};
+use kreisnetz_api::{
+    AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText, moment_of,
+};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::vocabulary::State;
@@ -14,7 +16,7 @@ use super::QueryView;
 use super::resolve::{Product, Resolved, ResolvedEntry};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, Solution};
-use kreisnetz_system::clock::{day_of, moment_of};
+use kreisnetz_system::clock::day_of;
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";

@@ -8,13 +8,12 @@ use std::collections::BTreeSet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     ApiResult, AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus, VouchersData,
-    VouchersRequest,
+    VouchersRequest, midnight,
 };
 use kreisnetz_catalog::admission::{LAENDER_MIN, QUORUM, VOUCHES_RECOMMENDED};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_identity::{Class, Digest, Identity, PublisherId};
-use kreisnetz_system::clock::midnight;
 
 use super::{Context, HomeView, Query, QueryView};
 

@@ -82,14 +82,14 @@ use std::path::Path;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher};
+use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, moment_of};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_store::StoreReader;
 
 use kreisnetz_replica::derived::{Derived, MembershipView, Solutions};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
-use kreisnetz_system::clock::{day_of, moment_of};
+use kreisnetz_system::clock::day_of;
 
 /// A snapshot of the state that queries read.
 #[derive(Clone, Debug)]

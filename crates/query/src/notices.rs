@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText};
+use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::{Stage, State};
@@ -17,7 +17,7 @@ use super::QueryView;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, in_use, successor_chain};
-use kreisnetz_system::clock::{day_of, midnight, moment_of};
+use kreisnetz_system::clock::day_of;
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;

@@ -1,14 +1,13 @@
 //! The `overview` query: members, data freshness and news.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest};
+use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest, moment_of};
 use kreisnetz_api::{InboxItem, InboxKind};
 use kreisnetz_catalog::charter::TESTNET_NAME;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_identity::Timestamp;
-use kreisnetz_system::clock::moment_of;
 
 use super::{Context, HomeView, Query, QueryView, RunningNode, RuntimeStatus};
 

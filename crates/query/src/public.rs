@@ -12,7 +12,7 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareRequest, Document, File, OverviewData,
     OverviewRequest, PaperData, PaperRequest, PublisherData, PublisherRequest, SearchData,
-    SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, UntrustedText,
+    SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, UntrustedText, moment_of,
 };
 use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
@@ -26,7 +26,6 @@ use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
 use kreisnetz_replica::files::{AssetFiles, NamedAsset};
-use kreisnetz_system::clock::moment_of;
 
 use super::page_source::{PageSource, PublicSource};
 use super::{Gallery, QueryView};

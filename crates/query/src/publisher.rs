@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     ApiResponse, ApiResult, ConflictHead, ConflictInfo, HeadInfo, HeadLink, Publisher,
-    PublisherData, PublisherRequest,
+    PublisherData, PublisherRequest, moment_of,
 };
 use kreisnetz_catalog::{Conflict, Head};
 use kreisnetz_identity::{Digest, Verified};
@@ -12,7 +12,6 @@ use kreisnetz_store::HISTORY_HEADS_MAX;
 use super::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::KnownPublisher;
-use kreisnetz_system::clock::moment_of;
 
 impl QueryView {
     /// Describes a publisher. Also works for non-members.

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText};
+use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of};
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -21,7 +21,6 @@ use super::item::title;
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, RECALL, Recall, Subject, in_use};
-use kreisnetz_system::clock::moment_of;
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;

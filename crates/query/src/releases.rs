@@ -1,7 +1,7 @@
 //! Compares the version that this county runs with the one on offer.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{InboxItem, InboxKind, UntrustedText};
+use kreisnetz_api::{InboxItem, InboxKind, UntrustedText, moment_of};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 
@@ -10,7 +10,6 @@ use super::item::{best_text, title};
 use super::resolve::ResolvedEntry;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, in_use};
-use kreisnetz_system::clock::moment_of;
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
 const WORDING: [&str; 9] = [

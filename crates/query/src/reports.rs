@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::ReportInfo;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{ReportInfo, moment_of};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_replica::derived::Solution;
-use kreisnetz_system::clock::moment_of;
 
 use super::item::{best_text, title};
 use super::resolve::ResolvedEntry;

@@ -13,12 +13,13 @@ use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_api::{ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest, UntrustedText};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest, UntrustedText, moment_of,
+};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
 use kreisnetz_search::original_spelling;
-use kreisnetz_system::clock::moment_of;
 
 use self::order::{Order, Ranked, Ranker};
 use self::selection::Selector;

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountySize, FileCounts, Link, ShowData, ShowRequest, SigningHead,
-    UntrustedText, VersionInfo, Warning,
+    UntrustedText, VersionInfo, Warning, moment_of,
 };
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
@@ -16,7 +16,6 @@ use super::resolve::{Resolved, ResolvedEntry};
 use super::similar::relative_size;
 use crate::{Context, Query};
 use kreisnetz_replica::derived::KnownPublisher;
-use kreisnetz_system::clock::moment_of;
 
 /// Maximum number of products of the same name that a warning lists.
 const OTHER_MATCHES_MAX: usize = 3;

@@ -8,7 +8,7 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox,
     KeysStatus, Network, PeerCounts, ReaderStatus, Replica, StatusData, StatusRequest, StoreStatus,
-    TrafficStatus,
+    TrafficStatus, moment_of,
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
@@ -24,7 +24,6 @@ use kreisnetz_home::proposals;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL};
-use kreisnetz_system::clock::moment_of;
 
 /// Inputs to `status` other than the stored catalogs.
 #[derive(Clone, Copy, Debug)]

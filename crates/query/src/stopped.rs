@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::UNIX_EPOCH;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AnswerSource, Moment};
+use kreisnetz_api::{AnswerSource, Moment, moment_of};
 use kreisnetz_catalog::Chain;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_identity::{PublisherId, Timestamp};
@@ -21,7 +21,6 @@ use kreisnetz_replica::index::{
     IndexContext, IndexView, index_in_memory, index_on_disk, load_synonyms, watermark,
 };
 use kreisnetz_replica::storage::compute_membership;
-use kreisnetz_system::clock::moment_of;
 
 /// Opens the store of a stopped node for reading, repairing it after a crash.
 ///

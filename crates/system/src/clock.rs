@@ -11,12 +11,15 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Span, SpanRelativeTo};
-use kreisnetz_api::Moment;
-use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::Timestamp;
 
 /// Environment variable that overrides the clock. Only read in builds with debug assertions.
-const NOW_VARIABLE: &str = "KREISNETZ_TEST_NOW";
+pub const NOW_VARIABLE: &str = "KREISNETZ_TEST_NOW";
+
+/// Error parsing an override of the clock. Holds the rejected text.
+#[derive(Debug, thiserror::Error)]
+#[error("{0} is neither a time nor an offset")]
+pub struct InvalidClock(pub String);
 
 /// A source of wall-clock time.
 #[derive(Clone, Copy, Debug)]
@@ -34,8 +37,8 @@ impl Clock {
     ///
     /// # Errors
     ///
-    /// `config_invalid` if the variable is malformed.
-    pub fn from_variables(variables: &BTreeMap<String, String>) -> Result<Self, Failure> {
+    /// Fails if the variable is malformed.
+    pub fn from_variables(variables: &BTreeMap<String, String>) -> Result<Self, InvalidClock> {
         if !cfg!(debug_assertions) {
             return Ok(Self::System);
         }
@@ -50,29 +53,29 @@ impl Clock {
     ///
     /// # Errors
     ///
-    /// `config_invalid` if `text` is not such a span.
-    pub fn shifted(text: &str) -> Result<Self, Failure> {
+    /// Fails if `text` is not such a span.
+    pub fn shifted(text: &str) -> Result<Self, InvalidClock> {
         let span = text
             .parse::<Span>()
             .ok()
             .and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()).ok());
         span.map(Self::Shifted)
-            .ok_or_else(|| invalid_override(text))
+            .ok_or_else(|| InvalidClock(text.to_owned()))
     }
 
     /// Returns a clock frozen at an RFC 3339 timestamp.
     ///
     /// # Errors
     ///
-    /// `config_invalid` if `text` is malformed or before 1970.
-    pub fn fixed(text: &str) -> Result<Self, Failure> {
+    /// Fails if `text` is malformed or before 1970.
+    pub fn fixed(text: &str) -> Result<Self, InvalidClock> {
         let seconds = text
-            .parse::<Moment>()
+            .parse::<jiff::Timestamp>()
             .ok()
-            .and_then(|moment| u64::try_from(moment.unix()).ok());
+            .and_then(|moment| u64::try_from(moment.as_second()).ok());
         seconds
             .map(|seconds| Self::Fixed(Timestamp::from_seconds(seconds)))
-            .ok_or_else(|| invalid_override(text))
+            .ok_or_else(|| InvalidClock(text.to_owned()))
     }
 
     /// Returns the current time in whole seconds.
@@ -107,40 +110,23 @@ impl Clock {
     }
 }
 
-fn invalid_override(text: &str) -> Failure {
-    Failure::new(ErrorCode::ConfigInvalid)
-        .detail("value")
-        .with("key", NOW_VARIABLE)
-        .with("value", text)
+/// Converts a timestamp, saturating at the last representable time.
+fn instant_of(moment: Timestamp) -> jiff::Timestamp {
+    let seconds = i64::try_from(moment.as_seconds()).unwrap_or(i64::MAX);
+    jiff::Timestamp::from_second(seconds).unwrap_or(jiff::Timestamp::MAX)
 }
 
 /// Returns the UTC date of a timestamp, saturating at the last representable date.
 pub fn day_of(moment: Timestamp) -> Date {
-    moment_of(moment).timestamp().to_zoned(TimeZone::UTC).date()
-}
-
-/// Converts a timestamp to the API type, saturating at its maximum.
-pub fn moment_of(moment: Timestamp) -> Moment {
-    Moment::from_unix(moment.as_seconds())
-        .unwrap_or_else(|_| Moment::from_timestamp(jiff::Timestamp::MAX))
+    instant_of(moment).to_zoned(TimeZone::UTC).date()
 }
 
 /// Formats a timestamp in the local time zone, such as `2026-11-23 13:05`.
 pub fn local_time(moment: Timestamp) -> String {
-    moment_of(moment)
-        .timestamp()
+    instant_of(moment)
         .to_zoned(TimeZone::system())
         .strftime("%Y-%m-%d %H:%M")
         .to_string()
-}
-
-/// Returns the start of `day` in UTC, or the Unix epoch for earlier dates.
-pub fn midnight(day: Date) -> Moment {
-    let seconds = day
-        .to_zoned(TimeZone::UTC)
-        .ok()
-        .and_then(|day| u64::try_from(day.timestamp().as_second()).ok());
-    moment_of(Timestamp::from_seconds(seconds.unwrap_or_default()))
 }
 
 #[cfg(test)]
@@ -153,10 +139,7 @@ mod tests {
         let clock = Clock::fixed("2026-11-23T23:30:00+01:00").unwrap();
         assert_eq!(clock.today(), jiff::civil::date(2026, 11, 23));
         assert_eq!(clock.now(), clock.now());
-        assert_eq!(
-            Clock::fixed("tomorrow").unwrap_err().code(),
-            ErrorCode::ConfigInvalid
-        );
+        assert!(Clock::fixed("tomorrow").is_err());
     }
 
     #[test]
@@ -170,10 +153,7 @@ mod tests {
             "{before} {ahead} {after}"
         );
         assert!(Clock::shifted("-180d").unwrap().unix_ms() <= Clock::System.unix_ms() - days);
-        assert_eq!(
-            Clock::shifted("a while").unwrap_err().code(),
-            ErrorCode::ConfigInvalid
-        );
+        assert!(Clock::shifted("a while").is_err());
     }
 
     #[test]

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{Digest, SecretKey};
 use rand_core::{Rng, TryCryptoRng, TryRng};
 use zeroize::Zeroizing;
@@ -14,10 +13,10 @@ const SEED_VARIABLE: &str = "KREISNETZ_TEST_SEED";
 const DOMAIN: &[u8] = b"kreisnetz/test-entropy/1";
 
 /// Returns 128 random bits from the operating system as 32 hexadecimal digits.
-pub fn token() -> Result<String, Failure> {
+pub fn token() -> String {
     let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(Failure::internal)?;
-    Ok(format!("{:032x}", u128::from_be_bytes(bytes)))
+    Entropy::System.fill_bytes(&mut bytes);
+    format!("{:032x}", u128::from_be_bytes(bytes))
 }
 
 /// A source of secret bytes.
@@ -44,7 +43,7 @@ impl Entropy {
     pub fn from_variables(
         variables: &BTreeMap<String, String>,
         label: &str,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, getrandom::Error> {
         if cfg!(debug_assertions)
             && let Some(seed) = variables.get(SEED_VARIABLE)
         {
@@ -54,12 +53,10 @@ impl Entropy {
     }
 
     /// Returns the operating system's random number generator, after checking that it works.
-    pub fn system() -> Result<Self, Failure> {
+    pub fn system() -> Result<Self, getrandom::Error> {
         let mut probe = [0; 1];
-        let result = getrandom::fill(&mut probe);
-        result
-            .map(|()| Self::System)
-            .map_err(|error| Failure::new(ErrorCode::Internal).with("what", error))
+        getrandom::fill(&mut probe)?;
+        Ok(Self::System)
     }
 
     pub fn secret_key(&mut self) -> SecretKey {

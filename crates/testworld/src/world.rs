@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::{ApiResponse, Moment, SearchData, SearchRequest};
+use kreisnetz_api::{ApiResponse, Moment, SearchData, SearchRequest, moment_of};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{
     Chain, Change, Conflict, Delta, Head, LeafTree, Revision, Since, VerifiedUpdate,
@@ -23,7 +23,6 @@ use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView, derive};
 use kreisnetz_replica::index::{IndexContext, IndexView, index_in_memory};
 use kreisnetz_replica::storage::compute_membership;
-use kreisnetz_system::clock::moment_of;
 
 /// Noon on `CREATED`.
 pub const START: Timestamp = Timestamp::from_seconds(1_795_176_000);

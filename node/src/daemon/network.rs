@@ -43,7 +43,7 @@ pub(super) fn driver_settings(
     files: FileServer,
 ) -> Result<DriverSettings, Failure> {
     let store_view = book.store_view();
-    let mut entropy = Entropy::system()?;
+    let mut entropy = Entropy::system().map_err(Failure::internal)?;
     let membership = store_view.membership();
     let network = membership.charter.network();
 

@@ -5,12 +5,11 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, ApiResult, BundleIntegrity, ExportRequest, ImportData,
-    ImportRequest, Moment,
+    ImportRequest, Moment, moment_of,
 };
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 use kreisnetz_replica::bundle::{Export, Importer};
-use kreisnetz_system::clock::moment_of;
 use tokio::runtime::Handle;
 
 use super::Node;

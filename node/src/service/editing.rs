@@ -4,11 +4,11 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::moment_of;
 use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
 use kreisnetz_authoring::{lost_entries, undo};
 use kreisnetz_entries::Slug;
-use kreisnetz_system::clock::moment_of;
 use kreisnetz_web::{Outcome, Request, Response, Settings};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, SemaphorePermit};

@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::{
-    Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer,
+    Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer, moment_of,
 };
 use kreisnetz_identity::Timestamp;
 use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::translate::{Carrier, Direction};
-use kreisnetz_system::clock::moment_of;
 use libp2p::Multiaddr;
 
 /// Converts peer reports to API items. `owners` maps peer ids to their publishers, if known.

@@ -4,12 +4,11 @@ use std::io::{self, Read, Seek, Write};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{SITE_OMITTED, SITE_RECORD, SiteRequest};
+use kreisnetz_api::{SITE_OMITTED, SITE_RECORD, SiteRequest, moment_of};
 use kreisnetz_home::config::Web;
 use kreisnetz_home::{PLAIN_MODE, io_failure, open_file};
 use kreisnetz_query::{PublicView, PublicViews, QueryView};
 use kreisnetz_replica::bundle::chunks::{ChunkReader, into_failure};
-use kreisnetz_system::clock::moment_of;
 use kreisnetz_web::site::{self, Content};
 use tokio::runtime::Handle;
 use tokio::sync::OwnedSemaphorePermit;

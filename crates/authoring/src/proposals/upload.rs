@@ -85,7 +85,7 @@ impl ReceivedFile {
         }
 
         create_folder(folder, FOLDER_MODE)?;
-        let path = folder.join(token()?);
+        let path = folder.join(token());
         let file = OpenOptions::new()
             .write(true)
             .create_new(true)

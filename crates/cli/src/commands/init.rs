@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use kreisnetz_admin::application;
 use kreisnetz_admin::founding::Founder;
 use kreisnetz_admin::init::{self, InitRequest, RootKeys};
-use kreisnetz_api::Admission;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Admission, moment_of};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
 use kreisnetz_api::{PublisherRequest, VouchersRequest};
 use kreisnetz_entries::county::{find_strict, parse_ags};
@@ -15,7 +15,6 @@ use kreisnetz_home::config::{Sources, load};
 use kreisnetz_home::{Home, identity_file};
 use kreisnetz_identity::Class;
 use kreisnetz_present::wording::labels;
-use kreisnetz_system::clock::moment_of;
 use kreisnetz_system::entropy::Entropy;
 
 use crate::connect::{open, open_store};
@@ -151,7 +150,8 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
 
     let clock = session.loaded.clock()?;
     let variables = session.loaded.variables();
-    let entropy = |label: &str| Entropy::from_variables(variables, label);
+    let entropy =
+        |label: &str| Entropy::from_variables(variables, label).map_err(Failure::internal);
     let result = init::init_with(&request, clock, entropy, &mut SecretScreen::new(session))?;
     if result.unchanged {
         session

@@ -15,11 +15,12 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::moment_of;
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_cli::{Process, Terminals, run_process};
 use kreisnetz_home::config::{Sources, find_home, load};
 use kreisnetz_node::daemon::{Embedded, Timing};
-use kreisnetz_system::clock::{Clock, moment_of};
+use kreisnetz_system::clock::Clock;
 pub(crate) use kreisnetz_testkit::process::{Running, free_port};
 use kreisnetz_testkit::process::{command, is_free, log_to};
 use rustix::process::{Pid, Signal, kill_process};

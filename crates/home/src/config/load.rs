@@ -13,7 +13,7 @@ use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
 use super::location::{HomeLocation, SYSTEM_RUNTIME_DIR, find_home, first_folder};
 use super::settings::Config;
 use crate::{Home, Instance, SYSTEM_HOME, is_absent};
-use kreisnetz_system::clock::Clock;
+use kreisnetz_system::clock::{Clock, InvalidClock, NOW_VARIABLE};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;
@@ -298,7 +298,12 @@ impl LoadedConfig {
 
     /// Returns the clock to use, which tests can override.
     pub fn clock(&self) -> Result<Clock, Failure> {
-        Clock::from_variables(self.variables())
+        Clock::from_variables(self.variables()).map_err(|InvalidClock(text)| {
+            Failure::new(ErrorCode::ConfigInvalid)
+                .detail("value")
+                .with("key", NOW_VARIABLE)
+                .with("value", text)
+        })
     }
 
     /// Checks that no two listeners share an address or socket path.

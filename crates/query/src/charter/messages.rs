@@ -1,8 +1,7 @@
 //! Inbox messages about the charter: one for each new version, and one for a rival.
 
-use kreisnetz_api::{CharterNotice, InboxItem, InboxKind};
+use kreisnetz_api::{CharterNotice, InboxItem, InboxKind, midnight};
 use kreisnetz_catalog::Charter;
-use kreisnetz_system::clock::midnight;
 
 use super::report::NameResolver;
 use crate::QueryView;

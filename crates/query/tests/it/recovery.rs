@@ -2,12 +2,11 @@
 
 use kreisnetz_api::{
     Admission, AdmissionRule, HeadLink, InboxItem, InboxKind, InboxRequest, NodeState,
-    PublisherData, PublisherRequest, ShowRequest,
+    PublisherData, PublisherRequest, ShowRequest, midnight,
 };
 use kreisnetz_identity::Timestamp;
 
 use super::status::running;
-use kreisnetz_system::clock::midnight;
 use kreisnetz_testworld::entries::{adoption, asset, kuubu};
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{

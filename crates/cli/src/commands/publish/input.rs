@@ -50,7 +50,7 @@ impl Drop for Input {
 impl Input {
     pub(crate) fn new(session: &Session<'_>) -> Result<Self, Failure> {
         let home = Home::new(session.home());
-        let staging = format!("{INCOMING_FOLDER}/{}", token()?);
+        let staging = format!("{INCOMING_FOLDER}/{}", token());
         let bases = read_file(&home.file_bases(), BASES_BYTES_MAX)
             .ok()
             .and_then(|bytes| serde_json::from_slice(&bytes).ok());
@@ -347,7 +347,7 @@ pub(crate) fn read_draft(session: &mut Session<'_>, path: &Path) -> Result<Draft
 /// [`read_draft`] finds the slug in it again.
 pub(crate) fn edited_file_name(slug: Option<&str>) -> Result<String, Failure> {
     let slug = slug.unwrap_or(UNNAMED);
-    Ok(format!("{slug}{EDITED_MARK}{}.toml", &token()?[..6]))
+    Ok(format!("{slug}{EDITED_MARK}{}.toml", &token()[..6]))
 }
 
 /// Converts a `publiccode.yml`.

@@ -15,9 +15,8 @@ use axum::http::{HeaderMap, HeaderValue, Method, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Redirect};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, EditRequest, WebData};
+use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, EditRequest, WebData, moment_of};
 use kreisnetz_authoring::desk::{OWNER, Rejection, User};
-use kreisnetz_system::clock::moment_of;
 use kreisnetz_system::entropy::token;
 use subtle::ConstantTimeEq;
 use tokio::net::TcpListener;
@@ -52,10 +51,10 @@ enum Admission {
 impl Secrets {
     fn new() -> Result<Self, Failure> {
         Ok(Self {
-            link: format!("/{}", token()?),
+            link: format!("/{}", token()),
             is_link_used: AtomicBool::new(false),
-            base_path: format!("/{}", token()?),
-            cookie: format!("{COOKIE}={}", token()?),
+            base_path: format!("/{}", token()),
+            cookie: format!("{COOKIE}={}", token()),
         })
     }
 
