@@ -20,6 +20,7 @@ mod readers;
 mod renewal;
 mod settings;
 mod signals;
+mod silence;
 mod startup;
 mod status_line;
 pub mod storing;
@@ -28,7 +29,7 @@ mod watchdog;
 
 pub use crate::timing::Timing;
 pub use embedded::Embedded;
-pub use kreisnetz_net::peer_address::Contact;
+pub use kreisnetz_address::Contact;
 pub use listeners::metrics_token;
 pub use log::{Verbosity, as_journal_error};
 pub(crate) use log::{last_lines, without_addresses};
@@ -40,7 +41,6 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
-use kreisnetz_replica::address_book::forward_silent_peers;
 use tokio::sync::Notify;
 use tracing_subscriber::util::SubscriberInitExt;
 
@@ -159,7 +159,10 @@ fn spawn_common_tasks(node: &Node, parts: Tasks) {
 
     let handle = storage();
     tasks.spawn_until_stop("storage", async move { handle.stopped().await });
-    tasks.spawn_until_stop("silence", forward_silent_peers(book(), net(), node.clock));
+    tasks.spawn_until_stop(
+        "silence",
+        silence::forward_silent_peers(book(), net(), node.clock),
+    );
     tasks.spawn_until_stop("lost_entries", forks::save_lost_entries(node.clone()));
     tasks.spawn_until_stop("sweeping", sweeping::run(node.clone()));
     tasks.spawn_until_stop("erasure", erasure::run(node.clone()));

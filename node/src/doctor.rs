@@ -14,14 +14,14 @@ pub use report::report;
 use std::net::SocketAddr;
 use std::path::Path;
 
+use kreisnetz_address::Contact;
+use kreisnetz_admin::outbound;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Check, ReachData};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, Timestamp};
-use kreisnetz_net::peer_address::Contact;
-use kreisnetz_replica::outbound;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use futures::future::join_all;
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Application, AskedMember, InitData};
@@ -11,9 +12,9 @@ use kreisnetz_home::{Home, PLAIN_MODE, identity_file, replace};
 use kreisnetz_identity::Identity;
 use kreisnetz_net::client::Client;
 use kreisnetz_net::dial_rules::DialRules;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_protocol::{Request, Response};
-use kreisnetz_replica::outbound;
+
+use crate::outbound;
 
 const MAIL_FILE: &str = "buergschaft.txt";
 /// Prefix that marks an argument of `vouch` as an encoded identity.

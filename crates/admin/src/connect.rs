@@ -4,18 +4,19 @@
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
+use kreisnetz_address::{Contact, INVITATION_PREFIX, Invitation, display_address};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, Scratch, io_failure, open_file, reader};
 use kreisnetz_net::dial_failure::DialFailure;
-use kreisnetz_net::dial_rules::{DialRules, display_address};
+use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::https::{download, final_url};
-use kreisnetz_net::invitation::{self, FetchError, Invitation, refused_ranges};
-use kreisnetz_net::peer_address::Contact;
+use kreisnetz_net::invitation::{self, FetchError, refused_ranges};
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_replica::outbound;
+
+use crate::outbound;
 
 /// URL path at which a county's website serves the invitation.
 const PAGE_PATH: &str = "/invitation.txt";
@@ -43,7 +44,7 @@ pub struct Network {
 /// Whether `text` looks like an invitation. It may still be invalid.
 pub fn is_invitation(text: &str) -> bool {
     let text: String = text.split_whitespace().collect();
-    text.to_ascii_lowercase().contains(invitation::PREFIX) || Invitation::parse(&text).is_some()
+    text.to_ascii_lowercase().contains(INVITATION_PREFIX) || Invitation::parse(&text).is_some()
 }
 
 /// Returns the URL of a public page without query, fragment, known page name and trailing slash.
@@ -92,7 +93,7 @@ impl Network {
         }
         let rules = DialRules::new(&ranges, &[]).with_proxy(outbound::proxy(loaded)?);
 
-        let fetched = invitation.fetch(&rules).await;
+        let fetched = invitation::fetch(&invitation, &rules).await;
         let fetched = fetched.map_err(|error| fetch_failure(&complete, error))?;
 
         let reached = fetched.contacts.iter().flat_map(Contact::addresses);

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs, UdpSocket};
 use std::sync::Arc;
 
+use kreisnetz_address::{PORT_MIN, Refusal, is_local, socket_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::Identity;
-use kreisnetz_net::dial_rules::{DialRules, PORT_MIN, Refusal, is_local, socket_of};
+use kreisnetz_net::dial_rules::DialRules;
 
 pub const DEFAULT_PORT: u16 = 4480;
 const HTTPS_PORT: u16 = 443;

@@ -12,5 +12,6 @@ pub mod charter;
 pub mod connect;
 pub mod founding;
 pub mod init;
+pub mod outbound;
 pub mod recover;
 pub mod recovery_sheet;

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
 use std::path::Path;
 
+use kreisnetz_admin::outbound;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Day, moment_of};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
@@ -13,7 +14,6 @@ use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{AtomicFile, io_failure, open_file};
 use kreisnetz_node::download;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
-use kreisnetz_replica::outbound;
 use kreisnetz_web::site::BUNDLE_PATH;
 use tempfile::NamedTempFile;
 

@@ -8,7 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_identity::{
     KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, SecretKey, decode_key_file, encode_key_file,
 };
-use libp2p::identity::Keypair;
+use libp2p_identity::Keypair;
 use zeroize::Zeroizing;
 
 use super::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, replace};

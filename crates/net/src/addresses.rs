@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_address::ADDRESSES_PER_DIAL_MAX;
 use libp2p::Multiaddr;
 use serde::{Deserialize, Serialize};
 
 use super::dial_rules::DialRules;
-use super::limits::ADDRESSES_PER_DIAL_MAX;
 
 /// Where an address came from. Variants are ordered from most to least preferred.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]

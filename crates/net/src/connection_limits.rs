@@ -14,6 +14,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
+use kreisnetz_address::ip_of;
 use libp2p::core::transport::PortUse;
 use libp2p::core::{ConnectedPoint, Endpoint};
 use libp2p::swarm::behaviour::{
@@ -29,7 +30,7 @@ use super::accept_rate::AcceptRate;
 use super::clock::Clock;
 use super::dial_rules::DialRules;
 use super::eviction::{Eviction, InboundConnection};
-use super::ip_block::{IpBlock, ip_of};
+use super::ip_block::IpBlock;
 use super::limits::{
     CONNECTIONS_PER_PEER_MAX, GUEST_IDLE, GUESTS_MAX, GUESTS_PER_BLOCK_MAX, PENDING_CROWDED,
     PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_PER_MEMBER_BLOCK_CROWDED,

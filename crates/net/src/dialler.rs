@@ -19,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
+use kreisnetz_address::{Contact, ip_of};
 use kreisnetz_protocol::Backoff;
 use kreisnetz_protocol::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 use libp2p::{Multiaddr, PeerId};
@@ -28,8 +29,6 @@ use super::anchors::{self, ANCHORS_MAX, Candidate};
 use super::clock::millis;
 use super::dial_failure::{DialFailure, DialOutcome, without_peer};
 use super::dial_rules::DialRules;
-use super::ip_block::ip_of;
-use super::peer_address::Contact;
 
 /// Target number of outbound connections.
 pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use kreisnetz_address::Contact;
 use kreisnetz_catalog::{Head, Position, Rank};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
@@ -18,7 +19,6 @@ use super::dial_failure::DialFailure;
 use super::dialler::Unreached;
 use super::exchange::request_once;
 use super::memory::NetworkMemory;
-use super::peer_address::Contact;
 use super::streams::{OpenError, SyncStream};
 use super::traffic::TrafficStats;
 use super::translate::{Carrier, Direction};

@@ -9,9 +9,8 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
+use kreisnetz_address::ADDRESSES_PER_DIAL_MAX;
 use tokio::time::timeout;
-
-use super::limits::ADDRESSES_PER_DIAL_MAX;
 
 /// Delay between attempts: the Connection Attempt Delay of RFC 8305 §5.
 pub(super) const ATTEMPT_DELAY: Duration = Duration::from_millis(250);

@@ -1,11 +1,6 @@
-//! Invitations: the digest of a charter, and addresses at which to fetch it.
-//!
-//! `kreisnetz:/ip4/203.0.113.10/tcp/4480,/dns/kreisnetz.landkreis-x.de/tcp/443/https,DIGEST`
-//!
-//! There are no peer IDs. The digest authenticates the charter, and the charter everything else.
+//! Fetches the charter that an invitation names.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::io;
 use std::net::IpAddr;
 use std::time::Duration;
@@ -13,27 +8,19 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
+use kreisnetz_address::{Contact, Invitation, Refusal};
 use kreisnetz_catalog::{Chain, Charter};
-use kreisnetz_identity::Digest;
 use kreisnetz_protocol::limits::CHARTER_DIGESTS_MAX;
 use kreisnetz_protocol::{Request, Response};
-use libp2p::multiaddr::Protocol;
 use libp2p::swarm::DialError;
 use libp2p::{Multiaddr, PeerId};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::client::{Client, DIAL_TIMEOUT};
 use super::dial_failure::{DialFailure, DialOutcome};
-use super::dial_rules::{DialRules, Refusal, is_local};
+use super::dial_rules::DialRules;
 use super::limits::BUSY_RETRY_WITHIN;
-use super::peer_address::Contact;
-use super::web_address::WebAddress;
 
-pub const PREFIX: &str = "kreisnetz:";
-/// Maximum number of members whose addresses appear in an invitation.
-const MEMBERS_MAX: usize = 4;
-const ADDRESSES_MAX: usize = 2 * MEMBERS_MAX;
-const DIGEST_CHARS: usize = 64;
 /// Maximum number of pages of charter versions to read from one node.
 const PAGES_MAX: usize = 32;
 const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
@@ -41,12 +28,6 @@ const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 const FIRST_PAUSE: Duration = Duration::from_secs(1);
 /// How long to wait for further responses once one node has sent the charter.
 const GRACE: Duration = Duration::from_millis(300);
-
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Invitation {
-    addresses: Vec<Multiaddr>,
-    charter: Digest,
-}
 
 /// The verified charter, and the nodes that sent it.
 #[derive(Debug)]
@@ -85,144 +66,58 @@ impl FetchError {
     }
 }
 
-impl Invitation {
-    /// Creates an invitation with the addresses of the first few `members`.
-    ///
-    /// Returns `None` if no member has a usable address. Private addresses are used only if the
-    /// charter lists no public address.
-    pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
-        let rules = DialRules::default();
-        let is_public = |address: &Multiaddr| rules.check(address).is_ok() && !is_local(address);
-        let is_public_network =
-            trustee_contacts(charter).any(|contact| contact.addresses().iter().any(is_public));
-        let is_usable = |address: &&Multiaddr| {
-            let is_dialable = matches!(rules.check(address), Ok(()) | Err(Refusal::NotPublic(_)));
-            is_public(address) || (is_dialable && !is_public_network)
-        };
+/// Fetches the invitation's charter, or a newer version of it.
+///
+/// # Errors
+///
+/// Fails if no node sends the version that the invitation names.
+pub async fn fetch(invitation: &Invitation, rules: &DialRules) -> Result<Fetched, FetchError> {
+    let allowed = invitation
+        .addresses()
+        .iter()
+        .filter(|address| rules.check(address).is_ok());
+    let mut attempts: FuturesUnordered<_> = allowed
+        .flat_map(|address| rules.routes(address).map(move |route| (address, route)))
+        .map(|(address, route)| fetch_from(invitation, rules, address, route))
+        .collect();
 
-        let mut addresses: Vec<Multiaddr> = Vec::new();
-        let mut named = 0;
-        for nodes in members {
-            let usable = nodes.iter().flat_map(Contact::addresses).filter(is_usable);
-            let mut best = best_addresses(usable);
+    let mut misses = Vec::new();
+    let (mut charter, contact) = loop {
+        match attempts.next().await {
+            Some(Ok(first)) => break first,
+            Some(Err(miss)) => misses.push(miss),
+            None => return Err(FetchError::of(misses)),
+        }
+    };
 
-            let is_reserved_for_web = named + 1 == MEMBERS_MAX && !addresses.iter().any(is_web);
-            if is_reserved_for_web && !best.iter().any(is_web) {
-                continue;
-            }
-            best.retain(|address| !addresses.contains(address));
-            if best.is_empty() {
-                continue;
-            }
-
-            addresses.extend(best);
-            named += 1;
-            if named == MEMBERS_MAX {
-                break;
+    let mut contacts = vec![contact];
+    let others = async {
+        while let Some(attempt) = attempts.next().await {
+            if let Ok((other, contact)) = attempt {
+                charter.extend(other.versions().cloned());
+                contacts.push(contact);
             }
         }
+    };
+    let _ = timeout(GRACE, others).await;
 
-        if addresses.is_empty() {
-            return None;
-        }
-        Some(Self {
-            addresses,
-            charter: charter.digest(),
-        })
-    }
-
-    /// Finds an invitation in `text`, ignoring line breaks and email quoting.
-    pub fn parse(text: &str) -> Option<Self> {
-        let is_significant = |c: &char| c.is_ascii_alphanumeric() || "/.:,-".contains(*c);
-        let text: String = text.chars().filter(is_significant).collect();
-        let text = text.to_ascii_lowercase();
-        let (_, rest) = text.split_once(&format!("{PREFIX}/"))?;
-        let rest = format!("/{rest}");
-
-        let is_address = |part: &&str| part.starts_with('/');
-        let digest = rest.split(',').find(|part| !is_address(part))?;
-        let addresses: Vec<Multiaddr> = rest
-            .split(',')
-            .take_while(is_address)
-            .filter_map(|address| address.parse().ok())
-            .take(ADDRESSES_MAX)
-            .collect();
-        let charter = digest.get(..DIGEST_CHARS)?.parse().ok()?;
-        (!addresses.is_empty()).then_some(Self { addresses, charter })
-    }
-
-    pub fn addresses(&self) -> &[Multiaddr] {
-        &self.addresses
-    }
-
-    /// Removes the addresses whose host name may refer to the intranet.
-    pub fn drop_local_names(&mut self) {
-        self.addresses.retain(|address| !is_local(address));
-    }
-
-    /// Fetches the invitation's charter, or a newer version of it.
-    ///
-    /// # Errors
-    ///
-    /// Fails if no node sends the version that the invitation names.
-    pub async fn fetch(&self, rules: &DialRules) -> Result<Fetched, FetchError> {
-        let allowed = self
-            .addresses
-            .iter()
-            .filter(|address| rules.check(address).is_ok());
-        let mut attempts: FuturesUnordered<_> = allowed
-            .flat_map(|address| rules.routes(address).map(move |route| (address, route)))
-            .map(|(address, route)| self.fetch_from(rules, address, route))
-            .collect();
-
-        let mut misses = Vec::new();
-        let (mut charter, contact) = loop {
-            match attempts.next().await {
-                Some(Ok(first)) => break first,
-                Some(Err(miss)) => misses.push(miss),
-                None => return Err(FetchError::of(misses)),
-            }
-        };
-
-        let mut contacts = vec![contact];
-        let others = async {
-            while let Some(attempt) = attempts.next().await {
-                if let Ok((other, contact)) = attempt {
-                    charter.extend(other.versions().cloned());
-                    contacts.push(contact);
-                }
-            }
-        };
-        let _ = timeout(GRACE, others).await;
-
-        Ok(Fetched {
-            charter,
-            contacts: Contact::merged(contacts),
-        })
-    }
-
-    async fn fetch_from(
-        &self,
-        rules: &DialRules,
-        address: &Multiaddr,
-        route: Multiaddr,
-    ) -> Result<(Chain, Contact), Miss> {
-        let (peer, versions) = ask_patiently(rules, route)
-            .await
-            .map_err(|failure| Miss::Unreachable(address.clone(), failure))?;
-        let charter = Chain::anchored(&self.charter, &versions).ok_or(Miss::OtherCharter)?;
-        Ok((charter, Contact::new(peer, vec![address.clone()])))
-    }
+    Ok(Fetched {
+        charter,
+        contacts: Contact::merged(contacts),
+    })
 }
 
-impl fmt::Display for Invitation {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(PREFIX)?;
-        for address in &self.addresses {
-            write!(formatter, "{address},")?;
-        }
-        write!(formatter, "{}", self.charter)
-    }
+async fn fetch_from(
+    invitation: &Invitation,
+    rules: &DialRules,
+    address: &Multiaddr,
+    route: Multiaddr,
+) -> Result<(Chain, Contact), Miss> {
+    let (peer, versions) = ask_patiently(rules, route)
+        .await
+        .map_err(|failure| Miss::Unreachable(address.clone(), failure))?;
+    let charter = Chain::anchored(&invitation.charter(), &versions).ok_or(Miss::OtherCharter)?;
+    Ok((charter, Contact::new(peer, vec![address.clone()])))
 }
 
 /// Returns the IPs in `addresses` that `rules` reject for not being public, each as its own
@@ -308,79 +203,4 @@ fn reason(error: io::Error) -> DialFailure {
         _ => None,
     };
     failure.unwrap_or_else(|| DialFailure::from(&error))
-}
-
-fn trustee_contacts(charter: &Chain) -> impl Iterator<Item = Contact> {
-    charter
-        .trustees
-        .iter()
-        .flat_map(|trustee| &trustee.addresses)
-        .filter_map(|address| Contact::parse(address).ok())
-}
-
-/// Picks at most one web address and one direct address of a member.
-fn best_addresses<'a>(usable: impl Iterator<Item = &'a Multiaddr>) -> Vec<Multiaddr> {
-    let (web, direct): (Vec<&Multiaddr>, Vec<&Multiaddr>) =
-        usable.partition(|address| is_web(address));
-    // IPv4 passes most firewalls, and some proxies pass only web addresses.
-    let direct = direct.into_iter().min_by_key(|address| is_ipv6(address));
-    web.into_iter().take(1).chain(direct).cloned().collect()
-}
-
-fn is_ipv6(address: &Multiaddr) -> bool {
-    address.iter().any(|part| matches!(part, Protocol::Ip6(_)))
-}
-
-fn is_web(address: &Multiaddr) -> bool {
-    WebAddress::of(address).is_some()
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use kreisnetz_catalog::Chain;
-    use kreisnetz_identity::NetworkId;
-
-    use super::Invitation;
-    use crate::peer_address::Contact;
-    use crate::test_peers::{UELZEN, peer};
-
-    const WEB: &str = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
-    const TCP: &str = "/ip4/84.200.69.80/tcp/4480";
-
-    fn invitation(members: &[&[&str]]) -> Option<Invitation> {
-        let members = members.iter().map(|addresses| {
-            let addresses = addresses.iter().map(|address| address.parse().unwrap());
-            vec![Contact::new(peer(UELZEN), addresses.collect())]
-        });
-        Invitation::new(&Chain::unfounded(NetworkId::production(), "heide"), members)
-    }
-
-    #[test]
-    fn invitation_survives_line_breaks_and_quoting() {
-        let invitation = invitation(&[&[TCP, WEB], &["/ip6/2003:e5::1/tcp/443"]]).unwrap();
-        let line = invitation.to_string();
-        for index in 0..line.len() {
-            let (start, end) = line.split_at(index);
-            let mail = format!("> Bitte: kreisnetz connect „{start}\r\n> {end}“. Danke, Ada");
-            assert_eq!(Invitation::parse(&mail).as_ref(), Some(&invitation));
-            assert_eq!(Invitation::parse(start), None, "truncated to {start}");
-        }
-    }
-
-    #[test]
-    fn selects_ipv4_and_https_addresses() {
-        let ipv6 = "/ip6/2003:e5::1/tcp/4480";
-        let [second, third, fourth] =
-            [1, 2, 3].map(|host| format!("/ip4/84.200.70.{host}/tcp/4480"));
-        let members: [&[&str]; 6] = [&[ipv6, TCP], &[], &[&second], &[&third], &[&fourth], &[WEB]];
-        let invitation = invitation(&members).unwrap();
-        let addresses = invitation.addresses().iter().map(ToString::to_string);
-        assert_eq!(addresses.collect::<Vec<_>>(), [TCP, &second, &third, WEB]);
-    }
-
-    #[test]
-    fn invitation_needs_a_dialable_address() {
-        assert_eq!(invitation(&[&["/ip4/84.200.69.80/tcp/22"]]), None);
-    }
 }

@@ -3,8 +3,8 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
+use kreisnetz_address::ip_of;
 use libp2p::Multiaddr;
-use libp2p::multiaddr::Protocol;
 
 /// An IPv4 address or an IPv6 /48, which counts as one client for limits.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
@@ -32,15 +32,6 @@ impl IpBlock {
             Self::Ip(IpAddr::V6(ip)) => (ip.to_bits() >> 64) as u64,
             Self::NoIp => 0,
         }
-    }
-}
-
-/// Returns the leading IP of a multiaddress, converting IPv4-mapped addresses to IPv4.
-pub(super) fn ip_of(address: &Multiaddr) -> Option<IpAddr> {
-    match address.iter().next() {
-        Some(Protocol::Ip4(ip)) => Some(ip.into()),
-        Some(Protocol::Ip6(ip)) => Some(IpAddr::V6(ip).to_canonical()),
-        _ => None,
     }
 }
 

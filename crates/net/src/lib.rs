@@ -36,11 +36,9 @@ pub mod limits;
 pub mod listening;
 pub mod memory;
 mod metered_gossip;
-pub mod peer_address;
 mod pings;
 pub mod probe;
 pub mod proxy;
-pub mod public_ip;
 pub mod reputation;
 mod slots;
 mod socket;
@@ -52,7 +50,6 @@ mod tls;
 pub mod traffic;
 pub mod translate;
 mod transport;
-mod web_address;
 
 #[cfg(test)]
 mod test_peers;

@@ -214,6 +214,3 @@ pub const PING_MAX: Duration = Duration::from_secs(40);
 
 /// Interval between identify requests on a connection.
 pub const IDENTIFY_EVERY: Duration = Duration::from_secs(3600);
-
-/// Maximum number of addresses tried in one dial.
-pub const ADDRESSES_PER_DIAL_MAX: usize = 8;

@@ -7,12 +7,12 @@
 use std::io::{self, ErrorKind};
 use std::net::SocketAddr;
 
+use kreisnetz_address::Destination;
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, Swarm};
 use tokio::net::TcpSocket;
 
 use super::behaviour::Behaviour;
-use super::dial_rules::Destination;
 
 /// Why listening on an address failed.
 #[derive(Debug, thiserror::Error)]

@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use kreisnetz_address::Contact;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 
 use super::addresses::AddressSource;
 use super::anchors::AnchorRecord;
 use super::dialler::Dialler;
-use super::peer_address::Contact;
 use super::reputation::{Reputation, ReputationRecord};
 
 /// Maximum number of address records per source.

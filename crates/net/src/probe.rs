@@ -3,6 +3,7 @@
 use std::io;
 use std::net::{Ipv6Addr, UdpSocket};
 
+use kreisnetz_address::{Destination, WebAddress};
 use libp2p::core::Endpoint;
 use libp2p::core::muxing::StreamMuxerBox;
 use libp2p::core::transport::{Boxed, DialOpts, PortUse};
@@ -10,11 +11,10 @@ use libp2p::identity::Keypair;
 use libp2p::{Multiaddr, PeerId, Transport};
 
 use super::dial_failure::{DialFailure, transport_failure};
-use super::dial_rules::{Destination, DialRules};
+use super::dial_rules::DialRules;
 use super::https::{TestRequest, Visit, Web, WebServers, visit};
 use super::proxy::ProxyError;
 use super::transport;
-use super::web_address::WebAddress;
 
 /// Tests whether addresses are reachable. It connects under a throwaway peer ID.
 pub struct Probe {

@@ -12,13 +12,13 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use kreisnetz_address::PORT_HTTPS;
 use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, Transport};
 
 use super::happy_eyeballs::ATTEMPT_DELAY;
 use super::translate::{Carrier, carrier};
-use super::web_address::PORT_HTTPS;
 
 /// Extra delay for all other carriers if the last successful dial used the proxy or HTTPS.
 const BEHIND_PROXY: Duration = Duration::from_secs(1);

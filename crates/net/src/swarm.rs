@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::num::{NonZeroU8, NonZeroUsize};
 
 use ipnet::IpNet;
+use kreisnetz_address::{ADDRESSES_PER_DIAL_MAX, Refusal};
 use kreisnetz_identity::SecretKey;
 use libp2p::identity::Keypair;
 use libp2p::multiaddr::Protocol;
@@ -12,12 +13,10 @@ use libp2p::swarm::{Config, ConnectionId};
 use libp2p::{Multiaddr, PeerId, Swarm};
 
 use super::behaviour::{Behaviour, BehaviourSettings};
-use super::dial_rules::{DialRules, Refusal};
+use super::dial_rules::DialRules;
 use super::gossip::{GossipError, Topic};
 use super::https::WebServers;
-use super::limits::{
-    ADDRESSES_PER_DIAL_MAX, EVENT_BUFFER, IDLE_CONNECTION, NEGOTIATING_STREAMS_MAX, NOTIFY_BUFFER,
-};
+use super::limits::{EVENT_BUFFER, IDLE_CONNECTION, NEGOTIATING_STREAMS_MAX, NOTIFY_BUFFER};
 use super::listening::{self, ListenError};
 use super::proxy::Proxy;
 use super::reputation::Reputation;

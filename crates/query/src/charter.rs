@@ -6,6 +6,7 @@ pub mod report;
 
 use std::sync::Arc;
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
@@ -15,7 +16,6 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::peer_address::Contact;
 
 use super::{Context, Query, QueryView, RuntimeStatus};
 use kreisnetz_home::charter_file::{self, Update};

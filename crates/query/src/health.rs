@@ -12,15 +12,13 @@ use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_identity::{Class, PublisherId};
-use kreisnetz_net::dial_rules::display_address;
-use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 use kreisnetz_system::clock::ClockComparison;
 
 use super::status::Disk;
 use super::stopped::modified_time;
-use super::{ChangedSettings, QueryView, RuntimeStatus, StatusContext};
+use super::{ChangedSettings, Connectivity, QueryView, RuntimeStatus, StatusContext};
 
 /// Causes of dial failures that point to a problem in the local network, in the order they should
 /// be fixed.
@@ -361,12 +359,12 @@ fn check_proposals(checks: &mut Checks, damaged: &[PathBuf]) {
 }
 
 /// Formats the recent dial failures, without duplicates.
-fn dial_failures(network: &NetworkStatus, language: Language) -> Vec<String> {
+fn dial_failures(network: &Connectivity, language: Language) -> Vec<String> {
     let mut tries = Vec::new();
-    for peer in &network.unreached {
-        let reason = language.say(&format!("unreached-{}", peer.failure.as_str()));
-        let text = match &peer.address {
-            Some(address) => format!("{}: {reason}", display_address(address)),
+    for dial in &network.failed_dials {
+        let reason = language.say(&format!("unreached-{}", dial.cause));
+        let text = match &dial.address {
+            Some(address) => format!("{address}: {reason}"),
             None => reason,
         };
         if !tries.contains(&text) {
@@ -378,13 +376,8 @@ fn dial_failures(network: &NetworkStatus, language: Language) -> Vec<String> {
 }
 
 /// Returns the local network problem that makes dials fail, or `"unknown"`.
-fn local_cause(network: &NetworkStatus) -> &'static str {
-    let has = |cause: &&str| {
-        network
-            .unreached
-            .iter()
-            .any(|peer| peer.failure.as_str() == *cause)
-    };
+fn local_cause(network: &Connectivity) -> &'static str {
+    let has = |cause: &&str| network.failed_dials.iter().any(|dial| dial.cause == *cause);
     LOCAL_CAUSES.into_iter().find(has).unwrap_or("unknown")
 }
 

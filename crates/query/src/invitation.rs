@@ -2,11 +2,10 @@
 
 use std::cmp::Reverse;
 
+use kreisnetz_address::{Contact, Invitation};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, InvitationData, InvitationRequest};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::invitation::Invitation;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
 
 use super::{Context, Query, QueryView, RunningNode};

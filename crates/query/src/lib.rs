@@ -71,7 +71,8 @@ pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
 pub use public::{Offer, PublicView, PublicViews};
 pub use resolve::naming_failure;
 pub use running_node::{
-    ChangedSettings, FilesStatus, MailError, MailProblem, RunningNode, RuntimeStatus, describe_file,
+    ChangedSettings, Connectivity, FailedDial, FilesStatus, MailError, MailProblem, RunningNode,
+    RuntimeStatus, describe_file,
 };
 pub use status::{StatusContext, foreign_heads};
 pub use stopped::open_stopped;

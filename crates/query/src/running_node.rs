@@ -4,16 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::time::Duration;
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{File, PeerItem};
+use kreisnetz_api::{File, PeerItem, TrafficStatus};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_home::SpaceLevel;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::NetworkStatus;
-use kreisnetz_net::peer_address::Contact;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_protocol::{Behind, ClockDifference};
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::NamedAsset;
 
@@ -48,7 +48,7 @@ pub fn describe_file(file: &ManifestFile, held_bytes: u64) -> File {
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct RuntimeStatus {
     pub uptime_seconds: u64,
-    pub network: NetworkStatus,
+    pub network: Connectivity,
     /// Number of connected member nodes that have our latest catalog, if known.
     pub held_by: Option<u64>,
     /// Components that are currently failing, excluding the index.
@@ -68,6 +68,39 @@ pub struct RuntimeStatus {
     pub space: SpaceLevel,
     /// Changed settings that are not yet in effect. `None` if the configuration files are invalid.
     pub changed_settings: Option<ChangedSettings>,
+}
+
+/// What the queries need to know of the node's connections.
+#[derive(Clone, Debug, Default, Eq, PartialEq)]
+pub struct Connectivity {
+    /// Number of connected peers.
+    pub connected: usize,
+    /// Number of peers in the address book.
+    pub known: usize,
+    /// Number of catalogs and charters that need a newer version of the program.
+    pub left_out: usize,
+    pub behind: Option<Behind>,
+    /// The members whose connected nodes follow another charter.
+    pub on_other_charter: BTreeSet<PublisherId>,
+    pub is_short_of_memory: bool,
+    pub clock: Option<ClockDifference>,
+    /// When we last compared catalogs with another member's node.
+    pub reconciled_at: Option<Timestamp>,
+    pub traffic: TrafficStatus,
+    /// How long no node of another member has been connected. `None` while one is.
+    pub alone_for: Option<Duration>,
+    /// The most recent comes first.
+    pub failed_dials: Vec<FailedDial>,
+    /// Host and port of the proxy.
+    pub proxy: Option<String>,
+}
+
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct FailedDial {
+    /// The address as it is displayed, or `None` if the peer has none.
+    pub address: Option<String>,
+    /// Selects the message `unreached-CAUSE`.
+    pub cause: &'static str,
 }
 
 /// What the store of files reports.

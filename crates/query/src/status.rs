@@ -8,15 +8,14 @@ use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox,
     KeysStatus, Network, PeerCounts, ReaderStatus, Replica, StatusData, StatusRequest, StoreStatus,
-    TrafficStatus, moment_of,
+    moment_of,
 };
 use kreisnetz_catalog::{Content, Leaf};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{FIRST_EPOCH, PublisherId};
-use kreisnetz_net::handle::NetworkStatus;
 use kreisnetz_store::StoreReader;
 
-use super::{Context, Query, QueryView, RunningNode, RuntimeStatus};
+use super::{Connectivity, Context, Query, QueryView, RunningNode, RuntimeStatus};
 use kreisnetz_home::Home;
 use kreisnetz_home::backup_files::newest;
 use kreisnetz_home::config::Size;
@@ -67,7 +66,7 @@ impl QueryView {
             peers: node
                 .map(|node| peer_counts(&node.network, self.membership.has_other_members()))
                 .unwrap_or_default(),
-            traffic: node.map(|node| traffic(&node.network)),
+            traffic: node.map(|node| node.network.traffic),
             catalog: known
                 .map(|known| self.own_catalog(known, node))
                 .transpose()?
@@ -193,21 +192,11 @@ impl Disk {
     }
 }
 
-const fn peer_counts(network: &NetworkStatus, has_other_members: bool) -> PeerCounts {
+const fn peer_counts(network: &Connectivity, has_other_members: bool) -> PeerCounts {
     PeerCounts {
         connected: network.connected as u64,
         known: network.known as u64,
         cut_off: has_other_members && network.alone_for.is_some(),
-    }
-}
-
-const fn traffic(network: &NetworkStatus) -> TrafficStatus {
-    TrafficStatus {
-        requests: network.traffic.asked,
-        stream_sent_bytes: network.traffic.stream_out,
-        stream_received_bytes: network.traffic.stream_in,
-        gossip_sent_bytes: network.traffic.gossip_out,
-        gossip_received_bytes: network.traffic.gossip_in,
     }
 }
 

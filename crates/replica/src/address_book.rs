@@ -2,26 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
-use std::time::Duration;
 
+use kreisnetz_address::{Contact, PeerId};
 use kreisnetz_catalog::{Chain, Leaf, Rank, Ranked, Trustee};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::{Entry, PeerView};
 use kreisnetz_identity::{Digest, FIRST_EPOCH, PublisherId, Timestamp};
-use kreisnetz_net::handle::NetworkHandle;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_protocol::NodeOwners;
 use kreisnetz_store::ReadError;
-use libp2p::PeerId;
 
 use crate::derived::{MembershipView, in_use};
 use crate::storage::StoreView;
-use kreisnetz_system::clock::Clock;
 
 /// Slug of the entry in which a publisher lists its nodes.
 pub const NODE_SLUG: &str = "node";
-/// Interval for checking which publishers are inactive.
-const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A member's node, as listed in its `node` entry.
 #[derive(Clone, Debug)]
@@ -159,7 +153,7 @@ impl AddressBook {
     }
 
     /// Returns the nodes of publishers that have been inactive for a long time.
-    fn silent_peers(&self, now: Timestamp) -> BTreeSet<PeerId> {
+    pub fn silent_peers(&self, now: Timestamp) -> BTreeSet<PeerId> {
         let derived = self.store_view.derived();
         let is_silent = |id: &PublisherId| {
             derived
@@ -297,20 +291,6 @@ fn dialable(contacts: &[Contact]) -> Vec<Contact> {
 impl CachedNodes {
     fn contacts(&self) -> impl Iterator<Item = &Contact> {
         self.nodes.iter().map(|node| &node.contact)
-    }
-}
-
-/// Periodically tells the network task which peers belong to inactive publishers, so that it dials
-/// them last.
-pub async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
-    loop {
-        let reading = book.clone();
-        let silent = tokio::task::spawn_blocking(move || reading.silent_peers(clock.now()));
-        let Ok(silent) = silent.await else { return };
-        if network.set_silent(silent).await.is_err() {
-            return;
-        }
-        tokio::time::sleep(SILENCE_CHECK_INTERVAL).await;
     }
 }
 

@@ -13,5 +13,4 @@ pub mod derived;
 pub mod files;
 pub mod index;
 pub mod network_view;
-pub mod outbound;
 pub mod storage;

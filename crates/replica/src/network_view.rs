@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_address::PeerId;
 use kreisnetz_identity::Digest;
 use kreisnetz_protocol::{Knowledge, View};
 use kreisnetz_store::{ReadError, StoreReader};
-use libp2p::PeerId;
 
 use crate::address_book::AddressBook;
 use crate::derived::{Derived, MembershipView, Subject};

@@ -18,11 +18,11 @@ use std::ops::Range;
 use std::time::Duration;
 
 use futures::{StreamExt, stream};
+use kreisnetz_address::Contact;
 use kreisnetz_blobs::{Blob, Purpose};
 use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::SyncStream;
 use tokio::time::{Instant, sleep, timeout};
 

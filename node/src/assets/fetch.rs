@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, RoomError, WriteError};
@@ -10,7 +11,6 @@ use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::peer_address::Contact;
 use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::task::spawn_blocking;

@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures::future::join_all;
+use kreisnetz_address::Contact;
 use kreisnetz_api::HandoverAsset;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::derived::copies::{self, Audit};
 use kreisnetz_replica::files::AssetFiles;
 use tokio::time::timeout;

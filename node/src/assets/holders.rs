@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
+use kreisnetz_address::Contact;
 use kreisnetz_catalog::{Candidate, shortlist, stewards};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_net::handle::{Link, PeerReport};
-use kreisnetz_net::peer_address::Contact;
 use libp2p::PeerId;
 use libp2p::multiaddr::Protocol;
 use tokio::time::sleep;

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use futures::AsyncReadExt;
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
 use tokio::time::timeout;
 

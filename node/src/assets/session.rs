@@ -4,10 +4,10 @@ use std::ops::Range;
 use std::time::Duration;
 
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite};
+use kreisnetz_address::Contact;
 use kreisnetz_blobs::Blob;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::{OpenError, SyncStream};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};

@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use ipnet::IpNet;
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::LocalNode;
 use kreisnetz_entries::entry::Entry;
@@ -11,7 +12,6 @@ use kreisnetz_home::{Home, peer_id, read_key};
 use kreisnetz_identity::{KeyRole, PublisherId, Signature};
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::handle::{Link, NetworkStopped};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::translate::{Carrier, Direction, carrier};
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::storage::StoreView;

@@ -10,10 +10,10 @@ use std::path::PathBuf;
 use std::sync::{Arc, mpsc};
 use std::thread::JoinHandle;
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DiskSpace, Home, HomeLock};
-use kreisnetz_net::peer_address::Contact;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 

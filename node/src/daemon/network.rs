@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use ipnet::IpNet;
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, read_key};
@@ -15,7 +16,6 @@ use kreisnetz_net::gossip;
 use kreisnetz_net::https::WebServers;
 use kreisnetz_net::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, MEMORY_BYTES_MAX};
 use kreisnetz_net::listening::{ListenError, ListenReason};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::proxy::Proxy;
 use kreisnetz_net::storing::StoreJob;
 use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};

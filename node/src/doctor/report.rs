@@ -56,7 +56,7 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
 fn settings(loaded: &LoadedConfig) -> (String, Vec<String>) {
     let mut text = String::new();
     let mut names = vec![loaded.home().display().to_string()];
-    if let Ok(proxy) = kreisnetz_replica::outbound::proxy(loaded)
+    if let Ok(proxy) = kreisnetz_admin::outbound::proxy(loaded)
         && let Some(address) = proxy.address()
     {
         names.extend(names_in(address));

@@ -7,8 +7,9 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use ipnet::{Ipv4Net, Ipv6Net};
+use kreisnetz_address::display_address;
 use kreisnetz_net::dial_failure::DialFailure;
-use kreisnetz_net::dial_rules::{DialRules, display_address};
+use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::https::{TestRequest, Visit};
 use kreisnetz_net::probe::Probe;
 use kreisnetz_net::proxy::{Proxy, ProxyError};

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use futures::future::try_join_all;
+use kreisnetz_address::display_address;
 use kreisnetz_api::{ReachData, UnreachablePeer};
 use kreisnetz_net::dial_failure::DialFailure;
-use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
 use kreisnetz_net::translate::Direction;
 use kreisnetz_protocol::DialBackResult;

@@ -4,9 +4,9 @@
 
 use std::time::{Duration, Instant};
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_net::addresses::AddressSource;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::network_view;
 use kreisnetz_replica::storage::throttle;

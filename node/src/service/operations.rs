@@ -1,5 +1,6 @@
 //! Handlers for the inbox, peers and the process itself.
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::endpoint::{Json, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
@@ -7,7 +8,6 @@ use kreisnetz_api::{
     Moment, OpenApiRequest, PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest,
     VersionData, VersionRequest, openapi,
 };
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_query::READ_IDS_KEY;
 
 use super::{Handler, Node, dial_back, stopping};

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_address::display_address;
 use kreisnetz_api::{
     Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer, moment_of,
 };
 use kreisnetz_identity::Timestamp;
-use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::translate::{Carrier, Direction};

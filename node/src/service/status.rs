@@ -3,16 +3,17 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use kreisnetz_address::{Contact, display_address};
+use kreisnetz_admin::outbound::unpublishable_addresses;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
-use kreisnetz_api::{PeerItem, Publisher};
+use kreisnetz_api::{PeerItem, Publisher, TrafficStatus};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::peer_address::Contact;
-use kreisnetz_query::{ChangedSettings, RunningNode, RuntimeStatus};
+use kreisnetz_net::handle::NetworkStatus;
+use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::NamedAsset;
-use kreisnetz_replica::outbound::unpublishable_addresses;
 use kreisnetz_replica::storage::StoreView;
 use libp2p::PeerId;
 use tokio::runtime::Handle;
@@ -34,7 +35,7 @@ impl RunningNode for NodeState {
 
         Ok(RuntimeStatus {
             uptime_seconds: self.started.elapsed().as_secs(),
-            network: network.map_err(stopping)?,
+            network: connectivity(network.map_err(stopping)?),
             held_by: Some(self.authoring.holder_count() as u64),
             failed,
             lost_files: self.lost_files(),
@@ -89,6 +90,33 @@ impl NodeState {
             .into_iter()
             .chain(needed.into_iter().filter(|path| !path.exists()));
         lost.map(|path| path.display().to_string()).collect()
+    }
+}
+
+fn connectivity(network: NetworkStatus) -> Connectivity {
+    let failed_dials = network.unreached.iter().map(|peer| FailedDial {
+        address: peer.address.as_ref().map(display_address),
+        cause: peer.failure.as_str(),
+    });
+    Connectivity {
+        connected: network.connected,
+        known: network.known,
+        left_out: network.left_out,
+        behind: network.behind,
+        on_other_charter: network.on_other_charter,
+        is_short_of_memory: network.is_short_of_memory,
+        clock: network.clock,
+        reconciled_at: network.reconciled_at,
+        traffic: TrafficStatus {
+            requests: network.traffic.asked,
+            stream_sent_bytes: network.traffic.stream_out,
+            stream_received_bytes: network.traffic.stream_in,
+            gossip_sent_bytes: network.traffic.gossip_out,
+            gossip_received_bytes: network.traffic.gossip_in,
+        },
+        alone_for: network.alone_for,
+        failed_dials: failed_dials.collect(),
+        proxy: network.proxy,
     }
 }
 

@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use kreisnetz_address::display_address;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::dial_rules::display_address;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};

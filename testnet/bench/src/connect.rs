@@ -6,9 +6,8 @@ use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
+use kreisnetz_address::{Invitation, Contact};
 use anyhow::{Context, ensure};
-use kreisnetz_net::invitation::Invitation;
-use kreisnetz_net::peer_address::Contact;
 use rusqlite::Connection;
 use serde::Serialize;
 use serde_json::Value;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
+use kreisnetz_address::{Contact};
 use anyhow::{Context, anyhow};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
@@ -17,7 +18,6 @@ use kreisnetz_net::driver::{self, DriverSettings};
 use kreisnetz_net::gossip;
 use kreisnetz_net::handle::{NetworkEvent, NetworkHandle, NetworkStatus};
 use kreisnetz_net::memory::NetworkMemory;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::storing::NoFiles;
 use kreisnetz_net::swarm::NetworkSettings;
 use kreisnetz_node::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};

@@ -11,8 +11,8 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use kreisnetz_address::{Contact};
 use anyhow::Context;
-use kreisnetz_net::peer_address::Contact;
 use serde::Serialize;
 
 use crate::args::Country;

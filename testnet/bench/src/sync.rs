@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use kreisnetz_address::{Contact};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::traffic::TrafficStats;
 
 use crate::args::{self, CHANGES};

@@ -6,6 +6,7 @@ use std::io::{BufReader, Seek};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_bundle::Bundle;
 use kreisnetz_catalog::{Chain, Head, Leaf};
@@ -13,7 +14,6 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Identity, PublicKey, PublisherId, Verified};
 use kreisnetz_net::memory::NetworkMemory;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_store::{OpenError, StoreReader};
 
 use super::selection::NODE_SLUG;

@@ -8,23 +8,23 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
+use kreisnetz_address::{Contact, Refusal};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{
     Chain, Charter, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
 };
 use kreisnetz_identity::{Identity, NetworkId, PublicKey, PublisherId, Verified};
 use kreisnetz_net::client::Client;
-use kreisnetz_net::dial_rules::{DialRules, Refusal};
+use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::invitation::read_versions;
-use kreisnetz_net::peer_address::Contact;
 use kreisnetz_net::streams::SyncStream;
 use kreisnetz_protocol::limits::{PUBLISHERS_MAX, REQUEST_MS_MAX};
 use kreisnetz_protocol::{Progress, Pull, Request, Response};
-use kreisnetz_replica::outbound;
 use tokio::runtime::{Builder, Runtime};
 use tokio::time::timeout;
 
 use super::Catalog;
+use crate::outbound;
 use kreisnetz_home::config::LoadedConfig;
 
 /// Maximum number of peers to query. Each may send a catalog of up to 8 MiB.

@@ -2,6 +2,7 @@
 
 use std::io::ErrorKind;
 
+use kreisnetz_admin::outbound::unpublishable_addresses;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey, Problem};
@@ -9,7 +10,6 @@ use kreisnetz_home::config::{Key, LoadedConfig, find, load_lenient};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
 use kreisnetz_identity::KeyRole;
 use kreisnetz_node::daemon;
-use kreisnetz_replica::outbound::unpublishable_addresses;
 use serde_json::Value;
 
 use crate::invocation::Invocation;

@@ -2,9 +2,8 @@
 
 use std::fs;
 
+use kreisnetz_address::{Contact, Invitation};
 use kreisnetz_identity::KeyRole;
-use kreisnetz_net::invitation::Invitation;
-use kreisnetz_net::peer_address::Contact;
 use serde_json::{Value, json};
 
 use crate::assets::write_asset;

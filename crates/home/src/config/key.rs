@@ -5,8 +5,7 @@ use std::net::SocketAddr;
 use http::uri::{Authority, Scheme, Uri};
 use ipnet::IpNet;
 use kreisnetz_entries::person::{Owner, is_email, owner};
-use libp2p::Multiaddr;
-use libp2p::multiaddr::Protocol;
+use multiaddr::{Multiaddr, Protocol};
 use toml::Value;
 
 use super::units::{Rate, Size};

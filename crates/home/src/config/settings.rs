@@ -7,7 +7,7 @@
 
 use std::path::PathBuf;
 
-use libp2p::Multiaddr;
+use multiaddr::Multiaddr;
 use serde::Deserialize;
 
 use super::key::Kind::{Bool, Choice, Count, List, Text};

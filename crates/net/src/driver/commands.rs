@@ -1,5 +1,6 @@
 //! Handles commands from the rest of the node.
 
+use kreisnetz_address::Contact;
 use kreisnetz_protocol::{Input, SyncCommand};
 use libp2p::PeerId;
 use libp2p::swarm::DialError;
@@ -9,7 +10,6 @@ use super::files::Waiting;
 use crate::addresses::AddressSource;
 use crate::dial_failure::DialFailure;
 use crate::handle::{Command, NetworkStatus, PeerReport, SyncReport};
-use crate::peer_address::Contact;
 use crate::reputation::POINTS_MIN;
 use crate::swarm::DialRefused;
 

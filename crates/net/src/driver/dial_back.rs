@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::{OptionFuture, join_all};
+use kreisnetz_address::ip_of;
 use kreisnetz_protocol::{DialBackResult, Response, ResponseFrames, StreamToken};
 use libp2p::{Multiaddr, PeerId};
 
@@ -19,7 +20,6 @@ use crate::addresses::AddressSource;
 use crate::dial_failure::DialFailure;
 use crate::dial_rules::DialRules;
 use crate::exchange;
-use crate::ip_block::ip_of;
 use crate::probe::Probe;
 
 /// How long a result is cached.

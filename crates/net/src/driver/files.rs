@@ -1,6 +1,7 @@
 //! Routes file streams, bypassing the engine. Outbound streams go to the caller that opened them,
 //! inbound ones to the file source.
 
+use kreisnetz_address::ip_of;
 use kreisnetz_protocol::TransferResponse;
 use libp2p::PeerId;
 use tokio::sync::oneshot;
@@ -8,7 +9,7 @@ use tokio::time::Instant;
 
 use super::Driver;
 use crate::exchange::TaskEvent;
-use crate::ip_block::{IpBlock, ip_of};
+use crate::ip_block::IpBlock;
 use crate::limits::NEGOTIATION_MAX;
 use crate::streams::{OpenError, StreamEvent, SyncStream, refuse};
 

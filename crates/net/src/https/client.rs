@@ -15,6 +15,7 @@ use hyper::client::conn::http1::{self, SendRequest};
 use hyper::header::{ACCEPT, CACHE_CONTROL, CONTENT_LENGTH, CONTENT_TYPE, HOST, USER_AGENT};
 use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
+use kreisnetz_address::{PORT_HTTPS, WebAddress};
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 use tokio::io::{
@@ -31,7 +32,6 @@ use crate::dial_rules::DialRules;
 use crate::happy_eyeballs::race;
 use crate::limits::TCP_SILENCE_MAX;
 use crate::proxy::AGENT;
-use crate::web_address::{PORT_HTTPS, WebAddress};
 
 /// Maximum size of a response body that is buffered in memory. The limit does not apply to
 /// tunnelled data, which is streamed.
@@ -521,7 +521,7 @@ mod tests {
     use crate::dial_rules::DialRules;
     use crate::limits::HANDSHAKE_OUT_MAX;
     use crate::proxy::Proxy;
-    use crate::web_address::WebAddress;
+    use kreisnetz_address::WebAddress;
 
     #[tokio::test]
     #[allow(clippy::unwrap_used)]

@@ -8,6 +8,7 @@ use hyper::body::Incoming;
 use hyper::header::LOCATION;
 use hyper::http::uri::PathAndQuery;
 use hyper::{Method, Response, StatusCode};
+use kreisnetz_address::WebAddress;
 use kreisnetz_protocol::limits::TRANSFER_RATE_MIN;
 use tokio::io::{AsyncWrite, AsyncWriteExt};
 use tokio::time::{Instant, timeout, timeout_at};
@@ -16,7 +17,6 @@ use url::{Position, Url};
 use super::client::{HttpsError, Requests, Web, request};
 use crate::dial_rules::DialRules;
 use crate::proxy::Proxy;
-use crate::web_address::WebAddress;
 
 /// Idle timeout.
 const SILENCE_MAX: Duration = Duration::from_secs(30);

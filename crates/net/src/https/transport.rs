@@ -8,6 +8,7 @@ use std::task::{Context, Poll, Waker};
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use kreisnetz_address::Destination;
 use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEvent};
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId, Transport};
@@ -20,7 +21,7 @@ use super::client::{Hello, Web};
 use super::forwarded::WebServers;
 use super::listener::{self, Arrival};
 use super::session::SessionStream;
-use crate::dial_rules::{Destination, DialRules};
+use crate::dial_rules::DialRules;
 use crate::socket::{Socket, buffered};
 
 /// A socket, or a byte stream tunnelled through HTTPS requests.

@@ -4,10 +4,10 @@ use std::io;
 
 use hyper::Method;
 use hyper::header::DATE;
+use kreisnetz_address::WebAddress;
 
 use super::client::{Hello, Web, form, hello, request};
 use super::{BODY_MAX, HELD, PATH};
-use crate::web_address::WebAddress;
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum TestRequest {

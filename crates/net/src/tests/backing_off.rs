@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use kreisnetz_address::Contact;
+
 use crate::addresses::AddressSource;
 use crate::dial_failure::DialOutcome;
 use crate::dial_rules::DialRules;
 use crate::dialler::Dialler;
-use crate::peer_address::Contact;
 use crate::test_peers::{UELZEN, numbered, peer};
 
 const START: Duration = Duration::from_secs(1_800_000_000);

@@ -3,13 +3,13 @@
 use std::net::TcpListener;
 use std::time::Duration;
 
+use kreisnetz_address::Refusal;
 use libp2p::core::ConnectedPoint;
 use libp2p::swarm::{DialError, ListenError, SwarmEvent};
 use tokio::io::AsyncReadExt;
 use tokio::net::TcpSocket;
 
 use super::swarms::{Node, connect, port, run_for, settings, until};
-use crate::dial_rules::Refusal;
 use crate::listening::ListenReason;
 use crate::reputation::{Penalty, Reputation};
 use crate::swarm::{DialRefused, StartError, build, dial, dial_rules};

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
+use kreisnetz_address::Contact;
 use kreisnetz_catalog::{
     Admission, Chain, Delta, Head, Leaf, LeafTree, Ranked, Revision, Since, VerifiedUpdate,
 };
@@ -28,7 +29,6 @@ use crate::exchange::FrameSink;
 use crate::frames::FrameError;
 use crate::handle::{NetworkEvent, NetworkHandle};
 use crate::memory::NetworkMemory;
-use crate::peer_address::Contact;
 use crate::storing::{Examined, NoFiles, StoreJob, StoreSource};
 
 /// The counties of the test network, all of them founders.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use futures::FutureExt;
+use kreisnetz_address::Contact;
 use libp2p::swarm::SwarmEvent;
 use tokio::time::{Instant, timeout};
 
@@ -12,7 +13,6 @@ use crate::behaviour::Event;
 use crate::frames;
 use crate::handle::{Link, NetworkEvent};
 use crate::memory::NetworkMemory;
-use crate::peer_address::Contact;
 use crate::streams::{StreamEvent, SyncStream};
 
 #[tokio::test]

@@ -4,13 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use kreisnetz_address::Contact;
 use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
 use kreisnetz_identity::{Class, Identity, NetworkId, PublisherId};
-use kreisnetz_net::peer_address::Contact;
 
 use super::report::NameResolver;
 use kreisnetz_replica::derived::{Derived, MembershipView};

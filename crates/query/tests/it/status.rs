@@ -5,16 +5,12 @@ use std::time::Duration;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{AnswerSource, Level, NodeState, PeersRequest, SearchRequest, StatusRequest};
 use kreisnetz_catalog::admission::Policy;
-use kreisnetz_net::dial_failure::DialFailure;
-use kreisnetz_net::dialler::Unreached;
-use kreisnetz_net::handle::NetworkStatus;
-use libp2p::PeerId;
 
 use kreisnetz_home::config::Config;
 use kreisnetz_home::reader::record_sync;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_identity::PublisherId;
-use kreisnetz_query::{ChangedSettings, RuntimeStatus, open_stopped};
+use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RuntimeStatus, open_stopped};
 use kreisnetz_query::{QueryView, StoppedNode};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_search::Index;
@@ -27,11 +23,11 @@ pub(super) fn running() -> RuntimeStatus {
     RuntimeStatus {
         stale_addresses: Vec::new(),
         uptime_seconds: 3600,
-        network: NetworkStatus {
+        network: Connectivity {
             connected: 2,
             known: 5,
             reconciled_at: Some(START),
-            ..NetworkStatus::default()
+            ..Connectivity::default()
         },
         held_by: Some(2),
         failed: Vec::new(),
@@ -84,22 +80,18 @@ fn readiness_depends_on_peers() {
 #[test]
 fn warning_about_missing_peers_gives_cause_and_remedy() {
     let world = World::with_kuubu();
-    let reason = |address: Option<&str>, reason: &str| Unreached {
-        peer: PeerId::from_bytes(&[0, 0]).unwrap(),
-        address: address.map(|address| address.parse().unwrap()),
-        failure: DialFailure::ALL
-            .into_iter()
-            .find(|failure| failure.as_str() == reason)
-            .unwrap(),
+    let reason = |address: Option<&str>, cause| FailedDial {
+        address: address.map(str::to_owned),
+        cause,
     };
     let unreached = vec![
-        reason(Some("/ip4/84.10.0.1/tcp/4480"), "refused"),
+        reason(Some("84.10.0.1:4480"), "refused"),
         reason(None, "no_address"),
         reason(None, "no_address"),
     ];
-    let no_peers_check = |unreached: &[Unreached], proxy: Option<&str>| {
+    let no_peers_check = |unreached: &[FailedDial], proxy: Option<&str>| {
         let mut alone = isolated(120);
-        alone.network.unreached = unreached.to_vec();
+        alone.network.failed_dials = unreached.to_vec();
         alone.network.proxy = proxy.map(str::to_owned);
         let checks = status(&world, &world.view(0), Some(&alone)).checks;
         let check = checks.into_iter().find(|check| check.id == "no_peers");
@@ -113,7 +105,7 @@ fn warning_about_missing_peers_gives_cause_and_remedy() {
     );
     assert!(hint.starts_with("kreisnetz doctor"), "{hint}");
 
-    let web = Some("/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https");
+    let web = Some("https://kreisnetz.landkreis-uelzen.de");
     for (cause, remedy) in [
         ("proxy_password", "proxy.password_file"),
         ("proxy_refused", "ask the data centre"),

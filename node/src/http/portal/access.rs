@@ -12,8 +12,8 @@ use axum::extract::Request;
 use axum::http::{StatusCode, Version, header};
 use axum::response::IntoResponse;
 use ipnet::IpNet;
+use kreisnetz_address::is_private;
 use kreisnetz_home::config::Web;
-use kreisnetz_net::public_ip::is_private;
 use kreisnetz_web::Refusal;
 
 use super::hosts::{Hosts, is_loopback_name, misdirected};

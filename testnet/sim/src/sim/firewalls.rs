@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use kreisnetz_address::Contact;
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::dial_failure::{DialFailure, DialOutcome};
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::dialler::{Dialler, OUTBOUND_NEEDED};
 use kreisnetz_net::eviction::{Eviction, InboundConnection};
-use kreisnetz_net::peer_address::Contact;
 use libp2p::{Multiaddr, PeerId};
 
 use super::cast::NodeId;

@@ -3,10 +3,9 @@
 
 use std::fmt;
 
-use libp2p::Multiaddr;
-use libp2p::multiaddr::Protocol;
+use multiaddr::{Multiaddr, Protocol};
 
-pub(super) const PORT_HTTPS: u16 = 443;
+pub const PORT_HTTPS: u16 = 443;
 
 /// Maximum number of host names accepted from a peer's published entry.
 pub(super) const PUBLISHED_NAMES_MAX: usize = 2;
@@ -17,19 +16,19 @@ const LOCAL_DOMAINS: [&str; 3] = [".arpa", ".onion", ".box"];
 
 /// Host name and port of a node, or of a web server that forwards requests to one.
 #[derive(Clone, Debug, Eq, PartialEq)]
-pub(super) struct WebAddress {
-    pub(super) name: String,
-    pub(super) port: u16,
+pub struct WebAddress {
+    pub name: String,
+    pub port: u16,
 }
 
 impl WebAddress {
     /// Parses an address of the form `/dns/NAME/tcp/PORT/https[/p2p/ID]`.
-    pub(super) fn of(address: &Multiaddr) -> Option<Self> {
+    pub fn of(address: &Multiaddr) -> Option<Self> {
         Self::followed_by(address, Some(Protocol::Https))
     }
 
     /// Parses an address of the form `/dns/NAME/tcp/PORT[/PROTOCOL][/p2p/ID]`.
-    pub(super) fn followed_by(address: &Multiaddr, protocol: Option<Protocol<'_>>) -> Option<Self> {
+    pub fn followed_by(address: &Multiaddr, protocol: Option<Protocol<'_>>) -> Option<Self> {
         let mut parts = address.iter();
         let name = match parts.next()? {
             Protocol::Dns(name) | Protocol::Dns4(name) | Protocol::Dns6(name) => name,
@@ -59,11 +58,11 @@ impl WebAddress {
 
     /// Returns whether this is a public domain name with the HTTPS port. Other addresses are unsafe
     /// to leave to a proxy, because they could lead to the county's intranet.
-    pub(super) fn is_public(&self) -> bool {
+    pub fn is_public(&self) -> bool {
         self.port == PORT_HTTPS && self.has_public_name()
     }
 
-    pub(super) fn has_public_name(&self) -> bool {
+    pub fn has_public_name(&self) -> bool {
         let name = self.name.to_ascii_lowercase();
         // This also excludes names that a resolver would parse as an IP address, such as
         // `10.9.0.0x6`.

@@ -4,14 +4,14 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_identity::Signature;
-use libp2p::identity::PublicKey;
-use libp2p::multiaddr::Protocol;
-use libp2p::{Multiaddr, PeerId};
+use libp2p_identity::{PeerId, PublicKey};
+use multiaddr::{Multiaddr, Protocol};
 
-use super::dial_rules::is_local;
-use super::ip_block::ip_of;
-use super::limits::ADDRESSES_PER_DIAL_MAX;
-use super::web_address::PUBLISHED_NAMES_MAX;
+use crate::destination::{ip_of, is_local};
+use crate::web_address::PUBLISHED_NAMES_MAX;
+
+/// Maximum number of addresses tried in one dial.
+pub const ADDRESSES_PER_DIAL_MAX: usize = 8;
 
 /// A peer ID and its addresses.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -135,9 +135,20 @@ fn address_of(text: &str, peer: PeerId) -> Option<Multiaddr> {
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
-mod tests {
+pub(crate) mod tests {
+    use libp2p_identity::{Keypair, PeerId};
+
     use super::{Contact, ContactError};
-    use crate::test_peers::{COESFELD, UELZEN, peer};
+
+    pub(crate) const UELZEN: u8 = 1;
+    const COESFELD: u8 = 2;
+
+    pub(crate) fn peer(seed: u8) -> PeerId {
+        Keypair::ed25519_from_bytes([seed; 32])
+            .unwrap()
+            .public()
+            .to_peer_id()
+    }
 
     #[test]
     fn parse_requires_peer_id() {

@@ -1,9 +1,10 @@
 //! Converts the settings for outgoing connections into the types of `kreisnetz_net`.
 
 use ipnet::IpNet;
+use kreisnetz_address::{display_address, is_local};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_net::dial_rules::{DialRules, display_address, is_local};
+use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::proxy::Proxy;
 
 /// Returns the configured proxy. Fails like [`LoadedConfig::proxy`].
