@@ -124,7 +124,7 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
     let mut failed = Vec::new();
     for obstacles in scenarios {
         terminal.line(&terminal.paint(Tone::Strong, &obstacles.title()));
-        let mut scenario = Scenario::start(terminal, obstacles)?;
+        let mut scenario = Scenario::start(obstacles)?;
         let result = measure(terminal, &mut scenario, obstacles);
         if arguments.stay {
             wait_for_interrupt(terminal, &scenario, result.as_ref().err());

@@ -148,7 +148,10 @@ impl Network {
                 node.json_retrying(&["publish", "--starter", "--yes"], STALL_MAX)?;
             }
             if let Some(path) = content::inventory(&member.slug) {
-                node.json_retrying(&["publish", &path.to_string_lossy(), "--yes"], STALL_MAX)?;
+                node.json_retrying(
+                    &["adopt", "--csv", &path.to_string_lossy(), "--yes"],
+                    STALL_MAX,
+                )?;
             }
         }
 

@@ -42,19 +42,8 @@ impl Progress {
         }
     }
 
-    pub(crate) fn set_total(&self, total: u64) {
-        self.bar.set_length(total.max(self.bar.position()));
-    }
-
     /// Advances by one step, labelled `label`.
     pub fn advance(&mut self, label: &str) {
-        if self
-            .bar
-            .length()
-            .is_some_and(|length| self.bar.position() >= length)
-        {
-            self.bar.inc_length(1);
-        }
         self.bar.set_message(label.to_owned());
         self.bar.inc(1);
 

@@ -38,7 +38,7 @@ pub(crate) fn start(
     seed: u64,
 ) -> Result<(Network, Duration), Failure> {
     ensure_not_running(&folder)?;
-    let testnet = Testnet::new(seed, binary::find_or_build(terminal)?);
+    let testnet = Testnet::new(seed, binary::find_or_build()?);
     let started = Instant::now();
     folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
     let mut network = Network { folder, testnet };

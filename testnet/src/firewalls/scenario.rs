@@ -93,8 +93,8 @@ impl Scenario {
     /// # Errors
     ///
     /// Fails if a component does not start, after cleaning up.
-    pub(super) fn start(terminal: Terminal, obstacles: Obstacles) -> Result<Self, Failure> {
-        let binary = binary::find_or_build(terminal)?;
+    pub(super) fn start(obstacles: Obstacles) -> Result<Self, Failure> {
+        let binary = binary::find_or_build()?;
         let cleanup = CleanupGuard::new()?;
         let folder = Path::new(FOLDER);
         let sites = sites::all();

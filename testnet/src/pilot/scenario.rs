@@ -42,7 +42,7 @@ pub(super) struct Scenario {
 impl Scenario {
     /// Starts the nodes, and waits until each has the catalogs of all others.
     pub(super) fn start(terminal: Terminal) -> Result<Self, Failure> {
-        let testnet = Testnet::new(SEED, binary::find_or_build(terminal)?);
+        let testnet = Testnet::new(SEED, binary::find_or_build()?);
         let links = Links::new().map_err(Failure::Relays)?;
         let counties = counties::first(NODES);
 

@@ -30,7 +30,7 @@ impl Stage {
             .map_err(Failure::AttackerSetup)?;
         Ok(Self {
             terminal,
-            binary: binary::find_or_build(terminal)?,
+            binary: binary::find_or_build()?,
             length: Duration::from_secs(seconds),
             runtime,
         })
