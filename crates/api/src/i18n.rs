@@ -7,6 +7,7 @@
 mod args;
 mod bundles;
 mod date;
+mod files;
 mod number;
 #[cfg(test)]
 mod tests;
@@ -14,6 +15,8 @@ mod tests;
 pub use crate::args;
 pub use args::{Args, Value};
 pub use date::{ago, day, instant, utc_day};
+#[doc(hidden)]
+pub use files::FILES;
 pub use number::{decimal, decimal_from_str, integer, size, with_fraction};
 
 use std::str::FromStr;

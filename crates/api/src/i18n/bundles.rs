@@ -1,4 +1,4 @@
-//! The embedded Fluent files, parsed once per process.
+//! The Fluent files, parsed once per process.
 
 use std::sync::LazyLock;
 
@@ -8,30 +8,9 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary;
 use unic_langid::LanguageIdentifier;
 
-use super::{Args, Language, number};
+use super::{Args, Language, files, number};
 
 type Bundle = FluentBundle<FluentResource>;
-
-macro_rules! locale {
-    ($($name:literal)+) => {
-        &[$((
-            $name,
-            include_str!(concat!("../../locales/en/", $name, ".ftl")),
-            include_str!(concat!("../../locales/de/", $name, ".ftl")),
-        ),)+]
-    };
-}
-
-/// The embedded Fluent files, each as `(name, English text, German text)`.
-///
-/// A message is in the file that is named after the first word of its key, or else in `other.ftl`.
-pub(super) const FILES: &[(&str, &str, &str)] = locale!(
-    "adopt" "backup" "charter" "check" "column" "compare" "cost" "doctor" "edit" "error" "foreign"
-    "heading" "help" "hint" "inbox" "init" "label" "list" "mail" "man" "note" "notice" "office"
-    "other" "ours" "paper" "part" "pending" "phrase" "problem" "progress" "publish"
-    "publisher" "recall" "record" "recover" "search" "sheet" "show" "spoken" "status" "table" "task"
-    "trust" "unreached" "vouch" "warning" "web"
-);
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));
@@ -75,7 +54,7 @@ fn bundle(language: Language) -> Bundle {
         terms(language, positional, named)
     });
 
-    for (_, english, german) in FILES {
+    for (_, english, german) in files::all() {
         let text = match language {
             Language::English => english,
             Language::German => german,

@@ -11,8 +11,7 @@ use fluent_syntax::ast::{
 };
 use fluent_syntax::parser;
 
-use super::bundles::FILES;
-use super::{Args, Language};
+use super::{Args, Language, files};
 use crate::failure::{ErrorCode, Failure};
 
 type Messages = BTreeMap<String, BTreeSet<String>>;
@@ -20,7 +19,7 @@ type Messages = BTreeMap<String, BTreeSet<String>>;
 /// Returns each message key with its variables.
 fn messages(language: Language) -> Messages {
     let mut messages = Messages::new();
-    for (name, english, german) in FILES {
+    for (name, english, german) in files::all() {
         let text = if language == Language::English {
             english
         } else {
@@ -130,7 +129,7 @@ fn locales_have_same_keys_and_variables() {
 
 #[test]
 fn a_message_can_be_found_from_its_key() {
-    for (name, english, german) in FILES {
+    for (name, english, german) in files::all() {
         for text in [english, german] {
             let keys: Vec<Vec<&str>> = parser::parse(*text)
                 .unwrap()
@@ -143,7 +142,7 @@ fn a_message_can_be_found_from_its_key() {
                 .collect();
 
             for words in &keys {
-                let has_own_file = FILES.iter().any(|(name, ..)| *name == words[0]);
+                let has_own_file = files::all().iter().any(|(name, ..)| *name == words[0]);
                 let file = if has_own_file { words[0] } else { "other" };
                 assert_eq!(*name, file, "{} belongs in {file}.ftl", words.join("-"));
             }
@@ -159,7 +158,7 @@ fn a_message_can_be_found_from_its_key() {
 #[test]
 fn messages_avoid_the_terms_of_the_protocol() {
     let jargon = ["seq", "epoch", "replic", "replik", "repliz"];
-    for (name, english, german) in FILES {
+    for (name, english, german) in files::all() {
         for line in english.lines().chain(german.lines()) {
             // Users see neither keys nor the names of variables.
             let text = match line.split_once(" =") {
