@@ -17,7 +17,6 @@ from shell import ADMIN, ANSWERS, ASKS_COUNTY, expect, sh, sheet, type_in
 
 HOME = "/var/lib/kreisnetz"
 SITE = "/var/www/kreisnetz-site"
-INVENTORY = REPOSITORY / "crates/authoring/src/tests/cases/libreoffice.xlsx"
 CURL = "curl --silent --show-error --include"
 BY_HEADING = {}
 
@@ -181,9 +180,8 @@ def everyday(text):
     text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer", TASK="ehrenamt")
     sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
 
-@section("Importing your inventory")
-def inventory(text):
-    sh(f"install -m 644 {INVENTORY} software.xlsx")
+@section("Many uses at once")
+def many_uses(text):
     sh("kreisnetz adopt https://aktenplan.example.org --title Aktenplan --yes")
     text.run(NAME="aktenplan")
 

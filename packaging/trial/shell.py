@@ -16,7 +16,6 @@ ANSWERS = {
     r"none: no proxy\):": "",
     r"\[[yY]/[nN][^]]*\]": "y",
     r"[Nn]ew password:": "geheim",
-    r"Your answer:": "a",  # Keeps a use that the imported list lacks.
     r"Your answer \[later\]:": "",
 }
 SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*to hide the key\."

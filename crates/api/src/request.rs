@@ -19,8 +19,8 @@ use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
     CharterOperation, CharterRequest, CompareData, FetchLine, HandoverData, ImportData, InboxData,
-    OverviewData, PaperData, PeersData, PendingData, PublishData, PublisherData, ReachData,
-    SearchData, ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
+    OverviewData, PeersData, PendingData, PublishData, PublisherData, ReachData, SearchData,
+    ShowData, StatusData, SyncData, TrustData, UsesCsv, VersionData, VouchData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -46,8 +46,6 @@ endpoints! {
         PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
-        /// Returns the data of a market overview.
-        PaperRequest => ApiResponse<PaperData>, Route::get("/v1/paper");
         /// Lists this county's adoptions.
         AdoptionsRequest => ApiResponse<AdoptionsData>, Route::get("/v1/adoptions");
         /// Lists the unread messages.
@@ -93,7 +91,9 @@ endpoints! {
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Returns one of this county's entries as a draft.
         DraftRequest => ApiResponse<DraftText>, Route::post("/v1/draft");
-        /// Validates drafts, a table or a software directory, and publishes the changes.
+        /// Returns this county's uses as CSV.
+        UsesCsvRequest => ApiResponse<UsesCsv>, Route::post("/v1/adoptions/csv").body(Body::None);
+        /// Validates drafts, uses or a software directory, and publishes the changes.
         PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish"),
             check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
         /// Reverts the last publication.
@@ -268,23 +268,12 @@ pub struct CompareRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-#[schemars(extend("required" = ["ref"]))]
-pub struct PaperRequest {
-    /// The solutions to cover, each as `[county/]slug`. Between 1 and 4 are allowed. The others for
-    /// the task of the first are added. A task alone stands for the solutions of its page.
-    #[serde(rename = "ref")]
-    #[schemars(length(min = 1, max = 4), transform = entry_ref)]
-    pub references: Vec<String>,
-    /// Language for titles, `de` or `en`.
-    pub lang: Option<String>,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
 pub struct TaskRequest {
     /// Id or label of the task.
     #[schemars(transform = like("terminvergabe"))]
     pub task: String,
+    /// Whether to list everything instead of a selection, up to 500 items in each list.
+    pub all: bool,
     /// The county to compare with, which need not be a member. Defaults to our own.
     #[schemars(transform = like("uelzen"))]
     pub like: Option<String>,
@@ -486,7 +475,7 @@ pub struct ImportRequest {
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
-    pub table: Option<TableInput>,
+    pub uses: Option<UsesInput>,
     pub mirror: Option<MirrorInput>,
     /// Whether to mirror the solutions and products that are built into the program.
     pub starter: bool,
@@ -543,17 +532,19 @@ pub struct DraftRequest {
     pub document: Option<String>,
 }
 
-/// A spreadsheet with one product in each row.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct TableInput {
+pub struct UsesCsvRequest {}
+
+/// Uses in the layout that `/v1/adoptions/csv` returns.
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct UsesInput {
     /// The name under which problems are reported.
     pub path: String,
-    /// The file, relative to `proposals` in the home.
-    pub file: String,
-    /// The user's decisions. A key is a column (`C` or its heading), a row (`17`), a cell (`C17`),
-    /// `product:17`, `task:17`, the key of a question, `sheet`, `headings` or `encoding`.
-    pub choices: BTreeMap<String, String>,
+    pub text: String,
+    /// Language of the problems, `de` or `en`.
+    pub lang: Option<String>,
 }
 
 /// All `publiccode.yml` files of a public software directory.

@@ -69,8 +69,8 @@ struct AdoptedVersion {
 }
 
 pub(crate) struct PlannedAdoption {
-    slug: Slug,
-    adoption: Entry,
+    pub(crate) slug: Slug,
+    pub(crate) adoption: Entry,
     entry: Option<(String, AdoptionTarget)>,
 }
 
@@ -313,12 +313,31 @@ pub(crate) fn plan(
     next: Position,
 ) -> Result<(Plan, PlannedAdoption), Failure> {
     let mut planner = Planner::new(sources, next)?;
+    let selection = select(&planner, request, values)?;
+    check_estimate(selection.before.as_ref(), request)?;
+
+    // An adoption that is signed again right after a release would show who has updated.
+    let confirms = !request.update && !request.reference.contains('@');
+    let planned = add(&mut planner, request, selection, values, folder, confirms)?;
+    Ok((planner.finish()?, planned))
+}
+
+/// Adds the adoption of `selection` to the plan. If it `confirms` the use, it gets today's date even
+/// if nothing else changes.
+pub(crate) fn add(
+    planner: &mut Planner<'_>,
+    request: &AdoptRequest,
+    selection: Selection,
+    values: &Values,
+    folder: Option<PathBuf>,
+    confirms: bool,
+) -> Result<PlannedAdoption, Failure> {
+    let sources = planner.sources;
     let Selection {
         before,
         defaults,
         entry,
-    } = select(&planner, request, values)?;
-    check_estimate(before.as_ref(), request)?;
+    } = selection;
 
     let mut values = values.clone();
     for (name, value) in defaults {
@@ -340,8 +359,7 @@ pub(crate) fn plan(
         target.set_fields(&sources.store_view.reader, &mut fields);
     }
 
-    // An adoption that is signed again right after a release would show who has updated.
-    if !request.update && !request.reference.contains('@') {
+    if confirms {
         fields.insert(
             "confirmed_on".into(),
             sources.clock.today().to_string().into(),
@@ -353,13 +371,14 @@ pub(crate) fn plan(
         None => planner.slug_for(&fields)?,
     };
     if before.is_none() && entry.is_none() {
-        product::suggest(&mut planner, &values);
+        product::suggest(planner, &values);
     }
     let checked = planner.check_fields(slug.as_str(), &slug, &fields, folder)?;
     let Some(adoption) = checked.entry.clone() else {
         return Err(crate::planner::invalid(checked.problems));
     };
-    planner.set.problems = planner.accept(checked);
+    let problems = planner.accept(checked);
+    planner.set.problems.extend(problems);
 
     if let Some((name, target)) = &entry {
         if target.recalled && !request.despite_recall && advances(before.as_ref(), &adoption) {
@@ -368,15 +387,14 @@ pub(crate) fn plan(
         let warnings = &mut planner.set.warnings;
         warnings.extend(target.warnings(name, &adoption));
         warnings.extend(left_behind(&planner.view, before.as_ref(), &target.about));
-        planner.set.version = target.version_in_use(&slug);
+        planner.set.versions.extend(target.version_in_use(&slug));
     }
 
-    let planned = PlannedAdoption {
+    Ok(PlannedAdoption {
         slug,
         adoption,
         entry,
-    };
-    Ok((planner.finish()?, planned))
+    })
 }
 
 /// One mark says whether both amounts are estimates. Fails if `request` would change it for an

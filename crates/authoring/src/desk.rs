@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kreisnetz_api::ContactInfo;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ContactInfo, TableData};
 use kreisnetz_api::{Moment, Operation, Problem, Publisher, Warning};
 use serde::{Deserialize, Serialize};
 
@@ -33,8 +33,6 @@ pub trait Desk {
     ///
     /// Fails with `usage` if `edit.action` or `edit.kind` differs from the proposal's.
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
-    /// Records decisions on how an uploaded table is read. An empty value takes a decision back.
-    fn choose(&self, id: &str, choices: Values) -> Result<(), Failure>;
 
     /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
     /// preview, not as an error.
@@ -103,10 +101,12 @@ pub enum Action {
     Withdraw { slug: String },
     /// Vouches for another publisher. The form fields are `county` and `check_digits`.
     Vouch,
-    /// Imports an uploaded software inventory. The form field `table` names the file.
-    Table,
     /// Reverts the last publication.
     Undo,
+    /// An action that only an earlier release had, such as the import of a table. It can only be
+    /// discarded.
+    #[serde(other)]
+    Lapsed,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
@@ -126,7 +126,7 @@ pub struct Summary {
     /// The proposal's id, as 16 hexadecimal digits.
     pub id: String,
     pub action: Action,
-    /// Kind of the affected entry. Empty if the proposal imports an inventory.
+    /// Kind of the affected entry. Empty if the proposal concerns no single entry.
     pub kind: String,
     /// The proposal's title. Untrusted.
     pub title: String,
@@ -230,8 +230,6 @@ pub struct Preview {
     pub version_in_use: Option<String>,
     /// Members that would lose their membership.
     pub lapsing: Vec<Publisher>,
-    /// How the table was read, if the proposal imports one.
-    pub table: Option<TableData>,
     /// The contact in our profile, if it will be shown with one of the changed entries.
     pub profile_contact: Option<ContactInfo>,
     /// A hash of the changes. `None` if there is nothing valid to publish.

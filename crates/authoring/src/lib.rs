@@ -1,6 +1,6 @@
 //! Writes the county's own catalog. The signed catalog is the only copy of an entry.
 //!
-//! Files, flags, forms and tables all become drafts. `Planner` validates them and collects the
+//! Files, flags, forms and CSV rows all become drafts. `Planner` validates them and collects the
 //! changes in a `Plan`, which is previewed and then signed by `Authoring::apply`. Vouches, recalls
 //! and withdrawals add their changes to a plan directly.
 
@@ -15,7 +15,6 @@ pub mod document;
 pub mod draft_text;
 pub mod files;
 pub mod form_values;
-mod import_memory;
 mod inherit;
 pub mod lost_entries;
 pub mod mirror;
@@ -29,10 +28,10 @@ pub mod publiccode;
 mod publish;
 mod recall;
 pub mod starter;
-pub mod table;
 #[cfg(test)]
 mod tests;
 pub mod undo;
+mod uses_csv;
 mod vouch;
 mod withdraw;
 
@@ -74,7 +73,7 @@ pub struct Authoring<N> {
     sources: PlanSources,
     storage: StorageHandle,
     network: N,
-    /// Held from planning until signing has ended, because a plan replaces the memory of imports.
+    /// Held from planning until signing has ended, because a plan replaces the record for `undo`.
     writing: Arc<Mutex<()>>,
 }
 

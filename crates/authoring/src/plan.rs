@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, TableData, Warning,
-};
+use kreisnetz_api::{ContactInfo, Difference, Operation, PlannedFile, Problem, Publisher, Warning};
 use kreisnetz_catalog::{Change, Leaf, LeafTree, Position, Revision};
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -17,7 +15,6 @@ use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
 
-use crate::import_memory::ImportMemory;
 use crate::{PlanSources, View};
 
 /// The change to one entry.
@@ -56,23 +53,18 @@ pub(crate) struct VersionInUse {
 pub(crate) enum Origin {
     #[default]
     Command,
-    /// The import of the table with this name.
-    Import(String),
     Undo,
 }
 
 #[derive(Default)]
 pub(crate) struct ChangeSet {
     pub(crate) origin: Origin,
-    /// The memory of imports after this plan, if it changes.
-    pub(crate) memory: Option<ImportMemory>,
     pub(crate) changes: Vec<EntryChange>,
     /// The files of the entries, each with the folder that holds those not stored yet.
     pub(crate) files: BTreeMap<Slug, (Manifest, Option<PathBuf>)>,
-    pub(crate) version: Option<VersionInUse>,
+    pub(crate) versions: Vec<VersionInUse>,
     pub(crate) problems: Vec<Problem>,
     pub(crate) warnings: Vec<Warning>,
-    pub(crate) table: Option<TableData>,
 }
 
 impl ChangeSet {
@@ -289,13 +281,14 @@ fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
         )
     });
     let changes: Vec<_> = changes.collect();
-    let version = set
-        .version
-        .as_ref()
-        .map(|version| (version.about.pin(), &version.name));
+    let versions: Vec<_> = set
+        .versions
+        .iter()
+        .map(|version| (version.about.pin(), &version.name))
+        .collect();
     let lapsing: Vec<_> = lapsing.iter().map(|publisher| &publisher.id).collect();
 
-    let text = format!("{:?}", (changes, version, lapsing));
+    let text = format!("{:?}", (changes, versions, lapsing));
     Digest::of(text.as_bytes()).to_string()
 }
 

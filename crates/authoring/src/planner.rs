@@ -367,6 +367,25 @@ impl<'a> Planner<'a> {
 
     /// Returns an unused slug for a new entry with these fields.
     pub(crate) fn slug_for(&self, fields: &Table) -> Result<Slug, Failure> {
+        self.free_slug(&self.slug_words(fields))
+    }
+
+    /// Whether a new entry with these fields would take the place of a retired one. Only the slug
+    /// remains of that, so this compares slugs.
+    pub(crate) fn would_revive(&self, fields: &Table) -> Result<bool, Failure> {
+        for slug in numbered_slugs(&self.slug_words(fields)) {
+            if self.sources.leaf(&slug)?.is_none() {
+                break;
+            }
+            if self.is_retired(&slug)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Returns the words from which the slug of a new entry is derived.
+    fn slug_words(&self, fields: &Table) -> String {
         let text = |key: &str, part: &str| {
             let value = fields.get(key)?;
             value.get(part).unwrap_or(value).as_str()
@@ -374,25 +393,21 @@ impl<'a> Planner<'a> {
         // These titles may name a person, and a slug remains after its entry is erased.
         let kind = text("kind", "").and_then(|kind| kind.parse().ok());
         if let Some(kind @ (Kind::Request | Kind::Offer | Kind::Report)) = kind {
-            return self.free_slug(&format!("{} {}", kind.label("de"), self.today()));
+            return format!("{} {}", kind.label("de"), self.today());
         }
 
         let about = text("about", "").and_then(|about| about.parse::<Reference>().ok());
         let title = text("title", "de").or_else(|| text("title", "en"));
-        let name = match (title, about) {
+        match (title, about) {
             (Some(title), _) => title.to_owned(),
             (None, Some(about)) => format!("nachnutzung {}", about.slug()),
             (None, None) => uses::slug_name(text("product", "name").unwrap_or_default()),
-        };
-        self.free_slug(&name)
+        }
     }
 
     /// Returns an unused slug that is derived from `name`.
     pub(crate) fn free_slug(&self, name: &str) -> Result<Slug, Failure> {
-        let stem = stem(name);
-        let numbered = (2..=u16::MAX).map(|number| format!("{stem}-{number}"));
-        for slug in std::iter::once(stem.clone()).chain(numbered) {
-            let slug = slug.parse().map_err(Failure::internal)?;
+        for slug in numbered_slugs(name) {
             if !self.accepted.contains_key(&slug)
                 && self.previous(&slug).is_none()
                 && !self.is_retired(&slug)?
@@ -504,6 +519,14 @@ fn is_outdated(input: &DraftText, published: &Entry, entry: &Entry) -> bool {
         return false;
     }
     !input.based_on.contains(&published.digest().to_string())
+}
+
+/// Returns the slug for `name`, and then the same with `-2`, `-3` and so on.
+fn numbered_slugs(name: &str) -> impl Iterator<Item = Slug> + use<> {
+    let stem = stem(name);
+    let first = std::iter::once(stem.clone());
+    let numbered = (2..=u16::MAX).map(move |number| format!("{stem}-{number}"));
+    first.chain(numbered).map_while(|slug| slug.parse().ok())
 }
 
 /// Converts `name` to a slug that leaves room for a number, and that no technical entry needs.

@@ -3,7 +3,6 @@
 
 use std::ops::Range;
 
-use kreisnetz_entries::person;
 use kreisnetz_entries::text::slugify;
 
 /// Top-level domains of internal networks.
@@ -24,13 +23,6 @@ const TOKEN_MIN: usize = 20;
 fn is_in(list: &str, word: &str) -> bool {
     list.split(' ')
         .any(|listed| listed.eq_ignore_ascii_case(word))
-}
-
-/// Returns the first personal name, phone number or e-mail address in `text`.
-pub(crate) fn personal_data(text: &str) -> Option<String> {
-    let number = || Some(text[person::find_phone_numbers(text).into_iter().next()?].to_owned());
-    let mailbox = || Some(text[person::find_emails(text).into_iter().next()?.0].to_owned());
-    person::name_in_text(text).or_else(number).or_else(mailbox)
 }
 
 /// A number in a text, such as `5` or `7.13.2`.
@@ -115,21 +107,6 @@ pub(crate) fn without_version(name: &str) -> &str {
         .map(|head| head.trim_end_matches([' ', ',', '-', '–', '_', '/', ':', '@', '(', '[']))
         .find(|head| !head.is_empty())
         .unwrap_or(name)
-}
-
-/// Returns `name` without a last word such as `11` or `2021`, which may be a version. Other numbers
-/// belong to the name, as in `Microsoft 365`.
-pub(crate) fn before_number(name: &str) -> Option<&str> {
-    let (head, last) = name.rsplit_once(' ')?;
-    let number: u16 = last.parse().ok()?;
-    matches!(number, 0..100 | 2000..2100).then_some(head)
-}
-
-/// Whether `name` has a number that may be a version or an update, unlike those in `TYPO3` and `7-Zip`.
-pub(crate) fn has_number(name: &str) -> bool {
-    let mut later_words = name.split_whitespace().skip(1);
-    later_words.any(|word| word.contains(|c: char| c.is_ascii_digit()))
-        || numbers(name).any(|number| number.range.start > 0 && number.range.len() > 2)
 }
 
 /// Returns the first number in `text` that looks like a version of `product`.

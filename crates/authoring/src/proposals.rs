@@ -15,12 +15,10 @@ pub use upload::{ReceivedFile, safe_file_name};
 
 use std::collections::BTreeMap;
 
-use crate::desk::Values;
 use crate::desk::{
     Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
     Summary, User,
 };
-use crate::import_memory::ImportMemory;
 use crate::planner::Planner;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
@@ -113,11 +111,6 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         let has_changed = merge::apply(&mut record, &edit);
 
         let uploads = self.note_uploads(&mut record, target.as_ref());
-        if edit.action == Action::Table && !uploads.is_empty() {
-            let sources = &self.authoring.sources;
-            let memory = ImportMemory::load(sources)?;
-            record.table_upload = Some(memory.next_upload(sources.now()));
-        }
 
         if is_new || has_changed || !uploads.is_empty() {
             let title = target.as_ref().map(|target| target.title(&record));
@@ -131,28 +124,6 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             was_closed,
             ..self.describe(record, target.as_ref(), true)?
         })
-    }
-
-    fn choose(&self, id: &str, choices: Values) -> Result<(), Failure> {
-        let _guard = self.proposals.lock(id);
-        let (mut record, target) = self.read(id)?;
-        // Columns and rows mean something else in another sheet, or below other headings.
-        for key in ["sheet", "headings"] {
-            if choices.contains_key(key) {
-                record.choices.retain(|other, _| {
-                    other == "encoding" || (key == "headings" && other == "sheet")
-                });
-            }
-        }
-        record.choices.extend(choices);
-        record.choices.retain(|_, value| !value.is_empty());
-
-        self.touch(&mut record);
-        let (preview, _) = self.plan(&record, target);
-        match preview.failure {
-            Some((_, failure)) => Err(failure),
-            None => self.proposals.write(&record),
-        }
     }
 
     fn preview(&self, id: &str) -> Result<Preview, Failure> {
@@ -282,9 +253,6 @@ impl<N: Announce> ProposalDesk<'_, N> {
         }
         record.uploads = origins;
 
-        if !uploads.is_empty() {
-            record.choices.clear();
-        }
         uploads
     }
 
@@ -330,8 +298,6 @@ impl<N: Announce> ProposalDesk<'_, N> {
             // Random, so that a discarded proposal cannot be recreated with its old digest.
             revision: u64::from_str_radix(&token()[..12], 16).map_err(Failure::internal)?,
             signing: BTreeMap::new(),
-            choices: Values::new(),
-            table_upload: None,
             base: target.values.clone().unwrap_or_default(),
             values: target
                 .values
@@ -478,16 +444,39 @@ impl<N: Announce> ProposalDesk<'_, N> {
 
 impl Proposals {
     /// Finishes the approvals that a crash has interrupted: a proposal that was signed is deleted, and
-    /// any other waits for approval again. Must run before the node signs anything.
+    /// any other waits for approval again. Also clears away what only an earlier release could
+    /// use. Must run before the node signs anything.
     pub fn recover<N: Announce>(&self, authoring: &Authoring<N>) {
         let sources = &authoring.sources;
+        if let Err(failure) = crate::undo::forget_imports(&sources.home) {
+            tracing::error!(event = "imports_not_deleted", %failure, "failed to delete the memory of imported tables");
+        }
+
         let recovered = self.ids().and_then(|ids| {
-            ids.iter()
-                .try_for_each(|id| self.finish_approval(sources, id))
+            ids.iter().try_for_each(|id| {
+                self.finish_approval(sources, id)?;
+                self.return_if_lapsed(sources, id)
+            })
         });
         if let Err(failure) = recovered {
             tracing::error!(event = "proposal_not_recovered", %failure, "failed to finish an interrupted approval");
         }
+    }
+
+    /// Returns a proposal that this release cannot publish to its author, and deletes its uploads.
+    fn return_if_lapsed(&self, sources: &PlanSources, id: &str) -> Result<(), Failure> {
+        let Ok(Some(mut record)) = self.read(id) else {
+            return Ok(());
+        };
+        if record.summary.action != Action::Lapsed {
+            return Ok(());
+        }
+        self.attach(&record, &[])?;
+        if record.summary.state != State::Returned {
+            record.summary.state = State::Returned;
+            record.summary.changed = sources.now();
+        }
+        self.write(&record)
     }
 
     fn finish_approval(&self, sources: &PlanSources, id: &str) -> Result<(), Failure> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher, Warning};
+use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -15,11 +15,10 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
-use crate::import_memory::{ImportMemory, Pending};
 use crate::plan::{Origin, Plan};
 use crate::planner::Planner;
 use crate::{
-    Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, starter, table, undo,
+    Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, starter, undo, uses_csv,
 };
 
 /// Interval for polling which peers have stored a publication.
@@ -30,7 +29,7 @@ const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
 const WAIT_MAX: Duration = Duration::from_secs(60);
 
 impl<N: Announce> Authoring<N> {
-    /// Publishes drafts, a table or a mirror, or only plans the changes in a dry run.
+    /// Publishes drafts, uses or a mirror, or only plans the changes in a dry run.
     ///
     /// If nothing changed, the catalog is signed only if it is due for renewal.
     ///
@@ -76,7 +75,6 @@ impl<N: Announce> Authoring<N> {
                 let (plan, extra) = make_plan(&sources, next)?;
                 require_shown(&plan, shown.as_deref())?;
                 if !dry_run {
-                    require_answers(&plan)?;
                     prepare_signing(&sources, &plan)?;
                 }
                 Ok((plan, extra))
@@ -103,27 +101,14 @@ impl<N: Announce> Authoring<N> {
     }
 
     /// Signs `plan` if it changes the catalog, and then updates the local records.
-    async fn commit(&self, mut plan: Plan) -> Result<(Plan, Option<PublishedHead>), Failure> {
+    async fn commit(&self, plan: Plan) -> Result<(Plan, Option<PublishedHead>), Failure> {
         let signed = match command_for(&self.sources, &plan) {
             Some(command) => Some(self.sign(command).await?),
             None => None,
         };
 
-        if let Some(memory) = plan.set.memory.take() {
-            let home = self.sources.home.clone();
-            match blocking(move || memory.save(&home)).await {
-                Ok(()) => {}
-                Err(failure) if signed.is_none() => return Err(failure),
-                Err(failure) => {
-                    tracing::error!(event = "import_not_remembered", %failure, "failed to save the memory of imports");
-                    plan.set
-                        .warnings
-                        .push(Warning::new("import_not_remembered", None));
-                }
-            }
-        }
         // After a crash at this point, the version is unknown or still the previous one.
-        if let Some(version) = plan.set.version.clone() {
+        for version in plan.set.versions.clone() {
             self.storage
                 .record_version(version.adoption, version.about, version.name)
                 .await?;
@@ -181,7 +166,6 @@ impl<N: Announce> Authoring<N> {
             changes,
             shown: plan.digest,
             problems: plan.set.problems,
-            table: plan.set.table,
             lapsing: plan.lapsing,
             is_alone: self.sources.view().membership.is_alone(),
             held_by,
@@ -251,25 +235,6 @@ fn require_shown(plan: &Plan, shown: Option<&str>) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Fails if an import has an open question about a published use.
-fn require_answers(plan: &Plan) -> Result<(), Failure> {
-    let questions = plan.set.table.iter().flat_map(|table| &table.questions);
-    let open: Vec<_> = questions.filter(|question| question.blocks()).collect();
-    let Some(first) = open.first() else {
-        return Ok(());
-    };
-    let answers: Vec<_> = first
-        .options
-        .iter()
-        .map(|option| option.value.as_str())
-        .collect();
-    Err(Failure::new(ErrorCode::MissingInput)
-        .detail("table_questions")
-        .with("count", open.len())
-        .with("key", &first.key)
-        .with("answers", answers.join(", ")))
-}
-
 /// Returns the command that signs `plan`, or `None` if nothing changes and no renewal is due.
 fn command_for(sources: &PlanSources, plan: &Plan) -> Option<PublishCommand> {
     let is_due = plan
@@ -300,18 +265,7 @@ fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
     if plan.set.origin != Origin::Undo {
         undo::save(sources, &plan.set);
     }
-    // A full disk must not prevent a withdrawal. The user is told if the final write fails too.
-    if let Err(failure) = ImportMemory::write_ahead(sources, pending_memory(plan)) {
-        tracing::warn!(event = "import_not_remembered", %failure, "failed to prepare the memory of imports");
-    }
     Ok(())
-}
-
-fn pending_memory(plan: &Plan) -> Option<Pending> {
-    let memory = plan.set.memory.clone()?;
-    let mut changes = plan.set.changes.iter();
-    let change = changes.find(|change| change.before != change.after)?;
-    Some(Pending::new(memory, change.slug(), change.after.as_ref()))
 }
 
 pub(crate) fn plan(
@@ -321,8 +275,8 @@ pub(crate) fn plan(
 ) -> Result<Plan, Failure> {
     let mut planner = Planner::new(sources, next)?;
     planner.add_drafts(&request.drafts)?;
-    if let Some(input) = &request.table {
-        table::add(&mut planner, input, None)?;
+    if let Some(input) = &request.uses {
+        uses_csv::add(&mut planner, input)?;
     }
     if let Some(input) = &request.mirror {
         mirror::add(&mut planner, input)?;
@@ -350,12 +304,10 @@ pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Fail
                 adoption.is_some_and(|adoption| adoption.stage() == Stage::Operation);
             if is_in_operation && !planner.is_retired(entry.slug())? {
                 renew_use(planner, &entry)?;
-                warn_of_passed_contract(planner, &entry);
             }
         }
     }
     if matches!(before.kind(), Some(Kind::County | Kind::Adoption)) {
-        warn_of_passed_contract(planner, &before);
         let mut fields = planner.fields(Some(&before));
         fields.insert("confirmed_on".into(), today.to_string().into());
         return planner.add_fields(slug, &fields, None);
@@ -367,22 +319,6 @@ pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Fail
         planner.set.put(&entry, Some(&before));
     }
     Ok(())
-}
-
-/// Points out a use in operation whose contract has ended. It is confirmed all the same, because
-/// many contracts renew themselves.
-fn warn_of_passed_contract(planner: &mut Planner<'_>, entry: &Entry) {
-    let today = planner.sources.clock.today();
-    if let Some(adoption) = entry.adoption()
-        && adoption.stage() == Stage::Operation
-        && adoption.contract_until().is_some_and(|until| until < today)
-    {
-        let name = entry
-            .product()
-            .map_or(entry.slug().as_str(), |product| product.name);
-        let warning = Warning::new("contract_passed", Some(name.to_owned()));
-        planner.set.warnings.push(warning);
-    }
 }
 
 /// Sets only the dates of a use, so that this also works if the adopted entry is gone.

@@ -5,13 +5,10 @@
 mod cancelled;
 mod files;
 mod forked;
-mod histories;
 mod one_way;
 mod products;
 mod proposals;
 mod recalls;
-mod reimports;
-mod tables;
 mod vouching;
 
 use std::fs;

@@ -10,10 +10,9 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema;
-use kreisnetz_home::{Home, SECRET_MODE, io_failure, is_absent, read_file, replace};
+use kreisnetz_home::{Home, IMPORTS_FILE, SECRET_MODE, io_failure, is_absent, read_file, replace};
 use serde::{Deserialize, Serialize};
 
-use crate::import_memory::{self, ImportMemory};
 use crate::plan::{ChangeSet, EntryChange, Origin, Plan, has_form};
 use crate::planner::MISTAKE;
 use crate::{Announce, Authoring, PlanSources};
@@ -24,18 +23,11 @@ const NAMED_MAX: usize = 3;
 /// The last publication.
 #[derive(Default, Deserialize, Serialize)]
 struct Record {
-    /// The name of the table, if it was an import.
-    table: Option<String>,
     replaced: Vec<Replaced>,
-    /// The memory of imports before the publication, if that has changed it.
-    memory: Option<ImportMemory>,
 }
 
 impl Record {
     fn describe(&self) -> Warning {
-        if let Some(table) = &self.table {
-            return Warning::new("undo_import", Some(table.clone()));
-        }
         let slugs = self.replaced.iter().map(|replaced| replaced.slug.as_str());
         let mut slugs: Vec<_> = slugs.take(NAMED_MAX).collect();
         if self.replaced.len() > NAMED_MAX {
@@ -97,9 +89,6 @@ pub(crate) fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failur
         return Err(Failure::new(ErrorCode::NotFound).detail("undo"));
     }
 
-    if let Some(earlier) = record.memory {
-        set.memory = Some(ImportMemory::load(sources)?.reverted_to(earlier));
-    }
     Plan::new(sources, view, next, set)
 }
 
@@ -158,23 +147,9 @@ pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
         .filter(|change| is_revertible(change))
         .map(Replaced::of)
         .collect();
-    let table = match &set.origin {
-        Origin::Import(name) => Some(name.clone()),
-        Origin::Command | Origin::Undo => None,
-    };
-    let memory = match set.memory {
-        Some(_) => ImportMemory::load(sources).ok(),
-        None => None,
-    };
-    let record = Record {
-        table,
-        replaced,
-        memory,
-    };
-    let bytes = serde_json::to_vec(&record).map_err(Failure::internal);
 
     // A full disk must not prevent a withdrawal.
-    if let Err(failure) = bytes.and_then(|bytes| replace(&home.undo(), SECRET_MODE, &bytes)) {
+    if let Err(failure) = write(home, &Record { replaced }) {
         tracing::warn!(event = "undo_not_saved", %failure, "the next publication cannot be undone");
         let _ = std::fs::remove_file(home.undo());
     }
@@ -198,11 +173,23 @@ pub fn erase(
     Ok(())
 }
 
+/// Deletes what 0.10.0 remembered of imported tables. Its record for `undo` has a copy of that.
+pub(crate) fn forget_imports(home: &Home) -> Result<(), Failure> {
+    let path = home.resolve(IMPORTS_FILE);
+    if !path.exists() {
+        return Ok(());
+    }
+    write(home, &load(home)?)?;
+    std::fs::remove_file(&path).map_err(|error| io_failure(&path, &error))
+}
+
+fn write(home: &Home, record: &Record) -> Result<(), Failure> {
+    let bytes = serde_json::to_vec(record).map_err(Failure::internal)?;
+    replace(&home.undo(), SECRET_MODE, &bytes)
+}
+
 fn load(home: &Home) -> Result<Record, Failure> {
-    match read_file(
-        &home.undo(),
-        3 * CATALOG_BYTES_MAX + import_memory::BYTES_MAX,
-    ) {
+    match read_file(&home.undo(), 3 * CATALOG_BYTES_MAX) {
         Ok(bytes) => Ok(serde_json::from_slice(&bytes).unwrap_or_default()),
         Err(error) if is_absent(&home.undo(), &error) => Ok(Record::default()),
         Err(error) => Err(io_failure(&home.undo(), &error)),

@@ -11,7 +11,6 @@ use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{RECALL, is_erasure};
 
-use crate::import_memory::{Exclusion, ImportMemory};
 use crate::mirror::is_from;
 use crate::plan::{ChangeSet, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources, View};
@@ -77,33 +76,7 @@ pub(crate) fn plan(
     if is_erasure(reason) {
         set.warnings.push(Warning::new("erasure_limits", None));
     }
-    exclude_from_imports(sources, &mut set);
     Plan::new(sources, view, next, set)
-}
-
-/// Keeps the next import from publishing the withdrawn uses again.
-fn exclude_from_imports(sources: &PlanSources, set: &mut ChangeSet) {
-    let changes = set.changes.iter();
-    let uses: Vec<_> = changes
-        .filter(|change| change.kind == Kind::Adoption.name())
-        .collect();
-    if uses.is_empty() {
-        return;
-    }
-    // A damaged memory must not prevent a withdrawal.
-    let Ok(mut memory) = ImportMemory::load(sources) else {
-        set.warnings
-            .push(Warning::new("import_not_remembered", None));
-        return;
-    };
-    for change in uses {
-        memory.exclude_use(
-            change.slug().as_str(),
-            change.before.as_ref(),
-            Exclusion::Withdrawn,
-        );
-    }
-    set.memory = Some(memory);
 }
 
 fn select(

@@ -28,7 +28,6 @@ mod invite;
 mod leave;
 pub(crate) mod list;
 mod man;
-mod paper;
 mod peers;
 mod pending;
 mod publish;
@@ -84,7 +83,6 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(adopt::run),
         Command::new(adoptions::run),
         Command::new(compare::run),
-        Command::new(paper::run),
         Command::new(inbox::run),
         Command::custom(charter::main),
         Command::new(vouch::run),

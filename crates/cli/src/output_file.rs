@@ -2,34 +2,13 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, DerivedData, Warning};
 use kreisnetz_home::{DASH, PLAIN_MODE, replace, write_new};
-use kreisnetz_present::sheet::{self, Sheet};
 
 use crate::output::OutputFormat;
 use crate::session::Session;
-
-/// Fails with `usage` unless `file` ends in `.xlsx`.
-pub(crate) fn require_xlsx(file: &Path) -> Result<(), Failure> {
-    match file.extension() {
-        Some(extension) if extension.eq_ignore_ascii_case("xlsx") => Ok(()),
-        _ => Err(Failure::new(ErrorCode::Usage).detail("table_ending")),
-    }
-}
-
-/// Writes a table as a workbook. Fails with `usage` unless `file` ends in `.xlsx`.
-pub(crate) fn write_table(
-    session: &mut Session<'_>,
-    file: PathBuf,
-    source: AnswerSource,
-    sheet: &Sheet,
-) -> Result<u8, Failure> {
-    require_xlsx(&file)?;
-    let bytes = sheet::xlsx(std::slice::from_ref(sheet), session.output.language)?;
-    write(session, Some(file), bytes, "xlsx", (source, None))
-}
 
 /// Writes `bytes` to stdout, or to `file` with a confirmation message.
 pub(crate) fn write(
@@ -94,25 +73,5 @@ fn confirmation(data: &DerivedData, language: Language) -> String {
         return language.text("derived-would", &args);
     }
 
-    let message = language.text("derived-done", &args);
-    if data.format == "docx" {
-        format!("{message}\n{}", language.say("paper-written"))
-    } else {
-        message
-    }
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn tables_are_written_only_as_xlsx() {
-        assert!(require_xlsx(Path::new("Treffer Uelzen.XLSX")).is_ok());
-        for name in ["treffer.ods", "treffer.csv", "treffer", "-"] {
-            let failure = require_xlsx(Path::new(name)).unwrap_err();
-            assert_eq!(failure.context()["detail"], "table_ending");
-        }
-    }
+    language.text("derived-done", &args)
 }

@@ -129,7 +129,7 @@ mod tests {
         assert_eq!(outside(&format!("<{product}>")), Some(product));
         for text in [
             "https://kreis.example/entries/uelzen/kuubu",
-            "https://kreis.example/paper?ref=uelzen%2Fkuubu",
+            "https://kreis.example/map?ref=uelzen%2Fkuubu",
             "uelzen/kuubu",
         ] {
             assert_eq!(outside(text), None, "{text}");

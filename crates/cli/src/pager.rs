@@ -21,7 +21,6 @@ const PAGED: &[&str] = &[
     "help",
     "inbox",
     "list",
-    "paper",
     "peers",
     "search",
     "show",

@@ -611,34 +611,6 @@ fn closed_pipe_exits_silently() {
 }
 
 #[test]
-fn output_is_a_workbook_if_the_extension_is_xlsx() {
-    let home = mock_node();
-    let folder = tempfile::tempdir().unwrap();
-    let named = |name: &str| {
-        piped_in(
-            &home,
-            &[
-                "compare",
-                "uelzen/kuubu",
-                "coesfeld/hilfe",
-                "-o",
-                folder.path().join(name).to_str().unwrap(),
-            ],
-        )
-    };
-    let output = named("vergleich.xlsx");
-    assert_eq!(output.exit, 0, "{}", output.err);
-    assert!(
-        std::fs::read(folder.path().join("vergleich.xlsx"))
-            .unwrap()
-            .starts_with(b"PK"),
-        "a workbook is a ZIP file"
-    );
-    assert_eq!(named("vergleich.ods").exit, 2);
-    assert!(!folder.path().join("vergleich.ods").exists());
-}
-
-#[test]
 fn inbox_shows_number_of_already_read_messages() {
     let home = mock_node();
     let out = |words: &[&str]| invoke_in(home.path(), words, &[], "", true).out;

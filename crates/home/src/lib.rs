@@ -52,7 +52,7 @@ pub const SECRET_MODE: u32 = 0o600;
 /// Mode of files without secrets.
 pub const PLAIN_MODE: u32 = 0o644;
 
-/// Name of the file with what the node remembers of imported tables.
+/// Name of the file with what 0.10.0 remembered of imported tables. The node deletes it.
 pub const IMPORTS_FILE: &str = "imports.json";
 /// Name of the file that lists the software versions in use.
 pub const VERSIONS_FILE: &str = "versions-in-use.cbor";

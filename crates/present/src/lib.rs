@@ -1,7 +1,5 @@
-//! Presentation of API responses: as localised text ([`wording`]), as tables ([`sheet`]), as a
-//! market overview ([`paper`]) and as a report for a funder ([`report`]).
+//! Presentation of API responses as localised text: [`wording`] in general, and [`report`] for the
+//! county's own entries.
 
-pub mod paper;
 pub mod report;
-pub mod sheet;
 pub mod wording;

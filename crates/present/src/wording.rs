@@ -1,4 +1,4 @@
-//! Localised text for responses, shared by the terminal, web pages and documents.
+//! Localised text for responses, shared by the terminal, web pages and mail.
 //!
 //! All functions return plain text without control characters. The text may include untrusted
 //! content, so it must still be escaped for HTML.
@@ -19,7 +19,6 @@ pub mod recalls;
 pub mod related;
 pub mod solution;
 pub mod sourcing;
-pub mod table;
 pub mod task;
 pub mod text;
 mod value;

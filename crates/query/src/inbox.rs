@@ -22,7 +22,7 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Digest;
 
 use super::item::{best_text, title};
-use super::resolve::{Resolved, ResolvedEntry};
+use super::resolve::ResolvedEntry;
 use super::{Context, Query, QueryView, fair_share};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject, Use};
@@ -120,7 +120,6 @@ impl QueryView {
     pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let mut items = Vec::new();
         for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
-            items.extend(self.contract_message(subject, adoption, lang)?);
             if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
                 items.extend(self.upstream_message(subject, adoption, lang)?);
                 items.extend(self.notices(subject, adoption, lang)?);
@@ -139,7 +138,6 @@ impl QueryView {
         items.sort_by_cached_key(|item| {
             (
                 item.what,
-                item.contract_end(),
                 Reverse((item.charter_version(), item.at)),
                 item.id.clone(),
             )
@@ -165,13 +163,6 @@ impl QueryView {
             item.about_title = about.as_ref().map(|found| self.name(found, lang));
             if item.what.is_about_charter() {
                 item.charter = self.charter_notice(item);
-            } else if item.what == InboxKind::ContractEnding {
-                item.contract = about
-                    .as_ref()
-                    .and_then(Resolved::as_entry)
-                    .map(|found| self.contract_notice(&found.subject(), lang))
-                    .transpose()?
-                    .flatten();
             } else if let Ok(found) = self.find_entry(&item.reference)
                 && found.subject().0 != self.membership.own
             {
@@ -512,7 +503,6 @@ impl QueryView {
             release_notes: None,
             recall: None,
             text: None,
-            contract: None,
             charter: None,
             successor: None,
             stage: None,

@@ -3,12 +3,9 @@
 //! Similar names, repositories and words are compared only here. They never join entries.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{
-    ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest, UntrustedText,
-};
+use kreisnetz_api::{ApiResult, KnownData, KnownRequest, KnownSolution, SearchRequest};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::product::{self, ProductKey};
-use kreisnetz_entries::task::Task;
 use kreisnetz_replica::derived::{Key, Solution, SolutionId, Subject};
 
 use super::tasks::suggest_task;
@@ -19,46 +16,7 @@ const SUGGESTIONS_MAX: usize = 3;
 /// Maximum number of products whose entry is read to compare its name.
 const COMPARED_MAX: usize = 50;
 
-/// A product as other counties or a directory spell it.
-#[derive(Debug)]
-pub struct EstablishedProduct {
-    pub name: UntrustedText,
-    pub vendor: Option<UntrustedText>,
-    /// The task that most of them have given it.
-    pub task: Option<&'static Task>,
-}
-
 impl QueryView {
-    /// Returns the product that others know by `name`. It must have this `vendor`, or else be the only
-    /// one of its name, with a vendor that `vendor` does not contradict.
-    pub fn established_product(
-        &self,
-        name: &str,
-        vendor: Option<&str>,
-    ) -> Result<Option<EstablishedProduct>, Failure> {
-        let wanted = ProductKey::new(name, vendor);
-        let mut keys = self.products_named(name);
-        keys.retain(|key| self.is_established(key));
-        if vendor.is_some() && keys.contains(&&wanted) {
-            keys = vec![&wanted];
-        } else if keys.len() > 1 {
-            keys.retain(|key| !key.vendor().is_empty());
-        }
-        let [key] = keys[..] else {
-            return Ok(None);
-        };
-        let Some(solution) = self.solutions().product(key) else {
-            return Ok(None);
-        };
-
-        let found = self.spelled(&solution)?;
-        Ok(found.filter(|found| match (vendor, &found.vendor) {
-            (None, _) => true,
-            (Some(ours), Some(theirs)) => product::vendors_resemble(ours, theirs.as_untrusted()),
-            (Some(_), None) => false,
-        }))
-    }
-
     pub fn known(&self, request: &KnownRequest) -> Result<KnownData, Failure> {
         let key = ProductKey::new(&request.name, request.vendor.as_deref());
         let all = self.solutions();
@@ -77,7 +35,7 @@ impl QueryView {
             .product(&key)
             .and_then(|product| Some(product.tasks().first()?.task));
         let by_list = || {
-            let (listed, _) = well_known::find(&request.name, request.vendor.as_deref())?;
+            let listed = well_known::find(&request.name, request.vendor.as_deref())?;
             listed.tasks.first().copied()
         };
         let by_words = || suggest_task(request.purpose.as_deref()?);
@@ -124,26 +82,6 @@ impl QueryView {
         Ok(solutions)
     }
 
-    /// Whether another publisher, or a directory that we mirror, names exactly this product.
-    fn is_established(&self, key: &ProductKey) -> bool {
-        let product = self.solutions().product(key);
-        let mut rows = product.iter().flat_map(Solution::descriptions);
-        rows.any(|row| *row.publisher() != self.membership.own || row.mirror.is_some())
-    }
-
-    fn spelled(&self, solution: &Solution<'_>) -> Result<Option<EstablishedProduct>, Failure> {
-        let Some(lead) = solution.lead() else {
-            return Ok(None);
-        };
-        let found = self.live_entry(&lead.subject)?;
-        let product = found.as_ref().and_then(|found| found.entry.product());
-        Ok(product.map(|product| EstablishedProduct {
-            name: product.name.into(),
-            vendor: product.vendor.map(Into::into),
-            task: solution.tasks().first().map(|named| named.task),
-        }))
-    }
-
     /// Returns the products with a similar name that we do not use ourselves. The vendor is ignored,
     /// because offices name the maker, a reseller or an abbreviation.
     fn resembling(&self, name: &str) -> Result<Vec<Solution<'_>>, Failure> {
@@ -159,8 +97,10 @@ impl QueryView {
         for candidate in overlapping.take(COMPARED_MAX) {
             let mut rows = candidate.descriptions();
             if rows.all(|row| *row.publisher() != self.membership.own || row.mirror.is_some())
-                && let Some(spelled) = self.spelled(&candidate)?
-                && product::names_resemble(name, spelled.name.as_untrusted())
+                && let Some(lead) = candidate.lead()
+                && let Some(found) = self.live_entry(&lead.subject)?
+                && let Some(other) = found.entry.product()
+                && product::names_resemble(name, other.name)
             {
                 similar.push(candidate);
             }

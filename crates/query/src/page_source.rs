@@ -3,9 +3,9 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResult, CompareData, CompareRequest, Entry, OverviewData, OverviewRequest, PaperData,
-    PaperRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    ShowRequest, StatusData, StatusRequest, UntrustedText,
+    ApiResult, CompareData, CompareRequest, Entry, OverviewData, OverviewRequest, PublisherData,
+    PublisherRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest,
+    UntrustedText,
 };
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_api::{KnownData, KnownRequest};
@@ -31,8 +31,6 @@ pub trait PageSource {
     fn add_details(&self, items: &mut [InboxItem], language: Language) -> Result<(), Failure>;
     /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData>;
-    /// Equivalent to `kreisnetz paper`.
-    fn paper(&self, request: &PaperRequest) -> ApiResult<PaperData>;
     /// Equivalent to `kreisnetz show COUNTY --versions`.
     fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData>;
     /// Equivalent to `kreisnetz status`.
@@ -116,11 +114,6 @@ impl PageSource for Context<'_> {
     }
 
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData> {
-        self.reject_non_members(&request.references)?;
-        request.run(self)
-    }
-
-    fn paper(&self, request: &PaperRequest) -> ApiResult<PaperData> {
         self.reject_non_members(&request.references)?;
         request.run(self)
     }

@@ -11,8 +11,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareRequest, Document, File, OverviewData,
-    OverviewRequest, PaperData, PaperRequest, PublisherData, PublisherRequest, SearchData,
-    SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest, UntrustedText, moment_of,
+    OverviewRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
+    ShowRequest, StatusData, StatusRequest, UntrustedText, moment_of,
 };
 use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
@@ -311,10 +311,6 @@ impl PageSource for PublicView {
     }
 
     fn own_entries(&self, _: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
-        Err(ErrorCode::NotFound.into())
-    }
-
-    fn paper(&self, _: &PaperRequest) -> ApiResult<PaperData> {
         Err(ErrorCode::NotFound.into())
     }
 

@@ -13,9 +13,7 @@ use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_api::{
-    ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest, UntrustedText, moment_of,
-};
+use kreisnetz_api::{ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest, UntrustedText};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
@@ -28,6 +26,7 @@ use super::index::WordMatches;
 use super::resolve::Resolved;
 use super::tasks::suggest_task;
 use super::{Context, QueryView};
+use crate::task_page::Limits;
 
 const DEFAULT_LIMIT: u64 = 20;
 
@@ -99,15 +98,13 @@ impl QueryView {
             total: selection.hits.len() as u64,
             hidden_expired: selection.expired,
             catalogs: signed().count() as u64,
-            oldest_catalog: signed().min().map(moment_of),
-            newest_catalog: signed().max().map(moment_of),
             items: self.hits(&hits, request.offset + 1, style)?,
             related: self.hits(&related, 1, style)?,
             facets: selection.facets.clone(),
             ..SearchData::default()
         };
         if is_first_page && let Some(task) = task {
-            data.task = Some(self.task_page(task, self.own_county(), lang)?);
+            data.task = Some(self.task_page(task, self.own_county(), Limits::SELECTION, lang)?);
         }
         if let Some(words) = &words {
             describe_words(&mut data, words);

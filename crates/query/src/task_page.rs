@@ -23,17 +23,35 @@ use super::tasks::{is_in_use, is_own_work, is_plan};
 use super::usage::cost_summary;
 use crate::{Context, Query, QueryView};
 
-/// Maximum number of solutions in use on the page of a task.
-const SOLUTIONS_MAX: usize = 20;
+/// The maximum lengths of the lists on the page of a task.
+#[derive(Clone, Copy)]
+pub(super) struct Limits {
+    /// The solutions in use.
+    solutions: usize,
+    /// Those that only one county uses, for each county.
+    lone: usize,
+    /// The users that are described for one solution.
+    users: usize,
+    /// The entries in each further group.
+    group: usize,
+}
 
-/// Maximum number of those that only one county uses, for each county.
-const LONE_MAX: usize = 5;
+impl Limits {
+    pub(super) const SELECTION: Self = Self {
+        solutions: 20,
+        lone: 5,
+        users: 10,
+        group: 8,
+    };
 
-/// Maximum number of users that are described for one solution.
-const USERS_MAX: usize = 10;
-
-/// Maximum number of entries in each further group.
-const GROUP_MAX: usize = 8;
+    /// For printing. There is room for every county, but one county cannot fill the page.
+    const ALL: Self = Self {
+        solutions: 500,
+        lone: 50,
+        users: 500,
+        group: 500,
+    };
+}
 
 /// Maximum number of similar counties in a comparison.
 const PEERS_MAX: usize = 10;
@@ -179,22 +197,30 @@ impl QueryView {
                 .with("task", &request.task)
         })?;
         let lang = request.lang.as_deref().unwrap_or("en");
-        self.task_page(task, self.compared_county(request.like.as_deref())?, lang)
+        let county = self.compared_county(request.like.as_deref())?;
+        let limits = if request.all {
+            Limits::ALL
+        } else {
+            Limits::SELECTION
+        };
+
+        self.task_page(task, county, limits, lang)
     }
 
     pub(super) fn task_page(
         &self,
         task: &Task,
         county: Option<&'static County>,
+        limits: Limits,
         lang: &str,
     ) -> Result<TaskData, Failure> {
-        let (mut data, used) = self.solutions_in_use(task, county, lang)?;
+        let (mut data, used) = self.solutions_in_use(task, county, limits, lang)?;
         for what in GROUPS {
             // In a new network, the directories are the only answer.
             let max = if what == TaskGroupKind::Mirrors && data.used.is_empty() {
-                SOLUTIONS_MAX
+                limits.solutions
             } else {
-                GROUP_MAX
+                limits.group
             };
 
             let solutions = self.solutions();
@@ -205,7 +231,7 @@ impl QueryView {
             });
             let mut items = self.best_of(rows, max + 1, lang)?;
             if what == TaskGroupKind::Plans {
-                items.extend(self.interested(task, lang)?);
+                items.extend(self.interested(task, limits, lang)?);
             }
 
             let has_more = items.len() > max;
@@ -226,24 +252,25 @@ impl QueryView {
         &self,
         task: &Task,
         county: Option<&'static County>,
+        limits: Limits,
         lang: &str,
     ) -> Result<(TaskData, BTreeSet<SolutionId<'_>>), Failure> {
         let mut ranked = self.used_solutions(task, county);
         ranked.sort_by_key(|used| Reverse((used.similar, used.counties)));
         let total = ranked.len();
 
-        let mut lone = Shares::new(LONE_MAX);
+        let mut lone = Shares::new(limits.lone);
         let mut ids = BTreeSet::new();
         let mut shown = Vec::new();
         for used in ranked {
-            if shown.len() == SOLUTIONS_MAX {
+            if shown.len() == limits.solutions {
                 break;
             }
             if used.counties <= 1 && !lone.take(used.listed_by) {
                 continue;
             }
             ids.insert(used.solution.id.clone());
-            shown.extend(self.task_solution(used, county, lang)?);
+            shown.extend(self.task_solution(used, county, limits, lang)?);
         }
 
         let data = TaskData {
@@ -289,6 +316,7 @@ impl QueryView {
         &self,
         used: UsedSolution<'_>,
         county: Option<&'static County>,
+        limits: Limits,
         lang: &str,
     ) -> Result<Option<TaskSolution>, Failure> {
         let Some(found) = self.shown_as(&used.solution)? else {
@@ -296,8 +324,8 @@ impl QueryView {
         };
         // A product may cost much more or less for another task.
         let priced = [&used.users[..], &used.without_task].concat();
-        let users = self.closest_users(used.users, county, lang)?;
-        let without_task = self.closest_users(used.without_task, county, lang)?;
+        let users = self.closest_users(used.users, county, limits, lang)?;
+        let without_task = self.closest_users(used.without_task, county, limits, lang)?;
 
         let mut reports = self.reports(&used.solution, lang)?;
         reports.retain(|report| {
@@ -329,11 +357,12 @@ impl QueryView {
         &self,
         mut users: Vec<Use<'_>>,
         county: Option<&'static County>,
+        limits: Limits,
         lang: &str,
     ) -> Result<Vec<Adopter>, Failure> {
         users.sort_by(|a, b| remoteness(county, a.known).total_cmp(&remoteness(county, b.known)));
         let mut described = Vec::new();
-        for one in users.into_iter().take(USERS_MAX) {
+        for one in users.into_iter().take(limits.users) {
             if let Some(mut adopter) = self.adopter(one, lang)? {
                 // The compared county need not be ours.
                 adopter.distance = distance_if_similar(county, one.known);
@@ -344,11 +373,16 @@ impl QueryView {
     }
 
     /// Returns one adoption for each county that is interested in a solution for `task`.
-    fn interested(&self, task: &Task, lang: &str) -> Result<Vec<SearchHit>, Failure> {
+    fn interested(
+        &self,
+        task: &Task,
+        limits: Limits,
+        lang: &str,
+    ) -> Result<Vec<SearchHit>, Failure> {
         let mut shares = Shares::new(1);
         let mut items = Vec::new();
         for row in self.solutions().rows_with(&Key::Task(task.id())) {
-            if items.len() > GROUP_MAX {
+            if items.len() > limits.group {
                 break;
             }
             if let Some(adoption) = &row.adoption

@@ -1,12 +1,11 @@
 // Checks the pages of a node in Chromium. See README.md for the list of checks.
 
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
 import http from 'node:http'
-import { delimiter, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import axe from 'axe-core'
 import { chromium } from 'playwright-core'
+import { executablePath } from './chromium.js'
 
 import { crawl } from './crawl.js'
 import { LAYOUT_RULES, overflow, unreachable, violations } from './probes.js'
@@ -18,8 +17,6 @@ const VARIANTS = ['de', 'en'].flatMap(language => ['light', 'dark'].map(colorSch
 
 const { values: { full }, positionals: [target, ...paths] } =
   parseArgs({ options: { full: { type: 'boolean' } }, allowPositionals: true })
-const executablePath = process.env.CHROMIUM ??
-  process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync)
 if (!target || !executablePath) {
   console.error('usage: node check.js [--full] URL|SOCKET [PATH...]\nneeds chromium on PATH, or its path in CHROMIUM')
   process.exit(2)

@@ -1,10 +1,10 @@
 // Regenerates the pictures in docs/pictures from the network that `.ci/pictures` starts.
 
 import { execFileSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { chromium } from 'playwright-core'
+import { executablePath } from './chromium.js'
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url))
 const COUNTY = 'loerrach'
@@ -18,8 +18,6 @@ const PICTURES = [
   ['solution', 'en', '/entries/uelzen/heidehelfer']
 ]
 
-const executablePath = process.env.CHROMIUM ??
-  process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync)
 const origin = executablePath && (process.argv[2] ?? pageOfTestnet())
 if (!origin) {
   console.error(`usage: node pictures.js [URL]\nneeds the running node of ${COUNTY}, and chromium on PATH or its path in CHROMIUM`)

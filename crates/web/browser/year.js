@@ -2,12 +2,13 @@
 // starts the servers. Set SCREENSHOTS to a folder to save a picture of each checked page.
 
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import axe from 'axe-core'
 import { chromium } from 'playwright-core'
+import { executablePath } from './chromium.js'
 
 import { LAYOUT_RULES, overflow, violations } from './probes.js'
 
@@ -19,8 +20,6 @@ const TITLE = 'Terminbuchung für die Zulassungsstelle'
 const PDF = Buffer.from('%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n')
 
 const [providerOrigin, adopterOrigin] = process.argv.slice(2)
-const executablePath = process.env.CHROMIUM ??
-  process.env.PATH.split(delimiter).map(folder => join(folder, 'chromium')).find(existsSync)
 const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-quic'] })
 const problems = []
 const assetBytes = new Map()
@@ -209,8 +208,6 @@ async function adopt (entry) {
   await clara.awaits(entry, () => clara.page.locator('a[href$="/files/Anleitung.pdf"]').count())
   assert.deepEqual(await clara.download('a[href$="/files/Anleitung.pdf"]'), PDF)
   await clara.sees('nicht angegeben; Bedingungen beim Herausgeber erfragen')
-  await clara.press('Marktübersicht erstellen')
-  assert((await clara.download('a[href*="paper.docx"]')).includes('word/document.xml'))
 
   await clara.press('Beitragen', 'Interesse oder Nutzung melden')
   await clara.check('choose-solution')
@@ -325,22 +322,6 @@ async function remainingTasks (entry) {
   await clara.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Strategie.pdf', mimeType: 'application/pdf', buffer: PDF })
   await clara.press('Weiter zur Vorschau')
   await clara.sees('Strategie.pdf', 'Ehrenamtsbörse')
-  await publish()
-
-  await clara.press('Beitragen', 'Softwareliste hochladen')
-  await clara.check('table')
-  const table = 'Name;Hersteller;Kosten jährlich\nAktenplan;Muster AG;2.400\n;Ohne Namen GmbH;\n'
-  await clara.page.getByLabel('Tabelle').setInputFiles({ name: 'Software.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
-  await clara.press('Weiter zur Vorschau')
-  await clara.sees('Aktenplan', 'Ohne Namen GmbH')
-  await clara.sees('Kfz-Meister (Beispiel GmbH) steht nicht in der Liste')
-  await clara.check('table-preview')
-  await clara.tick('Beibehalten')
-  await clara.press('Vorschau aktualisieren')
-  await clara.page.getByText('Spalten gelesen').evaluate(summary => { summary.parentElement.open = true })
-  await clara.page.getByLabel('C: Kosten jährlich').selectOption('yearly-net')
-  await clara.press('Jetzt veröffentlichen')
-  await clara.sees('noch nicht veröffentlicht', '2.856')
   await publish()
 
   await clara.press('Beitragen')

@@ -17,7 +17,6 @@ mod preview;
 mod references;
 mod searches;
 mod solution;
-mod table;
 mod tasks;
 mod wording;
 
@@ -87,7 +86,6 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         ["news"] => crate::pages::news::page(editor.ui).map(Outcome::Page),
         ["use"] if !has_reference => solution::page(editor),
         ["entries", slug, "close"] => closing::page(editor, slug),
-        ["table.xlsx"] => table::template(),
         _ => {
             let action = form_action(editor.ui, segments).ok_or_else(not_found)?;
             let is_release = matches!(segments, ["entries", _, "release"]);
@@ -119,7 +117,6 @@ fn form_action(ui: &Ui<'_>, segments: &[&str]) -> Option<Action> {
             }
         }
         ["vouch"] => Action::Vouch,
-        ["table"] => Action::Table,
         ["undo"] => Action::Undo,
         _ => return None,
     })

@@ -3,8 +3,6 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Moment, Publisher};
-use kreisnetz_present::paper::Paper;
-use kreisnetz_present::sheet::{self, Sheet};
 
 /// A file of an entry that a user wants to read in the browser.
 #[derive(Clone, Debug)]
@@ -97,8 +95,6 @@ pub struct Response {
     pub status: u16,
     /// The media type, with its character set.
     pub content_type: &'static str,
-    /// File name for a download. ASCII without quotes.
-    pub file_name: Option<String>,
     /// The uncompressed response body.
     pub body: Vec<u8>,
 }
@@ -108,7 +104,6 @@ impl Response {
         Self {
             status: 200,
             content_type,
-            file_name: None,
             body: body.into(),
         }
     }
@@ -125,27 +120,6 @@ impl Response {
             "application/json",
             serde_json::to_vec(body).map_err(Failure::internal)?,
         ))
-    }
-
-    pub(crate) fn xlsx(name: &str, sheets: &[Sheet], language: Language) -> Result<Self, Failure> {
-        Ok(Self::workbook(name, sheet::xlsx(sheets, language)?))
-    }
-
-    pub(crate) fn workbook(name: &str, bytes: Vec<u8>) -> Self {
-        let media_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-        Self::new(media_type, bytes).attachment(format!("{name}.xlsx"))
-    }
-
-    pub(crate) fn docx(name: &str, paper: &Paper) -> Result<Self, Failure> {
-        let media_type = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
-        Ok(Self::new(media_type, paper.docx()?).attachment(format!("{name}.docx")))
-    }
-
-    pub(crate) fn attachment(self, name: String) -> Self {
-        Self {
-            file_name: Some(name),
-            ..self
-        }
     }
 }
 

@@ -9,7 +9,6 @@ pub(crate) mod info;
 pub(crate) mod map;
 pub(crate) mod news;
 pub(crate) mod ours;
-pub(crate) mod paper;
 pub(crate) mod public;
 pub(crate) mod publisher;
 pub(crate) mod register;

@@ -9,8 +9,8 @@ use percent_encoding::percent_decode_str;
 use crate::assets::NOTICES;
 use crate::exchange::{Request, Response, Settings};
 use crate::pages::{
-    compare, entry, error, files, info, map, news, ours, paper, public, publisher, register,
-    search, start, status,
+    compare, entry, error, files, info, map, news, ours, public, publisher, register, search,
+    start, status,
 };
 use crate::pages::{task, tasks};
 use crate::ui::Ui;
@@ -72,10 +72,9 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
             | ["tasks", _],
             "",
         )
-        | (["entries"], "" | "xlsx" | "json")
+        | (["entries"], "" | "json")
         | (["entries", _, _], "" | "json")
-        | (["compare" | "map"], "" | "xlsx")
-        | (["record"], "" | "docx")
+        | (["compare" | "map"], "")
         | (["licences"], "txt") => route(ui),
         (["entries", county, slug, "files"], "") => {
             files::public_page(ui, &format!("{county}/{slug}"))
@@ -123,7 +122,6 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
     match (segments.as_slice(), format) {
         ([""], "") => start::page(ui),
         (["entries"], "") => search::page(ui),
-        (["entries"], "xlsx") => search::workbook(ui),
         (["entries"], "json") => search::json(ui),
         (["entries", county, slug], "") => entry::page(ui, &format!("{county}/{slug}")),
         (["entries", county, slug], "json") => Response::json(
@@ -137,21 +135,12 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["tasks"], "") => tasks::list(ui),
         (["tasks", id], "") => task::page(ui, id),
         (["compare"], "") => compare::page(ui),
-        (["compare"], "xlsx") => compare::workbook(ui),
-        (["record"], "") => paper::record_page(ui),
-        (["record"], "docx") => paper::record_document(ui),
-        (["paper"], "") => paper::page(ui),
-        (["paper"], "docx") => paper::document(ui),
         (["publishers", county], "") => publisher::page(ui, county),
         (["map"], "") => map::page(ui),
-        (["map"], "xlsx") => map::workbook(ui),
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
         (["ours"], "") => ours::page(ui),
         (["software"], "") => register::page(ui),
-        (["software"], "xlsx") => register::workbook(ui),
-        (["ours"], "xlsx") => ours::workbook(ui),
-        (["ours"], "docx") => ours::document(ui),
         (["status"], "") => status::page(ui),
         ([name @ ("about" | "accessibility" | "easy")], "") => info::page(ui, name),
         (["contribute"], "") if !ui.can_edit() => info::page(ui, "contribute"),

@@ -10,7 +10,6 @@ use kreisnetz_api::{
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::text::slugify;
 
 use crate::file_names;
 pub(crate) use kreisnetz_present::wording::labels::{county_of, full_name};
@@ -279,26 +278,6 @@ impl<'a> Ui<'a> {
             .collect()
     }
 
-    /// Builds a file name for a download, without extension. It consists of the translated `key`,
-    /// followed by `subject`.
-    pub(crate) fn file_name(&self, key: &str, subject: &str) -> String {
-        const CHARS_MAX: usize = 80;
-        let mut name = slugify(&format!("{} {subject}", self.say(key)));
-        name.truncate(CHARS_MAX);
-        name.trim_end_matches('-').to_owned()
-    }
-
-    /// Like [`Self::file_name`], with the subject taken from the titles of the entries in the URL's
-    /// `ref` parameters.
-    pub(crate) fn file_name_by_titles(&self, key: &str) -> String {
-        let titles: Vec<_> = self
-            .all("ref")
-            .into_iter()
-            .filter_map(|reference| Some(self.entry_link(&reference)?.text))
-            .collect();
-        self.file_name(key, &titles.join(" "))
-    }
-
     /// Explains in plain language what the entry's licence permits.
     pub(crate) fn licence_meaning(&self, entry: &Entry) -> Option<String> {
         let family = licence::family(entry.licence.as_ref()?.as_untrusted());
@@ -524,6 +503,11 @@ impl Ui<'_> {
             None if self.path == "/entries" => self.same_at("/entries.atom"),
             None => self.to("/entries.atom"),
         }
+    }
+
+    /// Whether the staff have asked for complete lists, in order to print them.
+    pub(crate) fn is_print_view(&self) -> bool {
+        !self.is_public() && self.parameter("view") == Some("print")
     }
 
     pub(crate) fn foot(&self) -> String {

@@ -179,7 +179,7 @@ impl Schedule {
     }
 
     /// Queues alerts for new urgent inbox items, one message per county. On the very first call,
-    /// only recalls and contracts trigger an alert.
+    /// only recalls trigger an alert.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
@@ -210,13 +210,11 @@ impl Schedule {
         }
     }
 
-    /// Marks the items of the first run as reported, except recalls and ending contracts.
+    /// Marks the items of the first run as reported, except recalls.
     fn skip_backlog(&mut self, items: &[InboxItem], now: u64) {
         self.last_digest = Some(now);
         self.digested = ids(items.iter());
-        let skipped = items
-            .iter()
-            .filter(|item| !matches!(item.what, InboxKind::Recall | InboxKind::ContractEnding));
+        let skipped = items.iter().filter(|item| item.what != InboxKind::Recall);
         self.alerted = ids(skipped);
     }
 
@@ -339,7 +337,6 @@ const fn is_urgent(kind: InboxKind) -> bool {
             | InboxKind::RivalCharter
             | InboxKind::PublisherReturned
             | InboxKind::FilesChanged
-            | InboxKind::ContractEnding
     )
 }
 

@@ -305,25 +305,6 @@ async fn program_as_relay_is_refused() {
 }
 
 #[test]
-fn each_contract_reminder_is_mailed_once() {
-    // The first reminder was due before the node had ever run.
-    let mut schedule = Schedule::default();
-    for (days, reminder, mails) in [
-        (0, 12, 1),
-        (1, 12, 0),
-        (200, 6, 1),
-        (201, 6, 0),
-        (300, 3, 1),
-    ] {
-        let items = [item("contract_ending", "a", reminder)];
-        schedule.alert(&at(days * DAY), &items);
-        schedule.digest(&at(days * DAY), &items, &BTreeMap::new(), 0);
-        assert_eq!(drain(&mut schedule).len(), mails, "day {days}");
-        schedule = serde_json::from_value(json!(schedule)).unwrap();
-    }
-}
-
-#[test]
 fn submitted_and_returned_proposals_are_mailed_at_once() {
     let mut schedule = started();
     let mut mails = |submitted: &[&str], returned: &[&str]| {

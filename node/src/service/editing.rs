@@ -23,9 +23,6 @@ const RENDERING_MAX: usize = 1;
 pub(super) struct Editing {
     proposals: Proposals,
     slots: Semaphore,
-    /// Limits concurrent table imports. Separate from `slots`, because planning a large import
-    /// takes seconds.
-    table_slots: Semaphore,
     has_erasure_failed: AtomicBool,
     /// Cancellation token of the current `web --edit` session.
     session: Mutex<CancellationToken>,
@@ -36,7 +33,6 @@ impl Editing {
         Self {
             proposals,
             slots: Semaphore::new(RENDERING_MAX),
-            table_slots: Semaphore::new(RENDERING_MAX),
             has_erasure_failed: AtomicBool::new(false),
             session: Mutex::default(),
         }
@@ -116,33 +112,20 @@ impl Node {
         .await
     }
 
-    /// Acquires a permit to work on the proposal `id`. Spreadsheet imports use a separate
-    /// semaphore.
+    /// Acquires a permit to work on the proposal `id`.
     ///
     /// Also returns the proposal's action, or `None` if the proposal is not stored.
     async fn wait_for_slot(
         &self,
         id: &str,
     ) -> Result<(SemaphorePermit<'_>, Option<Action>), Failure> {
-        let mut is_table = false;
-        loop {
-            let slots = if is_table {
-                &self.editing.table_slots
-            } else {
-                &self.editing.slots
-            };
-            let permit = slots.acquire().await.map_err(Failure::internal)?;
+        let permit = self.editing.slots.acquire().await;
+        let permit = permit.map_err(Failure::internal)?;
 
-            // While we wait, the id can be discarded and reused for another action.
-            let node = self.clone();
-            let id = id.to_owned();
-            let action = spawn_blocking(move || node.proposals().action(&id));
-            let action = action.await.map_err(Failure::internal)?;
-            if is_table == (action == Some(Action::Table)) {
-                return Ok((permit, action));
-            }
-            is_table = !is_table;
-        }
+        let node = self.clone();
+        let id = id.to_owned();
+        let action = spawn_blocking(move || node.proposals().action(&id));
+        Ok((permit, action.await.map_err(Failure::internal)?))
     }
 
     /// Removes erased and blocked entries from the proposals, the record for `undo` and the entries

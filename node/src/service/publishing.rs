@@ -2,7 +2,8 @@
 
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, FetchRequest,
-    PublishData, PublishRequest, RecallRequest, VouchData, VouchRequest, WithdrawRequest,
+    PublishData, PublishRequest, RecallRequest, UsesCsv, UsesCsvRequest, VouchData, VouchRequest,
+    WithdrawRequest,
 };
 use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
@@ -27,6 +28,13 @@ impl Handler for DraftRequest {
     async fn handle(self, node: &Node) -> ApiResult<DraftText> {
         node.home.require_publisher()?;
         node.authoring.draft(self).await
+    }
+}
+
+impl Handler for UsesCsvRequest {
+    async fn handle(self, node: &Node) -> ApiResult<UsesCsv> {
+        node.home.require_publisher()?;
+        node.authoring.uses_csv().await
     }
 }
 

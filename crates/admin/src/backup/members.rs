@@ -12,9 +12,8 @@ use kreisnetz_home::{IMPORTS_FILE, VERSIONS_FILE, charter_file, io_failure, is_a
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// The files at the top of the home that a backup contains.
-const FILES: [&str; 7] = [
+const FILES: [&str; 6] = [
     "config.toml",
-    IMPORTS_FILE,
     SYNONYMS_FILE,
     VERSIONS_FILE,
     kreisnetz_home::searches::FILE_NAME,
@@ -28,7 +27,8 @@ const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 pub(super) fn is_restorable(name: &str) -> bool {
     match name.split_once('/') {
         Some((folder, _)) => FOLDERS.contains(&folder),
-        None => FILES.contains(&name),
+        // A backup of 0.10.0 has one more.
+        None => FILES.contains(&name) || name == IMPORTS_FILE,
     }
 }
 

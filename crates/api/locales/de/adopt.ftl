@@ -12,7 +12,6 @@ adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröf
 adopt-licence = Lizenz
 adopt-needs = Voraussetzungen
 adopt-next = Weiter: kreisnetz nachnutzungen
-adopt-note = Bemerkung
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
 adopt-recorded = Version { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht

@@ -10,7 +10,6 @@ cost-counties =
         [one] einem Kreis
        *[other] { $count } Kreisen
     }
-cost-covers = Darin enthalten
 cost-days =
     { $count } { $count ->
         [one] Personentag

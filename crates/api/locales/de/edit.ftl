@@ -8,7 +8,6 @@ edit-again = Erneut bearbeiten? [J/n]
 edit-answer-we-use = Wir nutzen { $names }.
 
 edit-approve = Freigeben und veröffentlichen
-edit-approve-answers = Antworten speichern
 edit-approve-own = Jetzt veröffentlichen
 edit-approve-withdraw = Jetzt zurückziehen
 
@@ -59,11 +58,9 @@ edit-disk-full = Der Speicherplatz des Servers ist erschöpft. Bitte informieren
 
 edit-done-created = Der Eintrag ist veröffentlicht.
 edit-done-discarded = Der Vorschlag ist verworfen.
-edit-done-imported = Die Liste ist veröffentlicht.
 edit-done-published = Die Änderung ist veröffentlicht.
 edit-done-recalled = Der Rückruf ist veröffentlicht. Alle Kreise, die ihre Nutzung gemeldet haben, werden automatisch gewarnt.
 edit-done-released = Die neue Version ist veröffentlicht. Die nachnutzenden Kreise erhalten eine Nachricht.
-edit-done-remembered = Ihre Antworten sind für die nächste Liste gespeichert. Zu veröffentlichen war nichts.
 edit-done-reported = Die Meldung ist veröffentlicht.
 edit-done-returned = Der Vorschlag ist mit Ihrem Kommentar zurückgegeben.
 edit-done-submitted = Ihr Vorschlag ist eingereicht. Veröffentlicht wird er nach der Freigabe.
@@ -85,7 +82,6 @@ edit-file-withdraw = Entfernte Datei ({ $value }):
 edit-goal = Ziel { $value }
 edit-gone = Dieser Vorschlag ist nicht offen. Er wurde veröffentlicht, verworfen oder wegen einer neuen Anmeldung nicht gespeichert. Gehen Sie in diesem Fall im Browser zurück und senden Sie das Formular noch einmal.
 
-edit-hint-adoption-contract_until = 13, 7 und 4 Monate vorher werden wir daran erinnert.
 edit-hint-adoption-experience = Was läuft gut, was war schwierig?
 edit-hint-adoption-since = Der Tag, an dem die Einführung oder der Betrieb begann oder die Nutzung endete.
 edit-hint-adoption-summary = Was leistet es bei uns? Ein Satz genügt.
@@ -108,7 +104,6 @@ edit-hint-request-deadline = Danach erscheint der Eintrag nicht mehr in der Such
 edit-hint-request-title = Wenige Worte genügen, etwa „Wohngeldantrag online“.
 edit-hint-stage = Auch Interesse oder ein beendeter Einsatz hilft anderen Kreisen.
 edit-hint-summary = Ein Satz mit höchstens 150 Zeichen. Er erscheint in der Suche.
-edit-hint-table = Excel, LibreOffice oder CSV. Eine Spalte mit den Namen der Produkte genügt.
 edit-hint-tasks = Wählen Sie aus der Liste oder geben Sie ein Stichwort ein.
 edit-hint-vouch-county = Der Name aus der Bitte um Bürgschaft. Er ist hier erst bekannt, wenn sich die Stelle mit dem Netz verbunden hat; bitten Sie andernfalls deren IT, kreisnetz zu starten.
 
@@ -122,7 +117,6 @@ edit-intro-confirm = Damit erklären wir, dass die Angaben weiterhin stimmen. An
 edit-intro-confirm-all = Damit erklären wir, dass alle unsere Einträge weiterhin stimmen. Die Vorschau nennt die Software, deren Betrieb wir für ein weiteres Jahr bestätigen.
 edit-intro-recall = Alle nachnutzenden Kreise werden gewarnt. Der Eintrag bleibt mit der Warnung sichtbar.
 edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die bisherigen Dateien bleiben erhalten.
-edit-intro-table = Aus jeder Zeile wird eine Nutzungsmeldung. Die Vorschau zeigt, wie die Spalten gelesen werden und was öffentlich wird. Dort können Sie Zeilen korrigieren oder weglassen.
 edit-intro-use = Die Meldung ist öffentlich. Wer nur Interesse meldet, geht keine Verpflichtung ein.
 edit-intro-vouch = Rufen Sie die Stelle unter ihrer amtlichen Telefonnummer an und lassen Sie sich die Prüfziffern vorlesen. Übernehmen Sie die Ziffern nicht aus einer E-Mail.
 edit-intro-withdraw = Der Eintrag verschwindet bei allen Kreisen aus der Suche. Wird etwas nur nicht mehr angeboten oder genutzt, ändern Sie besser den Eintrag; so bleiben die Erfahrungen erhalten.
@@ -182,7 +176,6 @@ edit-label-repository = Internetadresse des Quelltexts
 edit-label-request-description = Was möchten wir wissen?
 edit-label-stage = Wie weit sind wir?
 edit-label-summary = Kurzbeschreibung
-edit-label-table = Tabelle
 edit-label-tasks = Um welche Aufgabe geht es?
 edit-label-update = Wir haben auf die neueste Version umgestellt (nur interner Vermerk)
 edit-label-url = Internetadresse
@@ -205,7 +198,7 @@ edit-last-publication = Letzte Veröffentlichung
 edit-lead-approve = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben, denn sie erscheinen im Namen des Hauses.
 edit-lead-four-eyes = Der Vorschlag ist eingereicht. Nach dem Vier-Augen-Prinzip muss ihn jemand freigeben, der nicht daran mitgearbeitet hat.
 edit-lead-invalid = So lässt sich der Vorschlag nicht veröffentlichen. Bitte prüfen Sie ihn unter „Angaben ändern“.
-edit-lead-questions = Bitte beantworten Sie zuerst die offenen Fragen und aktualisieren Sie die Vorschau. Danach können Sie die Liste veröffentlichen.
+edit-lead-lapsed = Sie können diesen Vorschlag nur noch verwerfen.
 edit-lead-submit = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben und reichen Sie den Vorschlag dann zur Freigabe ein.
 edit-lead-unchanged = Die veröffentlichten Angaben sind bereits auf diesem Stand. Sie können den Vorschlag verwerfen.
 edit-lead-waiting = Der Vorschlag ist eingereicht und wartet auf die Freigabe.
@@ -260,8 +253,6 @@ edit-pointer-search = Vielleicht gibt es die Lösung schon.
 edit-pointer-search-link = Im Katalog suchen
 edit-pointer-service = Möchten Sie nichts weitergeben, sondern nur ein Angebot vorstellen, etwa Ihren Rufbus?
 edit-pointer-service-link = Einen Dienst eintragen
-edit-pointer-template = Sie haben noch keine Liste?
-edit-pointer-template-link = Arbeitsmappe zum Ausfüllen herunterladen
 edit-pointer-withdraw = Soll der Eintrag ganz verschwinden?
 edit-pointer-withdraw-link = Aus dem Katalog zurückziehen
 
@@ -293,7 +284,6 @@ edit-problem-one_of = Bitte nennen Sie einen Namen.
 edit-problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus. Bitte tragen Sie sie unter „Kontakt“ ein.
 edit-problem-place = „{ $actual }“ ist nicht eindeutig. Schreiben Sie etwa „Landkreis Uelzen“ oder den amtlichen Schlüssel.
 edit-problem-reference = Bitte suchen Sie den Eintrag und wählen Sie einen Treffer, oder entfernen Sie die Angabe.
-edit-problem-table_no_task = Produkte ohne Aufgabe stehen auf keiner Aufgabenseite. Sie können die Aufgabe in der jeweiligen Zeile eintragen.
 edit-problem-task = Bitte wählen Sie eine Aufgabe. Wenn keine passt, wählen Sie „Sonstiges“.
 edit-problem-text_too_long = Es sind { $actual } Zeichen. Bitte kürzen Sie auf { $limit }.
 edit-problem-wrong_type = Bitte schreiben Sie eine ganze Zahl.
@@ -361,71 +351,6 @@ edit-state-submitted = wartet auf Freigabe
 edit-strategy = Strategie
 edit-submit = Zur Freigabe einreichen
 
-edit-table-all = Eine Antwort für die { $value } folgenden Fragen
-edit-table-all-hint = Sie gilt überall dort, wo Sie nichts anderes wählen.
-edit-table-answered = { $value } vorgewählte oder bereits gegebene Antworten
-edit-table-apply = Vorschau aktualisieren
-edit-table-as-written = Name und Hersteller wie in der Liste übernehmen
-edit-table-checked = Alles geprüft?
-edit-table-checked-hint = Veröffentlichtes kann jeder lesen, und andere Kreise bewahren es auf.
-edit-table-columns = { $read ->
-        [one] 1 Spalte
-       *[other] { $read } Spalten
-    } { $count ->
-        [0] gelesen
-       *[other] gelesen, { $count } nicht: { $list }
-    }
-edit-table-decisions = Zuerst klären
-edit-table-encoding = Zeichenkodierung
-edit-table-headings = Zeile mit den Überschriften
-edit-table-hint-changed = Unter dem neuen Wert steht der bisherige. Ohne Haken bleibt der Eintrag, wie er ist.
-edit-table-hint-left = Diese Zeilen werden nicht öffentlich. Mit einem Haken nehmen Sie eine Zeile auf.
-edit-table-hint-new = Angehakte Zeilen werden öffentlich, auch die Angaben, die sich beim Produkt aufklappen lassen. Die Aufgabe ist ein Vorschlag: Leeren Sie das Feld, um eine andere zu wählen.
-edit-table-hint-unchanged = Diese Einträge bleiben, wie sie sind. Steht die jährliche Bestätigung an, wird sie dabei erneuert.
-edit-table-in-list = In der Liste
-edit-table-lead = Die Liste hat { $value ->
-        [one] eine Zeile
-       *[other] { $value } Zeilen
-    }.
-edit-table-lead-again = { $count ->
-        [one] Eine Zeile
-       *[other] { $count } Zeilen
-    }, verglichen mit Ihrer Liste vom { $day }.
-edit-table-listed = Falls dies { $value } ist, entfernen Sie den Haken und melden Sie die Nachnutzung auf der Seite dieser Lösung.
-edit-table-now-row = Jetzt Zeile
-edit-table-offer-product = Gemeint ist { $value }
-edit-table-offer-task = Aufgabe „{ $value }“
-edit-table-other = Eine andere Datei hochladen
-edit-table-product = Erkannt als
-edit-table-questions = Einiges ist noch offen. Bis Sie es festlegen, wird es weggelassen.
-edit-table-sample = Zum Beispiel: { $value }
-edit-table-section-changed = { $value ->
-        [one] 1 geänderte Zeile
-       *[other] { $value } geänderte Zeilen
-    }
-edit-table-section-left = { $value ->
-        [one] 1 weggelassene Zeile
-       *[other] { $value } weggelassene Zeilen
-    }
-edit-table-section-new = { $value ->
-        [one] 1 neue Zeile
-       *[other] { $value } neue Zeilen
-    }
-edit-table-section-unchanged = { $value ->
-        [one] 1 unveränderte Zeile
-       *[other] { $value } unveränderte Zeilen
-    }
-edit-table-sheet = Tabellenblatt
-edit-table-stored = Hochgeladen ist „{ $value }“.
-edit-table-tag-all = Für alle
-edit-table-tag-chosen = Gewählt
-edit-table-tag-open = Bitte wählen
-edit-table-tag-private = Vertraulich
-edit-table-take = { $value } übernehmen, Zeile
-
-edit-table-updated = Die Vorschau zeigt jetzt Ihre Änderungen.
-edit-table-withdrawn = { $value } wird zurückgezogen
-edit-table-yearly = Im Jahr
 edit-task-add = Weitere Aufgabe angeben
 edit-task-need = Andere Kreise fragen
 edit-task-need-text = Wir haben im Katalog nichts Passendes gefunden und fragen nach einer Lösung oder nach Rat.
@@ -437,8 +362,6 @@ edit-task-service-text = Wir betreiben ein Angebot, von dem andere Kreise lernen
 edit-task-solution = Eine Lösung anbieten
 edit-task-solution-text = Wir haben Software, eine Vorlage oder einen Leitfaden, den andere Kreise übernehmen können.
 edit-task-suggested = Bitte prüfen Sie diesen Vorschlag:
-edit-task-table = Softwareliste hochladen
-edit-task-table-text = Wir tragen viele Produkte auf einmal ein oder bringen unsere Liste auf den neuesten Stand.
 edit-task-use = Interesse oder Nutzung melden
 edit-task-use-text = Wir nutzen ein gekauftes Produkt oder die Lösung eines anderen Kreises, interessieren uns dafür oder haben die Nutzung beendet.
 
@@ -450,13 +373,13 @@ edit-title-asset = Eine Lösung anbieten
 edit-title-change = Eintrag ändern
 edit-title-confirm = Eintrag bestätigen
 edit-title-confirm-all = Alle Einträge bestätigen
+edit-title-lapsed = Hochgeladene Liste (nicht mehr möglich)
 edit-title-offer = Antworten oder Hilfe anbieten
 edit-title-recall = Lösung zurückrufen
 edit-title-release = Neue Version veröffentlichen
 edit-title-report = Einen Bericht veröffentlichen
 edit-title-request = Andere Kreise fragen
 edit-title-strategy = Eine Strategie veröffentlichen
-edit-title-table = Softwareliste hochladen
 edit-title-undo = Letzte Veröffentlichung rückgängig machen
 edit-title-use = Interesse oder Nutzung melden
 edit-title-vouch = Für ein neues Mitglied bürgen
@@ -465,7 +388,6 @@ edit-title-withdraw = Eintrag zurückziehen
 edit-to-preview = Weiter zur Vorschau
 edit-typed = Ihre Eingaben, zum Kopieren:
 edit-unavailable = nicht verfügbarer Eintrag ({ $value })
-edit-undo-import = Veröffentlichung rückgängig machen
 edit-unsaved = Noch nicht gespeichert
 edit-unsaved-text = { $value } Ihre Angaben stehen noch im Formular; Dateien müssen Sie erneut auswählen.
 edit-untitled = Ohne Titel

@@ -75,10 +75,12 @@ help-command-adopt =
       --publish-version[=nein]  die sonst private Version veröffentlichen
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
+      --csv DATEI          viele auf einmal; Vorlage: kreisnetz nachnutzungen -o
 help-command-adoptions =
     kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
-      -o liste.xlsx        für Excel und LibreOffice
+      -o DATEI.csv         alle für Excel und LibreOffice speichern; Änderungen
+                           einlesen: kreisnetz nachnutzen --csv DATEI.csv
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
 help-command-backup =
@@ -121,7 +123,6 @@ help-command-compare =
 
       --all                alle Zeilen, auch wenn sie nicht ins Fenster passen
       --only-diff          nur Zeilen, die sich unterscheiden
-      -o vergleich.xlsx    für Excel und LibreOffice
 help-command-completions =
     kreisnetz completions SHELL: Befehlsvervollständigung für bash, zsh oder fish
 
@@ -283,28 +284,12 @@ help-command-new =
     kreisnetz neu ART: legt einen Eintrag im Editor an und veröffentlicht ihn
 
     ART ist Lösung, Dienst, Nutzung, Bericht, Frage, Hilfsangebot, Förderprogramm
-    oder eine publiccode.yml als Ausgangspunkt. DATEI.xlsx legt stattdessen eine
-    Arbeitsmappe für Ihre Softwareliste an. Umgeleitet erscheint nur die Vorlage;
-    mit --yes werden dann die Angaben aus --title und --task veröffentlicht.
+    oder eine publiccode.yml als Ausgangspunkt. Umgeleitet erscheint nur die
+    Vorlage; --yes veröffentlicht dann die Angaben aus --title und --task.
 
       --title WORTE        der Titel
       --task AUFGABE       die Aufgabe; für eine Frage genügen Titel und Aufgabe
       --answer REF         statt ART: beantwortet die Frage eines anderen Kreises
-help-command-paper =
-    kreisnetz anlage AUFGABE|EINTRAG… -o DATEI: eine Marktübersicht als Anlage
-
-    Zeigt, was sich für eine Aufgabe nachnutzen lässt und was Kreise dafür
-    nutzen, mit Preisen, Erfahrungen, Kontakten und Quellen. Nennen Sie 1 bis 4
-    Lösungen, gilt die Aufgabe der ersten. Nach einer Suche genügen die Nummern
-    der Treffer. Ein Bericht steht dabei für seine Lösung, ein Dienst für die
-    Software, mit der er läuft.
-
-      -o anlage.docx       für Word und LibreOffice
-      -o anlage.md         als Markdown; ohne -o auf den Bildschirm
-      --search WORT…       stattdessen ein datierter Vermerk über diese Suche
-                           für die Akte, auch ohne Treffer
-      --kind ART, --topic FELD, --land LAND
-                           grenzen diese Suche ein
 help-command-peers =
     kreisnetz peers: Verbindungen zu anderen Knoten
 help-command-pending =
@@ -320,13 +305,9 @@ help-command-publish =
     kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
 
     PFAD: ein Dokument (.pdf, .docx, .odt, .md, .pptx, .odp), eine TOML-Datei, ein
-    Ordner davon, eine Softwareliste (.xlsx, .ods, .csv) oder eine publiccode.yml.
+    Ordner davon oder eine publiccode.yml.
 
       --title, --type, --task, --licence   die Angaben zu einem Dokument
-      --map WO=WAS         wie eine Tabelle gelesen wird: Spalte (C=Hersteller),
-                           Betrag (D=jährlich,Tsd,netto), Zeile (17=nein), Zelle
-                           (C17=TEXT), task:17=AUFGABE, Blatt=NAME, Kopfzeile=3;
-                           oder eine Antwort, etwa missing:all=keep
       --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
@@ -371,7 +352,6 @@ help-command-run =
 help-command-search =
     kreisnetz suche WORT…: findet Einträge, mit deutschen und englischen Wortformen
 
-      -o liste.xlsx        für Excel und LibreOffice
       --kind ART           Lösung, Dienst … oder asset, service
       --topic FELD         Handlungsfeld: "Energie und Klima" oder energy-climate
       --land LAND          Niedersachsen, NI oder 03
@@ -402,7 +382,6 @@ help-command-show =
 
       --all                alles, auch Stufe, Version, Verlauf und Kosten je
                            Kreis; nach dem Zurückziehen nur die Nutzer
-      -o nutzer.xlsx       die Liste seiner Nutzer für Excel und LibreOffice
       --files              seine Dateien mit SHA-256
       --versions           seine Versionen; bei einem Kreis die Katalogstände
       --diff               was sich seit der nachgenutzten Version geändert hat
@@ -491,7 +470,7 @@ help-examples-charter =
     kreisnetz satzung unterzeichnen charter.cbor
 help-examples-compare =
     kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
-    kreisnetz vergleiche 1 3 -o vergleich.xlsx
+    kreisnetz vergleiche 1 3
 help-examples-completions =
     kreisnetz completions bash
 help-examples-config =
@@ -537,10 +516,6 @@ help-examples-man =
     kreisnetz man --to man1
 help-examples-new =
     kreisnetz neu Dienst
-    kreisnetz neu software.xlsx
-help-examples-paper =
-    kreisnetz anlage 1 3 -o anlage.docx
-    kreisnetz anlage --search Abfallkalender -o vermerk.docx
 help-examples-peers =
     kreisnetz verbindungen
 help-examples-pending =
@@ -548,7 +523,7 @@ help-examples-pending =
     kreisnetz aufnahme ignore coesfeld
 help-examples-publish =
     kreisnetz veröffentlichen konzept.pdf
-    kreisnetz veröffentlichen software.xlsx --dry-run
+    kreisnetz veröffentlichen eintraege/ --dry-run
 help-examples-recall =
     kreisnetz rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
     kreisnetz rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
@@ -664,7 +639,7 @@ help-top =
     Mitmachen
       einrichten              mit Ihrem Kreis beitreten
       nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
-      veröffentlichen DATEI   ein Dokument oder Ihre Softwareliste teilen
+      veröffentlichen DATEI   ein Dokument oder eine Lösung teilen
       neu ART                 einen eigenen Eintrag schreiben
 
     Optionen und Beispiele: kreisnetz hilfe BEFEHL
@@ -705,7 +680,6 @@ help-topic-all =
       suche, search                  alle Einträge durchsuchen
       zeige, show                    einen Eintrag oder einen Kreis anzeigen
       vergleiche, compare            Einträge gegenüberstellen
-      anlage, paper                  eine Marktübersicht als Anlage
       herunterladen, download        die Dateien eines Eintrags speichern
       seite, web                     die Seiten für den Browser
     Nachnutzen
@@ -714,7 +688,7 @@ help-topic-all =
       posteingang, inbox             Neues für Ihren Kreis
     Veröffentlichen
       einrichten, init               mit Ihrem Kreis beitreten
-      veröffentlichen, publish       Dateien oder eine Tabelle veröffentlichen
+      veröffentlichen, publish       Dateien veröffentlichen
       neu, new · bearbeiten, edit    einen Eintrag anlegen · ändern
       zurückziehen, withdraw         Einträge zurückziehen
       rückgängig, undo               die letzte Veröffentlichung zurücknehmen

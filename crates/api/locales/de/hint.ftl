@@ -90,7 +90,7 @@ hint-import_invalid-backup_newer = die neuere Version installieren oder eine fr�
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
     eigene Software beschreiben: kreisnetz neu Dienst
-    eine Tabelle oder publiccode.yml einlesen: kreisnetz veroeffentlichen DATEI
+    eine publiccode.yml einlesen: kreisnetz veroeffentlichen DATEI
 hint-import_invalid-bundle_charter = ein Mitglied um ein neues Bündel oder eine Einladung bitten
 hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
 hint-import_invalid-charter = ein Mitglied erstellt sie mit: kreisnetz satzung zeigen -o DATEI
@@ -103,7 +103,7 @@ hint-import_invalid-document_link = geben Sie die Datei selbst an
 hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
 hint-import_invalid-file_format =
-    möglich sind Dokumente (.pdf, .docx, .odt, .md, .pptx, .odp), Softwarelisten (.xlsx, .ods, .csv), .toml und publiccode.yml
+    möglich sind Dokumente (.pdf, .docx, .odt, .md, .pptx, .odp), .toml und publiccode.yml
     einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-invitation_download =
@@ -120,9 +120,6 @@ hint-import_invalid-not_documents =
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
 hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
-hint-import_invalid-table_format = öffnen Sie die Datei in Excel oder LibreOffice und speichern Sie sie ohne Kennwort als .xlsx, .ods oder .csv
-
-hint-import_invalid-table_memory = Stellen Sie die Datei aus einer Sicherung wieder her. Wenn Sie sie löschen, gelten früher weggelassene Zeilen wieder als neu
 hint-internal = kreisnetz status
 
 hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
@@ -157,7 +154,6 @@ hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref }
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
-hint-missing_input-table_questions = antworten Sie im Terminal ohne --yes, oder mit --map { $key }=ANTWORT ({ $answers })
 hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
@@ -322,8 +318,6 @@ hint-too_large-collection =
     kopieren Sie nur die publiccode.yml-Dateien in einen Ordner und geben Sie diesen an
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
-hint-too_large-table = speichern Sie nur die Liste der Produkte als eigene Datei
-
 hint-unknown_command = kreisnetz hilfe
 hint-unknown_command-actions = kreisnetz hilfe { $parent }
 hint-unknown_command-approve =
@@ -337,7 +331,7 @@ hint-unknown_command-contact = der Eintrag nennt die zuständige Stelle: kreisne
 hint-unknown_command-create =
     einen Eintrag anlegen: kreisnetz neu ART
     einen Eintrag ändern: kreisnetz bearbeiten NAME
-    Dateien oder eine Tabelle veröffentlichen: kreisnetz veröffentlichen DATEI
+    Dateien veröffentlichen: kreisnetz veröffentlichen DATEI
 hint-unknown_command-diff =
     zwei Einträge nebeneinander: kreisnetz vergleiche EINTRAG EINTRAG
     was ein Kreis anbietet und nutzt: kreisnetz zeige KREIS
@@ -366,7 +360,7 @@ hint-unknown_command-log =
     das Protokoll des Knotens, mit dem Paket: journalctl -u kreisnetz
 hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
 hint-unknown_command-push =
-    Dateien oder eine Tabelle signieren und veröffentlichen: kreisnetz veröffentlichen DATEI
+    Dateien signieren und veröffentlichen: kreisnetz veröffentlichen DATEI
     einen Eintrag anlegen: kreisnetz neu ART
 hint-unknown_command-rate = Erfahrungen veröffentlichen Sie als Evaluation: kreisnetz neu Bericht
 hint-unknown_command-remove =
@@ -447,25 +441,13 @@ hint-usage-no_succession =
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
 hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
-hint-usage-paper_ending = Nehmen Sie -o anlage.docx; Word und LibreOffice speichern sie auch als PDF
-hint-usage-paper_kind = Lösungen finden Sie mit: kreisnetz suche --kind Lösung,Dienst
 hint-usage-publiccode = das kann nur der Herausgeber ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
 hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-saved_search = Kürzen Sie die Suchbegriffe oder entfernen Sie eine andere Suche.
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
-hint-usage-show_output =
-    eine Marktübersicht: kreisnetz anlage { $ref } -o anlage.docx
-    die beiliegenden Dateien: kreisnetz zeige { $ref } --files
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: kreisnetz status
-hint-usage-table_ending = nehmen Sie -o tabelle.xlsx, oder --json für Programme; Excel und LibreOffice speichern die Tabelle auch als PDF
-hint-usage-table_map =
-    eine Spalte: C=FELD oder "ÜBERSCHRIFT=FELD", mit Name, Hersteller, Webseite, Quelltext, Kurzbeschreibung, Langbeschreibung, "Öffentliche Bemerkung", Aufgabe, Schlagworte, "Im Preis enthalten", Status, Dienstleister, Betriebsmodell, Beschaffung, Vertragsende, Eigenentwicklung, Veröffentlichen, Vertraulich oder - für keines
-    ein Betrag: C=jährlich, einmalig oder monatlich, bei Bedarf gefolgt von ,Tsd und ,netto
-    eine Zeile: 17=ja oder 17=nein; eine Zelle: C17=TEXT; die Datei: Blatt=NAME, Kopfzeile=3, Kodierung=cp850
-    Aufgabe und Produkt einer Zeile: task:17=AUFGABE, product:17=product/HERSTELLER/NAME
-    einen Vermerk „vertraulich“ ändern Sie in der Datei selbst
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
 hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
 hint-usage-words = danach suchen: kreisnetz suche { $words }

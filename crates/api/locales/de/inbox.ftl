@@ -27,7 +27,6 @@ inbox-what-blocked = gesperrt
 inbox-what-charter = Satzung geändert
 inbox-what-confirm_due = Bestätigung fällig
 inbox-what-continued = fortgeführt
-inbox-what-contract_ending = Vertragsende
 inbox-what-discontinued = eingestellt
 inbox-what-files_changed = Dateien geändert
 inbox-what-handed_over = Nachfolger benannt

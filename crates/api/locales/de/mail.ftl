@@ -22,7 +22,6 @@ mail-heading =
         [handed_over] { $county } hat den Nachfolger einer Lösung benannt, die wir nutzen oder erwägen
         [continued] { $county } führt eine Lösung fort, die wir nutzen oder erwägen
         [new_identity] { $county } ist dem Netz neu beigetreten
-        [contract_ending] Einer unserer Verträge läuft aus
         [confirm_due] Bitte bestätigen Sie, dass wir eine Lösung weiter nutzen
         [new_version] { $county } hat eine neue Version veröffentlicht
         [revised] { $county } hat einen Eintrag überarbeitet
@@ -69,7 +68,6 @@ mail-submitted =
 mail-submitted-text = Bitte prüfen Sie die Vorschau. Geben Sie den Vorschlag frei oder mit einem Hinweis zurück.
 mail-test = Diese Nachricht wurde mit „kreisnetz doctor“ versandt. Sie müssen nichts tun.
 mail-test-sent = der Mailserver hat eine Testnachricht angenommen; bitte sehen Sie in diesen Postfächern nach: { $mailboxes }
-mail-to-do-contract_ending = Bitte prüfen Sie die Kündigungsfrist und ob der Vertrag verlängert oder neu vergeben werden soll.
 mail-to-do-recall = Bitte lassen Sie die IT prüfen, ob wir eine betroffene Version einsetzen.
 mail-to-do-request = Wenn Sie helfen können, antworten Sie bitte auf der Seite der Frage.
 mail-versions =

@@ -1,10 +1,4 @@
-office-page = Seite
-office-page-of = von
-office-recall = Rückruf
 office-recall-affected = Version zurückgerufen
 office-recall-possible = möglicherweise vom Rückruf betroffen
 office-recalled = { $name } (zurückgerufen)
 office-recalled-version = { $name } (Version { $version } zurückgerufen)
-office-sheet-comparison = Vergleich
-office-sheet-hits = Treffer
-office-style-note = Anmerkung

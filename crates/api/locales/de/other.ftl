@@ -29,7 +29,7 @@ adoptions-count =
        *[other] { $count } Nachnutzungen
     }, { $newer } mit einer anderen Version beim Herausgeber
 adoptions-next = Weiter: kreisnetz zeige { $ref }
-adoptions-next-none = Weiter: kreisnetz suche WORT · kreisnetz veröffentlichen software.xlsx
+adoptions-next-none = Weiter: kreisnetz suche WORT
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
 
 ago-days =
@@ -86,7 +86,6 @@ command-name =
         [search] suche
         [show] zeige
         [compare] vergleiche
-        [paper] anlage
         [adopt] nachnutzen
         [adoptions] nachnutzungen
         [inbox] posteingang
@@ -356,8 +355,6 @@ leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weiter
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 
 licence-proprietary = proprietär
-licence-unstated = Lizenz nicht angegeben
-
 like-closest = Vergleich für { $county }. Kein Mitglied ist nach Einwohnerzahl und Dichte ähnlich. Am nächsten kommen: { $names }.
 like-nobody = Vergleich für { $county }. Bisher hat kein vergleichbarer Kreis etwas eingetragen.
 like-similar = Vergleich für { $county }. Nach Einwohnerzahl und Dichte ähnlich sind: { $names }.
@@ -376,7 +373,6 @@ next-compare = kreisnetz vergleiche { $ref } { $other }
 next-diff = kreisnetz zeige { $ref } --diff
 next-files = kreisnetz zeige { $ref } --files
 next-heading = Weiter:
-next-paper = kreisnetz anlage { $ref } -o anlage.docx
 next-subject = kreisnetz zeige { $other }
 
 no = nein
@@ -456,49 +452,18 @@ register-caption = Unsere Software. Die Spaltenköpfe sortieren die Tabelle.
 register-confirm = Stimmt das noch?
 register-confirm-button = Alles noch aktuell
 register-confirm-text = Bitte bestätigen Sie die Angaben einmal im Jahr. Andere Kreise sehen das Datum.
-register-contracts = { $value ->
-        [one] 1 Vertrag
-       *[other] { $value } Verträge
-    }
-register-empty = Noch ist nichts eingetragen. Mit einer Softwareliste sehen Sie hier, wann Verträge enden und was andere Kreise für dieselben Produkte zahlen.
-register-ending = { $value ->
-        [one] endet
-       *[other] enden
-    } binnen 12 Monaten
-register-ends = Wann Verträge enden
-register-ends-lead = Das früheste Ende steht oben.
-register-further = { $value ->
-        [one] Ein weiterer Vertrag steht
-       *[other] { $value } weitere Verträge stehen
-    } in der Tabelle.
-register-in-days = { $value ->
-        [0] heute
-        [one] morgen
-       *[other] in { $value } Tagen
-    }
-register-in-months = { $value ->
-        [one] in 1 Monat
-       *[other] in { $value } Monaten
-    }
+register-empty = Noch ist nichts eingetragen. Sobald Sie Produkte melden, sehen Sie hier, was andere Kreise dafür zahlen.
 register-in-use = in Betrieb oder Einführung
 register-lead = Was wir einsetzen. Diese Angaben sind öffentlich.
-register-notice = Kündigungsfristen sind nicht berücksichtigt.
 register-others-note = „Andere zahlen“ gilt für dasselbe Produkt; der Umfang kann abweichen.
 register-others-pay = Andere zahlen
 register-ours = Unsere Einträge: was wir teilen und was zu tun ist
-register-past = überschritten
 register-per-inhabitant = je Einwohner
-register-remaining = Restlaufzeit
 register-sum = { $value ->
         [one] ein Preis
        *[other] Summe aus { $value } Preisen
     }
 register-title = Unsere Software
-register-today = Heute
-register-undated = Bei { $value ->
-        [one] einem Eintrag
-       *[other] { $value } Einträgen
-    } fehlt das Datum.
 register-we-pay = Wir zahlen
 report-about = Dieser Bericht enthält keine Schlüssel, keine Kennwörter und keine Adressen aus dem Netz des Kreises. Was so aussieht, ist durch (…) oder (address) ersetzt.
 report-checks = Prüfungen

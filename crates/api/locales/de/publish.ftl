@@ -37,7 +37,6 @@ publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen S
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
-publish-text-as-table = { $file } wird als Softwareliste gelesen. Um die Datei als Dokument zu teilen, ändern Sie die Endung in .md
 publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen konzept.pdf. Einen Eintrag schreiben: kreisnetz neu ART
 publish-withdraw = zurückgezogen
 publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):

@@ -7,7 +7,6 @@ recall-of-software = Dieser Dienst verwendet { $entry } und kann betroffen sein.
 recall-other = Bei Ihnen ist Version { $version } vermerkt; der Rückruf nennt sie nicht. Bitte prüfen Sie, ob der Vermerk noch stimmt.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
 recall-unknown = Die eingesetzte Version ist nicht vermerkt; bitte prüfen Sie, ob Sie betroffen sind.
-recall-untitled = die Software
 recall-versions =
     { $count ->
         [one] Version { $versions }

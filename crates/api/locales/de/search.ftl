@@ -15,7 +15,6 @@ search-more = { $shown } von { $total } angezeigt; weiter mit --offset { $offset
 search-narrow = Eingrenzen, in Klammern die Treffer:
 search-next = Weiter: kreisnetz zeige { $ref }
 search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene Einträge
-search-next-record = Vermerk für die Akte: kreisnetz anlage --search "{ $words }"
 search-next-request =
     So fragen Sie alle Kreise:
       kreisnetz neu Frage --title "{ $words }"

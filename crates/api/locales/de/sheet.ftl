@@ -1,29 +1,18 @@
-sheet-ags = Amtlicher Schlüssel
-sheet-costs = Kosten im Einzelnen
 sheet-data =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
     sie ein. Wenn Sie nur den Ausdruck und keine Sicherung haben, führen Sie zuerst
     „kreisnetz connect EINLADUNG“ aus. Eine Einladung erhalten Sie von jedem Mitglied.
-sheet-days = Personentage
 sheet-facts =
     { $name }
     Prüfziffern: { $digits }
     Kennung: { $id }
     Netz: { $network }
     Erstellt am: { $day }
-sheet-latest = Neueste Version
-sheet-match = Übereinstimmung
-sheet-match-exact = Treffer
-sheet-match-related = verwandt
 sheet-no-charter =
     Die folgenden Daten sind öffentlich. „kreisnetz recover --sheet DATEI“ liest
     sie ein. Zusätzlich benötigen Sie die Satzung Ihres Netzes: Spielen Sie eine
     Sicherung zurück, oder führen Sie zuerst „kreisnetz connect EINLADUNG“ aus.
     Eine Einladung erhalten Sie von jedem Mitglied.
-sheet-once = Einmalig (€)
-sheet-once-highest = Einmalig bis (€)
-sheet-once-lowest = Einmalig von (€)
-sheet-per-inhabitant = Je Einwohner im Jahr (€)
 sheet-purpose =
     Dies ist Ihr Wiederherstellungsschlüssel. Wer ihn besitzt, kann in Ihrem Namen
     veröffentlichen. Drucken Sie dieses Blatt, legen Sie es in den Tresor und
@@ -35,16 +24,6 @@ sheet-purpose-shared =
     von den anderen und löschen Sie die Datei. Der Schlüssel ist nirgends sonst
     gespeichert und gilt unbefristet. Eine neue Identität benötigen Sie, wenn weniger
     als { $needed } Blätter übrig sind oder { $needed } in fremde Hände geraten.
-sheet-register-covers = Im Preis enthalten
-sheet-register-model = Betriebsmodell
-sheet-register-name = Name
-sheet-register-once = Kosten einmalig in Euro brutto
-sheet-register-procurement = Beschaffung
-sheet-register-provider = Dienstleister
-sheet-register-stage = Status
-sheet-register-tasks = Aufgabe
-sheet-register-vendor = Hersteller
-sheet-register-yearly = Kosten pro Jahr in Euro brutto
 sheet-screen =
     Dies ist Ihr Wiederherstellungsschlüssel. Schreiben Sie diese Seite ab und
     legen Sie sie in den Tresor. Der Schlüssel wird nicht gespeichert und nie
@@ -64,7 +43,3 @@ sheet-use =
     Rechner und starten Sie „kreisnetz recover“. Geben Sie den Schlüssel ein
     (Groß- oder Kleinschreibung). Prüfen Sie Name, Prüfziffern und Einträge,
     bestätigen Sie und starten Sie den Knoten. Hilfe: kreisnetz hilfe recovery
-sheet-users = Nutzende Kreise
-sheet-year = Kosten im Jahr (€)
-sheet-year-highest = Im Jahr bis (€)
-sheet-year-lowest = Im Jahr von (€)

@@ -94,7 +94,6 @@ web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz
 web-error-text-compare = Bitte wählen Sie zwei bis vier Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
 web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
 web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
-web-error-text-paper = Eine Marktübersicht geht von einer Aufgabe oder von bis zu vier Lösungen aus. Sie erstellen sie auf deren Seite oder im Vergleich.
 web-error-text-products = Sie stammen von verschiedenen Herstellern.
 web-error-text-query = Bitte beschränken Sie sich auf die wichtigsten Wörter.
 web-error-text-withdrawn = Über die Suche finden Sie möglicherweise einen Ersatz.
@@ -103,7 +102,6 @@ web-error-title-blocked = Dieser Eintrag wurde gesperrt
 web-error-title-compare = Was möchten Sie vergleichen?
 web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen
 web-error-title-missing = Diese Seite gibt es nicht
-web-error-title-paper = Wozu brauchen Sie eine Marktübersicht?
 web-error-title-products = Mehrere Produkte heißen so
 web-error-title-query = Die Suchanfrage ist zu lang
 web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
@@ -174,12 +172,6 @@ web-figure-use =
 
 web-figure-yearly = im Jahr · { $value }
 web-figure-yearly-product = je Produkt im Jahr · { $value }
-web-file-comparison = vergleich
-web-file-counties = kreise
-web-file-hits = treffer
-web-file-paper = marktuebersicht
-web-file-record = suchvermerk
-
 web-findings = Was die Kreise herausgefunden haben
 web-first-step = Bisher ist nichts veröffentlicht. Für den Anfang genügt ein Konzept, ein Leitfaden oder eine Vorlage, die anderen Kreisen Arbeit spart.
 web-first-step-link = Eine Unterlage bereitstellen
@@ -300,12 +292,11 @@ web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
 web-join-text =
     Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
     # Was Ihr Kreis davon hat
-    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können. Eine Marktübersicht als Anlage für Ihre Vorlage erhalten Sie dazu.
+    Vor einer Beschaffung sehen Sie, was vergleichbare Kreise einsetzen, was sie dafür zahlen und wen Sie fragen können.
     Software, Konzepte und Vertragsmuster anderer Kreise können Sie nachnutzen. Ihre eigenen Ergebnisse bleiben verfügbar, auch wenn eine Förderung endet.
-    Aus Ihrer Softwareliste wird ein Verzeichnis, das Sie rechtzeitig an auslaufende Verträge erinnert.
     # Was es kostet
     Das Programm ist freie Software. Lizenzkosten und Mitgliedsbeiträge fallen nicht an.
-    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben und bestätigt sie einmal im Jahr; für den Anfang genügt eine vorhandene Tabelle.
+    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben und bestätigt sie einmal im Jahr.
     # Was Sie entscheiden
     Sie bestimmen, was Ihr Kreis veröffentlicht. Alles Veröffentlichte ist öffentlich, auch Preise. Personenbezogene Daten gehören nicht hinein.
     Teilnehmende Kreise bestätigen, dass die Anfrage aus Ihrem Haus stammt. Sie können jederzeit wieder austreten.
@@ -376,7 +367,6 @@ web-news-label-answer = Antwort
 web-news-label-blocked = Gesperrt
 web-news-label-confirm_due = Bestätigung fällig
 web-news-label-continued = Vom Rechtsnachfolger fortgeführt
-web-news-label-contract_ending = Erinnerung
 web-news-label-discontinued = Eingestellt
 web-news-label-files_changed = Dateien geändert
 web-news-label-handed_over = Nachfolger benannt
@@ -421,6 +411,7 @@ web-news-urgent = Bitte entscheiden
 
 web-next = Nächste Seite
 
+web-no-value = keine Angabe
 web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-ask = Andere Kreise fragen
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
@@ -446,10 +437,6 @@ web-outdated =
     } kein Abgleich mit anderen Kreisen. Sie sehen den Stand vom { $day }.
 web-page-number = Seite { $value }
 
-web-paper = Marktübersicht erstellen
-web-paper-download = Für Word oder LibreOffice herunterladen
-web-paper-hint = Diese Übersicht können Sie Ihrer Vorlage als Anlage beifügen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
-
 web-pick = Zum Vergleich
 web-pick-more = Vormerken und weitersuchen
 web-picked = Für den Vergleich vorgemerkt
@@ -457,6 +444,7 @@ web-pictures-skipped = Nicht als Bild angezeigt: { $value }. Bitte verwenden Sie
 web-pin-operating = in Betrieb
 web-pin-preparing = in Vorbereitung
 web-previous = Vorherige Seite
+web-print-how = Mit Strg+P drucken Sie diese Seite oder speichern sie als PDF.
 web-products = Produkte
 web-proven-by =
     Von mindestens { $value ->
@@ -464,7 +452,7 @@ web-proven-by =
        *[other] { $value } Kreisen
     } nachgenutzt
 
-web-public-data = Jede Suche gibt es auch als Tabelle, als JSON und als Feed:
+web-public-data = Jede Suche gibt es auch als JSON und als Feed:
 web-public-feed = Neue Einträge
 web-public-files = Sie erhalten die Dateien so, wie sie veröffentlicht wurden, ohne Virenprüfung.
 web-public-files-at = Dateien bei { $value } abrufen
@@ -519,11 +507,6 @@ web-read-recalled = Diese Version wurde zurückgerufen. Den Grund finden Sie im 
 web-read-unreadable = Diese Datei ist zu groß oder keine Textdatei und kann hier nicht angezeigt werden. Sie können sie herunterladen.
 
 web-recalled = Vom Herausgeber zurückgerufen. Bitte fragen Sie dort nach, bevor Sie die Lösung weiter verwenden.
-
-web-record = Vermerk für die Akte
-web-record-hint = Diesen Vermerk können Sie drucken oder zur Akte nehmen. Bitte ergänzen Sie die Stellen in eckigen Klammern.
-web-record-step = Suche dokumentieren
-web-record-text = Auch eine Suche ohne Treffer lässt sich belegen.
 
 web-refused-address = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Weitere Adressbereiche stehen in web.allowed_clients; für das Internet gibt es web.public.
 web-refused-forwarding = Diese Seite ist nur aus dem Intranet erreichbar. Für die IT: Der Webserver muss den Header X-Forwarded-For selbst auf die Adresse des Browsers setzen.
@@ -638,8 +621,6 @@ web-step-visit = Ansehen und prüfen
 web-step-visit-text = Näheres steht auf einer Seite außerhalb von kreisnetz.
 web-steps = So übernehmen Sie es
 web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
-web-table = Als Tabelle (Excel, LibreOffice)
-web-table-first = Die ersten { $value } als Tabelle (Excel, LibreOffice)
 web-task-more = Alle Lösungen, Preise und Kontakte zu dieser Aufgabe
 web-task-named = Aufgabe: { $value }
 web-tasks = Aufgaben und weitere Lösungen

@@ -12,7 +12,6 @@ adopt-go-on = This adoption will be published on behalf of your county. Sign it?
 adopt-licence = Licence
 adopt-needs = Needs
 adopt-next = Next: kreisnetz adoptions
-adopt-note = Note
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
 adopt-recorded = Version { $version } recorded on this machine; nothing was published

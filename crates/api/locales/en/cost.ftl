@@ -10,7 +10,6 @@ cost-counties =
         [one] one county
        *[other] { $count } counties
     }
-cost-covers = Covers
 cost-days =
     { $count } { $count ->
         [one] person-day

@@ -8,7 +8,6 @@ edit-again = Edit it again? [Y/n]
 edit-answer-we-use = We use { $names }.
 
 edit-approve = Approve and publish
-edit-approve-answers = Save the answers
 edit-approve-own = Publish now
 edit-approve-withdraw = Withdraw now
 
@@ -59,11 +58,9 @@ edit-disk-full = The server's disk is full. Please tell the IT department.
 
 edit-done-created = The entry has been published.
 edit-done-discarded = The proposal has been discarded.
-edit-done-imported = The list is published.
 edit-done-published = The change has been published.
 edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
 edit-done-released = The new version has been published. The counties that use it are notified.
-edit-done-remembered = Your answers are saved for the next list. There was nothing to publish.
 edit-done-reported = The report has been published.
 edit-done-returned = The proposal has been returned with your comment.
 edit-done-submitted = Your proposal has been submitted. It will be published once it is approved.
@@ -85,7 +82,6 @@ edit-file-withdraw = Removed file ({ $value }):
 edit-goal = Goal { $value }
 edit-gone = This proposal is not open. It was published or discarded, or it was not saved because you had to sign in again. In that case, go back in your browser and send the form once more.
 
-edit-hint-adoption-contract_until = We are reminded 13, 7 and 4 months ahead.
 edit-hint-adoption-experience = What works well, and what was difficult?
 edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended.
 edit-hint-adoption-summary = What does it do for us? One sentence is enough.
@@ -108,7 +104,6 @@ edit-hint-request-deadline = After this day, the entry no longer appears in sear
 edit-hint-request-title = A few words are enough, such as “Housing benefit online”.
 edit-hint-stage = Interest, or a use that has ended, helps other counties too.
 edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
-edit-hint-table = Excel, LibreOffice or CSV. One column with the products' names is enough.
 edit-hint-tasks = Choose from the list, or type a keyword.
 edit-hint-vouch-county = The name in the request to vouch. It is known here only once that body has connected to the network; until then, ask its IT to start kreisnetz.
 
@@ -122,7 +117,6 @@ edit-intro-confirm = This states that the details are still correct. Other count
 edit-intro-confirm-all = This states that all our entries are still accurate. The preview lists the software whose operation we confirm for another year.
 edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
 edit-intro-release = Counties that use the solution are notified. The existing files are kept.
-edit-intro-table = Each row becomes a report of use. The preview shows how the columns are read and what becomes public; you can correct rows there or leave them out.
 edit-intro-use = The report is public. Stating interest commits us to nothing.
 edit-intro-vouch = Call the office on its official telephone number and have the check digits read out to you. Do not copy the digits from an e-mail.
 edit-intro-withdraw = The entry disappears from the search of all counties. If something is merely no longer offered or used, change the entry instead, so that the experience is kept.
@@ -182,7 +176,6 @@ edit-label-repository = Web address of the source code
 edit-label-request-description = What would we like to know?
 edit-label-stage = How far are we?
 edit-label-summary = Summary
-edit-label-table = Table
 edit-label-tasks = Which task is it about?
 edit-label-update = We have upgraded to the latest version (internal note only)
 edit-label-url = Web address
@@ -205,7 +198,7 @@ edit-last-publication = Last publication
 edit-lead-approve = This proposal has not been published yet. Please check the details: they will appear in our name and will be public.
 edit-lead-four-eyes = The proposal has been submitted. Under the four-eyes rule, it must be approved by somebody who has not edited it.
 edit-lead-invalid = The proposal cannot be published as it is. Please check it under “Change the details”.
-edit-lead-questions = Please answer the open questions first, and refresh the preview. You can then publish the list.
+edit-lead-lapsed = You can only discard this proposal.
 edit-lead-submit = This proposal has not been published yet. Please check the details, then submit the proposal for approval.
 edit-lead-unchanged = The published details are already up to date. You can discard the proposal.
 edit-lead-waiting = The proposal has been submitted and is awaiting approval.
@@ -260,8 +253,6 @@ edit-pointer-search = The solution may already exist.
 edit-pointer-search-link = Search the catalog
 edit-pointer-service = Do you have nothing to hand over, and only want to present a service, such as your dial-a-ride bus?
 edit-pointer-service-link = Enter a service
-edit-pointer-template = No list yet?
-edit-pointer-template-link = Download a workbook to fill in
 edit-pointer-withdraw = Should the entry disappear altogether?
 edit-pointer-withdraw-link = Withdraw from the catalog
 
@@ -293,7 +284,6 @@ edit-problem-one_of = Please give a name.
 edit-problem-phone_in_text = “{ $actual }” looks like a telephone number. Please enter it under “Contact”.
 edit-problem-place = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
 edit-problem-reference = Please search for the entry and choose a hit, or remove the value.
-edit-problem-table_no_task = Products without a task appear on no task's page. You can enter the task in each row.
 edit-problem-task = Please choose a task. If none fits, choose “Other”.
 edit-problem-text_too_long = There are { $actual } characters. Please shorten the text to { $limit }.
 edit-problem-wrong_type = Please write a whole number.
@@ -361,71 +351,6 @@ edit-state-submitted = awaiting approval
 edit-strategy = Strategy
 edit-submit = Submit for approval
 
-edit-table-all = One answer for the { $value } questions below
-edit-table-all-hint = It holds wherever you choose nothing else.
-edit-table-answered = { $value } answers that are preselected or already given
-edit-table-apply = Refresh the preview
-edit-table-as-written = Take name and vendor as the list has them
-edit-table-checked = Everything checked?
-edit-table-checked-hint = Anybody can read what is published, and other counties keep it.
-edit-table-columns = { $read ->
-        [one] 1 column
-       *[other] { $read } columns
-    } { $count ->
-        [0] read
-       *[other] read, { $count } not: { $list }
-    }
-edit-table-decisions = Decide first
-edit-table-encoding = Encoding
-edit-table-headings = Row with the headings
-edit-table-hint-changed = The previous value stands below the new one. Without a tick, the entry stays as it is.
-edit-table-hint-left = These rows do not become public. Tick a row to include it.
-edit-table-hint-new = Ticked rows become public, including the details that unfold at the product. The task is a suggestion: clear the field to choose another.
-edit-table-hint-unchanged = These entries stay as they are. Their yearly confirmation is renewed if it is due.
-edit-table-in-list = In the list
-edit-table-lead = The list has { $value ->
-        [one] one row
-       *[other] { $value } rows
-    }.
-edit-table-lead-again = { $count ->
-        [one] One row
-       *[other] { $count } rows
-    }, compared with your list of { $day }.
-edit-table-listed = If this is { $value }, untick the row and report your use on that solution's page.
-edit-table-now-row = Now row
-edit-table-offer-product = This is { $value }
-edit-table-offer-task = Task “{ $value }”
-edit-table-other = Upload another file
-edit-table-product = Recognised as
-edit-table-questions = Some things are still open. Until you decide, they are left out.
-edit-table-sample = For example: { $value }
-edit-table-section-changed = { $value ->
-        [one] 1 changed row
-       *[other] { $value } changed rows
-    }
-edit-table-section-left = { $value ->
-        [one] 1 row
-       *[other] { $value } rows
-    } left out
-edit-table-section-new = { $value ->
-        [one] 1 new row
-       *[other] { $value } new rows
-    }
-edit-table-section-unchanged = { $value ->
-        [one] 1 unchanged row
-       *[other] { $value } unchanged rows
-    }
-edit-table-sheet = Sheet
-edit-table-stored = “{ $value }” has been uploaded.
-edit-table-tag-all = For all
-edit-table-tag-chosen = Selected
-edit-table-tag-open = Choose
-edit-table-tag-private = Confidential
-edit-table-take = Take { $value }, row
-
-edit-table-updated = The preview now shows your changes.
-edit-table-withdrawn = { $value } is withdrawn
-edit-table-yearly = A year
 edit-task-add = Name another task
 edit-task-need = Ask other counties
 edit-task-need-text = We found nothing suitable in the catalog, and ask for a solution or for advice.
@@ -437,8 +362,6 @@ edit-task-service-text = We run a service that other counties can learn from.
 edit-task-solution = Offer a solution
 edit-task-solution-text = We have software, a template or a guide that other counties can reuse.
 edit-task-suggested = Please check this suggestion:
-edit-task-table = Upload a software inventory
-edit-task-table-text = We enter many products at once, or bring our list up to date.
 edit-task-use = Report interest or use
 edit-task-use-text = We use a purchased product or another county’s solution, are interested in it, or have stopped using it.
 
@@ -450,13 +373,13 @@ edit-title-asset = Offer a solution
 edit-title-change = Change an entry
 edit-title-confirm = Confirm an entry
 edit-title-confirm-all = Confirm all entries
+edit-title-lapsed = Uploaded list (no longer supported)
 edit-title-offer = Answer or offer help
 edit-title-recall = Recall a solution
 edit-title-release = Publish a new version
 edit-title-report = Publish a report
 edit-title-request = Ask other counties
 edit-title-strategy = Publish a strategy
-edit-title-table = Upload a software inventory
 edit-title-undo = Undo the last publication
 edit-title-use = Report interest or use
 edit-title-vouch = Vouch for a new member
@@ -465,7 +388,6 @@ edit-title-withdraw = Withdraw an entry
 edit-to-preview = Continue to preview
 edit-typed = What you had entered, to copy:
 edit-unavailable = unavailable entry ({ $value })
-edit-undo-import = Undo the import
 edit-unsaved = Not saved yet
 edit-unsaved-text = { $value } Your input is still in the form; please choose any files again.
 edit-untitled = Untitled

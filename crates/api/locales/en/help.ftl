@@ -72,10 +72,12 @@ help-command-adopt =
       --publish-version[=no]  publish the version, which is otherwise private
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
+      --csv FILE           many uses at once, as adoptions -o writes them
 help-command-adoptions =
     kreisnetz adoptions: list your county's adoptions
 
-      -o list.xlsx         save for Excel or LibreOffice
+      -o FILE.csv          save them all for Excel or LibreOffice; to read your
+                           changes in: kreisnetz adopt --csv FILE.csv
       --newer              only those with a newer version available
       --stage S            only those at this stage
 help-command-backup =
@@ -119,7 +121,6 @@ help-command-compare =
 
       --all                show all rows, even if they do not fit the window
       --only-diff          show only rows that differ
-      -o comparison.xlsx   save for Excel or LibreOffice
 help-command-completions =
     kreisnetz completions SHELL: print a completion script for bash, zsh or fish
 
@@ -275,27 +276,12 @@ help-command-new =
     kreisnetz new KIND: write an entry in your editor, and publish it
 
     KIND is asset, service, adoption, report, request, offer or programme, or a
-    publiccode.yml to start from. FILE.xlsx creates a workbook for your software
-    list instead. In a pipe, the command only prints the template; with --yes, it
-    publishes what --title and --task say.
+    publiccode.yml to start from. In a pipe, the command only prints the template;
+    with --yes, it publishes what --title and --task say.
 
       --title WORDS        the title
       --task TASK          the task; a question needs only a title and a task
       --answer REF         instead of KIND: answer another county's question
-help-command-paper =
-    kreisnetz paper TASK|REF… -o FILE: write a market overview as an annex
-
-    Lists what can be reused for a task and what counties use for it, with
-    prices, experience, contacts and sources. With 1 to 4 solutions, the task is
-    that of the first. After a search, you can use the row numbers. A report
-    selects its solution, and a service selects the software it runs on.
-
-      -o annex.docx        for Word and LibreOffice
-      -o annex.md          Markdown; printed to stdout without -o
-      --search WORD…       instead, write a dated record of this search for the
-                           file, even without hits
-      --kind K, --topic T, --land L
-                           narrow that search
 help-command-peers =
     kreisnetz peers: show connections to other nodes
 help-command-pending =
@@ -311,13 +297,9 @@ help-command-publish =
     kreisnetz publish [PATH…]: show what would become public, ask, and sign it
 
     PATH is a document (.pdf, .docx, .odt, .md, .pptx, .odp), a TOML file, a folder
-    of either, a list of software (.xlsx, .ods, .csv) or a publiccode.yml.
+    of either, or a publiccode.yml.
 
       --title, --type, --task, --licence   answer the questions about a document
-      --map KEY=VALUE      decide how a table is read: a column (C=vendor), an
-                           amount (D=yearly,thousands,net), a row (17=no), a cell
-                           (C17=TEXT), task:17=TASK, sheet=NAME, headings=3;
-                           or answer a question, such as missing:all=keep
       --starter            also publish the built-in list of 165 solutions
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
@@ -361,7 +343,6 @@ help-command-run =
 help-command-search =
     kreisnetz search WORD…: search entries, matching German and English word forms
 
-      -o list.xlsx         save for Excel or LibreOffice
       --kind K             asset, service, county …
       --topic T            energy-climate or "energy and climate"
       --land L             Niedersachsen, NI or 03
@@ -392,7 +373,6 @@ help-command-show =
 
       --all                show everything, including each user's stage, version,
                            history and costs; of a withdrawn entry, its users
-      -o users.xlsx        save the list of its users for Excel or LibreOffice
       --files              list its files with their SHA-256
       --versions           list its versions, or those of a county's catalog
       --diff               show changes since the version your county adopted
@@ -479,7 +459,7 @@ help-examples-charter =
     kreisnetz charter sign charter.cbor
 help-examples-compare =
     kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
-    kreisnetz compare 1 3 -o comparison.xlsx
+    kreisnetz compare 1 3
 help-examples-completions =
     kreisnetz completions bash
 help-examples-config =
@@ -525,10 +505,6 @@ help-examples-man =
     kreisnetz man --to man1
 help-examples-new =
     kreisnetz new service
-    kreisnetz new software.xlsx
-help-examples-paper =
-    kreisnetz paper 1 3 -o annex.docx
-    kreisnetz paper --search Abfallkalender -o record.docx
 help-examples-peers =
     kreisnetz peers
 help-examples-pending =
@@ -536,7 +512,7 @@ help-examples-pending =
     kreisnetz pending ignore coesfeld
 help-examples-publish =
     kreisnetz publish konzept.pdf
-    kreisnetz publish software.xlsx --dry-run
+    kreisnetz publish entries/ --dry-run
 help-examples-recall =
     kreisnetz recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
     kreisnetz recall heidehelfer --all-clear "False alarm, the login is safe"
@@ -652,7 +628,7 @@ help-top =
     Take part
       init                 join with your county
       adopt REF            declare that your county uses an entry
-      publish FILE         share a document, or your software list
+      publish FILE         share a document or a solution
       new KIND             write an entry of your own
 
     Flags and examples: kreisnetz help COMMAND
@@ -689,14 +665,14 @@ help-topic-all =
     Find
       connect · sync            get the catalogs · refresh them
       list · search · show      browse · search · show an entry or a county
-      compare · paper           compare entries · write a market overview
+      compare                   compare entries
       download · web            save an entry's files · open the pages
     Reuse
       adopt                     declare that your county uses an entry
       adoptions                 list your adoptions
       inbox                     read news for your county
     Publish
-      init · publish            join with your county · publish files or a table
+      init · publish            join with your county · publish files
       new · edit                write an entry · change one
       withdraw · undo           withdraw entries · revert the last publication
       recall                    warn against versions of an entry

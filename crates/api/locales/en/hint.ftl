@@ -90,7 +90,7 @@ hint-import_invalid-backup_newer = install the newer kreisnetz, or choose an ear
 hint-import_invalid-bundle =
     kreisnetz export bundle -o FILE makes one, at another county
     to describe your own software: kreisnetz new service
-    to import a table or publiccode.yml: kreisnetz publish FILE
+    to import a publiccode.yml: kreisnetz publish FILE
 hint-import_invalid-bundle_charter = ask a member for a new bundle or an invitation
 hint-import_invalid-bundle_newer = install the newer kreisnetz
 hint-import_invalid-charter = a member writes one with: kreisnetz charter show -o FILE
@@ -103,7 +103,7 @@ hint-import_invalid-document_link = name the file itself
 hint-import_invalid-document_unreadable = check its name, its size and its permissions
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-file_format =
-    publish takes documents (.pdf, .docx, .odt, .md, .pptx, .odp), lists of software (.xlsx, .ods, .csv), .toml and publiccode.yml
+    publish takes documents (.pdf, .docx, .odt, .md, .pptx, .odp), .toml and publiccode.yml
     to write an entry with any files: kreisnetz new asset
 hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-invitation_download =
@@ -120,9 +120,6 @@ hint-import_invalid-not_documents =
 hint-import_invalid-not_text = save the file as UTF-8
 hint-import_invalid-proposal = restore the file from a backup, or delete it
 hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE
-hint-import_invalid-table_format = open the file in Excel or LibreOffice and save it as .xlsx, .ods or .csv, without a password
-
-hint-import_invalid-table_memory = restore the file from a backup. If you delete it, rows that were left out count as new again
 hint-internal = kreisnetz status
 
 hint-interrupted = run it again; completed work is kept
@@ -157,7 +154,6 @@ hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAM
 hint-missing_input-question = for a question, give --title and --task
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
-hint-missing_input-table_questions = answer in a terminal without --yes, or with --map { $key }=ANSWER ({ $answers })
 hint-moved = publish on the other machine; to move the county back here, stop the node and run: kreisnetz recover
 
 hint-network_mismatch = put the charter back, or use another --home
@@ -322,8 +318,6 @@ hint-too_large-collection =
     copy only the publiccode.yml files into a folder and import that
 hint-too_large-file = check that it is the right file
 hint-too_large-response = request fewer entries at a time
-hint-too_large-table = save only the list of products as a file of its own
-
 hint-unknown_command = kreisnetz help
 hint-unknown_command-actions = kreisnetz help { $parent }
 hint-unknown_command-approve =
@@ -337,7 +331,7 @@ hint-unknown_command-contact = the entry names whom to ask: kreisnetz show REF
 hint-unknown_command-create =
     to write an entry: kreisnetz new KIND
     to change one: kreisnetz edit NAME
-    to publish files or a table: kreisnetz publish FILE
+    to publish files: kreisnetz publish FILE
 hint-unknown_command-diff =
     two entries side by side: kreisnetz compare REF REF
     what a county offers and uses: kreisnetz show COUNTY
@@ -366,7 +360,7 @@ hint-unknown_command-log =
     the node's log, with the package: journalctl -u kreisnetz
 hint-unknown_command-nearest = did you mean "{ $nearest }"?
 hint-unknown_command-push =
-    to sign and publish files or a table: kreisnetz publish FILE
+    to sign and publish files: kreisnetz publish FILE
     to write an entry: kreisnetz new KIND
 hint-unknown_command-rate = experience is published as an evaluation: kreisnetz new report
 hint-unknown_command-remove =
@@ -447,25 +441,13 @@ hint-usage-no_succession =
     all its users get a message with the command that follows it
 hint-usage-not_successor = { $name } publishes successors = ["{ $own }"] in its entry county, and you publish predecessors = ["{ $old }"] in yours
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
-hint-usage-paper_ending = use -o annex.docx; Word and LibreOffice save it as PDF
-hint-usage-paper_kind = find solutions with: kreisnetz search --kind asset,service
 hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } shows the current fields
 hint-usage-publiccode_mirrored = the maker's file is at { $repository }
 hint-usage-read_only = changes are made with the command line: kreisnetz help
 hint-usage-row = search again (numbers are valid for ten minutes), or name the entry as county/name
 hint-usage-saved_search = Shorten the search words, or remove another search.
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
-hint-usage-show_output =
-    a market overview: kreisnetz paper { $ref } -o annex.docx
-    the files that come with it: kreisnetz show { $ref } --files
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: kreisnetz status
-hint-usage-table_ending = use -o table.xlsx, or --json for programs; Excel and LibreOffice can save the table as PDF
-hint-usage-table_map =
-    a column: C=FIELD or "HEADING=FIELD", with name, vendor, url, repository, summary, description, note, tasks, keywords, covers, stage, provider, operating-model, procurement, contract-until, own, public, confidential, or - for none
-    an amount: C=yearly, once or monthly, optionally followed by ,thousands and ,net
-    a row: 17=yes or 17=no; a cell: C17=TEXT; the file: sheet=NAME, headings=3, encoding=cp850
-    a row's task and product: task:17=TASK, product:17=product/VENDOR/NAME
-    change a mark as confidential in the file itself
 hint-usage-task = The tasks: kreisnetz help tasks
 hint-usage-vouch_municipality = refer the municipality to its county; that one vouch is enough
 hint-usage-words = to search for it: kreisnetz search { $words }

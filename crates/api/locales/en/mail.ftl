@@ -22,7 +22,6 @@ mail-heading =
         [handed_over] { $county } has named the successor of a solution that we use or consider
         [continued] { $county } continues a solution that we use or consider
         [new_identity] { $county } has joined the network anew
-        [contract_ending] One of our contracts ends
         [confirm_due] Please confirm that we still use a solution
         [new_version] { $county } has published a new version
         [revised] { $county } has revised an entry
@@ -69,7 +68,6 @@ mail-submitted =
 mail-submitted-text = Please check the preview, and approve the proposal or return it with a comment.
 mail-test = This message was sent by "kreisnetz doctor". No action is needed.
 mail-test-sent = the mail server accepted a test message; please look in these mailboxes: { $mailboxes }
-mail-to-do-contract_ending = Please check the period of notice, and decide whether to extend or to tender.
 mail-to-do-recall = Please have IT check whether we run an affected version.
 mail-to-do-request = If you can help, please answer on the page of the question.
 mail-versions =

@@ -1,10 +1,4 @@
-office-page = Page
-office-page-of = of
-office-recall = Recall
 office-recall-affected = version recalled
 office-recall-possible = possibly affected by the recall
 office-recalled = { $name } (recalled)
 office-recalled-version = { $name } (version { $version } recalled)
-office-sheet-comparison = Comparison
-office-sheet-hits = Hits
-office-style-note = Small print

@@ -29,7 +29,7 @@ adoptions-count =
        *[other] { $count } adoptions
     }, { $newer } with another version at the publisher
 adoptions-next = Next: kreisnetz show { $ref }
-adoptions-next-none = Next: kreisnetz search WORD · kreisnetz publish software.xlsx
+adoptions-next-none = Next: kreisnetz search WORD
 adoptions-none = This county has adopted nothing yet.
 
 ago-days =
@@ -338,8 +338,6 @@ leave-go-on = This is your last publication. It is handed over to the other memb
 leave-title = { $name } leaves the network; its entries and vouches stay
 
 licence-proprietary = proprietary
-licence-unstated = licence not stated
-
 like-closest = No member resembles { $county } in population and density. The closest are: { $names }.
 like-nobody = No county that can be compared with { $county } has listed anything yet.
 like-similar = These counties resemble { $county } in population and density: { $names }.
@@ -358,7 +356,6 @@ next-compare = kreisnetz compare { $ref } { $other }
 next-diff = kreisnetz show { $ref } --diff
 next-files = kreisnetz show { $ref } --files
 next-heading = Next:
-next-paper = kreisnetz paper { $ref } -o annex.docx
 next-subject = kreisnetz show { $other }
 
 no = no
@@ -438,49 +435,18 @@ register-caption = Our software. The headings sort the table.
 register-confirm = Is this still right?
 register-confirm-button = All still current
 register-confirm-text = Please confirm these details once a year. Other counties see the date.
-register-contracts = { $value ->
-        [one] 1 contract
-       *[other] { $value } contracts
-    }
-register-empty = Nothing is entered yet. With a list of software, you see here when contracts end and what other counties pay for the same products.
-register-ending = { $value ->
-        [one] ends
-       *[other] end
-    } within 12 months
-register-ends = When contracts end
-register-ends-lead = The earliest end comes first.
-register-further = The table has { $value ->
-        [one] one more contract
-       *[other] { $value } more contracts
-    }.
-register-in-days = { $value ->
-        [0] today
-        [one] tomorrow
-       *[other] in { $value } days
-    }
-register-in-months = { $value ->
-        [one] in 1 month
-       *[other] in { $value } months
-    }
+register-empty = Nothing is entered yet. Report what you use, and you see here what other counties pay for the same products.
 register-in-use = in operation or being introduced
 register-lead = What we use. These details are public.
-register-notice = Periods of notice are not taken into account.
 register-others-note = “Others pay” is for the same product; the scope may differ.
 register-others-pay = Others pay
 register-ours = Our entries: what we share and what there is to do
-register-past = passed
 register-per-inhabitant = per inhabitant
-register-remaining = Remaining term
 register-sum = { $value ->
         [one] one price
        *[other] sum of { $value } prices
     }
 register-title = Our software
-register-today = Today
-register-undated = { $value ->
-        [one] One entry has
-       *[other] { $value } entries have
-    } no date.
 register-we-pay = We pay
 report-about = This report has no keys, no passwords and no addresses of the county's network. What looked like one is replaced by (…) or (address).
 report-checks = Checks

@@ -37,7 +37,6 @@ publish-not-held = No other node is known to hold this yet. Keep the node runnin
 publish-nothing = Nothing to publish; the catalog of { $name } stays at no. { $before }.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
 publish-profile-contact = Public contact (from your profile): { $contact }
-publish-text-as-table = { $file } is read as a list of software. To share it as a document, change its ending to .md
 publish-what = Name what to publish, such as: kreisnetz publish konzept.pdf. To write an entry: kreisnetz new KIND
 publish-withdraw = withdrawn
 publish-would = Would publish the catalog of { $name }, no. { $after } (now { $before }):

@@ -7,7 +7,6 @@ recall-of-software = This service uses { $entry } and may be affected.
 recall-other = Your recorded version is { $version }, which is not named. Please check that the record is still correct.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
 recall-unknown = Your version is not recorded here; please check whether you are affected.
-recall-untitled = the software
 recall-versions =
     { $count ->
         [one] version { $versions }

@@ -21,7 +21,6 @@ search-more = { $shown } of { $total } are listed; to go on: --offset { $offset 
 search-narrow = To narrow, hits in brackets:
 search-next = Next: kreisnetz show { $ref }
 search-next-none = Next: leave out a filter, or add --all for expired entries
-search-next-record = A record for the file: kreisnetz paper --search "{ $words }"
 search-next-request =
     To ask all counties:
       kreisnetz new request --title "{ $words }"

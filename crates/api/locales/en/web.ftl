@@ -94,7 +94,6 @@ web-error-text-blocked = The search may find a replacement.
 web-error-text-compare = Please select two to four entries of the same kind. Your selection is kept when you search again.
 web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
 web-error-text-missing = The address may be incomplete or out of date. Try a search.
-web-error-text-paper = A market overview starts from a task or from up to four solutions. Their pages and the comparison lead to it.
 web-error-text-products = They come from different vendors.
 web-error-text-query = Please keep to the most important words.
 web-error-text-withdrawn = A search may find a replacement.
@@ -103,7 +102,6 @@ web-error-title-blocked = This entry was blocked
 web-error-title-compare = What would you like to compare?
 web-error-title-failed = The page cannot be shown at the moment
 web-error-title-missing = There is no such page
-web-error-title-paper = What do you need a market overview of?
 web-error-title-products = Several products have this name
 web-error-title-query = The query is too long
 web-error-title-withdrawn = This entry was withdrawn
@@ -174,12 +172,6 @@ web-figure-use =
 
 web-figure-yearly = a year · { $value }
 web-figure-yearly-product = a year per product · { $value }
-web-file-comparison = comparison
-web-file-counties = counties
-web-file-hits = hits
-web-file-paper = market-overview
-web-file-record = search-record
-
 web-findings = What counties have found
 web-first-step = Nothing has been published yet. A concept, a guide or a template that saves other counties work is enough to begin.
 web-first-step-link = Share a document
@@ -304,12 +296,11 @@ web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
 web-join-text =
     Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
     # What your county gains
-    Before a purchase, you see what comparable counties use, what they pay and whom you can ask. A market overview for your own paper is one click away.
+    Before a purchase, you see what comparable counties use, what they pay and whom you can ask.
     You can reuse the software, concepts and model contracts of others. Your own results remain available when a funding period ends.
-    Your own software list becomes a register that reminds you before contracts end.
     # What it costs
     The program is free software. There are no licence or membership fees.
-    Your IT needs a small Linux machine. One office keeps your entries up to date and confirms them once a year; an existing spreadsheet is enough to begin.
+    Your IT needs a small Linux machine. One office keeps your entries up to date and confirms them once a year.
     # What you decide
     You decide what your county publishes. Whatever it publishes is public, including prices. Personal data does not belong in it.
     Members that already take part confirm that your request comes from your county. You can leave at any time.
@@ -380,7 +371,6 @@ web-news-label-answer = Answer
 web-news-label-blocked = Blocked
 web-news-label-confirm_due = Confirmation due
 web-news-label-continued = Continued by a successor
-web-news-label-contract_ending = Reminder
 web-news-label-discontinued = Discontinued
 web-news-label-files_changed = Files changed
 web-news-label-handed_over = Handed over
@@ -425,6 +415,7 @@ web-news-urgent = Please decide
 
 web-next = Next page
 
+web-no-value = none
 web-nothing = The search for “{ $value }” found nothing
 web-nothing-ask = Ask other counties
 web-nothing-chosen = There are no hits for this selection
@@ -450,10 +441,6 @@ web-outdated =
     }. The data is as of { $day }.
 web-page-number = Page { $value }
 
-web-paper = Create a market overview
-web-paper-download = Download for Word or LibreOffice
-web-paper-hint = You can attach this overview to a paper of your own. Fill in the parts in square brackets.
-
 web-pick = Compare
 web-pick-more = Keep and search on
 web-picked = Selected for comparison
@@ -461,6 +448,7 @@ web-pictures-skipped = Not shown as a picture: { $value }. Please use PNG or JPE
 web-pin-operating = in operation
 web-pin-preparing = in preparation
 web-previous = Previous page
+web-print-how = Press Ctrl+P to print this page or to save it as a PDF.
 web-products = Products
 web-proven-by =
     Adopted by at least { $value ->
@@ -468,7 +456,7 @@ web-proven-by =
        *[other] { $value } counties
     }
 
-web-public-data = Every search is also available as a table, as JSON and as a feed:
+web-public-data = Every search is also available as JSON and as a feed:
 web-public-feed = New entries
 web-public-files = The files arrive as they were published; they are not scanned for viruses.
 web-public-files-at = Get the files from { $value }
@@ -523,11 +511,6 @@ web-read-recalled = This version has been recalled. The entry gives the reason.
 web-read-unreadable = This file is too large or is not text, so it cannot be shown here. You can download it.
 
 web-recalled = Recalled by its publisher. Please ask there before you go on using it.
-
-web-record = Record for the file
-web-record-hint = Print the record or add it to the file. Fill in the parts in square brackets.
-web-record-step = Keep a record
-web-record-text = A search without hits can be documented too.
 
 web-refused-address = This page is only available on the intranet. For the IT department: web.allowed_clients adds address ranges; for the internet, use web.public.
 web-refused-forwarding = This page is only available on the intranet. For the IT department: the web server must set the browser's address in the X-Forwarded-For header.
@@ -642,8 +625,6 @@ web-step-visit = Look and check
 web-step-visit-text = A page outside kreisnetz has the details.
 web-steps = How to adopt it
 web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
-web-table = As a table (Excel, LibreOffice)
-web-table-first = The first { $value } as a table (Excel, LibreOffice)
 web-task-more = All solutions, prices and contacts for this task
 web-task-named = Task: { $value }
 web-tasks = Tasks and other solutions

@@ -51,9 +51,6 @@ pub struct InboxItem {
     pub recall: Option<crate::RecallInfo>,
     /// The text of a question or an answer, in Markdown.
     pub text: Option<UntrustedText>,
-    /// What helps to decide on a contract that ends. `overview` leaves out this, `about_title` and
-    /// `contact`.
-    pub contract: Option<ContractNotice>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub charter: Option<CharterNotice>,
     /// The entry that an adopted one was handed over to.
@@ -86,17 +83,6 @@ pub struct InboxItem {
     pub read: bool,
     /// Suggested next command.
     pub next: String,
-}
-
-/// What other counties state about a solution whose contract ends.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct ContractNotice {
-    /// What they pay for it in a year.
-    pub year: Option<crate::Price>,
-    /// What else they use for its tasks.
-    pub alternatives: Vec<crate::KnownSolution>,
-    /// The up to ten counties whose contracts for it end within a year of ours, each with the day.
-    pub also_ending: Vec<(UntrustedText, crate::Day)>,
 }
 
 /// A version of the charter, compared with its predecessor.
@@ -151,8 +137,6 @@ pub enum InboxKind {
     RecallOther,
     /// The recall of an entry that this county uses was lifted.
     AllClear,
-    /// A contract of this county ends within twelve, six or three months.
-    ContractEnding,
     /// This county must confirm that it still uses an adopted solution.
     ConfirmDue,
     /// An adopted entry has a new version.
@@ -212,7 +196,6 @@ impl InboxKind {
             Self::Continued => "continued",
             Self::NewIdentity => "new_identity",
             Self::Revised => "revised",
-            Self::ContractEnding => "contract_ending",
             Self::ConfirmDue => "confirm_due",
             Self::NewVersion => "new_version",
             Self::VouchRequest => "vouch_request",
@@ -233,14 +216,6 @@ impl InboxItem {
     /// Returns the number of the charter version that this message is about.
     pub fn charter_version(&self) -> Option<u64> {
         if !self.what.is_about_charter() {
-            return None;
-        }
-        self.reason.as_deref()?.parse().ok()
-    }
-
-    /// Returns the last day of the contract that this message is a reminder of.
-    pub fn contract_end(&self) -> Option<crate::Day> {
-        if self.what != InboxKind::ContractEnding {
             return None;
         }
         self.reason.as_deref()?.parse().ok()

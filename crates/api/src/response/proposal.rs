@@ -9,7 +9,7 @@ use crate::{Day, UntrustedText};
 pub struct ProposalItem {
     /// Id of the proposal.
     pub id: String,
-    /// Kind of the proposed entry; `null` if the proposal is a spreadsheet import.
+    /// Kind of the proposed entry; `null` if the proposal concerns no single entry.
     pub kind: Option<String>,
     pub title: Option<UntrustedText>,
     /// Login name of the proposal's author.

@@ -28,9 +28,6 @@ pub struct PublishData {
     pub shown: String,
     /// Warnings about the input, and what was left out.
     pub problems: Vec<Problem>,
-    /// How the table was read, if the request had one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub table: Option<crate::TableData>,
     /// Members that lose their membership because the changes revoke vouches.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,

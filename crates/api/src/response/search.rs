@@ -28,10 +28,6 @@ pub struct SearchData {
     pub hidden_expired: u64,
     /// Number of catalogs searched.
     pub catalogs: u64,
-    /// Signing time of the oldest catalog searched.
-    pub oldest_catalog: Option<crate::Moment>,
-    /// Signing time of the newest catalog searched.
-    pub newest_catalog: Option<crate::Moment>,
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,

@@ -24,15 +24,9 @@ impl Proposals {
     }
 
     fn erase_proposal(&self, view: &QueryView, id: &str, now: Moment) -> Result<(), Failure> {
-        // `status` reports an unreadable proposal.
-        let read = || self.read(id).ok().flatten();
-        // An import concerns no single entry, and its preview holds the lock for seconds.
-        if read().is_none_or(|record| record.summary.action == Action::Table) {
-            return Ok(());
-        }
-
         let _guard = self.lock(id);
-        let Some(mut record) = read() else {
+        // `status` reports an unreadable proposal.
+        let Ok(Some(mut record)) = self.read(id) else {
             return Ok(());
         };
         let copied = record.base_slug.as_deref();
@@ -76,8 +70,7 @@ impl Proposals {
         // Only the last record of a proposal for a new entry has its slug.
         let mut names = BTreeMap::new();
         self.visit_log(|_, record| {
-            let Some(record) = record.filter(|record| record.proposal.action != Action::Table)
-            else {
+            let Some(record) = record else {
                 return Ok(());
             };
             let slugs = record
@@ -118,7 +111,7 @@ fn subject(action: &Action) -> Option<&str> {
         | Action::Recall { slug }
         | Action::AllClear { slug }
         | Action::Withdraw { slug } => Some(slug),
-        Action::New { .. } | Action::Vouch | Action::Table | Action::Undo => None,
+        Action::New { .. } | Action::Vouch | Action::Lapsed | Action::Undo => None,
     }
 }
 

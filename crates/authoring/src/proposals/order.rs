@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, TableInput, WithdrawRequest};
+use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, WithdrawRequest};
 use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -18,8 +18,7 @@ use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use crate::plan::Plan;
 use crate::planner::{Planner, invalid};
 use crate::{
-    Announce, Authoring, PlanSources, adopt, form_values, publish, recall, table, undo, vouch,
-    withdraw,
+    Announce, Authoring, PlanSources, adopt, form_values, publish, recall, undo, vouch, withdraw,
 };
 
 /// Error context key that holds the name of the invalid form field.
@@ -72,43 +71,38 @@ pub(super) fn preview(
     next: Position,
 ) -> Result<(Preview, Prepared), Failure> {
     let make_plan = order(sources, record, target)?;
-    let mut plan =
-        make_plan(sources, next).map_err(|failure| with_input(failure, &record.summary.action))?;
+    let mut plan = make_plan(sources, next).map_err(with_input)?;
     let changes = entry_changes(sources, &plan)?;
 
     let set = &plan.set;
     // With the revision, an editor cannot swap a file while the approver opens it, and swap it back
     // afterwards.
     let digest = Digest::of(format!("{} {}", plan.digest, record.revision).as_bytes());
-    let is_update = set.version.is_some() && is_ticked(&record.values, "update");
-    let is_ready = match &set.table {
-        Some(table) => !table.is_blocked() && (!changes.is_empty() || table.has_news),
-        None => !changes.is_empty() || is_update,
-    };
+    let is_update = !set.versions.is_empty() && is_ticked(&record.values, "update");
+    let is_ready = !changes.is_empty() || is_update;
     let preview = Preview {
         version_in_use: set
-            .version
-            .as_ref()
+            .versions
+            .first()
             .and_then(|version| version.name.clone()),
         digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
         lapsing: plan.lapsing.clone(),
         problems: std::mem::take(&mut plan.set.problems),
         warnings: std::mem::take(&mut plan.set.warnings),
-        table: plan.set.table.take(),
         changes,
         ..Preview::default()
     };
     Ok((preview, Prepared { make_plan, plan }))
 }
 
-/// Names the form input that can resolve a failure to plan `action`.
-fn with_input(failure: Failure, action: &Action) -> Failure {
-    match (failure.code(), action) {
-        (ErrorCode::Recalled, _) => Failure::new(ErrorCode::Recalled)
+/// Names the form input that can resolve a failure to plan.
+fn with_input(failure: Failure) -> Failure {
+    match failure.code() {
+        ErrorCode::Recalled => Failure::new(ErrorCode::Recalled)
             .detail("proposal")
             .with(INPUT, "despite_recall"),
-        (_, Action::Table) => failure.with(INPUT, "table"),
+
         _ => failure,
     }
 }
@@ -195,7 +189,7 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
             let id = vouched(sources, values)?;
             Box::new(move |sources, next| Ok(vouch::plan(sources, &id, next)?.0))
         }
-        Action::Table => order_import(record)?,
+        Action::Lapsed => return Err(Failure::new(ErrorCode::Usage).detail("lapsed")),
         Action::Undo => Box::new(undo::plan),
     })
 }
@@ -227,26 +221,6 @@ fn order_edit(record: &Record, target: &Target, folder: PathBuf) -> Result<MakeP
             None => planner.slug_for(&fields)?,
         };
         planner.add_fields(&slug, &fields, Some(folder.clone()))?;
-        planner.finish()
-    }))
-}
-
-/// Plans the import of the uploaded table.
-fn order_import(record: &Record) -> Result<MakePlan, Failure> {
-    let path = record
-        .values
-        .get("table")
-        .filter(|name| record.uploads.contains_key(*name))
-        .ok_or_else(|| missing("table"))?;
-    let input = TableInput {
-        path: path.clone(),
-        file: format!("{}/{path}", record.summary.id),
-        choices: record.choices.clone(),
-    };
-    let upload = record.table_upload;
-    Ok(Box::new(move |sources, next| {
-        let mut planner = Planner::new(sources, next)?;
-        table::add(&mut planner, &input, upload)?;
         planner.finish()
     }))
 }

@@ -20,7 +20,6 @@ use kreisnetz_home::{
 use serde::{Deserialize, Serialize};
 
 use super::upload::{self, ReceivedFile};
-use crate::import_memory::Upload;
 
 const COUNT_MAX: usize = 200;
 /// Maximum number of proposals by one author. This keeps one author from locking the others out.
@@ -39,10 +38,6 @@ pub(super) struct Record {
     pub(super) revision: u64,
     /// While the proposal is being signed, what each changed leaf will hold, by slug.
     pub(super) signing: BTreeMap<String, String>,
-    /// The decisions on an uploaded table.
-    pub(super) choices: Values,
-    /// When that table was uploaded.
-    pub(super) table_upload: Option<Upload>,
     /// The published values that this proposal is based on.
     pub(super) base: Values,
     pub(super) values: Values,
@@ -67,10 +62,7 @@ pub(super) struct UploadOrigin {
 impl Record {
     /// Whether the proposal refers to the uploaded file `name`.
     pub(super) fn names_file(&self, name: &str) -> bool {
-        let is_file_input = |input: &str| match self.summary.action {
-            Action::Table => input == "table",
-            _ => field_of(input) == "files" && input.ends_with(".path"),
-        };
+        let is_file_input = |input: &str| field_of(input) == "files" && input.ends_with(".path");
         let conflicts = self.conflicts.iter().flat_map(|conflict| &conflict.theirs);
         let mut inputs = self.values.iter().chain(conflicts);
         inputs.any(|(input, value)| is_file_input(input) && value == name)

@@ -26,7 +26,7 @@ const TITLE_CHARS_MAX: usize = 120;
 
 #[derive(Debug, Default)]
 pub(super) struct Target {
-    /// Kind of the entry. Empty if the proposal imports a table.
+    /// Kind of the entry. Empty if the proposal concerns no single entry.
     pub(super) kind: String,
     /// Our published entry that the proposal applies to, if there is one.
     pub(super) entry: Option<Entry>,
@@ -68,7 +68,7 @@ impl Target {
                 kind: Kind::Vouch.name().to_owned(),
                 ..Self::default()
             },
-            Action::Table | Action::Undo => Self::default(),
+            Action::Lapsed | Action::Undo => Self::default(),
         };
         target.check(action)?;
 
@@ -108,8 +108,8 @@ impl Target {
                 &["title.de", "title.en", "product.name"]
             }
             Action::Vouch => &["county"],
-            Action::Table => &["table"],
-            Action::Undo
+            Action::Lapsed
+            | Action::Undo
             | Action::Confirm { .. }
             | Action::Recall { .. }
             | Action::AllClear { .. }

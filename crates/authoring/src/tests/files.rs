@@ -1,8 +1,8 @@
 //! The gate that files pass before they are published.
 
 use std::io::Read;
+use std::io::{Cursor, Write};
 
-use super::tables::{archive, case};
 use super::*;
 
 /// Publishes an asset with `files` in its folder. Returns the problems and the published files.
@@ -127,4 +127,27 @@ async fn authors_of_documents_are_named() {
         problems[0].message.contains("Erika Muster, Max Muster"),
         "{problems:?}"
     );
+}
+
+fn archive(members: &[(&str, &[u8])]) -> Vec<u8> {
+    let mut archive = zip::ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in members {
+        archive
+            .start_file(
+                *name,
+                zip::write::SimpleFileOptions::default().compression_level(Some(1)),
+            )
+            .unwrap();
+        archive.write_all(content).unwrap();
+    }
+    archive.finish().unwrap().into_inner()
+}
+
+fn case(name: &str) -> Vec<u8> {
+    fs::read(
+        Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("src/tests/cases")
+            .join(name),
+    )
+    .unwrap()
 }

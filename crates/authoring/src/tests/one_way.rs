@@ -1,7 +1,8 @@
-//! Flags, forms, files and tables give the same entry, and their previews show all of it.
+//! Flags, forms, files and CSV rows give the same entry, and their previews show all of it.
 
 use std::collections::BTreeMap;
 
+use kreisnetz_api::UsesInput;
 use proptest::prelude::*;
 
 use super::proposals::offices;
@@ -35,7 +36,7 @@ fn signed_values(entry: &Entry) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// A fact with its name in a form, its heading in a table, and its value.
+/// A fact with its name in a form, its heading in CSV, and its value.
 type Fact = (&'static str, &'static str, String);
 
 fn facts() -> impl Strategy<Value = Vec<Fact>> {
@@ -66,7 +67,7 @@ fn facts() -> impl Strategy<Value = Vec<Fact>> {
         fact("procurement", "Beschaffung", "Rahmenvertrag|direct-award"),
         fact(
             "contract_until",
-            "Vertragsende",
+            "Vertrag bis",
             "31\\.12\\.203[0-9]|2028-06-30",
         ),
         fact("costs.once", "Kosten einmalig", "[1-9][0-9]{0,5}"),
@@ -75,7 +76,7 @@ fn facts() -> impl Strategy<Value = Vec<Fact>> {
             "Kosten pro Jahr",
             "[1-9]\\.[0-9]{3},[0-9]{2}( €)?",
         ),
-        fact("tasks[0]", "Aufgabe", "rufbus|terminvergabe"),
+        fact("tasks[0]", "Aufgaben", "rufbus|terminvergabe"),
     ];
     let required = [
         fact("product.name", "Produkt", "Wahl[a-zäöüß]{2,9}"),
@@ -131,9 +132,8 @@ proptest! {
         node.write(&slug, &format!("kind = \"adoption\"\n{fields}"));
         let headings = facts.iter().map(|(_, heading, _)| *heading).collect::<Vec<_>>().join(";");
         let row = facts.iter().map(|(_, _, value)| value.as_str()).collect::<Vec<_>>().join(";");
-        // Only a table preselects a task.
-        let choices: &[&str] = if value("tasks[0]").is_some() { &[] } else { &["task:2=-"] };
-        for request in [node.stage(&slug).0, node.table_request(format!("{headings}\n{row}"), choices)] {
+        let uses = UsesInput { text: format!("{headings}\n{row}"), ..UsesInput::default() };
+        for request in [node.stage(&slug).0, PublishRequest { uses: Some(uses), ..PublishRequest::default() }] {
             let shown = office.runtime.block_on(node.authoring.publish(PublishRequest { dry_run: true, ..request.clone() })).unwrap().data;
             office.runtime.block_on(node.authoring.publish(PublishRequest { shown: Some(shown.shown.clone()), ..request })).unwrap();
             prop_assert_eq!(&take(), &entry);

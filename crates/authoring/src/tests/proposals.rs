@@ -379,38 +379,6 @@ fn endorsing_a_county_requires_its_check_digits() {
 }
 
 #[test]
-fn rows_can_be_corrected_left_out_and_undone() {
-    let [office] = offices(["uelzen"]);
-    let table = "Name;Hersteller;Preis\nWahlfix;Fix GmbH;4\nBauakte;Bau AG;5\n";
-    let (id, first) = office.propose(&Action::Table, &[("table", "a.csv")], &[("a.csv", table)]);
-    office.by("chef", |desk| {
-        let choices = [("C", "yearly-thousands"), ("B2", "Fix AG"), ("3", "no")];
-        desk.choose(
-            &id,
-            choices
-                .map(|(key, value)| (key.into(), value.into()))
-                .into(),
-        )
-        .unwrap();
-        assert_fails(desk.approve(&id, &first.digest.unwrap()), "preview");
-        let digest = desk.preview(&id).unwrap().digest.unwrap();
-        assert_eq!(
-            desk.approve(&id, &digest).unwrap(),
-            ["uelzen/nutzung-wahlfix"]
-        );
-    });
-    let values = office.values("nutzung-wahlfix");
-    assert_eq!(
-        [&values["product.vendor"], &values["costs.yearly"]],
-        ["Fix AG", "4000"]
-    );
-    assert_eq!(
-        office.publish(&Action::Undo, &[], &[]).changes[0].op,
-        Operation::Withdraw
-    );
-}
-
-#[test]
 fn saving_a_closed_proposal_keeps_all_fields() {
     let [office] = offices(["uelzen"]);
     let (id, _) = office.propose(&new("asset"), GUIDE, &[]);
@@ -609,8 +577,6 @@ fn proposals_cannot_access_protected_data() {
     for path in [&key, "../../keys/signing.key", "../log.jsonl", "."] {
         let (_, preview) = office.propose(&change("termine"), &[("files[0].path", path)], &[]);
         assert_eq!(errors(&preview), ["files[0].path"], "{path}");
-        let (_, table) = office.propose(&Action::Table, &[("table", path)], &[]);
-        assert_eq!(errors(&table), ["table"], "{path}");
     }
     let (id, _) = office.propose(
         &change("termine"),

@@ -9,6 +9,8 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE};
 
+use super::publish::input::Input;
+use super::publish::{finish, sign};
 use crate::args::{Choice, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
@@ -22,7 +24,15 @@ use crate::session::Session;
 #[derive(clap::Parser, Debug)]
 #[command(name = "adopt", alias = "nachnutzen")]
 pub(super) struct AdoptArgs {
-    #[arg(value_name = "REF", required_unless_present = "title")]
+    #[command(flatten)]
+    single: SingleUse,
+    #[arg(long, value_name = "FILE", conflicts_with = "SingleUse")]
+    csv: Option<PathBuf>,
+}
+
+#[derive(clap::Args, Debug)]
+struct SingleUse {
+    #[arg(value_name = "REF", required_unless_present_any = ["title", "csv"])]
     reference: Option<String>,
     #[arg(long, value_name = "NAME")]
     title: Option<String>,
@@ -76,7 +86,22 @@ struct Fetched {
     files: FetchData,
 }
 
-pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Result<u8, Failure> {
+pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
+    match args.csv {
+        Some(path) => adopt_rows(session, &path).await,
+        None => adopt_one(session, args.single).await,
+    }
+}
+
+async fn adopt_rows(session: &mut Session<'_>, path: &Path) -> Result<u8, Failure> {
+    let node = handover::connect(session).await?;
+    let mut input = Input::new(session);
+    input.add_uses(session, path)?;
+    let response = sign(session, &node, &mut input, None).await?;
+    finish(session, node, response, "").await.map(|_| 0)
+}
+
+async fn adopt_one(session: &mut Session<'_>, mut args: SingleUse) -> Result<u8, Failure> {
     let to = args.to.take();
     let mut request = build_request(session, args)?;
 
@@ -118,7 +143,7 @@ pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Resul
     Ok(0)
 }
 
-fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequest, Failure> {
+fn build_request(session: &mut Session<'_>, args: SingleUse) -> Result<AdoptRequest, Failure> {
     let reference = match args.reference.as_deref() {
         None => String::new(),
         Some(text) => match page_url::outside(text) {

@@ -1,31 +1,24 @@
 //! `compare`: shows entries side by side, as text, JSON or a table.
 
 use std::iter::once;
-use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{ApiResponse, CompareData, CompareRequest, Entry};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_present::sheet;
 use kreisnetz_present::wording::comparison;
 use kreisnetz_present::wording::comparison::Row;
 use kreisnetz_present::wording::entry::age_notes;
-use kreisnetz_present::wording::text::join_nonempty;
 
 use crate::connect::open;
-use crate::output_file;
-use crate::render::layout::{hanging, message_line, next_hints, sources};
+use crate::render::layout::{hanging, message_line, sources};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Keys of the rows that are too wide for a terminal.
 const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
-
-/// Maximum number of entries that `paper` accepts.
-const PAPER_ENTRIES_MAX: usize = 4;
 
 /// Keys of the comparison rows, most important first.
 const ROW_PRIORITY: [&str; 10] = [
@@ -53,8 +46,6 @@ pub(super) struct CompareArgs {
     only_diff: bool,
     #[arg(long)]
     all: bool,
-    #[arg(short = 'o', value_name = "FILE")]
-    file: Option<PathBuf>,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<u8, Failure> {
@@ -81,11 +72,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
             .hint("compare_counties"),
         _ => failure,
     })?;
-
-    if let Some(file) = args.file {
-        let table = sheet::comparison::sheet(&response.data, session.output.language);
-        return output_file::write_table(session, file, response.source, &table);
-    }
 
     let mut screen = *session.screen;
     if args.all {
@@ -157,7 +143,7 @@ fn render_page(
         ));
     }
 
-    text + &paper_hint(data, screen)
+    text
 }
 
 /// Renders what the table leaves out, and how to read its figures.
@@ -201,14 +187,4 @@ fn render_notes(data: &CompareData, rows: &[Row<'_>], screen: &Screen) -> String
         text.push_str(&sources(screen));
     }
     text
-}
-
-/// Suggests a market overview, provided that all entries can be adopted.
-fn paper_hint(data: &CompareData, screen: &Screen) -> String {
-    if !data.items.iter().all(Entry::is_adoptable) {
-        return String::new();
-    }
-    let items = data.items.iter().take(PAPER_ENTRIES_MAX);
-    let references = join_nonempty(items.map(|item| item.reference.clone()), " ");
-    next_hints(screen, &["next-paper"], &args!["ref" => references])
 }

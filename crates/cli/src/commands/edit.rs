@@ -15,7 +15,6 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::template::Template;
 use kreisnetz_home::{SECRET_MODE, write_new};
-use kreisnetz_present::sheet::inventory;
 use kreisnetz_present::wording::task::answer_title;
 
 use super::publish::input::{self, Input};
@@ -23,7 +22,7 @@ use super::publish::{finish, sign};
 use crate::connect::node_or_embedded;
 use crate::session::Session;
 use crate::shell::shell_quote;
-use crate::{handover, interrupt, output_file, page_url};
+use crate::{handover, interrupt, page_url};
 
 /// Shell expression that selects the user's editor.
 const EDITOR: &str = "${VISUAL:-${EDITOR:-$(command -v editor || command -v nano || echo vi)}}";
@@ -56,15 +55,6 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     let kind = args.kind.as_deref().unwrap_or("offer");
     let path = Path::new(kind);
     let draft = match input::extension(path).as_str() {
-        "xlsx" => {
-            return output_file::write(
-                session,
-                Some(path.to_owned()),
-                inventory::template()?,
-                "xlsx",
-                (AnswerSource::Files, None),
-            );
-        }
         "yml" | "yaml" => {
             let (draft, _problems) = input::convert(session, path)?;
             draft
@@ -103,7 +93,7 @@ async fn publish_unedited(
     draft.is_generated = true;
 
     let node = handover::connect(session).await?;
-    let mut input = Input::new(session)?;
+    let mut input = Input::new(session);
     input.add_draft(draft, input::parent(origin))?;
     let response = sign(session, &node, &mut input, None).await?;
     finish(session, node, response, "").await.map(|_| 0)
@@ -210,7 +200,7 @@ async fn write(
     is_complete: bool,
 ) -> Result<u8, Failure> {
     let text = draft_text::with_header(draft);
-    let name = input::edited_file_name(draft.slug.as_deref())?;
+    let name = input::edited_file_name(draft.slug.as_deref());
     let create = |path: PathBuf| {
         session
             .as_user(&path, || write_new(&path, SECRET_MODE, text.as_bytes()))
@@ -250,7 +240,7 @@ async fn attempt(
         }
 
         let node = handover::connect(session).await?;
-        let mut input = Input::new(session)?;
+        let mut input = Input::new(session);
         input.add_draft(draft, folder)?;
         match sign(session, &node, &mut input, None).await {
             Ok(response) => return finish(session, node, response, "").await.map(|_| 0),

@@ -337,9 +337,6 @@ async fn entries(
 ) -> Result<u8, Failure> {
     query.sort.get_or_insert(sort);
     let query = offers_and_products(query);
-    if let Some(file) = query.file.clone() {
-        return search::table::run(session, query, file).await;
-    }
 
     let request = search::request(session, query);
     let response = open(session).await?.call(&request).await?;
@@ -425,7 +422,6 @@ async fn count(
     view: &str,
 ) -> Result<ApiResponse<SearchData>, Failure> {
     let command = format!("list {view}");
-    crate::args::reject(query.file.is_some(), "-o", &command)?;
     crate::args::reject(query.sort.is_some(), "--sort", &command)?;
 
     let query = match view {

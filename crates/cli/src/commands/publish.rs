@@ -1,4 +1,4 @@
-//! `publish`: signs documents, TOML files, tables and `publiccode.yml` files into the catalog.
+//! `publish`: signs documents, TOML files and `publiccode.yml` files into the catalog.
 //!
 //! Signed entries are public, so every writing command shows its changes and asks first.
 
@@ -7,20 +7,16 @@ use std::path::PathBuf;
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{
-    ApiResponse, ProblemLevel, PublishData, PublishRequest, RowOutcome, TableData, terminal,
-};
+use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
 use kreisnetz_authoring::document::Document;
 
 use self::document::Answers;
 use self::input::Input;
-use self::questions::Questions;
 use crate::args::parse_number;
 use crate::client::Client;
 use crate::connect::Node;
 use crate::handover::{self, Handover};
 use crate::progress::waiting;
-use crate::prompts::is_yes;
 use crate::render::layout::{hanging, marked_line, message_line, next_hint, undo};
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
@@ -28,7 +24,6 @@ use crate::session::Session;
 
 mod document;
 pub(super) mod input;
-mod questions;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
@@ -37,8 +32,6 @@ pub(super) struct PublishArgs {
     paths: Vec<PathBuf>,
     #[command(flatten)]
     answers: Answers,
-    #[arg(long, value_name = "KEY=VALUE", conflicts_with_all = ["source", "from"], requires = "paths")]
-    map: Vec<String>,
     #[arg(long, value_name = "NAME", conflicts_with = "from", requires = "paths")]
     source: Option<String>,
     #[arg(long, conflicts_with_all = ["from", "source"])]
@@ -53,7 +46,7 @@ pub(super) struct PublishArgs {
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
     let node = handover::connect(session).await?;
-    let mut input = Input::new(session)?;
+    let mut input = Input::new(session);
     let documents = add_paths(session, &mut input, &args)?;
 
     args.answers.check_count(documents.len())?;
@@ -62,9 +55,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         input.add_document(document, draft)?;
     }
 
-    for choice in &args.map {
-        input.choose(choice)?;
-    }
     input.request.from.clone_from(&args.from);
     input.request.confirm = args.confirm;
     input.request.starter = args.starter;
@@ -74,30 +64,17 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         input.mark_published(session, &node).await;
     }
 
-    let is_unread = response.data.table.as_ref().is_some_and(is_unread);
     let note = closing_note(&args, &response.data, session.screen);
     let handover = finish(session, node, response, &note).await?;
 
     // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
     let is_incomplete = handover.is_some_and(|handover| !handover.is_complete())
         && args.wait.is_some_and(|wait| wait > 0);
-    if is_unread {
-        Ok(ErrorCode::ImportInvalid.exit())
-    } else if is_incomplete {
+    if is_incomplete {
         Ok(ErrorCode::Partial.exit())
     } else {
         Ok(0)
     }
-}
-
-/// Whether nothing of `table` was taken, and not because its rows are meant to stay out.
-fn is_unread(table: &TableData) -> bool {
-    let is_undecided = table
-        .questions
-        .iter()
-        .any(|question| question.answer.is_none());
-    table.count(&[RowOutcome::Unread]) == table.rows.len()
-        || (is_undecided && table.rows.iter().all(|row| row.slug.is_none()))
 }
 
 /// Adds the paths on the command line to `input`. Returns the documents among them, which the user
@@ -149,7 +126,8 @@ pub(super) async fn sign(
     }
 
     let shown = if session.needs_confirmation() {
-        Some(review(session, node, input).await?)
+        let planned = plan(node, input).await?;
+        Some(confirm(session, planned, "publish-go-on")?)
     } else {
         None
     };
@@ -162,15 +140,6 @@ pub(super) async fn sign(
 
     let phase = if request.dry_run { "check" } else { "publish" };
     let result = waiting(&mut session.output, phase, input.call(node, &request)).await;
-    let is_unanswered = result
-        .as_ref()
-        .is_err_and(|failure| failure.code() == ErrorCode::MissingInput);
-    if is_unanswered
-        && !session.global.json
-        && let Some(table) = plan(node, input).await?.data.table
-    {
-        session.show(&preview::render_questions(&table, session.screen));
-    }
     if result
         .as_ref()
         .is_err_and(|failure| failure.context().contains_key("held_by"))
@@ -193,49 +162,6 @@ fn replicas_to_await(session: &Session<'_>, node: &Node, flag: Option<u64>) -> O
     }
 }
 
-/// Asks for confirmation. The user may instead change how a table is read. Returns the plan's digest.
-async fn review(
-    session: &mut Session<'_>,
-    client: &Client,
-    input: &mut Input,
-) -> Result<String, Failure> {
-    let mut planned = plan(client, input).await?;
-    match &planned.data.table {
-        Some(_) if session.is_interactive() => {}
-        // The node refuses to sign, and names the question.
-        Some(table) if table.is_blocked() => return Ok(planned.data.shown),
-        _ => return confirm(session, planned, "publish-go-on"),
-    }
-
-    let mut questions = Questions::default();
-    let mut is_shown = false;
-    loop {
-        let choice = if let Some(choice) = questions.next_answer(session, &planned.data)? {
-            choice
-        } else {
-            if !is_shown {
-                session.show(&preview::with_warnings(&planned, session.screen));
-                is_shown = true;
-            }
-            match session.prompt("table-go-on")? {
-                answer if answer.contains('=') => answer,
-                answer if is_yes(&answer) => return Ok(planned.data.shown),
-                _ => return Err(ErrorCode::Declined.into()),
-            }
-        };
-
-        // The preview spells choices as flags.
-        let choice = choice.trim_start_matches("--map ").trim_matches('\'');
-        match replan(client, input, choice).await {
-            Ok(changed) => {
-                planned = changed;
-                is_shown = false;
-            }
-            Err(failure) => session.output.explain_failure(&failure),
-        }
-    }
-}
-
 /// Asks the node what `input` would change.
 async fn plan(client: &Client, input: &Input) -> Result<ApiResponse<PublishData>, Failure> {
     let request = PublishRequest {
@@ -243,23 +169,6 @@ async fn plan(client: &Client, input: &Input) -> Result<ApiResponse<PublishData>
         ..input.request.clone()
     };
     input.call(client, &request).await
-}
-
-/// Applies a `choice` on the table and plans again. On failure, `input` is left as it was.
-async fn replan(
-    client: &Client,
-    input: &mut Input,
-    choice: &str,
-) -> Result<ApiResponse<PublishData>, Failure> {
-    let before = input.request.clone();
-    let result = match input.choose(choice) {
-        Ok(()) => plan(client, input).await,
-        Err(failure) => Err(failure),
-    };
-    if result.is_err() {
-        input.request = before;
-    }
-    result
 }
 
 /// Shows a plan that changes something, and asks for confirmation. Returns the plan's digest.

@@ -1,9 +1,6 @@
 //! `search`: searches the local catalog and those of all members.
 
 mod facets;
-pub(super) mod table;
-
-use std::path::PathBuf;
 
 use kreisnetz_api::TaskData;
 use kreisnetz_api::failure::Failure;
@@ -74,8 +71,6 @@ pub(crate) struct Query {
     pub(super) limit: Option<u64>,
     #[arg(long, value_name = "0", value_parser = parse_number)]
     pub(super) offset: Option<u64>,
-    #[arg(short = 'o', value_name = "FILE")]
-    pub(super) file: Option<PathBuf>,
 }
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
@@ -103,10 +98,6 @@ pub(super) async fn run(
     session: &mut Session<'_>,
     SearchArgs { query: args }: SearchArgs,
 ) -> Result<u8, Failure> {
-    if let Some(file) = args.file.clone() {
-        return table::run(session, args, file).await;
-    }
-
     // An explicit `--limit` overrides the terminal height.
     let mut screen = *session.screen;
     if args.limit.is_some() {
@@ -262,7 +253,6 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
     if !words.is_empty() {
         text += "\n";
         text += &command(screen, "search-next-request", &args![ "words" => &words]);
-        text += &command(screen, "search-next-record", &args!["words" => &words]);
     }
     text
 }

@@ -21,7 +21,6 @@ use super::list::{self, View, county, publisher};
 use super::search::Query;
 use crate::asset_files::fetch;
 use crate::connect::{Backend, node_or_embedded, open};
-use crate::output_file;
 use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -66,7 +65,7 @@ pub(super) struct ShowArgs {
     diff: bool,
     #[arg(long, value_name = "PATH", conflicts_with_all = ["files", "versions", "diff"])]
     file: Option<String>,
-    #[arg(short = 'o', value_name = "FILE")]
+    #[arg(short = 'o', value_name = "FILE", requires = "file")]
     output: Option<PathBuf>,
 }
 
@@ -80,9 +79,6 @@ impl ShowArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8, Failure> {
     if let Some(path) = args.file.clone() {
         return file::run(session, &args, &path).await;
-    }
-    if let Some(path) = args.output.clone() {
-        return write_users(session, &args.reference, path).await;
     }
     if !args.wants_entry()
         && let Some(name) = explicit_county(&args.reference)
@@ -122,18 +118,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
             .note(&session.screen.language.text("show-also-county", &note));
     }
     show_entry(session, backend, response, &args).await
-}
-
-/// Writes the users of the entry `typed` to a workbook.
-async fn write_users(session: &mut Session<'_>, typed: &str, path: PathBuf) -> Result<u8, Failure> {
-    if output_file::require_xlsx(&path).is_err() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("show_output")
-            .with("ref", shell_quote(typed)));
-    }
-    let reference = session.reference(typed)?;
-    let backend = open(session).await?;
-    users::write_workbook(session, &backend, &reference, path).await
 }
 
 /// Returns whether `found` is not ours and is named after a county or a task, as anybody can do.
@@ -552,9 +536,7 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
     } else if rival.is_some() {
         keys.push("next-compare");
     }
-    if is_offered {
-        keys.push("next-paper");
-    }
+
     if is_offered && ours.is_none() {
         keys.push("next-adopt");
     }

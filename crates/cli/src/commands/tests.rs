@@ -8,7 +8,6 @@ mod comparing;
 mod lists;
 mod node;
 mod publisher;
-mod sheets;
 mod writing;
 
 use kreisnetz_api::i18n::Language;

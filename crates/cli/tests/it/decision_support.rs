@@ -48,7 +48,6 @@ fn summary_fits_one_screen() {
             "Grenzen: Zwei Kreise.",
             "Waldnaab (uns am ähnlichsten)",
             "vergleiche uelzen/kuubu uelzen/hilfe",
-            "anlage uelzen/kuubu -o",
             "nachnutzen uelzen/kuubu",
         ],
     );

@@ -81,21 +81,21 @@ fn named_files_are_accessed_with_the_rights_of_the_sudo_user() {
     let node = &mut town.nodes[0];
     node.chown_to(NOBODY);
     node.user = None;
-    let sudo = |command, path: std::path::PathBuf| {
+    let sudo = |[command, flag]: [&str; 2], path: std::path::PathBuf| {
         node.run_with(
-            &[command, path.to_str().unwrap(), "--yes"],
+            &[command, flag, path.to_str().unwrap(), "--yes"],
             &[("SUDO_UID", "1"), ("SUDO_GID", "1")],
         )
         .code
     };
     assert_eq!(
-        [foreign, own.clone()].map(|folder| sudo("publish", folder.join("liste.csv"))),
+        [foreign, own.clone()].map(|folder| sudo(["adopt", "--csv"], folder.join("liste.csv"))),
         [14, 0]
     );
-    assert_eq!(sudo("new", own.join("neu.xlsx")), 0);
+    assert_eq!(sudo(["adoptions", "-o"], own.join("neu.csv")), 0);
     let owner = |path| std::os::unix::fs::MetadataExt::uid(&fs::metadata(path).unwrap());
     assert_eq!(
-        [own.join("neu.xlsx"), node.home.join("undo.json")].map(owner),
+        [own.join("neu.csv"), node.home.join("undo.json")].map(owner),
         [USER, NOBODY]
     );
 }

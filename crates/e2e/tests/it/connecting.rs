@@ -69,7 +69,6 @@ fn read_only_user_can_connect_search_and_sync() {
     for arguments in [
         &["show", "uelzen/lotse"][..],
         &["compare", "uelzen/lotse", "uelzen/landraeume"],
-        &["paper", "uelzen/lotse"],
     ] {
         let output = reader.run(arguments).ok();
         assert!(output.stdout.contains("Lotse"), "{output:?}");

@@ -161,9 +161,11 @@ fn folder_is_one_entry_that_follows_its_files() {
 fn spreadsheet_is_never_shared_as_a_file() {
     let town = Town::started(1);
     let node = &town.nodes[0];
-    let workbook = town.folder().join("liste.xlsx");
-    node.run(&["new", workbook.to_str().unwrap()]).ok();
-    let disguised = write(&town, "liste.docx", fs::read(&workbook).unwrap());
+    let disguised = write(
+        &town,
+        "liste.docx",
+        include_bytes!("../cases/hidden-sheet.xlsx"),
+    );
     write(&town, "mappe/konzept.md", "Text");
     write(&town, "mappe/anlagen/preise.csv", "Name;Preis");
     let folder = town.folder().join("mappe").display().to_string();
@@ -199,17 +201,6 @@ fn no_licence_is_granted_without_asking() {
     let refused = town.nodes[0].run(&["publish", &path, "--yes"]);
     assert!(
         refused.code != 0 && refused.stderr.contains("--licence"),
-        "{refused:?}"
-    );
-}
-
-#[test]
-fn text_file_is_not_shared_and_the_way_is_named() {
-    let town = Town::founded(1);
-    let path = write(&town, "konzept.txt", "Unser Konzept\n\nDer Rufbus fährt.\n");
-    let refused = town.nodes[0].run(&["publish", &path, "--yes"]);
-    assert!(
-        refused.code != 0 && refused.stderr.contains("ending to .md"),
         "{refused:?}"
     );
 }

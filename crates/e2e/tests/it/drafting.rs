@@ -157,13 +157,8 @@ fn failed_search_suggests_a_working_command() {
             .run(&["search", "--lang", language, "--", query])
             .ok();
         assert_eq!(searched.stdout, "");
-        // The last command writes a record of the search.
-        let mut commands = searched.stderr.lines().rev();
-        assert!(
-            commands.next().unwrap().contains("--search"),
-            "{searched:?}"
-        );
-        let (_, advice) = commands.next().unwrap().split_once("kreisnetz ").unwrap();
+        let command = searched.stderr.lines().last().unwrap();
+        let (_, advice) = command.split_once("kreisnetz ").unwrap();
         let script = format!("\"$@\" {advice}");
         let mut pasted = wrap_command(
             &["sh", "-c", &script, "sh"],

@@ -112,7 +112,6 @@ impl MarkedAsset {
              draft list --json
              show {county}/ --json
              compare {reference} luechow-dannenberg/bericht
-             paper {reference}
              search --kind asset --json
              export dcat --all
              export publiccode {reference}
@@ -152,7 +151,7 @@ impl MarkedAsset {
             "/ /entries /entries.json /entries?kind=adoption /entries/{reference} \
              /entries/{reference}/files /entries/luechow-dannenberg/nachnutzung-kuubu \
              /entries/luechow-dannenberg/bericht /publishers/{county} /publishers/luechow-dannenberg \
-             /new /new.atom /map?ref={reference} /paper?ref={reference} /dcat/entry/kuubu.ttl"
+             /new /new.atom /map?ref={reference} /dcat/entry/kuubu.ttl"
         );
         let file = format!("/entries/{reference}/files/daten/{name}.txt");
         let mut found = Vec::new();
@@ -311,6 +310,8 @@ fn replaced_text_leaves_the_index_files() {
         "kind = \"request\"\ntitle = \"Quirlbeck\"\ntasks = [\"ehrenamt\"]\n",
     );
     node.publish_service("bahn", "Bahn");
+    // The indexer would otherwise see only the second text.
+    node.wait_hits("Quirlbeck", &["uelzen/bus"]);
     let text = node.text_of("bus").replace("Quirlbeck", "Dorfbus");
     node.write_draft("bus", &text);
     node.publish();

@@ -195,27 +195,6 @@ fn every_entry_type_can_be_published_and_found() {
     });
     check_both_languages(luechow, vouch, ["Bürgschaft", "vouch"]);
     check_exports(luechow);
-    check_office_files(luechow);
-}
-
-fn check_office_files(node: &Node) {
-    let written = |command: &[&str], name: &str| {
-        let file = node.home.join(name);
-        node.run(&[command, &["--lang", "de", "-o", file.to_str().unwrap()]].concat());
-        Some(String::from_utf8_lossy(&std::fs::read(file).ok()?).into_owned())
-    };
-    let paper = ["anlage", "uelzen/rufbus", "uelzen/fahrtenheft"];
-    let adopters = ["show", "baukasten"];
-    for (command, name, expected) in [
-        (&paper[..], "a.docx", "word/document.xml"),
-        (&paper, "a.md", "# Marktübersicht"),
-        (&["suche", "Querformat"], "hits.xlsx", "xl/workbook.xml"),
-        (&adopters, "a.xlsx", "xl/workbook.xml"),
-    ] {
-        assert!(written(command, name).unwrap().contains(expected), "{name}");
-    }
-    assert_eq!(written(&paper, "b.doc"), None);
-    assert_eq!(written(&adopters, "b.csv"), None);
 }
 
 fn check_both_languages(node: &Node, reference: &str, [german, english]: [&str; 2]) {

@@ -119,7 +119,6 @@ fn mirror_is_marked_and_keeps_its_users() {
     assert_eq!(shown["data"]["contact"], Value::Null);
     for (command, mark) in [
         (&["show", MIRROR][..], "unverified. Source: openCode"),
-        (&["paper", MIRROR], "copied from openCode, unverified"),
         (&["search", "Rufbus"], "mirrored"),
         (&["search", "Rufbus", "--json"], "openCode"),
         (&["compare", MIRROR, "uelzen/kitaplatz"], "openCode"),

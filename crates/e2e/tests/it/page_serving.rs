@@ -128,11 +128,6 @@ fn responses_have_security_headers_and_right_type() {
         assert_eq!(response.header("x-content-type-options"), "nosniff");
         assert_eq!(response.header("allow") == "GET, HEAD", status == 405);
     }
-    let saved = curl(uelzen, "/entries.xlsx", &[]).header("content-disposition");
-    assert!(
-        saved.starts_with("attachment; filename=\"") && saved.ends_with(".xlsx\""),
-        "{saved}"
-    );
 }
 
 #[test]

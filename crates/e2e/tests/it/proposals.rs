@@ -401,24 +401,18 @@ fn approvals_and_imports_survive_kills() {
         let is_import = round % 2 == 1;
         let before = seq(node);
         let path = format!("/edit/proposals/{round:016x}");
-        let table = format!(
-            "Produkt;Kosten pro Jahr\nRufbus;{0}\nKitaplatz;{0}\n",
-            round + 1
-        );
+        let table = format!("Produkt\nRufbus{round}x\nKitaplatz{round}x\n");
         let file = node.home.with_extension("csv");
         let mut approval = Form::default();
         fs::write(&file, &table).unwrap();
         if !is_import {
             let form = Form::default()
-                .with("_action", r#"{"type":"table"}"#)
-                .with("_kind", "");
-            expect(
-                node,
-                APPROVER,
-                &format!("{path}/form"),
-                Some(&form.with_file("a.csv", &table)),
-                303,
-            );
+                .with("_action", r#"{"type":"new","kind":"adoption"}"#)
+                .with("_kind", "adoption")
+                .with("product.name", &format!("Rufbus{round}x"))
+                .with("tasks[0]", "rufbus")
+                .with("stage", "operation");
+            expect(node, APPROVER, &format!("{path}/form"), Some(&form), 303);
             approval = Form::decision("approve", digest(&expect(node, APPROVER, &path, None, 200)));
         }
         let is_acknowledged = std::thread::scope(|scope| {
@@ -426,7 +420,7 @@ fn approvals_and_imports_survive_kills() {
             let stream = via(node, "login.sock");
             let write = scope.spawn(|| match is_import {
                 true => {
-                    node.run(&["publish", file.to_str().unwrap(), "--yes", "--wait", "0"])
+                    node.run(&["adopt", "--csv", file.to_str().unwrap(), "--yes"])
                         .code
                         == 0
                 }
@@ -450,14 +444,10 @@ fn approvals_and_imports_survive_kills() {
         node.kill();
         node.spawn();
         node.wait_ready();
-        let prices = ["nutzung-rufbus", "nutzung-kitaplatz"].map(|slug| {
-            node.run(&["edit", slug])
-                .stdout
-                .contains(&format!("\"{}.00\"", round + 1))
-        });
-        let is_signed = prices[0];
+        let [is_signed, has_second] = ["rufbus", "kitaplatz"]
+            .map(|name| node.run(&["edit", &format!("nutzung-{name}{round}x")]).code == 0);
         assert!(
-            prices[1] == is_signed && (is_signed || !is_acknowledged),
+            has_second == (is_signed && is_import) && (is_signed || !is_acknowledged),
             "round {round} lost data"
         );
         let expected_seq = if is_signed { before + 1 } else { before };
@@ -538,4 +528,33 @@ fn web_server_examples_are_restrictive() {
     let appended = nginx.matches("X-Forwarded-For $proxy_add_x_forwarded_for;");
     assert_eq!(appended.count(), nginx.matches("proxy_pass").count());
     assert!(nginx.contains("proxy_set_header Remote-Groups \"\";"));
+}
+
+#[test]
+fn table_that_waited_for_approval_lapses() {
+    let mut town = Town::founded(1);
+    let node = &mut town.nodes[0];
+    enable_editors_and_approvers(node);
+    let folder = node.home.join("proposals/0123456789abcdef");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("liste.csv"), "Produkt\nGimp\n").unwrap();
+    fs::write(
+        folder.with_extension("json"),
+        include_str!("../cases/table-proposal.json"),
+    )
+    .unwrap();
+    node.start();
+    node.wait_ready();
+
+    assert!(!folder.join("liste.csv").exists());
+    let page = expect(node, APPROVER, &format!("{PROPOSAL}?lang=en"), None, 200);
+    assert!(page.contains("has lapsed"), "{page}");
+    expect(
+        node,
+        APPROVER,
+        PROPOSAL,
+        Some(&Form::decision("discard", "")),
+        303,
+    );
+    assert!(!folder.with_extension("json").exists());
 }

@@ -162,7 +162,6 @@ fn public_pages_leak_no_private_data() {
         "/status",
         "/contribute",
         "/edit/",
-        "/paper?ref=uelzen/kuubu",
         "/dcat/catalog.ttl",
         "/entries?kind=node",
         "/entries/uelzen/node.json",

@@ -188,7 +188,6 @@ fn usage_errors_suggest_a_correction() {
         "pubish",
         "show raeume -o z.html",
         "show a/b -o x",
-        "paper raeume -o nix/v.docx",
         "compare raeume,raeume",
         "search Landräume --offset 999",
         "search Landräume Quxolibrax",
@@ -240,17 +239,14 @@ fn commands_and_values_can_be_german() {
 }
 
 #[test]
-fn table_is_previewed_published_and_undone() {
-    let session = Session::start("table", 1);
+fn csv_is_previewed_published_and_undone() {
+    let session = Session::start("csv", 1);
     session.node(UELZEN).publish_service("raeume", "Landräume");
-    let table = "Software des Kreises\n\nVerfahren;Hersteller;Status;Kosten in T€;Ansprechpartner;Zweck\n\
-        Rufbus;Heide GmbH;produktiv;4,8;Erika Muster;Fahrten auf Abruf buchen\n\
-        Kitaplatz;Nord AG;Ablösung 2028;0,9;;\n\
-        Summe;;;5,7;;\n";
+    let table = "Produkt;Hersteller;Aufgaben;Kosten pro Jahr\nRufbus;Heide GmbH;rufbus;4.800\nKitaplatz;Nord AG;;900\n";
     std::fs::write(session.node(UELZEN).home.join("drafts/liste.csv"), table).unwrap();
     for line in [
-        "veroeffentlichen DRAFTS/liste.csv --dry-run --lang de",
-        "publish DRAFTS/liste.csv --map D=yearly,thousands --map 5=no --yes",
+        "nachnutzen --csv DRAFTS/liste.csv --dry-run --lang de",
+        "adopt --csv DRAFTS/liste.csv --yes",
         "undo --yes",
         "withdraw --all --reason mistake --dry-run",
     ] {

@@ -14,7 +14,7 @@ use crate::prerequisites::python;
 use crate::town::{Node, Running, Town, free_port, wait_for};
 
 const INVENTORY: &str =
-    "Produkt;Hersteller;Zweck;Kosten pro Jahr\nTEVIS 3.php;Kommunix;Terminvergabe;4200\n";
+    "Produkt;Hersteller;Aufgaben;Kosten pro Jahr\nTEVIS 3.php;Kommunix;terminvergabe;4200\n";
 
 /// Founds a network of one without an address, and publishes an inventory and the starter content.
 fn lone_county(town: &Town) -> Node {
@@ -27,9 +27,9 @@ fn lone_county(town: &Town) -> Node {
     node.listen();
     let table = town.folder().join("software.csv");
     fs::write(&table, INVENTORY).unwrap();
-    let published = node
-        .run(&["publish", table.to_str().unwrap(), "--starter", "-y"])
+    node.run(&["adopt", "--csv", table.to_str().unwrap(), "-y"])
         .ok();
+    let published = node.run(&["publish", "--starter", "-y"]).ok();
     let said = published.stdout + &published.stderr;
     assert!(
         !said.contains("other node") && said.lines().count() < 80,
@@ -92,7 +92,6 @@ fn lone_county_gets_a_register_starter_content_and_a_site() {
     let page = |path: &str| &files[Path::new(path)];
     assert!(page("tasks/terminvergabe/index.html").contains("4.200"));
     assert!(page("tasks/abfallkalender/index.html").contains("Müllmax"));
-    assert!(!site.join("paper").exists());
     assert!(
         page("entries/index.html").contains("TEVIS")
             && page("entries/index.html").contains("Piveau")

@@ -11,8 +11,6 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::path::PathBuf;
 
-use serde_json::json;
-
 use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, UNREACHABLE_RELAY, USE};
 use crate::proposals::approve_guide;
 use crate::town::{Node, wait_for};
@@ -50,7 +48,7 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
 
         // Its publisher has since replaced this version, so only the pin keeps it.
         assert_eq!(download(&node, &format!("{ADOPTED}@1.0.0")), "1.0.0");
-        assert_keeps_own_work(&fixture, &node);
+        assert_keeps_own_work(&node);
         assert!(!node.log().contains("mail_lost"), "{}", node.log());
     }
 }
@@ -81,7 +79,7 @@ fn backup_of_each_release_is_restored() {
             .ok();
 
         assert_has_entries(&node);
-        assert_keeps_own_work(&fixture, &node);
+        assert_keeps_own_work(&node);
     }
 }
 
@@ -135,7 +133,7 @@ fn assert_has_entries(node: &Node) {
 }
 
 /// Checks what both a home and its backup hold, and that the running node can sign.
-fn assert_keeps_own_work(fixture: &Fixture, node: &Node) {
+fn assert_keeps_own_work(node: &Node) {
     assert_eq!(download(node, OWN_ASSET), "3.0.0");
 
     let uses = node.run(&["adoptions", "--json"]).ok().json();
@@ -145,22 +143,8 @@ fn assert_keeps_own_work(fixture: &Fixture, node: &Node) {
         "{uses:?}"
     );
 
-    // Without the memory of the import, the table's price would conflict with the corrected one.
-    let imported = node
-        .run(&[
-            "publish",
-            &fixture.path("software.csv"),
-            "--dry-run",
-            "--json",
-        ])
-        .ok()
-        .json();
-    assert_eq!(imported["data"]["changes"], json!([]), "{imported}");
-    assert_eq!(
-        imported["data"]["table"]["questions"],
-        json!([]),
-        "{imported}"
-    );
+    assert!(uses.iter().any(|item| item["title"] == "Deichbuch"));
+    assert!(!node.home.join("imports.json").exists());
 
     approve_guide(node);
     assert_eq!(node.title("uelzen/termine").as_deref(), Some("Termine"));

@@ -1,4 +1,4 @@
-//! The rows of a comparison, shared by terminal, page and sheet.
+//! The rows of a comparison, shared by terminal and page.
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue, VocabularyTerm};

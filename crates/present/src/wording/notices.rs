@@ -1,9 +1,9 @@
 //! Text for notices about the support and succession of adopted entries.
 
+use super::solution;
 use super::text::quoted;
 use super::text::{entry_name, line};
 use super::{adopters, labels};
-use super::{costs, solution};
 use kreisnetz_api::Entry;
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{
@@ -43,9 +43,6 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
     }
     if let Some(notice) = &item.charter {
         return Some(super::charter::notice(language, item.what, notice));
-    }
-    if item.what == InboxKind::ContractEnding {
-        return Some(contract(language, item));
     }
     if let Some(text) = handover(language, item).or_else(|| quotation(language, item)) {
         return Some(text);
@@ -121,46 +118,6 @@ fn other_users(language: Language, item: &InboxItem) -> String {
     } else {
         language.text("other-users", &args!["mailboxes" => mailboxes.join(", ")])
     }
-}
-
-/// Says when a contract ends, and what other counties state about its subject.
-fn contract(language: Language, item: &InboxItem) -> String {
-    let until = item.contract_end();
-    let values = args![
-        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
-        "day" => until.map(|until| day(language, until)).unwrap_or_default(),
-    ];
-    if until.is_some_and(|until| until < item.at.day()) {
-        return language.text("notice-contract_passed", &values);
-    }
-    let mut sentences = vec![language.text("notice-contract_ending", &values)];
-
-    if let Some(notice) = &item.contract {
-        let mut add = |key: &str, list: Vec<String>| {
-            if !list.is_empty() {
-                sentences.push(language.text(key, &args!["list" => list.join("; ")]));
-            }
-        };
-
-        let price = notice
-            .year
-            .iter()
-            .map(|price| costs::price(language, costs::Period::Year, price));
-        add("notice-contract-price", price.collect());
-
-        let alternatives = notice
-            .alternatives
-            .iter()
-            .map(|alternative| solution::known(language, alternative));
-        add("notice-contract-alternatives", alternatives.collect());
-
-        let others = notice
-            .also_ending
-            .iter()
-            .map(|(name, until)| format!("{} ({})", line(name), day(language, *until)));
-        add("notice-contract-others", others.collect());
-    }
-    sentences.join(" ")
 }
 
 /// Says how many further messages from the same county are hidden, if any.

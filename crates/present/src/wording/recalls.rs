@@ -24,18 +24,6 @@ pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (St
     })
 }
 
-/// Describes the recalls of an entry that are in force, without using a reference as a name.
-pub fn in_force_by_title(language: Language, data: &ShowData) -> Vec<String> {
-    let in_force = data.recalls.iter().filter(|one| one.all_clear.is_none());
-    in_force
-        .map(|recall| {
-            let untitled = language.say("recall-untitled");
-            let entry = entry_name(language, recall.title.as_ref(), &untitled);
-            describe(language, recall, &entry)
-        })
-        .collect()
-}
-
 /// Returns the recall notices to show next to an entry. Each comes with a flag that is `true` if
 /// the recall is in force.
 ///

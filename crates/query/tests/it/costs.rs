@@ -1,22 +1,20 @@
-//! Costs in responses, pages and papers.
+//! Costs in responses and pages.
 
 use kreisnetz_api::{Price, PriceRange, TaskRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_testworld::entries::{asset, county, product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::entries::{county, product_use, tree, with_envelope, with_field};
 use kreisnetz_testworld::phrases::assert_contains;
 use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
 use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
 use serde_json::{Value, json};
 
-use crate::output::{compared, page_in, paper_text, show};
+use crate::output::{compared, page_in, show};
 
 const TASK: &str = "terminvergabe";
 
-/// Returns the page of the product and its market overview.
-fn views(world: &World) -> [String; 2] {
-    let page = page_in("de", world, 9, &format!("/{PRODUCT}")).replace('\u{a0}', " ");
-    [page, paper_text(world, &[PRODUCT])]
+fn product_page(world: &World) -> String {
+    page_in("de", world, 9, &format!("/{PRODUCT}")).replace('\u{a0}', " ")
 }
 
 fn range(world: &World) -> PriceRange {
@@ -46,12 +44,9 @@ fn use_with(costs: &Value) -> Change {
 #[test]
 fn lone_amount_is_named_with_its_county() {
     let world = world(&[(UELZEN, None), (COESFELD, Some(990_000))]);
-    let [page, paper] = views(&world);
+    let page = product_page(&world);
     assert_contains(&page, &["990.000 €</b> im Jahr · Coesfeld"]);
-    assert_contains(&paper, &["(laut Coesfeld)"]);
-    for view in [page, paper] {
-        assert!(!view.contains("Angaben von Uelzen"), "{view}");
-    }
+    assert!(!page.contains("Angaben von Uelzen"), "{page}");
 }
 
 #[test]
@@ -61,12 +56,9 @@ fn three_counties_give_a_range_and_a_row_each() {
         (LOERRACH, Some(4_800)),
         (COESFELD, Some(990_000)),
     ]);
-    let [page, paper] = views(&world);
+    let page = product_page(&world);
     assert_contains(&page, &["3.900–990.000 €</b> im Jahr · 3 Kreise"]);
-    assert_contains(&paper, &["3.900–990.000 € im Jahr", "laut 3 Kreisen"]);
-    for view in [page, paper] {
-        assert_contains(&view, &["4.800 €", "92.572", "0,04 €"]);
-    }
+    assert_contains(&page, &["4.800 €", "92.572", "0,04 €"]);
     assert_eq!(
         search(&world.view(9), "Terminus").data.items[0].usage.costs,
         show(&world, PRODUCT).costs
@@ -82,10 +74,9 @@ fn price_by_inhabitant_leads_to_the_similar_county_and_to_no_budget() {
     }
 
     let task_page = page_in("de", &world, 9, &format!("/tasks/{TASK}")).replace('\u{a0}', " ");
-    let [page, paper] = views(&world);
+    let page = product_page(&world);
     for (view, similar, shares) in [
         (page, "Uelzen nach Größe und Lage am ähnlichsten", 3),
-        (paper, "ähnlichster Kreis: Uelzen mit 38.850 €", 3),
         (
             task_page,
             "Uelzen hat 92.500 Einwohner und zahlt für Terminus 38.850 €",
@@ -114,6 +105,7 @@ fn most_similar_county_is_never_the_compared_one() {
 
     let like_coesfeld = TaskRequest {
         task: TASK.to_owned(),
+        all: false,
         like: Some("Coesfeld".to_owned()),
         lang: None,
     };
@@ -130,18 +122,14 @@ fn zero_is_shown_with_its_explanation_and_is_no_end_of_a_range() {
         world.publish(ags, vec![use_with(&flat_fee)]);
     }
     assert_eq!(show(&world, PRODUCT).costs.year, Some(Price::Zero(2)));
-    let [page, paper] = views(&world);
+    let page = product_page(&world);
     assert_contains(&page, &["Keine gesonderten Kosten</b> im Jahr"]);
-    assert_contains(&paper, &["keine gesonderten laufenden Kosten"]);
 
     world.publish(COESFELD, vec![use_with(&json!({ "yearly": 480_000 }))]);
     assert_eq!(ends(&world), (4_800, 4_800, 1));
-    let [page, paper] = views(&world);
+    let page = product_page(&world);
     assert_contains(&page, &["4.800 €</b> im Jahr · Coesfeld"]);
-    assert_contains(&paper, &["4.800 € im Jahr", "(laut Coesfeld)"]);
-    for view in [page, paper] {
-        assert_eq!(view.matches("Pauschale des").count(), 2, "{view}");
-    }
+    assert_eq!(page.matches("Pauschale des").count(), 2, "{page}");
 }
 
 #[test]
@@ -149,18 +137,15 @@ fn estimate_is_marked_and_is_no_end_of_a_range() {
     let mut world = world(&[]);
     let estimate = json!({ "yearly": 10_000, "estimate": true });
     world.publish(UELZEN, vec![use_with(&estimate)]);
-    let [page, paper] = views(&world);
+    let page = product_page(&world);
     assert_contains(&page, &["100 €</b> im Jahr · geschätzt von Uelzen"]);
-    assert_contains(&paper, &["100 € im Jahr", "(geschätzt von Uelzen)"]);
 
     for (ags, cents) in [(COESFELD, 480_000), (LOERRACH, 510_000)] {
         world.publish(ags, vec![use_with(&json!({ "yearly": cents }))]);
     }
     assert_eq!(ends(&world), (4_800, 5_100, 2));
     assert_eq!(range(&world).most_similar, None);
-    for view in views(&world) {
-        assert_contains(&view, &["Uelzen", "geschätzt"]);
-    }
+    assert_contains(&product_page(&world), &["Uelzen", "geschätzt"]);
 }
 
 #[test]
@@ -172,14 +157,16 @@ fn false_amount_has_one_row_for_its_voice() {
         world.publish(ags, uses.into());
         assert_eq!(ends(&world), (3_900, 990_000, 3));
 
-        let paper = paper_text(&world, &[PRODUCT]);
+        let page = product_page(&world);
         let rows_with = |amount: &str| -> Vec<&str> {
-            let rows = paper.lines().filter(|row| row.starts_with('|'));
+            let rows = page
+                .split("<tr")
+                .filter_map(|row| Some(row.split_once("</tr>")?.0));
             rows.filter(|row| row.contains(amount)).collect()
         };
         let counts = ["3.900 €", "4.800 €", "990.000 €"].map(|amount| rows_with(amount).len());
-        assert_eq!(counts, [1, 1, 1], "{paper}");
-        assert!(rows_with("990.000 €")[0].contains("Coesfeld"), "{paper}");
+        assert_eq!(counts, [1, 1, 1], "{page}");
+        assert!(rows_with("990.000 €")[0].contains("Coesfeld"), "{page}");
     }
 }
 
@@ -191,10 +178,9 @@ fn county_figure_outranks_that_of_its_municipality() {
         (LOERRACH, Some(9_000)),
     ]);
     assert_eq!(ends(&world), (5_000, 9_000, 2));
-    for view in views(&world) {
-        assert_contains(&view, &["es zählt der Betrag von Coesfeld"]);
-        assert!(!view.contains("123 €"), "{view}");
-    }
+    let view = product_page(&world);
+    assert_contains(&view, &["es zählt der Betrag von Coesfeld"]);
+    assert!(!view.contains("123 €"), "{view}");
 }
 
 #[test]
@@ -248,17 +234,6 @@ fn comparison_gives_ranges_and_no_total() {
 }
 
 #[test]
-fn market_overview_needs_no_user() {
-    let mut world = world(&[]);
-    world.publish(COESFELD, vec![for_task(asset("kit-7", "Baukasten", "1"))]);
-    let paper = paper_text(&world, &[TASK]);
-    assert_contains(&paper, &["zur Nachnutzung", "Baukasten", "Kreis Coesfeld"]);
-    for absent in ["Nutzung in den Kreisen", "kit-7", TASK] {
-        assert!(!paper.contains(absent), "{absent} in {paper}");
-    }
-}
-
-#[test]
 fn estimate_of_nothing_hides_no_other_estimate() {
     for amounts in [[0, 500_000], [500_000, 0]] {
         let mut world = world(&[]);
@@ -266,7 +241,7 @@ fn estimate_of_nothing_hides_no_other_estimate() {
             let estimate = json!({ "yearly": cents, "estimate": true });
             world.publish(ags, vec![use_with(&estimate)]);
         }
-        let [page, _] = views(&world);
+        let page = product_page(&world);
         assert_contains(&page, &["5.000 €</b> im Jahr · geschätzt von"]);
     }
 }

@@ -1,11 +1,8 @@
 //! What a reader sees of a query's result.
 
-use std::io::{Cursor, read_to_string};
-
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareRequest, PaperRequest, ShowData, ShowRequest};
+use kreisnetz_api::{CompareRequest, ShowData, ShowRequest};
 use kreisnetz_home::config::Config;
-use kreisnetz_present::paper::Paper;
 use kreisnetz_present::wording::comparison;
 use kreisnetz_query::{Context, HomeView, QueryView};
 use kreisnetz_testworld::world::World;
@@ -41,16 +38,6 @@ pub(super) fn page_of(
     String::from_utf8(response.body).unwrap()
 }
 
-/// Returns the text of a document without its markup.
-pub(super) fn docx_text(archive: &[u8]) -> String {
-    let mut archive = zip::ZipArchive::new(Cursor::new(archive)).unwrap();
-    let xml = read_to_string(archive.by_name("word/document.xml").unwrap()).unwrap();
-    let texts = xml
-        .split('<')
-        .filter_map(|tag| Some(tag.split_once('>')?.1));
-    texts.collect()
-}
-
 pub(crate) fn show(world: &World, reference: &str) -> ShowData {
     world.view(9).show(&show_request(reference)).unwrap().data
 }
@@ -61,22 +48,6 @@ fn show_request(reference: &str) -> ShowRequest {
         lang: Some("de".to_owned()),
         ..ShowRequest::default()
     }
-}
-
-/// Returns the German market overview as Markdown, with plain spaces.
-pub(crate) fn paper_text(world: &World, references: &[&str]) -> String {
-    let references = references.iter().map(ToString::to_string).collect();
-    let data = world
-        .view(9)
-        .paper(&PaperRequest {
-            references,
-            lang: None,
-        })
-        .unwrap()
-        .data;
-    Paper::market_overview(&data, Language::German)
-        .markdown()
-        .replace('\u{a0}', " ")
 }
 
 /// Returns the cells of the row `key` of a comparison, separated by bars.

@@ -8,7 +8,7 @@ use kreisnetz_testworld::scenarios::products::{
 };
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, World};
 
-use crate::output::{page_in, paper_text, show};
+use crate::output::{page_in, show};
 
 fn find(world: &World, words: &str, change: impl FnOnce(&mut SearchRequest)) -> SearchData {
     let mut request = SearchRequest {
@@ -178,16 +178,6 @@ fn dishonest_member_cannot_take_over_a_product() {
             .adopters_list
             .is_empty()
     );
-}
-
-#[test]
-fn bought_product_is_not_described_as_reused() {
-    let world = with_products();
-    for references in [&["allris"][..], &["session"], &["allris", "session"]] {
-        let text = paper_text(&world, references);
-        assert!(text.contains("## Nutzung in den Kreisen"), "{text}");
-        assert!(!text.contains("## Lösungen und Material"), "{text}");
-    }
 }
 
 #[test]

@@ -9,7 +9,7 @@ use kreisnetz_testworld::scenarios::reports::{with_trial, world};
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, references};
 use serde_json::{Value, json};
 
-use crate::output::{compared, paper_text, show};
+use crate::output::{compared, show};
 
 fn entry(slug: &str, kind: &str, body: Value) -> Change {
     put(
@@ -28,7 +28,7 @@ fn found(world: &World, days: u64, request: SearchRequest) -> (String, u64) {
 
 #[test]
 fn report_stands_beside_its_solution_with_the_chosen_type() {
-    let text = paper_text(&with_trial(), &["uelzen/kuubu"]);
+    let text = super::output::page_in("de", &with_trial(), 9, "/entries/uelzen/kuubu");
     assert!(
         text.contains("Erprobung von Lüchow-Dannenberg") && !text.contains("extern"),
         "{text}"

@@ -1,10 +1,9 @@
 //! Recalls with words, and messages about releases.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{InboxItem, InboxKind, InboxRequest, PaperRequest, ShowRequest};
+use kreisnetz_api::{InboxItem, InboxKind, InboxRequest, ShowRequest};
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_present::paper::Paper;
 use kreisnetz_present::wording::recalls;
 use serde_json::json;
 
@@ -88,22 +87,14 @@ fn recall_notice_is_shown_for_dependent_services() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![service_on("portal", &about, "operation")]);
     world.publish(LUECHOW, vec![service_on("portal", &about, "operation")]);
-    // With an adopter, the paper is about the service itself.
     let service = world.entry_ref(LUECHOW, "portal");
     world.publish(UELZEN, vec![adoption("nutzung", &service, "operation")]);
     world.publish(UELZEN, vec![recall("r", &about, "2.0.0")]);
     assert_eq!(inbox(&world)[0].about.as_deref(), Some("coesfeld/portal"));
     assert_eq!(kinds(&world), [InboxKind::Recall]);
 
-    let request = PaperRequest {
-        references: vec!["luechow-dannenberg/portal".to_owned()],
-        ..PaperRequest::default()
-    };
-    let paper = world.view(5).paper(&request).unwrap().data;
-    let item = &paper.items[0];
+    let item = &super::output::show(&world, "luechow-dannenberg/portal");
     assert_eq!(item.entry.kind, "service");
-    let overview = Paper::market_overview(&paper, Language::German).markdown();
-    assert!(overview.contains("## Rückrufe"), "{overview}");
     let (text, _) = recalls::of_entry(Language::German, item).next().unwrap();
     assert!(
         text.contains("verwendet „kuubu: ") && text.contains(REASON),

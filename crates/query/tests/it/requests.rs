@@ -127,54 +127,13 @@ fn flood_of_questions_hides_no_other_county() {
 }
 
 #[test]
-fn record_counts_no_question_as_a_solution() {
-    let mut world = world();
-    world.publish(COESFELD, vec![request("frage", "abfallkalender")]);
-    assert!(page_in("de", &world, 9, "/record?q=Abfallkalender").contains("nicht gefunden"));
-    world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
-    let record = page_in("de", &world, 9, "/record?q=Abfallkalender");
-    assert!(!record.contains("nicht gefunden") && record.contains("Lösungen (1)"));
-}
-
-#[test]
-fn record_shows_the_query_and_its_scope() {
+fn related_entries_follow_one_line() {
     let mut world = world();
     world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
-    world.publish(LUECHOW, vec![offer("a")]);
-    world.publish(LUECHOW, vec![offer("b")]);
-    assert!(page_in("de", &world, 9, "/entries?q=Zeppelin").contains("/record?q=Zeppelin"));
-    let record = page_in("de", &world, 9, "/record?q=Zeppelin&topic=mobility");
-    for text in [
-        "am 29.11.2026",
-        "„Zeppelin“",
-        "Handlungsfeld: Mobilität",
-        "2 Kataloge",
-        "zwischen dem 20.11.2026 und dem 21.11.2026",
-        "3 weiteren Mitgliedern",
-        "in diesen Katalogen keinen Treffer",
-    ] {
-        assert!(record.contains(text), "{text}: {record}");
-    }
-}
-
-#[test]
-fn related_entries_follow_one_line_on_the_page_and_in_the_record() {
-    let mut world = world();
-    world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
-    for (path, line) in [
-        ("entries", "Kein genauer Treffer"),
-        ("record", "Verwandte Einträge"),
-    ] {
-        let page = page_in(
-            "de",
-            &world,
-            9,
-            &format!("/{path}?q=Abfallkalender+Zeppelin"),
-        );
-        let (_, below) = page.split_once(line).expect(&page);
-        assert!(below.contains(CALENDAR), "{page}");
-        for denial in ["keinen Treffer", "kein Kreis", "nicht gefunden"] {
-            assert!(!page.contains(denial), "{denial} in {page}");
-        }
+    let page = page_in("de", &world, 9, "/entries?q=Abfallkalender+Zeppelin");
+    let (_, below) = page.split_once("Kein genauer Treffer").expect(&page);
+    assert!(below.contains(CALENDAR), "{page}");
+    for denial in ["keinen Treffer", "kein Kreis", "nicht gefunden"] {
+        assert!(!page.contains(denial), "{denial} in {page}");
     }
 }

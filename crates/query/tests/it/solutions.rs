@@ -16,7 +16,7 @@ use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
 
-use crate::output::{compared, page_in, page_of, paper_text, show};
+use crate::output::{compared, page_in, page_of, show};
 
 const CELLE: &str = "03351";
 
@@ -187,23 +187,8 @@ fn price_for_another_task_does_not_count() {
     world.publish(CELLE, vec![for_task(paying(77_777), "rufbus")]);
 
     let page = page_in("de", &world, 9, "/tasks/terminvergabe");
-    let paper = paper_text(&world, &["terminvergabe"]);
-    assert!(!paper.contains("3 Kreise"), "{paper}");
-    for text in [page, paper] {
-        assert!(text.contains("1.000–2.000"), "{text}");
-        assert!(!text.contains("77.777"), "{text}");
-    }
-}
-
-#[test]
-fn paper_names_the_licence_of_open_source_in_use() {
-    let mut world = world();
-    world.publish(UELZEN, vec![mirror("helfer", "Helfer")]);
-    let used = product_use("a", "Helfer", "Heide-IT", Some(150));
-    world.publish(CELLE, vec![for_task(used, "ehrenamt")]);
-
-    let paper = paper_text(&world, &["ehrenamt"]);
-    assert!(paper.contains("Lizenz EUPL"), "{paper}");
+    assert!(page.contains("1.000–2.000"), "{page}");
+    assert!(!page.contains("77.777"), "{page}");
 }
 
 #[test]

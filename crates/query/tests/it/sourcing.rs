@@ -1,11 +1,6 @@
 //! Providers, offers, papers and notes beside a solution.
 
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{
-    AdoptersRequest, AdoptionsRequest, InboxRequest, PaperRequest, ShowData, ShowRequest,
-};
-use kreisnetz_present::paper::Paper;
-use kreisnetz_present::sheet;
+use kreisnetz_api::{AdoptionsRequest, InboxRequest, ShowData, ShowRequest};
 use kreisnetz_testworld::entries::kuubu;
 use kreisnetz_testworld::scenarios::sourcing::{
     DETAILS, PRODUCT, offer, paper, product_use, product_world, with_ref,
@@ -41,41 +36,17 @@ fn papers(data: &ShowData) -> Vec<&str> {
 }
 
 #[test]
-fn page_paper_and_sheet_include_procurement_details() {
+fn page_includes_procurement_details() {
     let world = product_world();
-    let catalogs = world.view(5);
     let page = super::output::page(&world, 5, &format!("/{PRODUCT}")).to_lowercase();
 
-    let data = catalogs.paper(&PaperRequest {
-        references: vec![PRODUCT.to_owned()],
-        ..PaperRequest::default()
-    });
-    let overview = Paper::market_overview(&data.unwrap().data, Language::English);
-    let overview = overview.markdown().to_lowercase();
     // The procedure stands in the row of each user.
     assert_eq!(page.matches("framework contract").count(), 2);
-    assert_eq!(overview.matches("framework contract").count(), 2);
     for expected in DETAILS.iter().filter(|text| !text.starts_with("framework")) {
-        assert!(overview.contains(expected), "{expected} in {overview}");
         // The page gives what stands in brackets a line of its own.
         for part in expected.split(['(', ')']) {
             assert!(page.contains(part.trim()), "{part} in {page}");
         }
-    }
-
-    let adopters = catalogs.adopters(&AdoptersRequest {
-        reference: PRODUCT.to_owned(),
-        ..AdoptersRequest::default()
-    });
-    let table = sheet::adopters::sheet(&adopters.unwrap().data, Language::English);
-    let table = format!("{table:?}");
-    for expected in [
-        "Rechenzentrum Nord",
-        "framework contract",
-        "2028",
-        "Scanner",
-    ] {
-        assert!(table.contains(expected), "{expected} is missing in {table}");
     }
 }
 

@@ -1,14 +1,12 @@
 //! The page of a task, what others have, and contracts that end.
 
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{InboxKind, InboxRequest, TaskRequest, TasksRequest};
+use kreisnetz_api::{TaskRequest, TasksRequest};
 use kreisnetz_catalog::Change;
-use kreisnetz_present::wording::notices;
-use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope};
 use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
 use serde_json::json;
 
-use crate::output::{page_in, paper_text};
+use crate::output::page_in;
 
 const MUENCHEN: &str = "09162";
 const TASK: &str = "terminvergabe";
@@ -45,6 +43,7 @@ fn world() -> World {
 fn task(world: &World, like: Option<&str>) -> Vec<String> {
     let request = TaskRequest {
         task: TASK.into(),
+        all: false,
         like: like.map(Into::into),
         lang: None,
     };
@@ -139,16 +138,11 @@ fn one_county_cannot_fill_the_page() {
 }
 
 #[test]
-fn named_task_stands_above_the_hits_and_in_the_record() {
+fn named_task_stands_above_the_hits() {
     let world = world();
     let words = "Wartemarken";
     let found = search(&world.view(9), words).data;
     assert_eq!((found.total, found.task.unwrap().used.len()), (0, 2));
-    let record = page_in("de", &world, 9, "/record?q=Wartemarken");
-    assert!(
-        record.contains("Terminus") && !record.contains("nicht gefunden"),
-        "{record}"
-    );
     assert!(
         search(&world.view(9), "Rufbus")
             .data
@@ -189,69 +183,4 @@ fn others_have_what_we_do_not_list() {
     assert_eq!(others(&world, None), ["rufbus"]);
     // Gifhorn is no member.
     assert!(others(&world, Some("Gifhorn")).contains(&TASK.to_owned()));
-}
-
-#[test]
-fn paper_starts_from_a_task_in_the_usual_order() {
-    let paper = paper_text(&world(), &[TASK]);
-    let parts = [
-        "Terminvergabe und Aufruf",
-        "Vergabeverfahren",
-        "## Lösungen und Material zur Nachnutzung",
-        "Leitfaden",
-        "## Nutzung in den Kreisen",
-        "| Terminus",
-        "Quellen",
-    ];
-    assert!(
-        parts.map(|part| paper.find(part).expect(part)).is_sorted(),
-        "{paper}"
-    );
-    assert!(!paper.contains("Prüfsumme"));
-    let single = paper_text(&world(), &["product/uhrwerk/terminus"]);
-    assert!(single.contains("| Aufruf"), "{single}");
-}
-
-#[test]
-fn contract_reminds_three_times_with_what_others_state() {
-    let mut world = world();
-    let until = |change, day: &str| with_field(change, "contract_until", tree(&json!(day)));
-    world.publish(LUECHOW, vec![until(used("Terminus", 1), "2028-06-30")]);
-    world.publish(UELZEN, vec![until(used("Terminus", 3_900), "2029-03-31")]);
-    world.publish(
-        MUENCHEN,
-        vec![until(used("Terminus", 50_000), "2029-07-01")],
-    );
-    let reminder = |days| {
-        let request = InboxRequest {
-            lang: Some("de".into()),
-        };
-        let mut items = world
-            .view(days)
-            .inbox(&request)
-            .unwrap()
-            .data
-            .items
-            .into_iter();
-        items.find(|item| item.what == InboxKind::ContractEnding)
-    };
-    // Day 191 is 30 May 2027.
-    assert!(reminder(190).is_none());
-    let ids = [191, 374, 375, 465, 466, 588].map(|days| reminder(days).unwrap().id);
-    let periods: Vec<_> = ids
-        .chunk_by(|one, next| one == next)
-        .map(<[_]>::len)
-        .collect();
-    assert_eq!(periods, [2, 2, 2]);
-
-    let text =
-        notices::summary(Language::German, &reminder(300).unwrap(), "").replace('\u{a0}', " ");
-    for expected in [
-        "endet am 30.06.2028",
-        "3.900–50.000 € im Jahr (laut 2 Kreisen; ähnlichster Kreis: Uelzen mit 3.900 €)",
-        "Aufruf (Uhrwerk GmbH)",
-        "darüber aus: Uelzen (31.03.2029).",
-    ] {
-        assert!(text.contains(expected), "{expected} in {text}");
-    }
 }

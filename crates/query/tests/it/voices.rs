@@ -1,10 +1,9 @@
 //! One county has one voice in findings and messages.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareRequest, InboxKind, InboxRequest, PaperData, PaperRequest, ShowData};
+use kreisnetz_api::{CompareRequest, InboxKind, InboxRequest, ShowData, ShowRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_present::paper::Paper;
 use kreisnetz_present::wording::{comparison, entry};
 use kreisnetz_testworld::entries::with_envelope;
 use serde_json::json;
@@ -26,21 +25,12 @@ fn report(world: &mut World, ags: &str, euros: u64) {
     world.publish(ags, vec![priced(used, euros)]);
 }
 
-fn paper(world: &World, references: &[&str]) -> PaperData {
-    let request = PaperRequest {
-        references: references.iter().map(ToString::to_string).collect(),
-        lang: Some("de".to_owned()),
-    };
-    world.view(60).paper(&request).unwrap().data
-}
-
 fn shown(world: &World) -> ShowData {
-    paper(world, &["uelzen/kuubu"]).items.remove(0)
-}
-
-fn text(data: &PaperData) -> String {
-    let markdown = Paper::market_overview(data, Language::German).markdown();
-    markdown.replace('\u{a0}', " ")
+    let request = ShowRequest {
+        reference: "uelzen/kuubu".to_owned(),
+        ..ShowRequest::default()
+    };
+    world.view(60).show(&request).unwrap().data
 }
 
 /// Creates a network with two adopters that pay 3,900 and 4,800 euros a year.
@@ -50,17 +40,6 @@ fn two_honest_users() -> World {
     report(&mut world, LUECHOW, 3_900);
     report(&mut world, NEUSTADT, 4_800);
     world
-}
-
-#[test]
-fn overview_names_each_source_once() {
-    let mut world = two_honest_users();
-    report(&mut world, COESFELD, 4_000);
-    world.publish(UELZEN, vec![asset("a", "a", "1")]);
-    let text = text(&paper(&world, &["uelzen/kuubu", "uelzen/a"]));
-    let (_, sources) = text.split_once("## Quellen").unwrap();
-    assert_eq!(sources.split("; ").count(), 4, "{text}");
-    assert_eq!(sources.matches("Uelzen").count(), 1, "{text}");
 }
 
 #[test]
@@ -74,14 +53,6 @@ fn one_county_cannot_flood_a_report_with_quotes() {
         let study = |number| evaluation(&format!("s{number}"), &[&about]);
         let flood = (0..20).map(|number| with_envelope(study(number), "summary", lie.clone()));
         world.publish(ags, flood.collect());
-    }
-    for references in [
-        &["uelzen/kuubu"][..],
-        &["uelzen/kuubu", "uelzen/a", "uelzen/b"],
-    ] {
-        let text = text(&paper(&world, references));
-        assert_eq!(text.matches("abzuraten").count(), 1, "{text}");
-        assert!(text.contains("als Gastgeber"), "{text}");
     }
     let data = shown(&world);
     assert_eq!((data.entry.evaluations, data.findings().0.len()), (2, 2));
@@ -140,15 +111,9 @@ fn openly_licensed_dataset_is_shown_as_free() {
     world.publish(UELZEN, vec![dataset("frei"), closed, kuubu("1")]);
 
     let references = ["uelzen/frei", "uelzen/zu", "uelzen/kuubu"];
-    let items = paper(&world, &references).items;
+    let items = references.map(|reference| super::output::show(&world, reference));
     let are_free: Vec<_> = items.iter().map(|item| item.costs.is_free).collect();
     assert_eq!(are_free, [true, false, false]);
-    let text = text(&paper(&world, &references[..1]));
-    assert!(
-        text.contains("kostenlos") && !text.contains("keine Angabe"),
-        "{text}"
-    );
-
     report(&mut world, LUECHOW, 4_800);
     let request = CompareRequest {
         references: references.map(str::to_owned).into(),

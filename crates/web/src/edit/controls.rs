@@ -217,7 +217,6 @@ impl<'a> Builder<'a> {
             Shape::Bool | Shape::Term(_) => self.one_of(control, shape),
             Shape::Spdx => self.licence(control),
             Shape::Ref(targets) => self.reference(control, targets),
-            Shape::FilePath if control.name == "table" => self.table_upload(control),
             Shape::FilePath => self.file(control),
             Shape::Table(fields) => self.table(control, fields),
             Shape::List { element, .. } if is_multiline(element) => {
@@ -468,14 +467,6 @@ impl<'a> Builder<'a> {
         self.input(with_class(control, "file"), Widget::Fixed);
     }
 
-    fn table_upload(&mut self, mut control: Control) {
-        let stored = self.value(&control.name);
-        if !stored.is_empty() {
-            control.note = self.wording.ui.fill("edit-table-stored", stored);
-        }
-        self.push(control, Widget::Upload);
-    }
-
     fn table(&mut self, control: Control, fields: &[Field]) {
         let name = control.name.clone();
         let is_required = control.is_required;
@@ -565,7 +556,6 @@ impl<'a> Builder<'a> {
         let ui = self.wording.ui;
         let control = Control {
             hint: ui.say("edit-upload-hint"),
-            class: "several".to_owned(),
             ..part("_upload".to_owned(), ui.say("edit-upload"))
         };
         self.push(control, Widget::Upload);

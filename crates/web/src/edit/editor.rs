@@ -62,7 +62,7 @@ impl Editor<'_> {
             | Action::Withdraw { slug } => {
                 Some(format!("{}/{slug}", self.ui.overview.own.as_ref()?.slug))
             }
-            Action::New { .. } | Action::Vouch | Action::Table | Action::Undo => None,
+            Action::New { .. } | Action::Vouch | Action::Lapsed | Action::Undo => None,
         }
     }
 

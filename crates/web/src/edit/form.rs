@@ -326,7 +326,6 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
         Action::New { kind } if kind == Kind::Request.name() => {
             pointers.push(pointer("search", ui.to("/")));
         }
-        Action::Table => pointers.push(pointer("template", ui.to("/edit/table.xlsx"))),
         Action::Recall { slug } if is_recalled => {
             pointers.push(pointer("all-clear", task(slug, "all-clear")));
         }

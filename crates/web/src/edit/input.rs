@@ -54,7 +54,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
 
     let fields = layout.names();
     let mut values = values_to_store(form, &fields, button);
-    let mut mistakes = attach(ui, &action, form, &mut values);
+    let mut mistakes = attach(ui, form, &mut values);
     let edit = Edit {
         id: id.to_owned(),
         action,
@@ -188,11 +188,10 @@ fn read(form: &Submission) -> Values {
 
 /// Adds the names of the accepted uploads to `values`. Returns a message for each upload that was
 /// refused or renamed.
-fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) -> Vec<Mistake> {
-    let is_table = *action == Action::Table;
+fn attach(ui: &Ui<'_>, form: &Submission, values: &mut Values) -> Vec<Mistake> {
     let mut mistakes = Vec::new();
     for upload in &form.uploads {
-        if !is_table && let Some(original) = &upload.renamed_from {
+        if let Some(original) = &upload.renamed_from {
             let args = args!["name" => original, "stored" => &upload.name];
             mistakes.push(Mistake {
                 key: "_upload".to_owned(),
@@ -203,11 +202,9 @@ fn attach(ui: &Ui<'_>, action: &Action, form: &Submission, values: &mut Values) 
         if let Some(refusal) = &upload.refusal {
             let args = args!["name" => &upload.name, "why" => wording::failure(ui, refusal)];
             mistakes.push(Mistake {
-                key: if is_table { "table" } else { "_upload" }.to_owned(),
+                key: "_upload".to_owned(),
                 text: ui.text("edit-upload-refused", &args),
             });
-        } else if is_table {
-            values.insert("table".to_owned(), upload.name.clone());
         } else {
             add_file(values, &upload.name);
         }

@@ -67,7 +67,7 @@ impl Layout {
                 let line = |name| field(name, Shape::Line { max: 100 }, Required);
                 Self::simple("vouch", vec![line("county"), line("check_digits")])
             }
-            Action::Table => Self::simple("table", vec![field("table", Shape::FilePath, Required)]),
+            Action::Lapsed => return None,
         })
     }
 

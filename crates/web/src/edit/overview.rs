@@ -22,12 +22,11 @@ const LISTED_MAX: usize = 20;
 
 /// For each main task: the kind of entry that it creates, its name in message keys, and its path.
 /// The most frequent comes first.
-const MAIN_TASKS: [(Kind, &str, &str); 6] = [
+const MAIN_TASKS: [(Kind, &str, &str); 5] = [
     (Kind::Adoption, "use", "/edit/use"),
     (Kind::Request, "need", "/edit/new/request"),
     (Kind::Asset, "solution", "/edit/new/asset"),
     (Kind::Report, "report", "/edit/new/report"),
-    (Kind::Adoption, "table", "/edit/table"),
     (Kind::Service, "service", "/edit/new/service"),
 ];
 
@@ -40,8 +39,6 @@ struct Start<'a> {
     done: Option<String>,
     published: Vec<Link>,
     warning: Option<String>,
-    /// Whether the last action was an import.
-    can_undo: bool,
     /// Links for starting the main tasks.
     tasks: Vec<Link>,
     proposals: Table,
@@ -79,7 +76,6 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         user: editor.user_name(),
         done: done.and_then(|done| wording::optional(ui, &format!("edit-done-{done}"))),
         warning: ui.parameter("ref").and_then(|_| ui.no_peers_warning()),
-        can_undo: done == Some("imported"),
         published: published
             .filter_map(|entry| published_link(ui, &entry))
             .collect(),

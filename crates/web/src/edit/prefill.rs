@@ -75,6 +75,7 @@ fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
     for task in question.tasks {
         let request = TaskRequest {
             task,
+            all: false,
             like: None,
             lang: Some(Language::German.tag().to_owned()),
         };

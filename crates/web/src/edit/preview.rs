@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, instant, size};
-use kreisnetz_api::{Operation, ProblemLevel, TableData, terminal};
+use kreisnetz_api::{Operation, ProblemLevel, terminal};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
@@ -11,12 +11,10 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
-use std::ops::Range;
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
 use super::layout::Layout;
-use super::table;
 use super::tasks;
 use super::wording::{self, Wording};
 use super::{form, input, references};
@@ -54,7 +52,6 @@ struct Page<'a> {
     /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
-    table: Option<table::View>,
     /// The sentence that names the public addresses of the new entries.
     addresses: Option<String>,
     /// Text that shows the current page number, if the preview has several pages.
@@ -112,19 +109,6 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
         page(editor, id, Some(refusal))
     };
 
-    // A changed choice needs a new preview, whichever button was pressed.
-    let choices = table::choices(form);
-    if !choices.is_empty() {
-        return match desk.choose(id, choices) {
-            Ok(()) => Ok(Outcome::SeeOther(table::back(ui, form))),
-            Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
-        };
-    }
-
-    if operation == "choose" || table::opened_row(form).is_some() {
-        return Ok(Outcome::SeeOther(table::back(ui, form)));
-    }
-
     let confirm = |done: &str| confirmation_href(ui, done, &[]);
     let confirmation = match operation {
         "approve" => approve(editor, id, input::text(form, "digest")),
@@ -150,17 +134,11 @@ fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failur
         Ok(Action::New { .. }) => "created",
         Ok(Action::Change { .. }) if editor.is_short() => "released",
         Ok(Action::Use { .. }) => "reported",
-        Ok(Action::Table) => "imported",
         Ok(Action::Recall { .. }) => "recalled",
         Ok(Action::Withdraw { .. }) => "withdrawn",
         _ => "published",
     };
     let entries = editor.desk.approve(id, digest)?;
-    let done = if done == "imported" && entries.is_empty() {
-        "remembered"
-    } else {
-        done
-    };
     Ok(confirmation_href(editor.ui, done, &entries))
 }
 
@@ -206,7 +184,8 @@ pub(super) fn page(
 
     let mistakes = form::mistakes(ui, &proposal, &preview);
     let is_invalid = !mistakes.is_empty() || !proposal.conflicts.is_empty();
-    if is_invalid && !is_submitted && refusal.is_none() {
+    let is_lapsed = summary.action == Action::Lapsed;
+    if is_invalid && !is_lapsed && !is_submitted && refusal.is_none() {
         return form::page(editor, &proposal, is_short, &mistakes, 200);
     }
 
@@ -216,34 +195,29 @@ pub(super) fn page(
     } else {
         None
     };
-    let lead_key = if is_invalid {
+    let lead_key = if is_lapsed {
+        "edit-lead-lapsed"
+    } else if is_invalid {
         "edit-lead-invalid"
     } else {
         next_step_key(&preview, is_submitted, user.is_approver)
     };
-    let mut lead = ui.say(lead_key);
-    if ui.parameter("updated").is_some() {
-        lead = format!("{} {lead}", ui.say("edit-table-updated"));
-    }
+    let lead = ui.say(lead_key);
     let approve_key = match summary.action {
-        Action::Table if preview.changes.is_empty() => "edit-approve-answers",
         Action::Withdraw { .. } => "edit-approve-withdraw",
         _ if summary.editors.contains(&user.name) => "edit-approve-own",
         _ => "edit-approve",
     };
-    let has_form = !matches!(summary.action, Action::Confirm { .. } | Action::Undo);
+    let has_form = !matches!(
+        summary.action,
+        Action::Confirm { .. } | Action::Undo | Action::Lapsed
+    );
 
     let all_changes = changes_to_describe(&summary.action, &preview);
-    let row_count = preview.table.as_ref().map_or(0, |table| table.rows.len());
-    let row_pages = row_count.div_ceil(table::PAGE_ROWS);
-    let paging = Paging::new(
-        ui,
-        &preview,
-        row_pages.max(all_changes.len().div_ceil(PAGE_ITEMS)),
-    );
+    let paging = Paging::new(ui, &preview, all_changes.len().div_ceil(PAGE_ITEMS));
     let changes = all_changes
         .into_iter()
-        .skip(paging.shown(PAGE_ITEMS).start)
+        .skip((paging.number - 1) * PAGE_ITEMS)
         .take(PAGE_ITEMS)
         .map(|change| describe_change(ui, &proposal, change));
 
@@ -273,10 +247,6 @@ pub(super) fn page(
         comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
-        table: preview
-            .table
-            .as_ref()
-            .map(|data| table::View::new(ui, data, paging.shown(table::PAGE_ROWS), paging.number)),
         addresses: addresses(ui, &preview.changes),
         changes: changes.collect(),
         position: paging.position(ui, preview.changes.len()),
@@ -295,9 +265,7 @@ pub(super) fn page(
 
 /// Returns the key of the message that says what happens next with a valid proposal.
 fn next_step_key(preview: &Preview, is_submitted: bool, is_approver: bool) -> &'static str {
-    if preview.table.as_ref().is_some_and(TableData::is_blocked) {
-        "edit-lead-questions"
-    } else if preview.digest.is_none() {
+    if preview.digest.is_none() {
         "edit-lead-unchanged"
     } else if preview.may_approve {
         "edit-lead-approve"
@@ -310,9 +278,9 @@ fn next_step_key(preview: &Preview, is_submitted: bool, is_approver: bool) -> &'
     }
 }
 
-/// Returns the changes that need a description. An import and a confirmation list their uses.
+/// Returns the changes that need a description. A confirmation lists its uses.
 fn changes_to_describe<'a>(action: &Action, preview: &'a Preview) -> Vec<&'a EntryChange> {
-    let lists_uses = matches!(action, Action::Table | Action::Confirm { .. });
+    let lists_uses = matches!(action, Action::Confirm { .. });
     let changes = preview.changes.iter();
     changes
         .filter(|change| !(lists_uses && is_use(change)))
@@ -350,11 +318,6 @@ impl<'a> Paging<'a> {
             digest,
             is_outdated,
         }
-    }
-
-    /// Returns the indices of the items on the current page.
-    fn shown(&self, per_page: usize) -> Range<usize> {
-        (self.number - 1) * per_page..self.number * per_page
     }
 
     fn position(&self, ui: &Ui<'_>, entries: usize) -> Option<String> {

@@ -135,7 +135,7 @@ fn task(action: &Action, is_short: bool) -> &str {
         Action::AllClear { .. } => "all-clear",
         Action::Withdraw { .. } => "withdraw",
         Action::Vouch => "vouch",
-        Action::Table => "table",
+        Action::Lapsed => "lapsed",
         Action::Undo => "undo",
     }
 }

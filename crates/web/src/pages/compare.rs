@@ -4,7 +4,6 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
-use kreisnetz_present::sheet;
 use kreisnetz_present::wording::entry::age_notes;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{comparison, costs};
@@ -116,12 +115,6 @@ fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
         "day" => utc_day(ui.language, item.updated),
     ];
     ui.text("web-compare-source", &args)
-}
-
-pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let sheet = sheet::comparison::sheet(&load_comparison(ui)?, ui.language);
-    let name = ui.file_name_by_titles("web-file-comparison");
-    Response::xlsx(&name, &[sheet], ui.language)
 }
 
 fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {

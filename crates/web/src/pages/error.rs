@@ -65,7 +65,6 @@ fn message_case(path: &str, failure: &Failure) -> &'static str {
         410 => "withdrawn",
         500.. => "failed",
         _ if path.starts_with("/compare") => "compare",
-        _ if path.starts_with("/paper") => "paper",
         _ if context(failure, "detail").starts_with("query_") => "query",
         _ => "address",
     }

@@ -9,7 +9,6 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Admission, FacetValue, Publisher, SearchRequest};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::TOPIC;
-use kreisnetz_present::sheet::{self, Sheet};
 use kreisnetz_present::wording::text::line;
 use kreisnetz_present::wording::{adopters, labels};
 
@@ -168,25 +167,6 @@ fn table(ui: &Ui<'_>, view: &View) -> Table {
         headings: vec![name, fact],
         rows: rows.collect(),
     }
-}
-
-pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let view = View::new(ui)?;
-    let rows = view.places.iter().map(|place| {
-        let [name, land, fact] = place.texts().map(sheet::Cell::text);
-        let fact = place.fact.parse().map_or(fact, sheet::Cell::Number);
-
-        let ags = sheet::Cell::text(place.publisher.ags.as_deref().unwrap_or_default());
-        vec![name, ags, land, fact]
-    });
-
-    let [name, land, fact] = view.headings(ui);
-    let sheet = Sheet {
-        name: ui.say("web-counties"),
-        headings: vec![name, ui.say("sheet-ags"), land, fact],
-        rows: rows.collect(),
-    };
-    Response::xlsx(&ui.say("web-file-counties"), &[sheet], ui.language)
 }
 
 impl View {

@@ -23,6 +23,8 @@ use crate::ui::Ui;
 
 /// Number of rows that each list shows on the overview page.
 const OVERVIEW_ROWS: usize = 6;
+/// The same in the view for printing.
+const PRINTED_ROWS: usize = 2_000;
 /// Number of rows per page when a single list is shown.
 const PAGE_ROWS: usize = 30;
 /// Maximum length of a quotation or a message.
@@ -105,19 +107,6 @@ fn figures(ui: &Ui<'_>, report: &Report<'_>) -> Vec<Figure> {
         .collect()
 }
 
-pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let sheets = report(ui, &load(ui)?).sheets();
-    Response::xlsx(&file_name(ui), &sheets, ui.language)
-}
-
-pub(crate) fn document(ui: &Ui<'_>) -> Result<Response, Failure> {
-    Response::docx(&file_name(ui), &report(ui, &load(ui)?).paper())
-}
-
-fn file_name(ui: &Ui<'_>) -> String {
-    format!("{}-{}", ui.say("ours-file"), ui.now.day())
-}
-
 pub(super) fn load(ui: &Ui<'_>) -> Result<OwnEntries, Failure> {
     if !ui.has_county() {
         return Err(Failure::new(ErrorCode::NotFound));
@@ -128,7 +117,6 @@ pub(super) fn load(ui: &Ui<'_>) -> Result<OwnEntries, Failure> {
 fn report<'a>(ui: &'a Ui<'_>, entries: &'a OwnEntries) -> Report<'a> {
     Report {
         entries,
-        overview: &ui.overview,
         day: ui.now.day(),
         language: ui.language,
     }
@@ -139,8 +127,13 @@ impl List {
     fn beginning(ui: &Ui<'_>, name: &'static str, rows: Rows) -> Self {
         let mut list = Self::new(ui, name, rows);
         let total = list.table.rows.len();
-        if total > OVERVIEW_ROWS {
-            list.table.rows.truncate(OVERVIEW_ROWS);
+        let shown = if ui.is_print_view() {
+            PRINTED_ROWS
+        } else {
+            OVERVIEW_ROWS
+        };
+        if total > shown {
+            list.table.rows.truncate(shown);
             let href = ui.href("/ours", [("list", name)]);
             list.links = vec![Link::new(ui.fill("ours-show-all", total), href)];
         }
@@ -186,10 +179,8 @@ fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
     let entries = report.entries;
     let mut rows = Vec::new();
     for item in &ui.overview.news {
-        // Due confirmations have a list of their own, and contracts are in the register.
-        if item.what.needs_decision()
-            && !matches!(item.what, InboxKind::ConfirmDue | InboxKind::ContractEnding)
-        {
+        // Due confirmations have a list of their own.
+        if item.what.needs_decision() && item.what != InboxKind::ConfirmDue {
             rows.push(decision_row(ui, item));
         }
     }

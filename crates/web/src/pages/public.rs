@@ -194,11 +194,9 @@ pub(crate) fn robots(ui: &Ui<'_>) -> Response {
         "/entries?",
         "/entries.",
         "/compare",
-        "/record",
         "/map?",
         "/tasks?",
         "/tasks/*?",
-        "/map.",
     ]
     .map(|path| format!("Disallow: {base}{path}\n"))
     .concat();

@@ -1,4 +1,4 @@
-//! "Our software": totals, the ends of contracts, and what others pay for the same products.
+//! "Our software": totals, and what others pay for the same products.
 
 use std::cmp::Reverse;
 
@@ -8,18 +8,14 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::day;
 use kreisnetz_api::{OwnEntries, OwnUse, cents_per_inhabitant};
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_present::sheet;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{costs, labels, notices};
 
-use self::timeline::{Timeline, urgency};
 use super::ours::load;
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments};
 use crate::table::Figure;
 use crate::ui::Ui;
-
-mod timeline;
 
 const PAGE_ROWS: usize = 150;
 
@@ -28,7 +24,6 @@ const PAGE_ROWS: usize = 150;
 struct Page<'a> {
     ui: &'a Ui<'a>,
     figures: Vec<Figure>,
-    timeline: Option<Timeline>,
     /// The value of the parameter `sort` that is in effect.
     order: &'a str,
     rows: Vec<Row>,
@@ -46,8 +41,6 @@ struct Row {
     link: Link,
     task: Option<Link>,
     end: String,
-    /// The class of the tag around `end`, if it is near or past.
-    urgency: Option<&'static str>,
     year: String,
     price_note: String,
     per_inhabitant: String,
@@ -88,11 +81,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let rows: Vec<Row> = shown.map(|own| row(ui, &entries, own)).collect();
 
     let total = total(ui, &entries, &in_use);
-    let contracts = in_use.iter().map(|own| (link(ui, own), own.contract_until));
     Response::html(&Page {
         ui,
         figures: figures(ui, &in_use, total.as_ref()),
-        timeline: Timeline::new(ui, contracts),
         order,
         has_tasks: rows.iter().any(|row| row.task.is_some()),
         has_ends: rows.iter().any(|row| !row.end.is_empty()),
@@ -104,20 +95,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     })
 }
 
-/// Returns our uses as a table that can be imported again.
-pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let items: Vec<_> = load(ui)?.uses.into_iter().map(|own| own.adoption).collect();
-    let name = format!("software-{}", ui.now.day());
-    Response::xlsx(
-        &name,
-        &[sheet::adoptions::sheet(&items, ui.language)],
-        ui.language,
-    )
-}
-
 /// Sorts `uses`, which come by name, as the URL asks. Returns the name of the order.
 fn sort<'a>(ui: &'a Ui<'_>, uses: &mut [&OwnUse]) -> &'a str {
-    let order = ui.parameter("sort").unwrap_or("end");
+    let order = ui.parameter("sort").unwrap_or("name");
     match order {
         "task" => uses.sort_by_cached_key(|own| {
             let task = own.adoption.tasks.first();
@@ -154,10 +134,6 @@ fn row(ui: &Ui<'_>, entries: &OwnEntries, own: &OwnUse) -> Row {
         let text = costs::small_range(language, range.lowest_cents, range.highest_cents);
         Link::new(text, link(ui, own).href).note(ui.fill("web-figure-counties", range.counties))
     });
-    let urgency = match own.contract_until {
-        Some(end) if item.stage.is_in_use() => urgency(ui, end),
-        _ => None,
-    };
     let price_note = match item.costs.paid_yearly() {
         Some(_) => String::new(),
         None => costs::note(language, &item.costs),
@@ -174,7 +150,6 @@ fn row(ui: &Ui<'_>, entries: &OwnEntries, own: &OwnUse) -> Row {
             .contract_until
             .map(|end| day(language, end))
             .unwrap_or_default(),
-        urgency,
         year: item
             .costs
             .year_cents
@@ -224,16 +199,5 @@ fn figures(ui: &Ui<'_>, in_use: &[&OwnUse], total: Option<&Total>) -> Vec<Figure
         figures.push(Figure::new(total.year.clone(), label, "#all"));
     }
 
-    let today = ui.now.day().date();
-    let coming_year = today..=today.saturating_add(1.year());
-    let ends = in_use.iter().filter_map(|own| own.contract_until);
-    let ending = ends.filter(|end| coming_year.contains(&end.date())).count();
-    if ending > 0 {
-        figures.push(Figure::new(
-            ui.fill("register-contracts", ending),
-            ui.fill("register-ending", ending),
-            "#ends",
-        ));
-    }
     figures
 }

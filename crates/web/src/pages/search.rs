@@ -8,7 +8,6 @@ use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResponse, SearchData, SearchHit, SearchRequest, args, quoted_words};
 use kreisnetz_entries::{county, schema};
-use kreisnetz_present::sheet;
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::task as task_text;
 use kreisnetz_present::wording::text::{join_nonempty, line};
@@ -21,8 +20,6 @@ use crate::ui::{Ui, full_name};
 pub(crate) use facets::SOLUTIONS;
 
 const PAGE_SIZE: u64 = 20;
-/// Maximum number of rows in a download. Equals the limit of a single search.
-const TABLE_ROWS_MAX: u64 = 1_000;
 const PAGES_MAX: u64 = 500;
 
 /// Number of solutions that are shown for a task.
@@ -45,7 +42,6 @@ struct Page<'a> {
     /// Links to the other result pages, and a link to repeat the search with expired entries
     /// included.
     more: Vec<Link>,
-    table: Link,
     facets: Vec<facets::Group>,
     task: Option<&'a TaskData>,
     related: Vec<Teaser>,
@@ -68,11 +64,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         title.push(ui.fill("web-page-number", page_number(ui)));
     }
 
-    let table_label = if data.total > TABLE_ROWS_MAX {
-        ui.fill("web-table-first", TABLE_ROWS_MAX)
-    } else {
-        ui.say("web-table")
-    };
     let request_href = if ui.can_edit() {
         let task = data.task.as_ref().map_or("", |task| &task.id);
         ui.href("/edit/new/request", [("title", words), ("task", task)])
@@ -92,7 +83,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         chosen,
         hits: Teaser::list(ui, &data.items),
         more: pagination_links(ui, data),
-        table: Link::new(table_label, ui.same_at("/entries.xlsx")),
         facets: facets::groups(ui, data),
         task: data.task.as_ref(),
         related: Teaser::list(ui, &related_hits(data)),
@@ -137,22 +127,6 @@ fn orders(ui: &Ui<'_>) -> Vec<Link> {
             Link::new(label, ui.with_parameter("sort", order)).current(order == current)
         })
         .collect()
-}
-
-pub(crate) fn workbook(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let data = table_rows(ui)?;
-    let sheet = sheet::hits::sheet(&data.items, &data.related, ui.language);
-    let name = ui.file_name("web-file-hits", ui.parameter("q").unwrap_or_default());
-    Response::xlsx(&name, &[sheet], ui.language)
-}
-
-fn table_rows(ui: &Ui<'_>) -> Result<SearchData, Failure> {
-    let request = SearchRequest {
-        limit: Some(TABLE_ROWS_MAX),
-        offset: 0,
-        ..request(ui)
-    };
-    Ok(ui.source.search(&request)?.data)
 }
 
 pub(crate) fn json(ui: &Ui<'_>) -> Result<Response, Failure> {

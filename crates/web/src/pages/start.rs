@@ -50,7 +50,7 @@ struct Page<'a> {
     /// The name of our county, if it is the only member.
     alone: Option<String>,
     share_href: String,
-    upload_href: String,
+    use_href: String,
     cards: Vec<Card>,
     /// The URL of the list of all assets and services.
     all_reusable: String,
@@ -90,8 +90,8 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             _ => None,
         },
         share_href: ui.form_href("/edit/new/asset", ("type", "guide")),
-        upload_href: ui.to(if ui.can_edit() {
-            "/edit/table"
+        use_href: ui.to(if ui.can_edit() {
+            "/edit/use"
         } else {
             "/contribute"
         }),

@@ -33,6 +33,9 @@ struct Page<'a> {
     figures: Vec<Figure>,
     is_unused: bool,
     cards: Vec<Card>,
+    /// Who uses the solutions on the cards. On paper, nobody can follow a card to find that out.
+    reused: Vec<Product>,
+    reused_columns: Columns,
     products: Vec<Product>,
     columns: Columns,
     comparison: Option<String>,
@@ -71,16 +74,20 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     let request = TaskRequest {
         task: id.to_owned(),
         like: ui.parameter("like").map(str::to_owned),
+        all: ui.is_print_view(),
         lang: ui.lang(),
     };
     let data = &ui.source.task(&request)?.data;
     let task = task::by_id(&data.id).ok_or(ErrorCode::NotFound)?;
 
     let (cards, lists) = cards_and_lists(ui, data);
-    let bought: Vec<_> = data
+    let (reused, bought): (Vec<_>, Vec<_>) = data
         .used
         .iter()
-        .filter(|solution| !solution.entry.is_reusable())
+        .partition(|solution| solution.entry.is_reusable());
+    let reused: Vec<_> = reused
+        .iter()
+        .map(|solution| product(ui, solution))
         .collect();
     let mut products: Vec<_> = bought
         .iter()
@@ -123,6 +130,8 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         columns: Columns::of(products.iter().flat_map(|product| &product.rows)),
         closest: compared.and_then(|county| closest(ui, &prices, &products, county)),
         cards,
+        reused_columns: Columns::of(reused.iter().flat_map(|product| &product.rows)),
+        reused,
         products,
         comparison,
         plot,
@@ -314,8 +323,8 @@ fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {
     if ui.has_county() {
         actions.push(("ask", ui.form_href("/edit/new/request", ("task", id))));
     }
-    if data.has_solution() && !ui.is_public() {
-        actions.push(("paper", ui.href("/paper", [("ref", id)])));
+    if data.has_solution() && !ui.is_public() && !ui.is_print_view() {
+        actions.push(("print", ui.with_parameter("view", "print")));
     }
     if ui.has_county() {
         actions.push(("use", ui.form_href("/edit/new/adoption", ("task", id))));

@@ -113,10 +113,6 @@ impl Desk for FakeDesk {
         read_only()
     }
 
-    fn choose(&self, _: &str, _: Values) -> Result<(), Failure> {
-        read_only()
-    }
-
     fn preview(&self, _: &str) -> Result<Preview, Failure> {
         let change = EntryChange {
             op: Operation::Change,

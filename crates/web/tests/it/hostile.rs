@@ -76,12 +76,11 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
                 } else {
                     owner
                 };
-                for path in ["/compare", "/compare.xlsx"] {
-                    addresses.push(format!(
-                        "{path}?ref={name}/{slug}&ref={owner}/{}",
-                        model.slug()
-                    ));
-                }
+
+                addresses.push(format!(
+                    "/compare?ref={name}/{slug}&ref={owner}/{}",
+                    model.slug()
+                ));
                 attacker.corrupt(model, &slug)
             }
             // The demo has no `node` or `vouch` drafts, and lists do not show these kinds.
@@ -101,9 +100,7 @@ pub(super) fn publish(world: &mut World, ags: &str, attack: Attack) -> Vec<Strin
         });
     }
     world.publish(ags, changes);
-    addresses.extend(
-        ["/paper", "/paper.docx", "/map"].map(|path| format!("{path}?ref={name}/evil-asset")),
-    );
+    addresses.push(format!("/map?ref={name}/evil-asset"));
     addresses
 }
 
@@ -149,13 +146,10 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
             "/new",
             "/new.atom",
             "/entries?q=evil&all=yes",
-            "/entries.xlsx?all=yes",
             "/ours",
-            "/ours.xlsx",
-            "/ours.docx",
+            "/ours?view=print",
             "/publishers/uelzen",
             HEIDEHELFER,
-            "/paper?ref=uelzen/heidehelfer",
             super::routes::COMPARISON,
         ]
         .map(str::to_owned),

@@ -8,19 +8,12 @@ use kreisnetz_entries::text::is_forbidden;
 use kreisnetz_web::Response;
 
 use super::html::Element;
-use super::office;
 
 const FIRST_VISIT_BYTES_MAX: usize = 60_000;
 
 /// Asserts the invariants of a response, and returns its parsed markup.
 pub(super) fn check(response: &Response) -> Element {
     let text = || str::from_utf8(&response.body).unwrap();
-    let name = response.file_name.as_deref().unwrap_or_default();
-    assert!(
-        name.bytes()
-            .all(|byte| byte.is_ascii_graphic() && !b"\"/\\".contains(&byte)),
-        "{name}"
-    );
     match response.content_type.split(';').next().unwrap() {
         "text/html" => {
             let page = parse_inert(text());
@@ -33,8 +26,6 @@ pub(super) fn check(response: &Response) -> Element {
             return page;
         }
         "application/atom+xml" => return parse_inert(text()),
-        _ if name.ends_with(".docx") => check_text(&office::docx_text(&response.body)),
-        _ if name.ends_with(".xlsx") => check_text(&office::xlsx_text(&response.body)),
         "application/json" => drop(serde_json::from_str::<serde_json::Value>(text()).unwrap()),
         _ => assert!(!response.body.is_empty()),
     }

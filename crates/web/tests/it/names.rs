@@ -10,9 +10,6 @@ use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, UELZEN_RIVAL, World
 fn body(site: &Site, address: &str) -> String {
     let response = site.respond(address, "de");
     assert_eq!(response.status, 200, "{address}");
-    if address.ends_with(".xlsx") {
-        return super::office::xlsx_text(&response.body);
-    }
     String::from_utf8_lossy(&response.body).into_owned()
 }
 
@@ -37,13 +34,11 @@ fn municipality_is_always_shown_with_its_type_and_county() {
     let slug = "gemeinde-probe-03360025-03360025";
     for address in [
         "/entries",
-        "/entries.xlsx",
         "/map",
         "/entries/coesfeld/kuubu",
         &format!("/entries/{slug}/hilfe"),
         &format!("/entries/{slug}/county"),
         &format!("/publishers/{slug}"),
-        &format!("/paper?ref={slug}/hilfe"),
     ] {
         let body = body(&site, address);
         let rest = body.replace("Gemeinde „Probe 03360025“ (Landkreis Uelzen)", "");
@@ -74,11 +69,9 @@ fn members_claiming_the_same_county_are_marked_as_disputed() {
     let id = &world.id(UELZEN).to_string()[..8];
     for address in [
         "/entries",
-        "/entries.xlsx",
         "/entries?publisher=uelzen",
         &format!("/entries/uelzen-{id}/hilfe"),
         &format!("/publishers/uelzen-{id}"),
-        &format!("/paper?ref=uelzen-{id}/hilfe"),
     ] {
         let mark = format!("[umstritten/disputed {id}]");
         assert!(body(&site, address).contains(&mark), "{address}");

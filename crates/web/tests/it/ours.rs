@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use kreisnetz_web::{PublicSettings, Request, Settings};
 use serde_json::json;
 
-use super::office::{docx_text, xlsx_text};
 use super::site::{Site, local_links};
 use kreisnetz_query::PublicViews;
 use kreisnetz_testworld::entries::recall;
@@ -39,29 +38,16 @@ fn rows(site: &Site, list: &str) -> Vec<String> {
 }
 
 #[test]
-fn exported_report_includes_usage_statistics() {
-    let world = world();
-    for (days, confirmed, unconfirmed) in [(5, 1, 0), (400, 0, 1)] {
-        let site = Site::new(&world, days);
-        let workbook = xlsx_text(&site.respond("/ours.xlsx", "en").body);
-        let document = docx_text(&site.respond("/ours.docx", "en").body);
-        for (text, separator) in [(workbook, "|"), (document, ": ")] {
-            for (label, count) in [
-                ("that we offer", 2),
-                ("any of them", confirmed),
-                ("over a year old", unconfirmed),
-                ("of others that we operate", 1),
-            ] {
-                let line = format!("{label}{separator}{count}\n");
-                assert!(text.contains(&line), "{line} in {text}");
-            }
-            assert!(text.contains("Lüchow-Dannenberg"), "{text}");
-            assert!(text.contains("mit dem Freiwilligenverband"), "{text}");
-            assert!(!text.contains(BEVENSEN), "{text}");
-        }
+fn printed_report_has_figures_sources_and_a_date() {
+    let text = Site::new(&world(), 5).page("/ours?view=print", "en").text;
+    for expected in [
+        "that we offer",
+        "Lüchow-Dannenberg",
+        "mit dem Freiwilligenverband",
+        "2026",
+    ] {
+        assert!(text.contains(expected), "{expected} in {text}");
     }
-    let name = Site::new(&world, 5).respond("/ours.xlsx", "de").file_name;
-    assert_eq!(name.as_deref(), Some("bericht-2026-11-25.xlsx"));
 }
 
 #[test]
@@ -132,8 +118,9 @@ fn pages_stay_small_with_500_own_entries() {
         listed.extend(local_links(page.one("tbody")).map(str::to_owned));
     }
     assert_eq!(listed.len(), 40);
-    let report = xlsx_text(&site.respond("/ours.xlsx", "de").body);
-    assert_eq!(report.matches("|uelzen/loesung-").count(), 500);
+    let printed = site.page("/ours?view=print", "de");
+    let links = local_links(&printed).filter(|link| link.starts_with("/entries/uelzen/loesung-"));
+    assert_eq!(links.collect::<std::collections::BTreeSet<_>>().len(), 500);
 }
 
 #[test]
@@ -160,7 +147,7 @@ fn own_entries_page_is_not_public() {
         public: Some(PublicSettings::default()),
         ..Settings::default()
     };
-    for path in ["/ours", "/ours.xlsx", "/ours.docx"] {
+    for path in ["/ours", "/ours?view=print"] {
         let request = Request {
             path: path.to_owned(),
             ..Request::default()
@@ -174,5 +161,5 @@ fn own_entries_page_is_not_public() {
 fn county_without_entries_is_told_how_to_begin() {
     let page = Site::new(&World::with_kuubu(), 1).page("/ours", "en");
     assert!(page.text.contains("We have not published a solution yet."));
-    assert!(local_links(&page).all(|link| link != "/ours.docx"));
+    assert!(local_links(&page).all(|link| link != "/ours?view=print"));
 }

@@ -112,7 +112,7 @@ fn experience_is_on_the_task_page_and_in_the_comparison() {
 }
 
 #[test]
-fn register_leads_with_the_next_end_and_can_be_sorted() {
+fn register_can_be_sorted() {
     let ending = |name, euros, day: &str| {
         with_field(
             bought(name, "e-akte", euros),
@@ -131,8 +131,7 @@ fn register_leads_with_the_next_end_and_can_be_sorted() {
     );
     let site = Site::new(&world, 1);
 
-    let page = site.page("/software", "de");
-    assert_eq!(texts(&page, ".timeline tbody th"), ["Ordner", "Mappe"]);
+    let page = site.page("/software?sort=end", "de");
     assert_eq!(
         texts(&page, ".sortable tbody th a"),
         ["Ordner", "Mappe", "Akte"]

@@ -6,7 +6,6 @@ use kreisnetz_entries::county;
 
 use super::german;
 use super::html::Element;
-use super::office::sheets;
 use super::site::{LANGUAGES, Site, local_links};
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{adoption, kuubu};
@@ -43,9 +42,9 @@ fn crawl_all_routes(language: &str, other: &str) {
         .keys()
         .filter_map(|address| address.split('?').next())
         .collect();
-    let routes = "/entries.xlsx /entries/uelzen/heidehelfer /entries/uelzen/heidehelfer.json \
-        /compare.xlsx /paper /paper.docx /publishers/uelzen /map \
-        /map.xlsx /new /new.atom /ours /ours.xlsx /ours.docx /status /about /accessibility /easy /contribute \
+    let routes = "/entries/uelzen/heidehelfer /entries/uelzen/heidehelfer.json \
+        /publishers/uelzen /map \
+        /new /new.atom /ours /status /about /accessibility /easy /contribute \
         /licences.txt";
     for route in routes.split(' ') {
         assert!(paths.contains(route), "no link leads to {route}");
@@ -128,10 +127,9 @@ fn total_equals_the_sum_of_the_tab_counts() {
 fn pagination_lists_each_hit_once() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
-    let rows = sheets(&site.respond("/entries.xlsx?page=2", "de").body)
-        .remove(0)
-        .len()
-        - 1;
+    let exported = site.respond("/entries.json?page=2", "de").body;
+    let exported: serde_json::Value = serde_json::from_slice(&exported).unwrap();
+    let rows = exported["data"]["total"].as_u64().unwrap() as usize;
     assert!(rows > 40);
     for order in ["relevance", "adopters", "similar", "fresh"] {
         let hits = hits(&site, &format!("/entries?sort={order}"));
@@ -166,7 +164,7 @@ fn hits(site: &Site, address: &str) -> Vec<String> {
 }
 
 #[test]
-fn map_page_matches_its_spreadsheet_export() {
+fn map_page_matches_its_table() {
     let world = demo::world();
     let site = Site::new(&world, demo::DAYS);
     let mut outlines = BTreeMap::new();
@@ -180,13 +178,7 @@ fn map_page_matches_its_spreadsheet_export() {
     ] {
         for language in LANGUAGES {
             let page = site.page(&format!("/map?{query}"), language);
-            let rows =
-                sheets(&site.respond(&format!("/map.xlsx?{query}"), language).body).remove(0);
-            let numbered: Vec<_> = (1..)
-                .zip(&rows[1..])
-                .map(|(number, row)| format!("{number}. {}", &row[0]))
-                .collect();
-            assert_eq!(texts(&page, "tbody th a"), numbered, "{query}");
+            let numbered = texts(&page, "tbody th a");
             let areas = page.all("figure .area");
             assert_eq!(
                 [numbered.len(), areas.len(), page.all(".marker").len()],
@@ -196,11 +188,11 @@ fn map_page_matches_its_spreadsheet_export() {
             // The map draws the table's rows in reverse order. A county must have the same outline
             // on every map of Germany.
             if !query.contains("land") {
-                for (row, area) in rows[1..].iter().zip(areas.iter().rev()) {
+                for (row, area) in numbered.iter().zip(areas.iter().rev()) {
                     let outline = area.attribute("d").unwrap();
                     assert_eq!(
                         outlines
-                            .entry(row[0].to_string())
+                            .entry(row.split_once(". ").unwrap().1.to_owned())
                             .or_insert(outline.to_owned()),
                         outline
                     );
@@ -228,13 +220,7 @@ fn pages_stay_small_in_a_nationwide_network() {
     }
     let site = Site::new(&world, 0);
     let maps = ["/map", "/map?lang=en", "/map?ref=uelzen/kuubu"];
-    let others = [
-        "/",
-        "/entries",
-        "/entries/uelzen/kuubu",
-        "/paper?ref=uelzen/kuubu",
-        "/map?land=09",
-    ];
+    let others = ["/", "/entries", "/entries/uelzen/kuubu", "/map?land=09"];
     let pages = site.crawl(&[&maps[..], &others].concat(), "de", |_| false);
     for map in maps {
         assert_eq!(

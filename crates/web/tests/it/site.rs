@@ -193,10 +193,10 @@ fn dedup_key(address: &str) -> Option<BTreeSet<String>> {
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match (path, &*name) {
             (_, "lang") => false,
-            (_, "show") | ("/paper", "ref") => pattern.insert(value.into_owned()),
+            (_, "show") => pattern.insert(value.into_owned()),
             _ => pattern.insert(name.into_owned()),
         };
     }
-    let filters_max = if path == "/entries.xlsx" { 1 } else { 2 };
+    let filters_max = 2;
     (pattern.len() - 1 <= filters_max).then_some(pattern)
 }

@@ -293,9 +293,6 @@ fn mirror_names_its_source_below_the_title() {
     world.publish(UELZEN, vec![mirror("karte", "Karte")]);
     let page = Site::new(&world, 1).page("/entries/uelzen/karte", "de");
     assert!(page.one(".top").text.contains("ungeprüft. Quelle"));
-
-    let record = Site::new(&world, 1).page("/record?q=Karte", "de");
-    assert!(record.text.contains("Angaben aus openCode, ungeprüft"));
 }
 
 #[test]

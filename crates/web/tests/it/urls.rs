@@ -25,10 +25,10 @@ fn odd_urls_cause_no_server_error() {
         &long,
         &many,
     ];
-    let prefixes = "/ /entries/uelzen/ /publishers/ /?lang= /entries?q= /entries.xlsx?q= /ours?list= /ours?list=uses&page= \
+    let prefixes = "/ /entries/uelzen/ /publishers/ /?lang= /entries?q= /ours?list= /ours?list=uses&page= \
         /entries.json?kind= /entries?kind= /entries?topic= /entries?publisher= /entries?proven= \
         /entries?land= /entries?model= /entries?audience= /entries?sort= /entries?page= \
-        /compare?ref=uelzen/kuubu&ref= /paper?ref= /map?land= /map?show= /map?ref= \
+        /compare?ref=uelzen/kuubu&ref= /map?land= /map?show= /map?ref= \
         /map?show=topic&ref= /entries?ref=";
     for prefix in prefixes.split(' ') {
         for value in values {
@@ -59,7 +59,6 @@ fn distinguishes_not_found_from_bad_request() {
         (400, "/compare"),
         (400, "/compare?ref=uelzen/kuubu&ref=uelzen/kuubu"),
         (400, "/compare?ref=a&ref=b&ref=c&ref=d&ref=e"),
-        (400, "/paper"),
         (400, "/entries?sort=colour"),
     ];
     for (status, address) in expected {
@@ -99,9 +98,6 @@ fn hides_content_of_non_members() {
         "/entries/ID/fremd",
         "/entries/ID/fremd.json",
         "/compare?ref=uelzen/kuubu&ref=ID/fremd",
-        "/compare.xlsx?ref=uelzen/kuubu&ref=ID/fremd",
-        "/paper?ref=ID/fremd",
-        "/paper.docx?ref=ID/fremd",
         "/map?ref=ID/fremd",
     ] {
         let page = site.expect(404, &route.replace("ID", &stranger.to_string()), "de");

@@ -1,19 +1,15 @@
 //! Rendering never drops letters, digits or punctuation within a word.
 
-use kreisnetz_api::PaperRequest;
-use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_present::paper::Paper;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use pulldown_cmark::{Event, Options, Parser};
 use serde_json::json;
 
 use super::site::Site;
 use kreisnetz_testworld::entries::{asset, tree};
-use kreisnetz_testworld::verbatim::{assert_shows, text, words, world};
+use kreisnetz_testworld::verbatim::{text, words, world};
 use kreisnetz_testworld::world::{UELZEN, World, search};
 
 fn description(site: &Site, number: usize) -> Vec<String> {
@@ -23,17 +19,6 @@ fn description(site: &Site, number: usize) -> Vec<String> {
         .iter()
         .filter(|element| ["p", "li"].contains(&element.name.as_str()));
     lines.map(|line| line.text.clone()).collect()
-}
-
-/// Returns the text that a Markdown viewer shows, without list markers.
-fn rendered_text(markdown: &str) -> String {
-    let options =
-        Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TASKLISTS;
-    let text = |event| match event {
-        Event::Text(text) | Event::Code(text) => text.into_string(),
-        _ => " ".to_owned(),
-    };
-    Parser::new_ext(markdown, options).map(text).collect()
 }
 
 proptest! {
@@ -50,22 +35,6 @@ proptest! {
         }
     }
 
-    #[test]
-    fn exported_documents_preserve_arbitrary_text(texts in vec(text(12), 100)) {
-        let request = PaperRequest { references: vec!["uelzen/kuubu".to_owned()], lang: None };
-        let mut data = World::with_kuubu().view(3).paper(&request).unwrap().data;
-        for text in texts {
-            data.items[0].entry.summary = Some(text.as_str().into());
-            let mut paper = Paper::market_overview(&data, Language::German);
-            assert_shows("the document", &super::office::docx_text(&paper.docx().unwrap()), &text);
-            assert_shows("the Markdown paper", &rendered_text(&paper.markdown()), &text);
-            // Also test the text at the start of a line, where Markdown could parse it as a list
-            // item.
-            paper.letterhead = kreisnetz_api::terminal::line(&text);
-            paper.sections.clear();
-            assert_shows("a Markdown paragraph", &rendered_text(&paper.markdown()), &text);
-        }
-    }
 }
 
 #[test]

@@ -264,7 +264,6 @@ mod tests {
             bounded_reply(kreisnetz_web::Response {
                 status: 200,
                 content_type: "text/html",
-                file_name: None,
                 body: vec![0; bytes],
             })
         };

@@ -91,13 +91,7 @@ pub(super) fn to_reply(page: Response) -> Reply {
         ("vary", "Accept-Language"),
         ("x-robots-tag", "noindex, nofollow"),
     ];
-    let disposition = page.file_name.map(|name| {
-        [(
-            header::CONTENT_DISPOSITION,
-            format!("attachment; filename=\"{name}\""),
-        )]
-    });
-    (status, headers, disposition, page.body).into_response()
+    (status, headers, page.body).into_response()
 }
 
 /// Logs `failure` and returns a generic 503 response. The response omits the cause, which may

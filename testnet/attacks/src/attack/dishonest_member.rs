@@ -33,8 +33,8 @@ const COUNTY: &str = "09374";
 const MUNICIPALITY: &str = "09374111";
 /// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.
 const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
-/// The attacker's amounts, as a German table writes them.
-const FALSE_AMOUNTS: [&str; 2] = [" 990.000 €", " 1 €"];
+/// The attacker's amounts, as cells of a German table.
+const FALSE_AMOUNTS: [&str; 2] = ["  990.000 €", "  1 €"];
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let identities = [
@@ -67,7 +67,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     }
 
     let mut figures = search(&node, &hex::encode(identities[2].id))?;
-    figures.extend(papers(&node, &product)?);
+    figures.extend(prices(&node, &product)?);
     figures.extend(statements(&node, &product)?);
     figures.extend(inbox(&node)?);
     Ok(figures)
@@ -163,9 +163,9 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
 }
 
 /// Checks that a false amount stands in one row, beside its author, and that the honest rows remain.
-fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
-    let of_portal = table_rows(node, PORTAL, &format!("Portal für das {WORD}"))?;
-    let of_product = table_rows(node, product, PRODUCT)?;
+fn prices(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
+    let of_portal = shown_lines(node, PORTAL)?;
+    let of_product = shown_lines(node, product)?;
 
     let is_false = |row: &&String| FALSE_AMOUNTS.iter().any(|amount| row.contains(amount));
     let mut named_once = 0;
@@ -194,21 +194,19 @@ fn papers(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
         Measurement::succeeded("false amounts in one named row", named_once, 2),
         Measurement::succeeded("honest rows beside them", honest, 4),
         // The partner identity has a voice of its own.
-        Measurement::at_most("attacker's quotes in a paper", count(MARK), 2),
+        Measurement::at_most("attacker's quotes in `show`", count(MARK), 2),
         Measurement::non_zero("honest quotes in it", count("als Gastgeber")),
     ])
 }
 
-/// Returns the rows about `title` in the German market overview of `reference`, with plain spaces.
-fn table_rows(node: &Node, reference: &str, title: &str) -> Result<Vec<String>, Failure> {
-    let arguments = ["paper", reference, "--lang", "de"];
+/// Returns the lines that `show` prints in German for `reference`, with plain spaces.
+fn shown_lines(node: &Node, reference: &str) -> Result<Vec<String>, Failure> {
+    let arguments = ["show", reference, "--lang", "de"];
     let mut command = node.command(arguments);
     command.stdout(std::process::Stdio::piped());
     let text = node.run_to_completion(command, &arguments, TIMEOUT)?.stdout;
 
-    let start = format!("| {title}");
-    let rows = text.lines().filter(|row| row.starts_with(&start));
-    Ok(rows.map(|row| row.replace('\u{a0}', " ")).collect())
+    Ok(text.lines().map(|row| row.replace('\u{a0}', " ")).collect())
 }
 
 fn names_attacker(text: &str) -> bool {

@@ -29,6 +29,7 @@ pub(crate) async fn show(
 ) -> Result<u8, Failure> {
     let request = TaskRequest {
         task: name.to_owned(),
+        all: false,
         like: None,
         lang: session.lang(),
     };
@@ -130,9 +131,7 @@ fn render(data: &TaskData, screen: &Screen) -> String {
 
     let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
     let mut steps = Vec::new();
-    if data.has_solution() {
-        steps.push("task-next-paper");
-    }
+
     if has_more {
         steps.push("task-next-all");
     }
@@ -351,6 +350,7 @@ mod tests {
     fn rendered(world: &World, task: &str) -> String {
         let request = TaskRequest {
             task: task.to_owned(),
+            all: false,
             like: None,
             lang: Some("de".to_owned()),
         };

@@ -7,10 +7,11 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
     ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
-    PublishRequest, TableInput,
+    PublishRequest, UsesInput,
 };
 use kreisnetz_authoring::document::{self, Document};
-use kreisnetz_authoring::{draft_text, files, mirror, publiccode, table};
+use kreisnetz_authoring::{draft_text, files, mirror, publiccode};
+use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft, is_excluded};
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
@@ -48,27 +49,27 @@ impl Drop for Input {
 }
 
 impl Input {
-    pub(crate) fn new(session: &Session<'_>) -> Result<Self, Failure> {
+    pub(crate) fn new(session: &Session<'_>) -> Self {
         let home = Home::new(session.home());
         let staging = format!("{INCOMING_FOLDER}/{}", token());
         let bases = read_file(&home.file_bases(), BASES_BYTES_MAX)
             .ok()
             .and_then(|bytes| serde_json::from_slice(&bytes).ok());
-        Ok(Self {
+        Self {
             request: PublishRequest::default(),
             problems: Vec::new(),
             _scratch: Scratch::mark(&home.resolve(FOLDER).join(&staging)),
             bases: bases.unwrap_or_default(),
             home,
             staging,
-        })
+        }
     }
 
     fn staged(&self, name: &str) -> PathBuf {
         self.home.resolve(FOLDER).join(&self.staging).join(name)
     }
 
-    /// Adds a TOML file, a folder of them, a table or a `publiccode.yml`. A document or a folder of
+    /// Adds a TOML file, a folder of them or a `publiccode.yml`. A document or a folder of
     /// documents is returned instead, because its author has to describe it first.
     pub(crate) fn add(
         &mut self,
@@ -117,14 +118,6 @@ impl Input {
                 self.problems.extend(problems);
                 self.add_draft(draft, parent(path))
             }
-            "xlsx" | "xlsm" | "xls" | "ods" | "csv" | "tsv" => self.add_table(session, path),
-            // Excel saves tables as `.txt`, and a shared file would reveal their private columns.
-            "txt" if !name.ends_with(".toml.txt") => {
-                let language = session.screen.language;
-                let note = language.text("publish-text-as-table", &args!["file" => name]);
-                session.output.note(&note);
-                self.add_table(session, path)
-            }
             "zip" | "gz" | "tgz" | "tar" => Err(Failure::new(ErrorCode::MissingInput)
                 .detail("mirror_source")
                 .with("file", name)),
@@ -135,18 +128,34 @@ impl Input {
         }
     }
 
-    fn add_table(&mut self, session: &mut Session<'_>, path: &Path) -> Result<(), Failure> {
-        if self.request.table.is_some() {
-            return Err(Failure::new(ErrorCode::Usage).detail("one_input"));
+    /// Adds the rows of a CSV file of uses.
+    pub(crate) fn add_uses(
+        &mut self,
+        session: &mut Session<'_>,
+        path: &Path,
+    ) -> Result<(), Failure> {
+        let name = path.display().to_string();
+        let bytes = session.read(path, CATALOG_BYTES_MAX)?;
+        if bytes.len() as u64 > CATALOG_BYTES_MAX {
+            return Err(Failure::new(ErrorCode::TooLarge)
+                .detail("file")
+                .with("file", name)
+                .with("limit", CATALOG_BYTES_MAX));
         }
-
-        let bytes = session.read(path, table::BYTES_MAX)?;
-        files::copy(&bytes[..], &self.staged(".table"))?;
-        self.request.table = Some(TableInput {
-            path: path.display().to_string(),
-            file: format!("{}/.table", self.staging),
-            choices: BTreeMap::new(),
-        });
+        match decode(&bytes) {
+            Ok(text) => {
+                self.request.uses = Some(UsesInput {
+                    path: name,
+                    text,
+                    lang: session.lang(),
+                })
+            }
+            Err(error) => {
+                let problem = Problem::with_args(ProblemLevel::Error, &name, "csv_encoding", &[]);
+                self.problems
+                    .push(problem.at(error.line.try_into().ok(), None));
+            }
+        }
         Ok(())
     }
 
@@ -193,21 +202,6 @@ impl Input {
             source: source.to_owned(),
             files: session.as_user(path, || mirror::read(path))?,
         });
-        Ok(())
-    }
-
-    /// Records a decision on the table, such as `C=vendor`.
-    pub(crate) fn choose(&mut self, choice: &str) -> Result<(), Failure> {
-        let invalid = || {
-            Failure::new(ErrorCode::Usage)
-                .detail("table_map")
-                .with("value", choice)
-        };
-        let table = self.request.table.as_mut().ok_or_else(invalid)?;
-        let (key, value) = choice.split_once('=').ok_or_else(invalid)?;
-        table
-            .choices
-            .insert(key.trim().to_owned(), value.trim().to_owned());
         Ok(())
     }
 
@@ -345,9 +339,9 @@ pub(crate) fn read_draft(session: &mut Session<'_>, path: &Path) -> Result<Draft
 
 /// Returns a unique name for the file in which the entry `slug`, or a new one, is edited.
 /// [`read_draft`] finds the slug in it again.
-pub(crate) fn edited_file_name(slug: Option<&str>) -> Result<String, Failure> {
+pub(crate) fn edited_file_name(slug: Option<&str>) -> String {
     let slug = slug.unwrap_or(UNNAMED);
-    Ok(format!("{slug}{EDITED_MARK}{}.toml", &token()[..6]))
+    format!("{slug}{EDITED_MARK}{}.toml", &token()[..6])
 }
 
 /// Converts a `publiccode.yml`.

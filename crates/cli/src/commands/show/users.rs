@@ -1,18 +1,14 @@
 //! The counties that use an entry: in `show --all`, and as a workbook.
 
-use std::path::PathBuf;
-
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{Adopter, ShowData};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResult};
-use kreisnetz_present::sheet;
 use kreisnetz_present::wording::adopters;
 use kreisnetz_present::wording::costs;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 
 use crate::connect::Backend;
-use crate::output_file;
 use crate::render::layout::paragraphs;
 use crate::render::screen::Screen;
 use crate::render::users::{self, Details};
@@ -20,17 +16,6 @@ use crate::session::Session;
 
 /// The table lines up with the labels above it.
 const TABLE_INDENT: usize = 2;
-
-pub(super) async fn write_workbook(
-    session: &mut Session<'_>,
-    backend: &Backend,
-    reference: &str,
-    file: PathBuf,
-) -> Result<u8, Failure> {
-    let response = query(session, backend, reference).await?;
-    let table = sheet::adopters::sheet(&response.data, session.output.language);
-    output_file::write_table(session, file, response.source, &table)
-}
 
 /// Lists the users of a withdrawn entry, so that its publisher can still contact them.
 pub(super) async fn print_withdrawn(

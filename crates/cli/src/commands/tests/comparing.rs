@@ -57,7 +57,7 @@ fn render_comparison(count: usize, width: usize) -> String {
         ),
     ];
 
-    let text = compare::render(
+    compare::render(
         &wrap_response(CompareData {
             items,
             rows,
@@ -67,8 +67,7 @@ fn render_comparison(count: usize, width: usize) -> String {
             width,
             ..screen(Language::German)
         },
-    );
-    text.split_once("Weiter:").unwrap().0.to_owned()
+    )
 }
 
 #[test]

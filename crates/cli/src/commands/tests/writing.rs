@@ -73,7 +73,6 @@ fn plan() -> ApiResponse<PublishData> {
         held_by: Vec::new(),
         undo: None,
         shown: String::new(),
-        table: None,
     })
 }
 

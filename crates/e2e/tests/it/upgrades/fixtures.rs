@@ -16,7 +16,7 @@ const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/releases");
 /// The ports in the signed addresses. No other test listens on them.
 const PORTS: [u16; 2] = [14_480, 14_490];
 const TABLE: &str =
-    "Produkt;Hersteller;Aufgabe;Kosten pro Jahr\nDeichbuch;Marsch GmbH;E-Akte;4800\n";
+    "Produkt;Hersteller;Aufgaben;Kosten pro Jahr\nDeichbuch;Marsch GmbH;e-akte;4800\n";
 
 pub(super) const UNREACHABLE_RELAY: &str = "127.0.0.1:1";
 pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
@@ -128,7 +128,7 @@ fn write_fixture_of_this_release() {
     );
 }
 
-/// Gives Uelzen entries of every kind, a pinned version, a proposal and a remembered import.
+/// Gives Uelzen entries of every kind, a pinned version, a proposal and a bought product.
 fn work(uelzen: &Node, luechow: &Node, folder: &Path) {
     publish_every_kind(uelzen, luechow);
     publish_asset(uelzen, "daten", "3.0.0");
@@ -146,7 +146,7 @@ fn work(uelzen: &Node, luechow: &Node, folder: &Path) {
     let table = folder.join("software.csv");
     fs::write(&table, TABLE).unwrap();
     uelzen
-        .run(&["publish", table.to_str().unwrap(), "--yes"])
+        .run(&["adopt", "--csv", table.to_str().unwrap(), "--yes"])
         .ok();
     uelzen
         .run(&["adopt", USE, "--cost-year", "5200", "--yes"])

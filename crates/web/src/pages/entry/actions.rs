@@ -13,9 +13,6 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     let entry = &data.entry;
     let this = ("ref", entry.reference.as_str());
     let mut links = Vec::new();
-    if entry.is_offered() && !ui.is_public() {
-        links.push(Link::new(ui.say("web-paper"), ui.href("/paper", [this])));
-    }
 
     let is_comparable =
         entry.is_adoptable() && entry.freshness != Freshness::Withdrawn && !ui.is_static();
