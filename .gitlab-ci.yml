@@ -1,3 +1,7 @@
+variables:
+  # Each job builds once.
+  CARGO_INCREMENTAL: "0"
+
 # Tests that need network namespaces run only on a privileged runner. Elsewhere, .ci/run lists them as not run.
 check:
   image: rust:1.95-trixie

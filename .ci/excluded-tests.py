@@ -3,7 +3,7 @@
 
 Usage: cargo test --workspace --tests -- --list --ignored | excluded-tests.py [MISSING]...
 
-An ignored test runs if its reason begins with "needs" and mentions nothing that is MISSING.
+An ignored test runs if its reason begins with "slow" or "needs", and mentions nothing that is MISSING.
 Fails if an ignored test has no reason, or if a test skips itself at run time.
 """
 
@@ -36,7 +36,7 @@ def main(missing):
         if test == line.strip():
             continue
         for reason in known.get(test.rpartition("::")[2]) or sys.exit(f"{test}: #[ignore] has no reason"):
-            if not reason.startswith("needs ") or any(word.lower() in reason.lower() for word in missing):
+            if not reason.startswith(("needs ", "slow")) or any(word.lower() in reason.lower() for word in missing):
                 print(f"not run: {test} ({reason})", file=sys.stderr)
                 print(test)
 

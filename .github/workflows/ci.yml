@@ -12,6 +12,10 @@ on:
 permissions:
   contents: read
 
+env:
+  # Each job builds once.
+  CARGO_INCREMENTAL: "0"
+
 jobs:
   check:
     if: github.event_name != 'schedule'

@@ -141,6 +141,7 @@ fn assert_checksums(folder: &Path) {
 }
 
 #[test]
+#[ignore = "slow: a large transfer under attack"]
 fn download_completes_despite_bad_peers_and_a_crash() {
     let (files, all) = asset_size();
     let mut town = town(5, if files > 100 { "10MiB" } else { "2MiB" });

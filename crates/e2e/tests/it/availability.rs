@@ -83,6 +83,7 @@ fn assert_listed_as_silent(port: u16) {
 }
 
 #[test]
+#[ignore = "slow: simulates ten years on real nodes"]
 fn content_remains_available_after_original_hosts_go_offline() {
     let mut town = Town::founded(4);
     let steward = 1;

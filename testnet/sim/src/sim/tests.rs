@@ -58,6 +58,7 @@ fn member_cannot_delay_a_change_by_announcing_it_first() {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn halves_rejoin_after_a_long_partition() {
     holds("islands", None, 0..1);
 }
@@ -160,6 +161,7 @@ fn attackers_cannot_suppress_a_recall_notice() {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn recall_notice_propagates_while_publisher_is_offline() {
     holds("recall-orphaned", None, 0..2);
     let setup = setup("recall-orphaned", None);
@@ -210,6 +212,7 @@ fn flooding_peers_are_banned() {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn all_counties_are_admitted_by_endorsement() {
     holds("admission", Some(30), 0..2);
 }
@@ -233,6 +236,7 @@ fn small_sybil() -> Scenario {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn sybil_attack_has_bounded_impact() {
     let report = Setup::new(small_sybil()).unwrap().run(0, || ()).unwrap();
     assert_eq!(
@@ -243,6 +247,7 @@ fn sybil_attack_has_bounded_impact() {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn small_network_survives_a_decade() {
     let mut scenario = Scenario::load("decade").unwrap();
     scenario.publishers = 30;
@@ -287,6 +292,7 @@ fn entries_propagate_within_a_second() {
 /// The asserted limits come from a baseline run that fetched every change instead of gossiping it.
 /// The traffic limit adds 300 bytes for each of the 290 heads that a node sends.
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn gossip_has_lower_latency_than_fetching() {
     let Ok(report) = setup("country", None).run(42, || ()) else {
         panic!("replay: cargo testnet sim country --seed 42")
@@ -318,6 +324,7 @@ fn small_firewalls() -> Setup {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn nodes_behind_firewalls_stay_connected() {
     let setup = small_firewalls();
     for seed in 0..2 {
@@ -337,6 +344,7 @@ fn large_network_converges() {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn same_seed_produces_same_trace() {
     for name in ["churn", "crash", "split-view", "flood", "clone", "thief"] {
         let setup = setup(name, None);
@@ -423,6 +431,7 @@ fn simulation_detects_fake_members() {
 }
 
 #[test]
+#[ignore = "slow: one of the longest simulations"]
 fn firewalled_nodes_stay_isolated_without_peer_eviction() {
     let mut world = small_firewalls().world(1, Side::Hostile);
     world.injected_bug = Some(InjectedBug::NeverEvicts);
