@@ -13,6 +13,7 @@ mod holders;
 mod housekeeping;
 mod manifest;
 pub(crate) mod pictures;
+mod recent_manifests;
 mod retention;
 mod serving;
 mod session;
@@ -43,6 +44,7 @@ use crate::timing::Timing;
 #[derive(Clone, Debug)]
 pub(crate) struct Assets {
     store: Arc<BlobStore>,
+    manifests: Arc<recent_manifests::RecentManifests>,
     pub(crate) net: NetworkHandle,
     pub(crate) store_view: StoreView,
     pub(crate) book: AddressBook,
@@ -96,6 +98,7 @@ impl Assets {
             cache: Arc::default(),
             refused: tokio::sync::watch::Sender::default(),
             serves_pages: tokio::sync::watch::Sender::default(),
+            manifests: Arc::default(),
             picture_error: tokio::sync::watch::Sender::default(),
             offers_files: false,
             started: Instant::now(),

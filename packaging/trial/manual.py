@@ -18,7 +18,7 @@ PLACEHOLDERS = {
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
 # Sections that are not about the package. The process tests in crates/e2e cover them.
-ELSEWHERE = {"Without a server", "Publishing each release from CI"}
+ELSEWHERE = {"Sharing software", "Updating adopted software", "Without a server", "Publishing each release from CI"}
 
 
 @dataclass

@@ -178,7 +178,7 @@ def everyday(text):
     text.commands.remove("sudo kreisnetz new asset")  # It would wait in the editor.
     sh("sed '/^files = /,/^]/d' /srv/celle/heidehelfer.toml >termine.toml; kreisnetz publish termine.toml --yes")
     text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer", TASK="ehrenamt")
-    sh("cd /tmp/adopted; sha256sum --check SHA256SUMS")
+    sh("find /tmp/adopted -type f | grep .")
 
 @section("Many uses at once")
 def many_uses(text):

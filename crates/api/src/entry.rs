@@ -309,4 +309,8 @@ pub struct File {
     pub blake3: String,
     /// Bytes stored on this node.
     pub held_bytes: u64,
+    #[serde(default)]
+    pub executable: bool,
+    /// The target, if the file is a symbolic link.
+    pub link: Option<UntrustedText>,
 }

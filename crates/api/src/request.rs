@@ -7,7 +7,7 @@
 //! `usage` or `not_found` if they are invalid. `#[schemars]` attributes only describe these rules in
 //! the OpenAPI document.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_entries::vocabulary;
 use schemars::JsonSchema;
@@ -91,6 +91,8 @@ endpoints! {
         ManifestRequest => Cbor, Route::get("/v1/entries/{county}/{slug}/manifest");
         /// Returns one of this county's entries as a draft.
         DraftRequest => ApiResponse<DraftText>, Route::post("/v1/draft");
+        /// Returns this county's own assets as drafts.
+        AssetDraftsRequest => ApiResponse<AssetDrafts>, Route::post("/v1/draft/assets").body(Body::None);
         /// Returns this county's uses as CSV.
         UsesCsvRequest => ApiResponse<UsesCsv>, Route::post("/v1/adoptions/csv").body(Body::None);
         /// Validates drafts, uses or a software directory, and publishes the changes.
@@ -517,6 +519,31 @@ pub struct DraftText {
     /// The folder with the entry's files, relative to `proposals` in the home. A listed file that
     /// it lacks keeps its published content.
     pub files: Option<String>,
+    /// The listed folders whose files keep their bytes. Other pictures lose their metadata.
+    pub verbatim: BTreeSet<String>,
+    pub executable: BTreeSet<String>,
+    /// The files that stand for symbolic links, and contain their targets.
+    pub links: BTreeSet<String>,
+    /// The git commit that the files come from.
+    pub commit: Option<String>,
+    /// The files and folders that may be published although they look like secrets.
+    pub allow_secrets: BTreeSet<String>,
+    /// Whether the version may be older than the published one.
+    pub allow_older: bool,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct AssetDraftsRequest {}
+
+/// The assets that are no mirrors.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+pub struct AssetDrafts {
+    pub items: Vec<DraftText>,
+}
+
+impl crate::Document for AssetDrafts {
+    const SCHEMA: &'static str = "kreisnetz.drafts/1";
 }
 
 impl crate::Document for DraftText {
@@ -528,8 +555,6 @@ impl crate::Document for DraftText {
 pub struct DraftRequest {
     /// Slug of an own entry, optionally prefixed with the county.
     pub slug: String,
-    /// In place of `slug`, the title or the file name of exactly one shared document.
-    pub document: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

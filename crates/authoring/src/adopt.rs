@@ -129,6 +129,7 @@ impl PlannedAdoption {
             to: None,
             licence: None,
             needs: None,
+            update: None,
             publication,
         };
         if let Some((reference, target)) = self.entry {
@@ -706,10 +707,11 @@ fn select_version(
     };
 
     let subject = (publisher, reference.slug().clone());
-    let recalled = view
-        .derived
-        .recalls_of(&subject, &view.membership)
-        .any(|recall| recall.affects(version.name.as_deref().or(offered)));
+    let recalled = view.derived.is_recalled(
+        &subject,
+        version.name.as_deref().or(offered),
+        &view.membership,
+    );
     let mut target = AdoptionTarget::load(sources, version, is_public)?;
     target.recalled = recalled;
     target.add_offer(&entry, request.lang.as_deref().unwrap_or(LANGUAGE));

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, DraftRequest, DraftText};
+use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -15,7 +15,7 @@ use toml::Table;
 use toml_edit::{DocumentMut, InlineTable, Value};
 
 use crate::owner::IdentityOwner;
-use crate::{Announce, Authoring, PlanSources, View, blocking, document};
+use crate::{Announce, Authoring, PlanSources, View, blocking};
 
 /// Start of the comment that states a draft's base. It continues with `SLUG@DIGEST`.
 const HEADER: &str = "# kreisnetz:";
@@ -27,25 +27,30 @@ impl<N: Announce> Authoring<N> {
         let sources = self.sources.clone();
         let draft = blocking(move || {
             let view = sources.view();
-            let slug = requested_slug(&sources, &view, &request)?;
+            let slug = view.own_slug(&request.slug)?;
             load(&sources, &view, &slug)
         });
         Ok(self.sources.respond(draft.await?))
     }
-}
 
-/// Returns the slug of the entry that `request` names, directly or by its document.
-fn requested_slug(
-    sources: &PlanSources,
-    view: &View,
-    request: &DraftRequest,
-) -> Result<Slug, Failure> {
-    let Some(name) = &request.document else {
-        return view.own_slug(&request.slug);
-    };
-    match document::find(sources, name)? {
-        Some(entry) => Ok(entry.slug().clone()),
-        None => Err(Failure::new(ErrorCode::NotFound).with("ref", name)),
+    /// Returns our own assets as drafts, each with the commit of its published files.
+    pub async fn asset_drafts(&self) -> Result<ApiResponse<AssetDrafts>, Failure> {
+        let sources = self.sources.clone();
+        let items = blocking(move || {
+            let view = sources.view();
+            let assets = sources.all_published(Kind::Asset)?;
+            let own = assets.iter().filter(|entry| entry.mirror().is_none());
+            own.map(|entry| {
+                Ok(DraftText {
+                    commit: entry.commit().map(str::to_owned),
+                    ..load(&sources, &view, entry.slug())?
+                })
+            })
+            .collect()
+        });
+        Ok(self.sources.respond(AssetDrafts {
+            items: items.await?,
+        }))
     }
 }
 
@@ -70,6 +75,23 @@ fn load(sources: &PlanSources, view: &View, slug: &Slug) -> Result<DraftText, Fa
         return Err(view.not_found(reader, slug.as_str())?);
     }
     Ok(draft)
+}
+
+/// Whether `text` is a copy of a published entry, as [`with_header`] writes it.
+pub fn is_copy(text: &str) -> bool {
+    text.lines().any(|line| line.starts_with(HEADER))
+}
+
+/// Whether `text` is meant as a draft, even if it has errors. Other TOML has no `kind` at its top.
+pub fn is_draft(text: &str) -> bool {
+    if let Ok(fields) = text.parse::<Table>() {
+        return fields.contains_key("kind");
+    }
+    let mut top = text.lines().take_while(|line| !line.starts_with('['));
+    top.any(|line| {
+        line.split_once('=')
+            .is_some_and(|(key, _)| key.trim_end() == "kind")
+    })
 }
 
 /// Returns the text of `draft`, below a comment with its base if it has one.

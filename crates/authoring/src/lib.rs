@@ -11,7 +11,6 @@ mod acknowledge;
 mod adopt;
 mod announce;
 pub mod desk;
-pub mod document;
 pub mod draft_text;
 pub mod files;
 pub mod form_values;
@@ -27,6 +26,7 @@ pub mod proposals;
 pub mod publiccode;
 mod publish;
 mod recall;
+pub mod share;
 pub mod starter;
 #[cfg(test)]
 mod tests;

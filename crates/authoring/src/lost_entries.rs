@@ -110,8 +110,10 @@ fn copy_files(home: &Home, set: &Digest, to: &Path) -> Result<(), Box<dyn std::e
     let store = BlobStore::open(&home.blobs(), Limits::default())?;
     let manifest = store.manifest(set)?.ok_or("files are not stored locally")?;
     store.require_free_space(manifest.bytes())?;
-    let export = Export::open(to, &manifest)?;
-    for file in export.missing()? {
+    let Some(export) = Export::begin(to, &manifest)? else {
+        return Ok(());
+    };
+    for file in export.files() {
         export.write(file, store.read(file)?)?;
     }
     Ok(export.finish()?)

@@ -11,7 +11,7 @@ use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
-use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::path::{SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Level};
 use kreisnetz_entries::text::slugify;
@@ -25,6 +25,7 @@ use crate::plan::{ChangeSet, Plan};
 use crate::{PlanSources, View, draft_text, files};
 
 mod references;
+mod releases;
 pub(crate) mod uses;
 
 /// Maximum length of a generated slug, excluding any numeric suffix.
@@ -33,6 +34,8 @@ const STEM_MAX: usize = 56;
 pub(crate) const MISTAKE: &str = "mistake";
 /// The fields that are never left out because of a problem.
 const ESSENTIAL_FIELDS: [&str; 6] = ["kind", "type", "title", "product", "stage", "mirror"];
+/// The other fields that the author of a shared file has decided.
+const ANSWERED_FIELDS: [&str; 4] = ["files", "licence", "tasks", "version"];
 
 pub(crate) struct Planner<'a> {
     pub(crate) sources: &'a PlanSources,
@@ -47,6 +50,10 @@ pub(crate) struct Planner<'a> {
     accepted: BTreeMap<Slug, Entry>,
     /// The files that came with the draft being checked.
     supplied: Vec<ManifestFile>,
+    /// Whether they include all of [`WHOLE_FOLDER`].
+    has_whole_folder: bool,
+    /// The git commit of its files.
+    commit: Option<String>,
 }
 
 /// The result of validating one draft.
@@ -73,6 +80,8 @@ impl<'a> Planner<'a> {
             set: ChangeSet::default(),
             accepted: BTreeMap::new(),
             supplied: Vec::new(),
+            has_whole_folder: false,
+            commit: None,
             sources,
             view,
             own,
@@ -81,13 +90,30 @@ impl<'a> Planner<'a> {
     }
 
     /// Validates a draft. `folder` holds the files that came with it.
-    fn check(&mut self, draft: &Draft, folder: Option<PathBuf>) -> Result<Checked, Failure> {
+    fn check(
+        &mut self,
+        draft: &Draft,
+        input: &DraftText,
+        folder: Option<PathBuf>,
+    ) -> Result<Checked, Failure> {
         let mut problems = Vec::new();
+        let before = self.sources.published(draft.slug())?;
+        let public = self.sources.published_files(before.as_ref());
         self.supplied = match &folder {
-            Some(folder) => files::admit(draft, folder, &mut problems)?,
+            Some(folder) => files::admit(draft, input, folder, &public, &mut problems)?,
             None => Vec::new(),
         };
-        let before = self.sources.published(draft.slug())?;
+        self.has_whole_folder = input.verbatim.contains(WHOLE_FOLDER);
+        let has_new_main = draft
+            .files()
+            .iter()
+            .any(|listed| listed.is_main && self.is_supplied(listed));
+        let commit = if has_new_main {
+            input.commit.as_deref()
+        } else {
+            before.as_ref().and_then(Entry::commit)
+        };
+        self.commit = commit.map(str::to_owned);
 
         let mut entry = None;
         let mut files = None;
@@ -101,6 +127,15 @@ impl<'a> Planner<'a> {
                 problems.extend(resolved.warnings().iter().cloned().map(problem));
                 for (key, finding) in findings {
                     problems.push(files::located(draft, &key, finding));
+                }
+                if let Some(before) = &before {
+                    let release = releases::Release {
+                        draft,
+                        entry: &completed,
+                        files: resolved.manifest().map_or(&[], Manifest::files),
+                        allows_older: input.allow_older,
+                    };
+                    problems.extend(release.check(self, before, &public));
                 }
                 entry = Some(completed);
             }
@@ -121,6 +156,15 @@ impl<'a> Planner<'a> {
         })
     }
 
+    fn is_supplied(&self, listed: &draft::ListedFile) -> bool {
+        if listed.path.as_str() == WHOLE_FOLDER {
+            return self.has_whole_folder;
+        }
+        self.supplied
+            .iter()
+            .any(|file| file.path().is_within(&listed.path))
+    }
+
     /// Validates fields that no file contains, so its problems have no line. `label` names their origin.
     pub(crate) fn check_fields(
         &mut self,
@@ -130,8 +174,13 @@ impl<'a> Planner<'a> {
         folder: Option<PathBuf>,
     ) -> Result<Checked, Failure> {
         let text = toml::to_string(fields).map_err(Failure::internal)?;
+        // A form has no flags. Its preview warns, and somebody approves that.
+        let input = DraftText {
+            allow_older: true,
+            ..DraftText::default()
+        };
         let mut checked = match Draft::parse_as(slug.as_str(), label, &text) {
-            Ok(draft) => self.check(&draft, folder)?,
+            Ok(draft) => self.check(&draft, &input, folder)?,
             Err(found) => Checked {
                 entry: None,
                 before: None,
@@ -172,12 +221,7 @@ impl<'a> Planner<'a> {
                 fields.insert(field.to_owned(), value.clone());
             }
 
-            let reason = Problem {
-                level: ProblemLevel::Warning,
-                ..problem.clone()
-            };
-            let dropped = Problem::with_args(ProblemLevel::Note, label, "field_left_out", &[]);
-            pruned.extend([reason, dropped.with_key(field)]);
+            pruned.extend(left_out(problem, field));
         }
     }
 
@@ -300,7 +344,11 @@ impl<'a> Planner<'a> {
             .as_deref()
             .map(|path| self.sources.upload(path))
             .transpose()?;
-        let mut checked = self.check(draft, folder)?;
+        let mut checked = self.check(draft, input, folder.clone())?;
+        if let Some((pruned, reasons)) = without_bad_suggestions(draft, input, &checked.problems) {
+            checked = self.check(&pruned, input, folder)?;
+            checked.problems.extend(reasons);
+        }
         if let (Some(before), Some(entry)) = (&checked.before, &checked.entry)
             && is_outdated(input, before, entry)
         {
@@ -452,6 +500,10 @@ impl<'a> Planner<'a> {
         if has_errors(&self.set.problems) {
             return Err(invalid(self.set.problems));
         }
+        if !self.set.files.is_empty() {
+            let warning = releases::beyond_quota(&self)?;
+            self.set.problems.extend(warning);
+        }
         Plan::new(self.sources, self.view, self.next, self.set)
     }
 }
@@ -489,11 +541,18 @@ impl Context for Planner<'_> {
                 .cloned()
                 .collect()
         };
-        let supplied = within(&self.supplied);
-        if !supplied.is_empty() {
-            return supplied;
+        let mut files = within(&self.supplied);
+        // A file that is listed beside the whole folder replaces only itself.
+        if files.is_empty() || (path.as_str() == WHOLE_FOLDER && !self.has_whole_folder) {
+            let mut published = within(&self.sources.published_files(self.previous(slug).as_ref()));
+            published.retain(|old| files.iter().all(|new| new.path() != old.path()));
+            files.extend(published);
         }
-        within(&self.sources.published_files(self.previous(slug).as_ref()))
+        files
+    }
+
+    fn commit(&self) -> Option<&str> {
+        self.commit.as_deref()
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {
@@ -503,6 +562,41 @@ impl Context for Planner<'_> {
     fn local_node(&self) -> Option<&LocalNode> {
         self.node.as_ref()
     }
+}
+
+/// Returns the draft for a shared file without the suggested fields that have errors, and warnings in
+/// their place. Its author has no text in which to correct them.
+fn without_bad_suggestions(
+    draft: &Draft,
+    input: &DraftText,
+    problems: &[Problem],
+) -> Option<(Draft, Vec<Problem>)> {
+    if !input.is_generated || input.is_partial {
+        return None;
+    }
+    let mut fields: Table = input.text.parse().ok()?;
+    let mut reasons = Vec::new();
+    for problem in problems.iter().filter(|problem| is_error(problem)) {
+        let field = crate::desk::field_of(problem.key.as_deref().unwrap_or_default());
+        if !ESSENTIAL_FIELDS.contains(&field)
+            && !ANSWERED_FIELDS.contains(&field)
+            && fields.remove(field).is_some()
+        {
+            reasons.extend(left_out(problem, field));
+        }
+    }
+    let pruned = Draft::parse_as(draft.slug().as_str(), draft.file(), &fields.to_string()).ok()?;
+    (!reasons.is_empty()).then_some((pruned, reasons))
+}
+
+/// Says that `field` is left out because of `problem`.
+fn left_out(problem: &Problem, field: &str) -> [Problem; 2] {
+    let reason = Problem {
+        level: ProblemLevel::Warning,
+        ..problem.clone()
+    };
+    let dropped = Problem::with_args(ProblemLevel::Note, &problem.file, "field_left_out", &[]);
+    [reason, dropped.with_key(field)]
 }
 
 /// Returns the field that `problem` concerns, if it is optional and differs from the published one.
@@ -586,7 +680,8 @@ fn covered_fix(view: &View, before: Option<&Entry>, entry: &Entry) -> Option<War
     }
 
     let subject = (view.own(), entry.slug().clone());
-    let mut recalls = view.derived.recalls_of(&subject, &view.membership);
-    let is_covered = recalls.any(|recall| recall.affects(version));
+    let is_covered = view
+        .derived
+        .is_recalled(&subject, version, &view.membership);
     is_covered.then(|| Warning::new("recall_covers_fix", Some(entry.slug().to_string())))
 }

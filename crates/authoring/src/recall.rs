@@ -14,13 +14,12 @@ use kreisnetz_entries::schema::{self, VERSION};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, text};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::derived::{KnownPublisher, VersionNames, covers_precisely};
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources, View};
 use crate::plan::ChangeSet;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{is_version_range, may_cover};
 
 /// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
 const STEM_BYTES_MAX: usize = 46;
@@ -44,34 +43,41 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Returns warnings about likely mistakes in a recall's version numbers.
-fn version_warnings(
-    sources: &PlanSources,
-    request: &RecallRequest,
-) -> Result<Vec<Warning>, Failure> {
-    let slug = request.slug.rsplit('/').next().unwrap_or_default();
-    let (Ok(slug), Some(_)) = (slug.parse::<Slug>(), &request.reason) else {
-        return Ok(Vec::new());
+/// Says which releases of the asset `entry` a recall of `names` covers.
+fn coverage(entry: &Entry, names: &VersionNames) -> Vec<Warning> {
+    let covers = |version: &str| {
+        names.precise.is_empty()
+            || names
+                .precise
+                .iter()
+                .any(|name| covers_precisely(name, version))
     };
+    let mut covered = known_versions(entry);
+    covered.retain(|version| covers(version));
 
-    let names = request.versions.iter().map(|name| name.trim());
-    let unclear = names.clone().filter(|name| !is_version_range(name));
-    let mut warnings: Vec<Warning> = unclear
-        .map(|name| Warning::new("recall_notation", Some(name.to_owned())))
-        .collect();
-
-    let entry = sources.published(&slug)?;
-    let is_asset = entry.as_ref().and_then(Entry::kind) == Some(Kind::Asset);
-    if is_asset && request.versions.is_empty() {
-        warnings.push(Warning::new("recall_covers_fix", Some(slug.to_string())));
+    let mut warnings = Vec::new();
+    if !covered.is_empty() {
+        warnings.push(Warning::new("recall_covers", Some(covered.join(", "))));
     }
-    if let Some(current) = entry.as_ref().and_then(Entry::content_version)
-        && !request.versions.is_empty()
-        && !names.clone().any(|name| may_cover(name, current))
+    if names.precise.is_empty() {
+        warnings.push(Warning::new(
+            "recall_covers_fix",
+            Some(entry.slug().to_string()),
+        ));
+    } else if let Some(current) = entry.content_version()
+        && !covers(current)
     {
         warnings.push(Warning::new("recall_not_current", Some(current.to_owned())));
     }
-    Ok(warnings)
+    warnings
+}
+
+fn known_versions(entry: &Entry) -> Vec<&str> {
+    entry
+        .releases()
+        .into_iter()
+        .map(|(version, _)| version)
+        .collect()
 }
 
 pub(super) fn plan(
@@ -88,9 +94,15 @@ pub(super) fn plan(
     let slug = view.own_slug(&request.slug)?;
     let name = format!("{county}/{slug}");
 
-    let mut versions: Vec<&str> = request.versions.iter().map(|name| name.trim()).collect();
-    versions.sort_unstable();
-    versions.dedup();
+    let asset = sources
+        .published(&slug)?
+        .filter(|entry| entry.kind() == Some(Kind::Asset));
+    let known = asset.as_ref().map(known_versions).unwrap_or_default();
+    let typed = request.versions.iter().flat_map(|names| names.split(','));
+    let mut versions: Vec<&str> = typed.map(str::trim).collect();
+    let parsed = VersionNames::parse(&versions, &known);
+
+    let mut change_set = ChangeSet::default();
     let words = |text: &Option<String>| {
         text.as_deref()
             .map(text::normalise)
@@ -101,11 +113,22 @@ pub(super) fn plan(
         (Some(reason), None) => {
             reject_personal_data("--reason", &reason)?;
             require_recallable(sources, &view, &slug, &versions, &name)?;
+            let names = parsed.map_err(|value| {
+                usage("recall_notation", &name)
+                    .with("flag", "--versions")
+                    .with("value", value)
+            })?;
+            if let Some(asset) = &asset {
+                change_set.warnings = coverage(asset, &names);
+            }
             let about = EntryRef::any_version(view.own(), slug).with_ags(own.identity.ags());
-            vec![new_recall(&about, &versions, &reason, &today)]
+            vec![new_recall(&about, &names, &reason, &today)]
         }
         (None, Some(text)) => {
             reject_personal_data("--all-clear", &text)?;
+            // A recall by 0.10.0 has the names as they were typed.
+            let names = parsed.unwrap_or_default();
+            versions.extend(names.precise.iter().map(String::as_str));
             let roots = cleared(sources, &view, slug, &versions, &text)?;
             if roots.is_empty() {
                 return Err(Failure::new(ErrorCode::NotFound)
@@ -117,10 +140,6 @@ pub(super) fn plan(
         _ => return Err(usage("recall_text", &name)),
     };
 
-    let mut change_set = ChangeSet {
-        warnings: version_warnings(sources, request)?,
-        ..ChangeSet::default()
-    };
     for mut root in roots {
         root.insert("modified", today.clone());
         let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
@@ -163,20 +182,28 @@ fn usage(detail: &str, name: &str) -> Failure {
 pub fn theft_recall(about: &EntryRef, version: Option<&str>, today: Date) -> Vec<u8> {
     let reason = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
     let today = Tree::from(today.to_string());
-    let mut root = new_recall(about, version.as_slice(), reason, &today);
+    let wide: Vec<String> = version.into_iter().map(str::to_owned).collect();
+    let names = VersionNames {
+        precise: wide.clone(),
+        wide,
+    };
+    let mut root = new_recall(about, &names, reason, &today);
     root.insert("modified", today);
     Tree::Map(root).encode()
 }
 
 /// Builds a recall entry. Its slug is derived from its content, so repeating a recall changes
 /// nothing.
-fn new_recall(about: &EntryRef, versions: &[&str], reason: &str, today: &Tree) -> TreeMap {
+fn new_recall(about: &EntryRef, names: &VersionNames, reason: &str, today: &Tree) -> TreeMap {
     let mut body = TreeMap::default();
     body.insert("about", about.to_tree());
     body.insert("reason", german_text(reason));
-    if !versions.is_empty() {
-        let names = versions.iter().copied().map(Tree::from);
-        body.insert("versions", Tree::List(names.collect()));
+    let list = |names: &[String]| Tree::List(names.iter().cloned().map(Tree::from).collect());
+    if !names.wide.is_empty() {
+        body.insert("versions", list(&names.wide));
+    }
+    if names.precise != names.wide {
+        body.insert("only", list(&names.precise));
     }
     let body = Tree::Map(body);
 
@@ -209,7 +236,7 @@ fn cleared(
         let (author, recall_slug) = &recall.entry;
         let is_named = |name: &String| versions.contains(&name.as_str());
         let is_selected = versions.is_empty()
-            || (!recall.versions.is_empty() && recall.versions.iter().all(is_named));
+            || (!recall.versions.is_empty() && recall.names().iter().all(is_named));
         if is_selected
             && !recall.is_cleared
             && *author == view.own()

@@ -19,7 +19,6 @@ use kreisnetz_api::{AdoptRequest, DraftText, Operation, PublishRequest, Withdraw
 use kreisnetz_api::{Problem, PublishData, UndoRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Delta, Since};
-use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::config::{Assets, Config};
 use kreisnetz_home::{Home, own_identity};
@@ -163,15 +162,9 @@ impl TestNode {
         )
         .unwrap();
         let staging = kreisnetz_system::entropy::token();
-        let problems = Draft::parse(&path, &draft.text).map_or(Vec::new(), |parsed| {
-            crate::files::stage(
-                &self.home(),
-                &parsed,
-                &self.drafts(),
-                &self.authoring.sources.upload(&staging).unwrap(),
-            )
-            .unwrap()
-        });
+        let target = self.authoring.sources.upload(&staging).unwrap();
+        let problems =
+            crate::files::stage(&self.home(), &mut draft, &self.drafts(), &target).unwrap();
         draft.files = Some(staging);
         (
             PublishRequest {
@@ -948,7 +941,6 @@ async fn outdated_draft_is_refused_with_the_difference() {
     let [uelzen, _] = with_bus().await;
     let request = kreisnetz_api::DraftRequest {
         slug: "buergerbus".into(),
-        document: None,
     };
     let copy = draft_text::with_header(&uelzen.authoring.draft(request).await.unwrap().data);
     uelzen.write("buergerbus", &copy.replace("Bürgerbus Wendland", "Dorfbus"));

@@ -45,13 +45,13 @@ mod write_error;
 
 pub use accept::{InvalidManifest, ManifestSummary, accept_manifest};
 pub use blob::Blob;
-pub use export::{CHECKSUM_FILE, Export, ExportError};
+pub use export::{Export, ExportError};
 pub use limits::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
 pub use partial::{PartialFile, ReceiveError};
 pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
 pub use scan_error::ScanError;
 pub use store::{
     Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, Retention,
-    RoomError, SliceError, read_all, read_complete, read_manifest, stored_path,
+    RoomError, SliceError, claimed_bytes, read_all, read_complete, read_manifest, stored_path,
 };
 pub use write_error::WriteError;

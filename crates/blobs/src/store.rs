@@ -11,7 +11,9 @@ mod record;
 mod retention;
 
 pub use checksum::ReadError;
-pub use record::{Audience, FileSet, Kept, Purpose, Retention, read_all, read_manifest};
+pub use record::{
+    Audience, FileSet, Kept, Purpose, Retention, claimed_bytes, read_all, read_manifest,
+};
 pub use retention::{Limits, RoomError};
 
 use std::collections::BTreeMap;

@@ -3,6 +3,7 @@
 //! The CLI downloads the files from the node, verifies their SHA-256 and writes them itself, so the
 //! node needs no access to the folder.
 
+use std::io::ErrorKind;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -12,8 +13,7 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptersRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
-    TrustRequest, Warning,
+    FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, TrustRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, stored_path};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
@@ -21,6 +21,7 @@ use kreisnetz_entries::reference::Reference;
 use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_query::describe_file;
 use kreisnetz_replica::bundle::chunks::into_failure;
+use kreisnetz_replica::files::hazard_failure;
 use kreisnetz_web::site::page_of;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
@@ -83,25 +84,14 @@ async fn show_download(
     fetched
 }
 
-/// Returns a warning if the entry `reference` was recalled.
-pub(crate) async fn recall_warnings(
-    session: &Session<'_>,
-    client: &Client,
-    reference: &str,
-) -> Vec<Warning> {
-    let usage = AdoptersRequest {
-        reference: reference.to_owned(),
-        all: false,
-        lang: session.lang(),
-    };
-    let warnings = client.call(&usage).await.map(|usage| usage.warnings);
-    let mut warnings = warnings.unwrap_or_default();
-    warnings.retain(|warning| warning.slug == "recalled");
-    warnings
+/// Returns a warning if the files are recalled.
+pub(crate) fn recall_warning(fetched: &FetchData) -> Option<Warning> {
+    fetched
+        .recalled
+        .then(|| Warning::new("recalled", Some(fetched.reference.clone())))
 }
 
-/// Exports an asset's files and a checksum list to the folder `to`. Skips files that are already
-/// there.
+/// Saves an asset's files as the folder `to`.
 pub(crate) async fn export(
     session: &mut Session<'_>,
     client: &Client,
@@ -179,6 +169,7 @@ impl HiddenCopy {
         FetchData {
             reference: self.reference.clone(),
             version: None,
+            recalled: false,
             entry: None,
             manifest: Some(self.manifest.digest().to_string()),
             dry_run,
@@ -244,18 +235,20 @@ struct FolderWriter {
 }
 
 impl FolderWriter {
-    /// Downloads the files that the folder lacks, then writes the checksum list.
     fn write(&self, manifest: &Manifest) -> Result<(), Failure> {
-        let export = self.as_user(|| Export::open(&self.folder, manifest))?;
-        let missing = self.as_user(|| export.missing())?;
-        let missing_bytes: u64 = missing.iter().map(|file| file.size()).sum();
-        let present_bytes = manifest.bytes() - missing_bytes;
-        self.written.store(present_bytes, Ordering::Relaxed);
-
-        for file in missing {
+        let Some(export) = self.as_user(|| Export::begin(&self.folder, manifest))? else {
+            return Ok(());
+        };
+        let written = export.files().iter().try_for_each(|file| {
             let source = self.open(file)?;
             self.as_user(|| export.write(file, source))?;
             self.written.fetch_add(file.size(), Ordering::Relaxed);
+            Ok(())
+        });
+        if written.is_err() {
+            // Deleting the unfinished files needs the user's rights too.
+            self.home.as_user(&self.folder, || drop(export));
+            return written;
         }
         self.as_user(|| export.finish())
     }
@@ -291,21 +284,22 @@ impl FolderWriter {
 }
 
 fn export_failure(folder: &Path, error: ExportError) -> Failure {
-    let full_path = |path: &str| folder.join(path).display().to_string();
     match error {
-        ExportError::Exists { path } => Failure::new(ErrorCode::Exists)
-            .detail("foreign")
-            .with("path", full_path(&path)),
-        ExportError::UnsafePath { path } => Failure::new(ErrorCode::Exists)
-            .detail("link")
-            .with("path", full_path(&path)),
+        ExportError::Occupied => Failure::new(ErrorCode::Exists)
+            .detail("occupied")
+            .with("path", folder.display()),
+        ExportError::Hazard { path, hazard } => hazard_failure(&path, hazard),
         ExportError::Mismatch { path } => Failure::new(ErrorCode::HashMismatch).with("path", path),
-        ExportError::DiskFull => Failure::new(ErrorCode::DiskFull).with("path", folder.display()),
-        ExportError::Io { path, source }
-            if source.kind() == std::io::ErrorKind::PermissionDenied =>
-        {
-            Failure::new(ErrorCode::PermissionDenied).with("path", path)
+        ExportError::Io(error) if error.raw_os_error().is_some() => {
+            let code = match error.kind() {
+                ErrorKind::StorageFull | ErrorKind::QuotaExceeded => ErrorCode::DiskFull,
+                _ => ErrorCode::PermissionDenied,
+            };
+            Failure::new(code)
+                .detail("not_saved")
+                .with("folder", folder.display())
+                .with("why", error)
         }
-        ExportError::Io { path, source } => into_failure(source, &path),
+        ExportError::Io(error) => into_failure(error, "receiving a file"),
     }
 }

@@ -32,6 +32,15 @@ static IS_HOME_NEW: AtomicBool = AtomicBool::new(false);
 static SECRET_VISIBLE: AtomicBool = AtomicBool::new(false);
 static LEFT_TO_CHILD: AtomicBool = AtomicBool::new(false);
 
+/// Acts on a Ctrl-C that arrived as a key. The caller returns the result, in case the signal is ignored.
+pub(crate) fn raise() -> Failure {
+    if !is_ignored() {
+        IS_INTERRUPTED.store(true, Ordering::SeqCst);
+        let _ = signal_hook::low_level::raise(SIGINT);
+    }
+    ErrorCode::Declined.into()
+}
+
 /// Spawns a thread that handles Ctrl-C.
 pub(crate) fn install_handler(
     process: &Process<'_>,

@@ -38,6 +38,7 @@ mod shell;
 mod style;
 #[cfg(test)]
 mod tests;
+mod update;
 
 pub use process::{Process, Terminals};
 

@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::terminal;
+use rustyline::DefaultEditor;
+use rustyline::error::ReadlineError;
 
 use crate::fit;
 use crate::output::OutputFormat;
@@ -177,11 +179,28 @@ impl Session<'_> {
         let question = language.text(prompt_key, args);
         let text = language.text("prompt", &args!["text" => question]);
         let text = fit::lines(&text, self.output.widths.stderr);
+        if self.can_edit_lines {
+            return self.edit_line(&text);
+        }
         let _ = write!(self.output.stderr, "{text} ").and_then(|()| self.output.stderr.flush());
         let mut line = String::new();
         match self.stdin.read_line(&mut line) {
             Ok(0) => Err(Failure::new(ErrorCode::Declined)),
             Ok(_) => Ok(terminal::line(line.trim())),
+            Err(error) => Err(Failure::internal(format!("reading from stdin: {error}"))),
+        }
+    }
+
+    /// Reads a line in which the arrow keys work.
+    fn edit_line(&mut self, prompt: &str) -> Result<String, Failure> {
+        let editor = match &mut self.line_editor {
+            Some(editor) => editor,
+            unset => unset.insert(DefaultEditor::new().map_err(Failure::internal)?),
+        };
+        match editor.readline(&format!("{prompt} ")) {
+            Ok(line) => Ok(terminal::line(line.trim())),
+            Err(ReadlineError::Interrupted) => Err(crate::interrupt::raise()),
+            Err(ReadlineError::Eof) => Err(ErrorCode::Declined.into()),
             Err(error) => Err(Failure::internal(format!("reading from stdin: {error}"))),
         }
     }

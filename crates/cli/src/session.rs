@@ -29,6 +29,10 @@ pub(super) struct Session<'a> {
     /// Path of the controlling terminal. `None` in non-interactive use.
     pub(super) terminal: Option<PathBuf>,
     pub(super) has_alternate_screen: bool,
+    /// Whether prompts may take over the terminal, which then is standard input and output.
+    pub(super) can_edit_lines: bool,
+    /// Created at the first such prompt.
+    pub(super) line_editor: Option<rustyline::DefaultEditor>,
 }
 
 impl<'a> Session<'a> {
@@ -69,6 +73,11 @@ impl<'a> Session<'a> {
             screen,
             output,
             stdin: process.stdin,
+            can_edit_lines: process.owns_signals
+                && process.terminals.stdin
+                && process.terminals.stdout
+                && screen.layout() == crate::render::screen::Layout::Terminal,
+            line_editor: None,
             terminal: (process.terminals.stdin && !global.no_input)
                 .then(|| process.tty_path.clone()),
             has_alternate_screen,

@@ -9,6 +9,7 @@ mod exclude;
 mod files;
 mod lower;
 mod order;
+mod releases;
 mod source;
 
 use std::collections::BTreeMap;
@@ -21,6 +22,7 @@ pub use order::order;
 use source::{Source, SourcePosition};
 
 use crate::entry::EntryRef;
+use crate::vocabulary::{ASSET_TYPE, AssetType};
 use crate::{
     ENTRY_BYTES_MAX, LocalNode, Slug,
     entry::Entry,
@@ -160,6 +162,14 @@ impl Draft {
         Kind::by_label(self.source.text("kind")?).ok()
     }
 
+    pub fn is_software(&self) -> bool {
+        let term = self
+            .source
+            .text("type")
+            .and_then(|label| ASSET_TYPE.by_label(label));
+        term.is_some_and(|term| term.value == AssetType::Software.value())
+    }
+
     /// Returns the references to other entries, each with its key path.
     pub fn references(&self) -> Vec<(Path, Reference)> {
         let mut found = Vec::new();
@@ -240,6 +250,9 @@ impl Draft {
             && kind == Kind::Node
         {
             issues.extend(add_local_node(&mut root, node));
+        }
+        if kind == Kind::Asset {
+            releases::record(&mut root, previous.as_ref(), context.commit());
         }
         let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
 

@@ -263,6 +263,31 @@ impl Entry {
         }
     }
 
+    /// Returns the versions of an asset's last releases with their notes, the current one first.
+    pub fn releases(&self) -> Vec<(&str, Option<LangMap<'_>>)> {
+        let Some(body) = self.body() else {
+            return Vec::new();
+        };
+        let current = self
+            .content_version()
+            .map(|version| (version, body.get("release_notes")));
+        let earlier = body
+            .items("earlier_releases")
+            .iter()
+            .filter_map(Tree::as_map)
+            .filter_map(|release| Some((release.text("version")?, release.get("notes"))));
+        current
+            .into_iter()
+            .chain(earlier)
+            .map(|(version, notes)| (version, notes.and_then(LangMap::from_tree)))
+            .collect()
+    }
+
+    /// Returns the git commit that the publisher names as the source of the files.
+    pub fn commit(&self) -> Option<&str> {
+        self.body()?.text("commit")
+    }
+
     /// Returns the version of an asset, such as `2.1.0`, or `None` for other kinds.
     pub fn content_version(&self) -> Option<&str> {
         if self.kind() == Some(Kind::Asset) {

@@ -2,7 +2,12 @@
 //!
 //! An entry contains only the manifest's digest, its size and the number of files. The manifest
 //! itself is a separate document, deterministic CBOR `{v: 1, files: [[path, size, sha256, blake3],
-//! …]}`, sorted by path. It is fetched and checked before any file. This module opens no files.
+//! …]}`, sorted by path, and optionally `executable: [index, …]` and `links: [[index, target], …]`.
+//! It is fetched and checked before any file. This module opens no files.
+
+mod hazards;
+
+pub use hazards::{Hazard, hazards};
 
 use std::collections::BTreeSet;
 
@@ -38,6 +43,16 @@ pub const fn group_count(size: u64) -> u64 {
     size.div_ceil(GROUP_BYTES)
 }
 
+/// What kind of file a path is.
+#[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub enum FileMode {
+    Regular,
+    Executable,
+    /// A symbolic link with its target, which may be a [`Hazard`]. As in git, the target is also the
+    /// file's content, so 0.10.0 saves it as a text file.
+    Link(Box<str>),
+}
+
 /// Path, size and digests of one file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct ManifestFile {
@@ -45,6 +60,7 @@ pub struct ManifestFile {
     size: u64,
     sha256: [u8; 32],
     blake3: [u8; 32],
+    mode: FileMode,
 }
 
 impl ManifestFile {
@@ -54,7 +70,16 @@ impl ManifestFile {
             size,
             sha256,
             blake3,
+            mode: FileMode::Regular,
         }
+    }
+
+    pub fn with_mode(self, mode: FileMode) -> Self {
+        Self { mode, ..self }
+    }
+
+    pub const fn mode(&self) -> &FileMode {
+        &self.mode
     }
 
     /// Returns the path relative to the asset's folder.
@@ -138,6 +163,10 @@ pub enum ManifestDecodeError {
 struct Document {
     v: u64,
     files: Vec<FileRecord>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    links: Vec<(usize, Box<str>)>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    executable: Vec<usize>,
 }
 
 #[derive(Deserialize, Serialize)]
@@ -178,10 +207,9 @@ impl Manifest {
         if bytes.len() > MANIFEST_BYTES_PER_FILE * document.files.len().max(1) {
             return Err(ManifestDecodeError::Padded);
         }
-        let extended = (kreisnetz_canonical::encode(&document) != bytes).then(|| bytes.to_vec());
 
         let records = document.files.into_iter();
-        let files: Vec<ManifestFile> = records
+        let mut files: Vec<ManifestFile> = records
             .map(|FileRecord(path, size, sha256, blake3)| {
                 Ok(ManifestFile::new(
                     path.parse()?,
@@ -195,12 +223,29 @@ impl Manifest {
             return Err(ManifestDecodeError::Unsorted);
         }
 
-        let total_bytes = check(&files)?;
-        Ok(Self {
+        // A mode that does not fit its file is ignored, as 0.10.0 ignores all of them.
+        for index in document.executable {
+            if let Some(file) = files.get_mut(index) {
+                file.mode = FileMode::Executable;
+            }
+        }
+        for (index, target) in document.links {
+            if let Some(file) = files.get_mut(index)
+                && Digest::of(target.as_bytes()).as_bytes() == &file.sha256
+            {
+                file.mode = FileMode::Link(target);
+            }
+        }
+
+        let mut manifest = Self {
+            bytes: check(&files)?,
             files,
-            bytes: total_bytes,
-            extended,
-        })
+            extended: None,
+        };
+        if manifest.encode() != bytes {
+            manifest.extended = Some(bytes.to_vec());
+        }
+        Ok(manifest)
     }
 
     /// Encodes the manifest as deterministic CBOR.
@@ -217,10 +262,20 @@ impl Manifest {
                 Digest::from_bytes(file.blake3),
             )
         };
-        kreisnetz_canonical::encode(&Document {
+        let mut document = Document {
             v: VERSION,
             files: self.files.iter().map(record).collect(),
-        })
+            executable: Vec::new(),
+            links: Vec::new(),
+        };
+        for (index, file) in self.files.iter().enumerate() {
+            match &file.mode {
+                FileMode::Regular => {}
+                FileMode::Executable => document.executable.push(index),
+                FileMode::Link(target) => document.links.push((index, target.clone())),
+            }
+        }
+        kreisnetz_canonical::encode(&document)
     }
 
     /// Returns the digest of the encoding, which peers use to request the manifest.
@@ -231,6 +286,29 @@ impl Manifest {
     /// Returns the files, sorted by path.
     pub fn files(&self) -> &[ManifestFile] {
         &self.files
+    }
+
+    pub fn file(&self, path: &str) -> Option<&ManifestFile> {
+        let index = self
+            .files
+            .binary_search_by(|file| file.path.as_str().cmp(path));
+        self.files.get(index.ok()?)
+    }
+
+    /// Returns the files that a saved folder or an archive gets: all but the copies of pictures.
+    ///
+    /// # Errors
+    ///
+    /// Returns the first path that must not be written.
+    pub fn tree(&self) -> Result<Vec<&ManifestFile>, (&SafePath, Hazard)> {
+        if let Some(first) = hazards(&self.files).first() {
+            return Err(*first);
+        }
+        Ok(self
+            .files
+            .iter()
+            .filter(|file| !file.path.is_picture_copy())
+            .collect())
     }
 
     /// Returns the total size of all files in bytes.
@@ -424,6 +502,8 @@ mod tests {
             kreisnetz_canonical::encode(&Document {
                 v: 1,
                 files: records,
+                executable: Vec::new(),
+                links: Vec::new(),
             })
         };
         assert_eq!(
@@ -441,6 +521,8 @@ mod tests {
         let newer = kreisnetz_canonical::encode(&Document {
             v: 2,
             files: vec![record("a")],
+            executable: Vec::new(),
+            links: Vec::new(),
         });
         assert_eq!(
             Manifest::decode(&newer),

@@ -15,6 +15,11 @@ pub const PATH_PART_BYTES_MAX: usize = 255;
 /// Maximum number of path components.
 pub const PATH_PARTS_MAX: usize = 16;
 
+/// In the field `files`, the path of everything in the entry's folder.
+pub const WHOLE_FOLDER: &str = ".";
+/// The prefix of the cleaned copies of a tree's logo and screenshots. Only pages use them.
+pub const PICTURE_COPIES: &str = ".kreisnetz-pictures/";
+
 /// A relative, `/`-separated path that is safe to create inside a new folder.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct SafePath(String);
@@ -55,6 +60,18 @@ impl SafePath {
         path.strip_prefix("./").unwrap_or(&path).parse()
     }
 
+    /// Parses a path of the field `files`, which may also be [`WHOLE_FOLDER`].
+    pub fn parse_listed(text: &str) -> Result<Self, SafePathError> {
+        if text == WHOLE_FOLDER {
+            return Ok(Self(text.to_owned()));
+        }
+        text.parse()
+    }
+
+    pub fn is_picture_copy(&self) -> bool {
+        self.0.starts_with(PICTURE_COPIES)
+    }
+
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -66,6 +83,9 @@ impl SafePath {
 
     /// Returns whether this path equals `folder` or is inside it.
     pub fn is_within(&self, folder: &Self) -> bool {
+        if folder.0 == WHOLE_FOLDER {
+            return !self.is_picture_copy();
+        }
         self.0
             .strip_prefix(&folder.0)
             .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))

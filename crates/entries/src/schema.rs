@@ -8,7 +8,7 @@
 //! To add a kind, copy `schema/request.rs`, then add a `mod` line and a row of `kinds!` below.
 
 mod adoption;
-mod asset;
+pub(crate) mod asset;
 mod check;
 mod county;
 mod envelope;

@@ -3,14 +3,16 @@
 
 use std::ffi::OsString;
 use std::fs;
+use std::io;
 use std::os::unix::fs::{MetadataExt, lchown};
 use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Child, Command};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use rustix::process::{Gid, Uid, getegid, geteuid, getgid, getuid};
 use rustix::thread::{set_thread_groups, set_thread_res_gid, set_thread_res_uid};
+use uzers::os::unix::UserExt;
 
 use super::{FOLDER_MODE, Home, Instance, create_folder, io_failure};
 
@@ -280,6 +282,26 @@ impl Home {
         let result = work();
         switch(owner, group);
         result
+    }
+
+    /// Starts `command` in the user's `folder`, as that user.
+    ///
+    /// # Errors
+    ///
+    /// Refuses under `sudo` if the home's owner controls the folder. The program could read its settings
+    /// there, and can always regain the caller's rights.
+    pub fn spawn_as_user(&self, folder: &Path, command: &mut Command) -> io::Result<Child> {
+        if geteuid() != getuid() {
+            if self.is_controlled_by(geteuid(), folder) {
+                return Err(io::ErrorKind::PermissionDenied.into());
+            }
+            if let Some(user) = uzers::get_user_by_uid(getuid().as_raw()) {
+                command.env("HOME", user.home_dir());
+            }
+            // `exec` then makes these the saved ids too.
+            command.uid(getuid().as_raw()).gid(getgid().as_raw());
+        }
+        command.current_dir(folder).spawn()
     }
 
     /// Whether `path` is inside the home, or leads through a link or folder of `owner`.

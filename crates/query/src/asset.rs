@@ -70,7 +70,15 @@ impl QueryView {
             Some(digest) => self.load_version(digest, slug, &name)?,
         };
         self.check_file_access(known, &entry, &name)?;
-        Ok(NamedAsset::new(name, publisher, &entry, digest))
+        let version = entry.content_version().map(Into::into);
+        let is_recalled = self.is_version_recalled(&requested, version.as_ref())?;
+        Ok(NamedAsset::new(
+            name,
+            publisher,
+            &entry,
+            digest,
+            is_recalled,
+        ))
     }
 
     /// Loads the entry with `digest`, which must be a version of `slug`.
@@ -93,7 +101,13 @@ impl QueryView {
         };
         self.check_file_access(known, &found.entry, &name)?;
         let publisher = known.identity.publisher();
-        Ok(NamedAsset::new(name, publisher, &found.entry, None))
+        Ok(NamedAsset::new(
+            name,
+            publisher,
+            &found.entry,
+            None,
+            self.is_recalled(&found),
+        ))
     }
 
     fn check_file_access(

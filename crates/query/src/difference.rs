@@ -1,7 +1,7 @@
 //! Diffs the adopted version of an entry against the current one.
 
-use kreisnetz_api::Difference;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Difference, Release, Update};
 use kreisnetz_entries::entry::Entry;
 use serde_json::{Map, Value};
 
@@ -13,13 +13,17 @@ use kreisnetz_replica::derived::in_use;
 const IGNORED: [&str; 3] = ["continues", "modified", "v"];
 
 impl QueryView {
-    /// Returns the fields that have changed since we adopted the entry.
+    /// Returns the changed fields and the releases since we adopted the entry.
     ///
     /// # Errors
     ///
     /// `not_found` if this county does not use the entry, or the adopted version is not stored
     /// locally.
-    pub(super) fn difference(&self, found: &ResolvedEntry<'_>) -> Result<Vec<Difference>, Failure> {
+    pub(super) fn difference(
+        &self,
+        found: &ResolvedEntry<'_>,
+        lang: &str,
+    ) -> Result<(Vec<Difference>, Update), Failure> {
         let missing = |detail: &str| {
             Failure::new(ErrorCode::NotFound)
                 .detail(detail)
@@ -34,11 +38,38 @@ impl QueryView {
         let before = self
             .adopted_entry(adoption)?
             .ok_or_else(|| missing("adopted_version"))?;
+        let has_other_files = before.manifest() != found.entry.manifest();
+        let earlier_files = has_other_files.then(|| before.digest().to_string());
         let before = before.read(&found.known.writer()).entry;
-        Ok(Difference::between(
-            &self.diffed_fields(&before),
-            &self.diffed_fields(&found.entry),
-        ))
+
+        let in_use = self.own_version(adoption)?;
+        let in_use = in_use.as_ref().map(|version| version.as_untrusted());
+        let listed = found.entry.releases();
+        let later = listed
+            .iter()
+            .take_while(|(version, _)| Some(*version) != in_use);
+        let releases: Vec<Release> = later
+            .map(|(version, notes)| Release {
+                version: (*version).into(),
+                notes: notes.and_then(|notes| Some(notes.best(lang)?.1.into())),
+            })
+            .collect();
+
+        let [before, after] = [&before, &found.entry].map(|entry| {
+            let mut fields = self.diffed_fields(entry);
+            if !releases.is_empty() {
+                fields.remove("release_notes");
+                fields.remove("earlier_releases");
+            }
+            fields
+        });
+        let update = Update {
+            earlier_files,
+            has_gap: in_use.is_some() && !listed.is_empty() && releases.len() == listed.len(),
+            releases,
+            files: None,
+        };
+        Ok((Difference::between(&before, &after), update))
     }
 
     /// Returns the entry's fields to compare, as one JSON object.

@@ -29,6 +29,7 @@ use kreisnetz_replica::files::{AssetFiles, NamedAsset};
 
 use super::page_source::{PageSource, PublicSource};
 use super::{Gallery, QueryView};
+use crate::running_node::describe_file;
 
 /// The warnings that are safe to show on the public page. Other warnings could reveal details about
 /// this node.
@@ -226,13 +227,8 @@ impl PublicView {
     fn files(&self, reference: &str) -> Option<Vec<File>> {
         let set = self.asset(reference).ok()?.files?.id();
         let manifest = kreisnetz_blobs::read_manifest(&self.view.blobs, &set).ok()??;
-        let files = manifest.files().iter().map(|file| File {
-            path: file.path().as_str().into(),
-            size_bytes: file.size(),
-            held_bytes: 0,
-            sha256: hex::encode(file.sha256()),
-            blake3: hex::encode(file.blake3()),
-        });
+        manifest.tree().ok()?;
+        let files = manifest.files().iter().map(|file| describe_file(file, 0));
         Some(files.collect())
     }
 }

@@ -40,8 +40,11 @@ struct Found {
 
 impl QueryView {
     pub(super) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
-        let mut recalls = self.derived.recalls_of(&found.subject(), &self.membership);
-        found.is_recalled() || recalls.any(|recall| recall.affects(found.entry.content_version()))
+        let version = found.entry.content_version();
+        found.is_recalled()
+            || self
+                .derived
+                .is_recalled(&found.subject(), version, &self.membership)
     }
 
     /// Whether `version` of an entry is recalled. If `version` is `None`, a recall of any version
@@ -51,8 +54,9 @@ impl QueryView {
         subject: &Subject,
         version: Option<&UntrustedText>,
     ) -> Result<bool, Failure> {
-        let recalls = self.find_recalls(subject, version.map(UntrustedText::as_untrusted), "en")?;
-        Ok(recalls.iter().any(|recall| recall.affects))
+        let version = version.map(UntrustedText::as_untrusted);
+        Ok(self.derived.is_recalled(subject, version, &self.membership)
+            || self.recall_by_withdrawal(subject)?.is_some())
     }
 
     /// Returns the recalls of an entry and of the software it is based on.
@@ -166,7 +170,11 @@ impl QueryView {
                 .map(|found| self.title(&found, lang)),
             by: known.name().into_owned().into(),
             day: day(live.entry.issued()),
-            versions: view.versions().into_iter().map(Into::into).collect(),
+            versions: recall
+                .names()
+                .iter()
+                .map(|name| name.as_str().into())
+                .collect(),
             reason: best(view.reason()),
             all_clear: best(view.all_clear()).map(|text| AllClear {
                 day: day(live.entry.modified()),

@@ -6,7 +6,7 @@ use kreisnetz_api::Related;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::PAPER_ROLES;
+use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
 use kreisnetz_replica::derived::{Key, Row, Solution, Subject};
 
 use super::QueryView;
@@ -89,6 +89,8 @@ impl QueryView {
         Related {
             reference: found.reference(),
             kind: entry.kind_name().to_owned(),
+            is_software: entry.asset().and_then(|asset| asset.asset_type())
+                == Some(AssetType::Software),
             title: self.title(found, lang),
             summary: best_text(entry.summary(), lang),
             publisher: self.membership.publisher(found.known),

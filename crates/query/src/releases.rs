@@ -12,7 +12,9 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
-const WORDING: [&str; 9] = [
+const WORDING: [&str; 11] = [
+    "commit",
+    "earlier_releases",
     "successor",
     "modified",
     "title",

@@ -10,7 +10,7 @@ use kreisnetz_api::health::Component;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{File, PeerItem, TrafficStatus};
 use kreisnetz_catalog::Position;
-use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::manifest::{FileMode, ManifestFile};
 use kreisnetz_home::SpaceLevel;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_protocol::{Behind, ClockDifference};
@@ -41,6 +41,11 @@ pub fn describe_file(file: &ManifestFile, held_bytes: u64) -> File {
         sha256: hex::encode(file.sha256()),
         blake3: hex::encode(file.blake3()),
         held_bytes,
+        executable: *file.mode() == FileMode::Executable,
+        link: match file.mode() {
+            FileMode::Link(target) => Some((&**target).into()),
+            FileMode::Regular | FileMode::Executable => None,
+        },
     }
 }
 

@@ -68,6 +68,7 @@ impl QueryView {
             size: None,
             recalls: Vec::new(),
             diff: None,
+            update: None,
             versions: Vec::new(),
             signed: None,
         };
@@ -121,7 +122,9 @@ impl QueryView {
             data.size = self.size_compared_to_own(found.known);
         }
         if request.diff {
-            data.diff = Some(self.difference(found)?);
+            let (fields, update) = self.difference(found, lang)?;
+            data.diff = Some(fields);
+            data.update = Some(update);
         }
         Ok(())
     }

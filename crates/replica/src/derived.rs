@@ -55,6 +55,6 @@ pub use succession::Succession;
 pub use successor_chain::successor_chain;
 pub use suggestions::Suggester;
 pub use update::derive;
-pub use version_names::{is_version_range, may_cover};
+pub use version_names::{VersionNames, covers_precisely, is_older};
 pub use versions::PrivateVersions;
 pub use vouches::Vouches;

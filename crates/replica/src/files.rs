@@ -9,6 +9,7 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::manifest::Hazard;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
@@ -69,6 +70,7 @@ pub struct NamedAsset {
     pub reference: String,
     /// Version label chosen by the publisher.
     pub version: Option<String>,
+    pub is_recalled: bool,
     /// The asset's files, or `None` if it has none.
     pub files: Option<AssetFiles>,
     /// The digest of the entry, if a specific revision was requested.
@@ -81,11 +83,13 @@ impl NamedAsset {
         publisher: PublisherId,
         entry: &Entry,
         digest: Option<Digest>,
+        is_recalled: bool,
     ) -> Self {
         let version = entry.content_version().map(str::to_owned);
         Self {
             reference,
             version,
+            is_recalled,
             files: AssetFiles::from_entry(publisher, entry),
             entry: digest,
         }
@@ -107,6 +111,17 @@ pub fn write_failure(error: &WriteError) -> Failure {
         WriteError::DiskFull => Failure::new(ErrorCode::DiskFull),
         WriteError::Io { .. } => Failure::new(ErrorCode::StoreDamaged).with("why", error),
     }
+}
+
+pub fn hazard_failure(path: &str, hazard: Hazard) -> Failure {
+    let detail = match hazard {
+        Hazard::Repository => "repository",
+        Hazard::Link => "outward_link",
+    };
+    Failure::new(ErrorCode::EncodingInvalid)
+        .detail(detail)
+        .hint("hazard")
+        .with("path", path)
 }
 
 pub fn checksum_mismatch() -> Failure {

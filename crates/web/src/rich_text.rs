@@ -1,14 +1,37 @@
-//! Turns a description into paragraphs and lists of plain spans.
+//! The Markdown renderer, for descriptions and for files.
 //!
-//! Authors write prose, and parsing it as full Markdown would change its meaning. For example,
-//! `3*400 and 2*150` would contain emphasis, and `15. März` would be a list item. Only bullets,
-//! headings, `**bold**` and links are interpreted, the last two only if they span whole words.
-//! Everything else is shown as written.
+//! Raw HTML is shown as text, an image is replaced by its description, and a link shows its URL.
+//!
+//! Authors also write prose, whose meaning must not change. So marks inside a word stay as they are
+//! (`Schüler*innen`, `3*400`), and so does the number or sign before a line (`15. März`, `+ 20 %`).
+
+use std::ops::Range;
 
 use kreisnetz_api::terminal;
-use pulldown_cmark::{Event, Parser, Tag};
+use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 
 use crate::links::external_host;
+
+/// Maximum size of the rendered output. Tables and link references can make the output much larger
+/// than the source.
+const OUTPUT_BYTES_MAX: usize = 192 * 1024;
+/// Maximum number of table cells in a file, including empty ones.
+const CELLS_MAX: usize = 60_000;
+/// Maximum nesting depth of elements. Deeper elements are shown as plain text.
+const DEPTH_MAX: usize = 12;
+/// Levels of nesting that a list or a table needs: for itself, a row and a cell.
+const CONTAINER_DEPTH: usize = 3;
+
+/// Starts a list whose items show their own number or sign.
+const LABELLED_LIST: &str = "<ul class=\"labelled\">";
+
+const HEADINGS: [(&str, &str); 5] = [
+    ("<h2>", "</h2>"),
+    ("<h3>", "</h3>"),
+    ("<h4>", "</h4>"),
+    ("<h5>", "</h5>"),
+    ("<h6>", "</h6>"),
+];
 
 /// A run of text within a line.
 #[derive(Clone, Debug, Default)]
@@ -35,104 +58,370 @@ impl Span {
     }
 }
 
-/// Consecutive paragraphs, or the items of a list.
-pub(crate) struct Block {
-    pub(crate) is_list: bool,
-    pub(crate) lines: Vec<Vec<Span>>,
+pub(crate) enum Token {
+    /// Trusted HTML that is written without escaping. It must be `'static`, which rules out
+    /// untrusted input.
+    Markup(&'static str),
+    Span(Span),
 }
 
-pub(crate) fn blocks(markdown: &str) -> Vec<Block> {
-    let mut blocks = Vec::<Block>::new();
-    for (kind, text) in paragraphs(markdown) {
-        let mut line = spans(&text);
-        if kind == Kind::Heading {
-            line.iter_mut().for_each(|span| span.is_strong = true);
-        }
+pub(crate) struct Rendered {
+    pub(crate) tokens: Vec<Token>,
+    /// Whether the output has reached its limit.
+    pub(crate) is_cut: bool,
+}
 
-        let is_list = kind == Kind::Item;
-        match blocks.last_mut().filter(|block| block.is_list == is_list) {
-            Some(block) => block.lines.push(line),
-            None => blocks.push(Block {
-                is_list,
-                lines: vec![line],
-            }),
-        }
+/// Renders a field of an entry. Its headings stay out of the page's outline.
+pub(crate) fn field(markdown: &str) -> Vec<Token> {
+    let mut writer = Writer::default();
+    writer.markdown(markdown, "Bild");
+    writer.tokens
+}
+
+/// Renders a file that is a page of its own. `picture` is the word that stands for an image.
+pub(crate) fn document(markdown: &str, picture: &str) -> Rendered {
+    let mut writer = Writer {
+        has_outline: true,
+        ..Writer::default()
+    };
+    writer.markdown(markdown, picture);
+    writer.finish()
+}
+
+pub(crate) fn preformatted(text: &str) -> Rendered {
+    let mut writer = Writer::default();
+    if !text.is_empty() {
+        writer.push(Token::Markup("<pre>"));
+        writer.text(text);
+        writer.push(Token::Markup("</pre>"));
     }
-    blocks
+    writer.finish()
 }
 
-#[derive(Clone, Copy, Eq, PartialEq)]
-enum Kind {
-    Text,
-    Item,
-    Heading,
+#[derive(Default)]
+struct Writer {
+    tokens: Vec<Token>,
+    bytes: usize,
+    /// Number of text tokens with visible characters.
+    visible: usize,
+    open: Vec<Open>,
+    /// The levels of the enclosing headings, as written in the source document.
+    sections: Vec<usize>,
+    has_outline: bool,
+    /// The end of the source text that has been written.
+    consumed: usize,
+    is_in_table_head: bool,
+    is_cut: bool,
 }
 
-/// Joins wrapped lines, and removes bullets and heading marks.
-fn paragraphs(markdown: &str) -> Vec<(Kind, String)> {
-    let lines = || markdown.lines().map(str::trim);
-    // A lone line starting with `*` is a footnote, not a list.
-    let has_star_list = lines().filter(|line| line.starts_with("* ")).count() > 1;
+/// An element whose end has not been written yet.
+struct Open {
+    start: &'static str,
+    end: &'static str,
+    /// The target of a link.
+    url: Option<String>,
+    /// The value of `Writer::visible` when this element was opened. If it is unchanged on closing,
+    /// the element is empty and gets a dash. `None` if the element may stay empty.
+    visible: Option<usize>,
+}
 
-    let mut paragraphs: Vec<(Kind, String)> = Vec::new();
-    let mut is_open = false;
-    for line in lines() {
-        if line.is_empty() {
-            is_open = false;
-            continue;
-        }
+impl Writer {
+    fn markdown(&mut self, source: &str, picture: &str) {
+        let columns = source.lines().map(|line| line.matches('|').count()).max();
+        let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
+        let mut options = Options::empty();
+        let has_table = ["|-", "| -", "|:", "| :"]
+            .iter()
+            .any(|rule| source.contains(rule));
+        options.set(Options::ENABLE_TABLES, has_table && cells <= CELLS_MAX);
 
-        let (kind, text) = strip_mark(line, has_star_list);
-        let is_continuation = is_open && kind == Kind::Text && !starts_with_label(line);
-        match paragraphs.last_mut() {
-            Some((_, open)) if is_continuation => {
-                open.push(' ');
-                open.push_str(text);
+        let mut events = Parser::new_ext(source, options).into_offset_iter();
+        while let Some((event, range)) = events.next() {
+            if self.bytes > OUTPUT_BYTES_MAX {
+                self.is_cut = true;
+                break;
             }
-            _ => paragraphs.push((kind, text.to_owned())),
+            if is_literal(&event, source, &range) {
+                if let Event::Start(tag) = event {
+                    let end = (Event::End(tag.to_end()), range.clone());
+                    events.find(|next| *next == end);
+                }
+                self.catch_up(source, range.start);
+                self.text(&source[range.clone()]);
+                self.consumed = range.end;
+            } else {
+                self.event(event, source, range, picture);
+            }
         }
-        is_open = kind != Kind::Heading;
+        self.catch_up(source, source.len());
+
+        while !self.open.is_empty() {
+            self.end();
+        }
     }
-    paragraphs
-}
 
-/// Returns the kind of a trimmed line, and its text without the bullet or heading mark.
-fn strip_mark(line: &str, has_star_list: bool) -> (Kind, &str) {
-    match line.split_once(' ') {
-        Some(("-", text)) => (Kind::Item, text),
-        Some(("*", text)) if has_star_list => (Kind::Item, text),
-        Some(("#" | "##" | "###" | "####", text)) => (Kind::Heading, text),
-        _ => (Kind::Text, line),
+    fn finish(self) -> Rendered {
+        Rendered {
+            tokens: self.tokens,
+            is_cut: self.is_cut,
+        }
     }
-}
 
-/// Whether `line` starts with a label such as `1.`, `2)` or `*`, which begins a new paragraph.
-fn starts_with_label(line: &str) -> bool {
-    let first_word = line.split(' ').next().unwrap_or_default();
-    let is_number = first_word
-        .strip_suffix(['.', ')'])
-        .is_some_and(|number| number.parse::<u32>().is_ok());
-    is_number || matches!(first_word, "*" | "+")
-}
+    fn event(&mut self, event: Event<'_>, source: &str, range: Range<usize>, picture: &str) {
+        let written = &source[range.clone()];
+        match event {
+            // `end` writes the address.
+            Event::End(TagEnd::Link | TagEnd::Image) => {}
+            Event::End(_) => self.catch_up(source, range.end),
+            _ => self.catch_up(source, range.start),
+        }
 
-/// Splits a line into plain, bold and link spans.
-fn spans(text: &str) -> Vec<Span> {
-    let mut spans = Vec::new();
-    let mut consumed = 0;
-    for (event, range) in Parser::new(text).into_offset_iter() {
-        if let Event::Start(tag) = event
-            && range.start >= consumed
-            && let Some(styled) = styled_spans(&tag, &text[range.clone()])
-            && is_outside_word(text[..range.start].chars().rev())
-            && is_outside_word(text[range.end..].chars())
+        match event {
+            Event::Start(tag) => {
+                let is_labelled = self
+                    .open
+                    .last()
+                    .is_some_and(|parent| parent.start == LABELLED_LIST);
+                self.separate(tag.to_end());
+                self.start(&tag, written, picture);
+                let label = written.split_whitespace().next().unwrap_or_default();
+                let is_comparison = matches!(tag, Tag::BlockQuote(_))
+                    && written
+                        .trim_start_matches(['>', ' '])
+                        .starts_with(char::is_numeric);
+                if is_labelled {
+                    self.text(&format!("{label} "));
+                    self.consumed = range.end - written.trim_start().len() + label.len();
+                } else if is_comparison {
+                    self.text("> ");
+                }
+                return;
+            }
+            Event::End(tag) => {
+                self.end();
+                self.separate(tag);
+            }
+            // `&copy;` may be part of an address.
+            Event::Text(_) if written.starts_with('&') => self.text(written),
+            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => self.text(&text),
+            Event::Code(code) => {
+                self.push(Token::Markup("<code>"));
+                self.text(&code);
+                self.push(Token::Markup("</code>"));
+            }
+            Event::SoftBreak => self.text(" "),
+            Event::HardBreak => self.push(Token::Markup("<br>\n")),
+            Event::Rule => self.push(Token::Markup("<hr/>\n")),
+            // The other events belong to extensions that are not enabled.
+            _ => {}
+        }
+        self.consumed = self.consumed.max(range.end);
+    }
+
+    /// Keeps the words of two blocks apart for whoever reads only the text of the page.
+    fn separate(&mut self, tag: TagEnd) {
+        if !matches!(
+            tag,
+            TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link | TagEnd::Image
+        ) {
+            self.push(Token::Markup("\n"));
+        }
+    }
+
+    /// Writes the words before `offset` for which the parser has no event, such as a footnote, and a
+    /// backslash inside a word.
+    fn catch_up(&mut self, source: &str, offset: usize) {
+        let Some(skipped) = source.get(self.consumed..offset) else {
+            return;
+        };
+        if skipped.contains(char::is_alphanumeric) {
+            let is_plain = self.open.len() + CONTAINER_DEPTH > DEPTH_MAX;
+            self.push(Token::Markup(if is_plain { " " } else { " <small>" }));
+            self.text(skipped.trim().trim_start_matches('`'));
+            self.push(Token::Markup(if is_plain { " " } else { "</small>\n" }));
+        } else if skipped == "\\" && !is_outside_word(source[..offset].chars().rev()) {
+            self.text(skipped);
+        }
+        self.consumed = offset;
+    }
+
+    fn start(&mut self, tag: &Tag<'_>, written: &str, picture: &str) {
+        let (start, end) = if let Some(substitute) = self.substitute_if_too_deep(tag) {
+            substitute
+        } else {
+            self.enter(tag, picture);
+            self.markup(tag, written)
+        };
+        self.push(Token::Markup(start));
+
+        let url = match tag {
+            Tag::Link { dest_url, .. } => Some(dest_url.to_string()),
+            _ => None,
+        };
+        let is_heading = end == "</th>" || end.starts_with("</h");
+        self.open.push(Open {
+            start,
+            end,
+            url,
+            visible: is_heading.then_some(self.visible),
+        });
+    }
+
+    /// Returns the start and end that replace those of an element that is nested too deeply.
+    fn substitute_if_too_deep(&self, tag: &Tag<'_>) -> Option<(&'static str, &'static str)> {
+        let depth = self.open.len();
+        if depth >= DEPTH_MAX {
+            return Some(("", " "));
+        }
+
+        let needs_flattening = match tag {
+            // A list at the maximum depth would have no items.
+            Tag::List(_) | Tag::Table(_) => depth + CONTAINER_DEPTH > DEPTH_MAX,
+            Tag::Item | Tag::TableHead | Tag::TableRow | Tag::TableCell => self.is_flattened(),
+            _ => false,
+        };
+        needs_flattening.then_some(("<div>", "</div>"))
+    }
+
+    /// Tracks sections and table heads, and writes the starts that are not static markup.
+    fn enter(&mut self, tag: &Tag<'_>, picture: &str) {
+        match tag {
+            Tag::Heading { level, .. } => {
+                let level = *level as usize;
+                self.sections.retain(|outer| *outer < level);
+                self.sections.push(level);
+            }
+            Tag::TableHead => self.is_in_table_head = true,
+            Tag::TableRow => self.is_in_table_head = false,
+            Tag::Image { .. } => self.text(&format!("[{picture}: ")),
+            _ => {}
+        }
+    }
+
+    /// Returns the start and end of an element that has just been entered.
+    fn markup(&self, tag: &Tag<'_>, written: &str) -> (&'static str, &'static str) {
+        match tag {
+            Tag::Paragraph => ("<p>", "</p>"),
+            Tag::Heading { .. } if !self.has_outline => ("<p><b>", "</b></p>"),
+            // The page has its own `h1`, and screen readers expect no level to be skipped.
+            Tag::Heading { .. } => HEADINGS[self.sections.len().min(HEADINGS.len()) - 1],
+            Tag::BlockQuote(_) => ("<blockquote>", "</blockquote>"),
+            Tag::CodeBlock(_) | Tag::HtmlBlock => ("<pre>", "</pre>"),
+            Tag::List(_) if has_bullets(written) => ("<ul>", "</ul>"),
+            Tag::List(_) => (LABELLED_LIST, "</ul>"),
+            Tag::Item => ("<li>", "</li>"),
+            Tag::Table(_) => ("<table>", "</table>"),
+            Tag::TableHead | Tag::TableRow => ("<tr>", "</tr>"),
+            Tag::TableCell if self.is_in_table_head => ("<th>", "</th>"),
+            Tag::TableCell => ("<td>", "</td>"),
+            Tag::Emphasis => ("<em>", "</em>"),
+            Tag::Strong => ("<b>", "</b>"),
+            Tag::Image { .. } => ("", "]"),
+            _ => ("", ""),
+        }
+    }
+
+    fn is_flattened(&self) -> bool {
+        self.open
+            .last()
+            .is_some_and(|parent| parent.end == "</div>")
+    }
+
+    fn end(&mut self) {
+        let Some(open) = self.open.pop() else {
+            return;
+        };
+        if open.visible == Some(self.visible) {
+            self.text("–");
+        }
+
+        if let Some(url) = open
+            .url
+            .filter(|url| !url.is_empty() && !url.starts_with('#'))
         {
-            spans.push(Span::plain(&text[consumed..range.start]));
-            spans.extend(styled);
-            consumed = range.end;
+            let is_label =
+                |token: &mut Token| matches!(token, Token::Span(last) if last.text == url);
+            let is_bare = self.tokens.pop_if(is_label).is_some();
+            self.text(if is_bare { "" } else { " (" });
+            self.push(Token::Span(match external_host(&url) {
+                Some(_) => Span::link(&url, url.clone()),
+                None => Span::plain(&url),
+            }));
+            self.text(if is_bare { "" } else { ")" });
+        }
+
+        self.push(Token::Markup(open.end));
+    }
+
+    fn text(&mut self, text: &str) {
+        if !terminal::is_blank(text) {
+            self.visible += 1;
+        }
+        self.push(Token::Span(Span {
+            text: terminal::block(&text.replace('\t', "    ")),
+            ..Span::default()
+        }));
+    }
+
+    fn push(&mut self, token: Token) {
+        self.bytes += match &token {
+            Token::Markup(markup) => markup.len(),
+            Token::Span(span) => escaped_len(&span.text) + escaped_len(&span.href),
+        };
+        if self.bytes > OUTPUT_BYTES_MAX && matches!(token, Token::Span(_)) {
+            self.is_cut = true;
+        } else {
+            self.tokens.push(token);
         }
     }
-    spans.push(Span::plain(&text[consumed..]));
-    spans
+}
+
+/// Returns the length of `text` after HTML escaping.
+fn escaped_len(text: &str) -> usize {
+    text.len() + text.matches(['&', '<', '>', '"', '\'']).count() * "#38;".len()
+}
+
+/// Whether the inline markup at `range` is more likely to be prose.
+fn is_literal(event: &Event<'_>, source: &str, range: &Range<usize>) -> bool {
+    let is_in_word = || {
+        !is_outside_word(source[..range.start].chars().rev())
+            || !is_outside_word(source[range.end..].chars())
+    };
+    match event {
+        Event::Start(Tag::Link {
+            link_type: LinkType::Inline,
+            dest_url,
+            ..
+        }) => {
+            is_in_word()
+                || !dest_url.contains(['.', '/', '#', ':'])
+                || !source[range.clone()].ends_with(&format!("]({dest_url})"))
+        }
+        Event::Start(
+            Tag::Emphasis
+            | Tag::Strong
+            | Tag::Link {
+                link_type: LinkType::Autolink,
+                ..
+            },
+        )
+        | Event::Code(_) => is_in_word(),
+        // `[1]` and `[1]: Quelle` are a footnote.
+        Event::Start(Tag::Link { .. }) => true,
+        _ => false,
+    }
+}
+
+/// Whether the list `source` has mere bullets. A lone star is a footnote.
+fn has_bullets(source: &str) -> bool {
+    let mut stars = source
+        .lines()
+        .filter(|line| line.trim_start().starts_with("* "));
+    match source.trim_start().chars().next() {
+        Some('-') => true,
+        Some('*') => stars.nth(1).is_some(),
+        _ => false,
+    }
 }
 
 /// Whether `chars` reaches whitespace or its end before any letter or digit.
@@ -140,34 +429,4 @@ fn is_outside_word(mut chars: impl Iterator<Item = char>) -> bool {
     chars
         .find(|c| c.is_whitespace() || c.is_alphanumeric())
         .is_none_or(char::is_whitespace)
-}
-
-fn styled_spans(tag: &Tag<'_>, source: &str) -> Option<Vec<Span>> {
-    match tag {
-        Tag::Strong => {
-            let text = source.strip_prefix("**")?.strip_suffix("**")?;
-            Some(vec![Span {
-                is_strong: true,
-                ..Span::plain(text)
-            }])
-        }
-        Tag::Link { dest_url: url, .. } => {
-            external_host(url)?;
-            // Show the URL itself, so that a label cannot disguise the target.
-            let link = Span::link(url, url.to_string());
-            if source == format!("<{url}>") {
-                return Some(vec![link]);
-            }
-
-            let label = source
-                .strip_prefix('[')?
-                .strip_suffix(&format!("]({url})"))?;
-            Some(vec![
-                Span::plain(&format!("{label} (")),
-                link,
-                Span::plain(")"),
-            ])
-        }
-        _ => None,
-    }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::File;
+use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FetchProgress, Publisher};
@@ -28,9 +29,9 @@ impl Assets {
         let NamedAsset {
             reference,
             version,
+            is_recalled,
             files,
             entry,
-            ..
         } = asset;
         let version = version.map(Into::into);
         let entry = entry.map(|digest| digest.to_string());
@@ -39,6 +40,7 @@ impl Assets {
             return Ok(FetchData {
                 reference,
                 version,
+                recalled: is_recalled,
                 entry,
                 manifest: None,
                 dry_run,
@@ -75,6 +77,7 @@ impl Assets {
         Ok(FetchData {
             reference,
             version,
+            recalled: is_recalled,
             entry,
             manifest: Some(manifest.digest().to_string()),
             dry_run,
@@ -131,11 +134,7 @@ impl Assets {
         let (id, manifest) = self.stored_manifest(asset.clone()).await?;
         let missing =
             || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
-        let file = manifest
-            .files()
-            .iter()
-            .find(|file| file.path().as_str() == path)
-            .ok_or_else(missing)?;
+        let file = manifest.file(path).ok_or_else(missing)?;
 
         let assets = self.clone();
         let file = file.clone();
@@ -172,7 +171,7 @@ impl Assets {
     pub(super) async fn stored_manifest(
         &self,
         asset: NamedAsset,
-    ) -> Result<(Digest, Manifest), Failure> {
+    ) -> Result<(Digest, Arc<Manifest>), Failure> {
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
         let store = self.store.clone();
         let id = asset.files.as_ref().ok_or_else(missing)?.id();
@@ -180,7 +179,8 @@ impl Assets {
             return Err(checksum_mismatch());
         }
 
-        let read = tokio::task::spawn_blocking(move || store.manifest(&id))
+        let manifests = self.manifests.clone();
+        let read = tokio::task::spawn_blocking(move || manifests.get(&store, id))
             .await
             .map_err(Failure::internal)?;
         let stored = read.map_err(|error| write_failure(&error))?;

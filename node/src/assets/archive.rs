@@ -3,13 +3,14 @@
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::io::{self, Write};
+use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::Blob;
-use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::bundle::chunks::into_failure;
-use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::files::{NamedAsset, hazard_failure};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -19,7 +20,7 @@ use super::Assets;
 pub(crate) struct Archive {
     assets: Assets,
     set: Digest,
-    manifest: Manifest,
+    manifest: Arc<Manifest>,
     /// Name of the archive and of its only top-level folder.
     pub(crate) name: String,
 }
@@ -37,11 +38,11 @@ impl Assets {
         };
 
         let checked = tokio::task::spawn_blocking(move || {
-            let mut blobs = archive.manifest.files().iter().map(Blob::from);
+            let mut blobs = archive.tree()?.into_iter().map(Blob::from);
             let is_stored = blobs.all(|blob| archive.assets.store.holds(&set, &blob));
-            is_stored.then_some(archive)
+            Ok::<_, Failure>(is_stored.then_some(archive))
         });
-        let archive = checked.await.map_err(Failure::internal)?;
+        let archive = checked.await.map_err(Failure::internal)??;
         archive.ok_or_else(|| Failure::new(ErrorCode::FilesIncomplete).detail("not_held"))
     }
 }
@@ -49,6 +50,7 @@ impl Assets {
 impl Archive {
     /// Verifies the files and writes them to `output` as a zip archive. Blocking.
     pub(crate) fn write(&self, output: impl Write) -> Result<(), Failure> {
+        let files = self.tree()?;
         let has_failed = Cell::new(false);
         let mut zip = ZipWriter::new_stream(Fused {
             output,
@@ -60,13 +62,23 @@ impl Archive {
             .compression_method(CompressionMethod::Stored)
             .last_modified_time(self.today().unwrap_or_default());
 
-        let paths = self.manifest.files().iter();
+        let paths = files.iter();
         let mut names = folders(paths.map(|file| file.path().as_str()));
-        let written = self.manifest.files().iter().try_for_each(|file| {
+        let written = files.iter().try_for_each(|file| {
             let mut content = self.assets.read_verified(&self.set, file)?;
             let name = portable_name(file.path().as_str(), &mut names);
+            let name = format!("{}/{name}", self.name);
+            let options = match file.mode() {
+                FileMode::Regular => options,
+                FileMode::Executable => options.unix_permissions(0o755),
+                FileMode::Link(target) => {
+                    return zip
+                        .add_symlink(name, target, options)
+                        .map_err(|error| failed(error.into()));
+                }
+            };
             let options = options.large_file(file.size() >= u64::from(u32::MAX));
-            zip.start_file(format!("{}/{name}", self.name), options)
+            zip.start_file(name, options)
                 .map_err(|error| failed(error.into()))?;
             io::copy(&mut content, &mut zip).map(drop).map_err(failed)
         });
@@ -76,6 +88,12 @@ impl Archive {
         written?;
         let mut output = zip.finish().map_err(|error| failed(error.into()))?;
         output.flush().map_err(failed)
+    }
+
+    fn tree(&self) -> Result<Vec<&ManifestFile>, Failure> {
+        self.manifest
+            .tree()
+            .map_err(|(path, hazard)| hazard_failure(path.as_str(), hazard))
     }
 
     fn today(&self) -> Option<DateTime> {

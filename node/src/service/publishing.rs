@@ -1,9 +1,9 @@
 //! Handlers that change the county's own catalog.
 
 use kreisnetz_api::{
-    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, FetchRequest,
-    PublishData, PublishRequest, RecallRequest, UsesCsv, UsesCsvRequest, VouchData, VouchRequest,
-    WithdrawRequest,
+    AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, AssetDrafts,
+    AssetDraftsRequest, FetchRequest, PublishData, PublishRequest, RecallRequest, UsesCsv,
+    UsesCsvRequest, VouchData, VouchRequest, WithdrawRequest,
 };
 use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
@@ -28,6 +28,13 @@ impl Handler for DraftRequest {
     async fn handle(self, node: &Node) -> ApiResult<DraftText> {
         node.home.require_publisher()?;
         node.authoring.draft(self).await
+    }
+}
+
+impl Handler for AssetDraftsRequest {
+    async fn handle(self, node: &Node) -> ApiResult<AssetDrafts> {
+        node.home.require_publisher()?;
+        node.authoring.asset_drafts().await
     }
 }
 

@@ -40,18 +40,19 @@ pub(super) fn adopter_stages(shown: &Value) -> Vec<&str> {
         .collect()
 }
 
-/// Verifies the files in `folder` with `sha256sum`, against the list `sums`.
-pub(super) fn verify_checksums(folder: &Path, sums: &Path) -> Result<(), StepError> {
-    let output = Command::new("sha256sum")
-        .args(["--strict", "--quiet", "-c"])
-        .arg(sums)
-        .current_dir(folder)
+/// Checks with `diff` that `saved` has exactly the files of `original`.
+pub(super) fn require_same_files(original: &Path, saved: &Path) -> Result<(), StepError> {
+    let output = Command::new("diff")
+        .args(["--recursive", "--brief"])
+        .args([original, saved])
         .output()
-        .map_err(Failure::at_file(folder))?;
-    let stderr = String::from_utf8_lossy(&output.stderr);
+        .map_err(Failure::at_file(saved))?;
     if output.status.success() {
-        Ok(())
-    } else {
-        Err(unexpected("sha256sum to agree", stderr.trim()))
+        return Ok(());
     }
+    let differences = [output.stdout, output.stderr].concat();
+    Err(unexpected(
+        "the published files",
+        String::from_utf8_lossy(&differences).trim(),
+    ))
 }

@@ -9,7 +9,7 @@ use std::path::Path;
 use std::process::Command;
 
 use super::cast::{AUTHOR, REFERENCE, SLUG};
-use super::checks::verify_checksums;
+use super::checks::require_same_files;
 use super::{newcomer, trustees};
 use crate::failure::Failure;
 use crate::network::Network;
@@ -111,7 +111,5 @@ fn look(story: &mut Story) -> Result<(), StepError> {
     let download = [story.text("download", "herunterladen"), REFERENCE];
     let to = ["--to", &target.path().to_string_lossy()];
     story.show(LATECOMER, &[download, to].concat())?;
-    let sums = target.path().join("SHA256SUMS");
-    verify_checksums(target.path(), &sums)?;
-    verify_checksums(&content::folder().join(REFERENCE), &sums)
+    require_same_files(&content::folder().join(REFERENCE), target.path())
 }

@@ -12,7 +12,7 @@ use rustix::process::Signal;
 use serde_json::Value;
 
 use super::cast::{AUTHOR, READER};
-use super::checks::{adopter_stages, verify_checksums};
+use super::checks::{adopter_stages, require_same_files};
 use crate::failure::Failure;
 use crate::home::HomeError;
 use crate::network;
@@ -182,7 +182,7 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
     signalled.into_iter().collect::<Result<(), _>>()?;
     match first {
         Err(error) if faults.peek().is_some() => return Err(error.into()),
-        Err(_) if !to.join("SHA256SUMS").exists() => {}
+        Err(_) if !to.join(MATERIAL).exists() => {}
         _ => {
             return Err(unexpected(
                 "a fetch that ends with its node",
@@ -206,7 +206,8 @@ fn fetch_with_faults(story: &mut Story, to: &Path) -> Result<String, StepError> 
 
     let adopted = adopt(&node, &arguments)?;
     let elapsed = started.elapsed().as_secs_f64();
-    verify_checksums(to, &to.join("SHA256SUMS"))?;
+    let drafts = story.member(AUTHOR)?.home.join(crate::node::DRAFTS);
+    require_same_files(&drafts.join(SLUG), to)?;
     let [missing, resumed] = [missing, resumed].map(|bytes| bytes / 1_000_000);
     let files = adopted["files"].as_array().map_or(0, Vec::len);
     Ok(story.text(

@@ -21,7 +21,7 @@ adopt-would-fetch =
     { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
-    }, { $size }: { $missing } noch zu laden von { $holders }
+    }, { $size }: höchstens { $missing } noch zu laden von { $holders }
 adopt-would-held =
     { $count ->
         [one] 1 Datei

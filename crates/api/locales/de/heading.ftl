@@ -22,3 +22,4 @@ heading-task = Aufgabe
 heading-task-planned = Auch geplant von
 heading-task-solutions = Dafür gibt es
 heading-use = Nutzung
+heading-variants = Baut darauf auf

@@ -70,7 +70,7 @@ help-command-adopt =
       --estimate           die Beträge sind geschätzt
       --covers TEXT        was in den Beträgen enthalten ist
       --effort-days N      aufgewendete Personentage
-      -o, --to ORDNER      die Dateien dort speichern, mit SHA256SUMS
+      -o, --to ORDNER      die Dateien in diesem neuen Ordner speichern
       --update             die aktuelle Version als eingesetzt vermerken
       --publish-version[=nein]  die sonst private Version veröffentlichen
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
@@ -170,20 +170,19 @@ help-command-doctor =
 
     Codes: 0 alles in Ordnung, 3 Warnungen, 1 Fehler.
 help-command-download =
-    kreisnetz herunterladen EINTRAG: speichert die geprüften Dateien
+    kreisnetz herunterladen EINTRAG: speichert die geprüften Dateien eines Eintrags
 
-    Dabei wird nichts veröffentlicht, und Sie brauchen keine Identität. Die Datei
-    SHA256SUMS kommt hinzu; andere Dateien werden nie überschrieben. Nach einem
-    Abbruch setzt ein erneuter Aufruf das Laden fort.
+    Veröffentlicht nichts und braucht keine Identität. Jede Version kommt ganz oder
+    gar nicht in einen eigenen Ordner. Nach einem Abbruch einfach erneut aufrufen.
 
-      -o, --to ORDNER      Zielordner; ohne Angabe ein Unterordner mit dem Namen
-                           des Eintrags
+      -o, --to ORDNER      ein neuer oder leerer Ordner (sonst KURZNAME-VERSION)
+      --despite-recall     die Dateien trotz eines Rückrufs speichern
 help-command-edit =
     kreisnetz bearbeiten NAME: ändert einen eigenen Eintrag im Editor
 
     Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
     bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
-    erscheint nur der Text. Neue Version: `version` und `release_notes` ändern.
+    erscheint nur der Text. Neue Version: kreisnetz veröffentlichen PFAD.
 help-command-export =
     kreisnetz export: gibt Kataloge als Website oder als Datei aus
 
@@ -304,10 +303,13 @@ help-command-pending =
 help-command-publish =
     kreisnetz veröffentlichen [PFAD…]: zeigt, was öffentlich wird, und signiert es
 
-    PFAD: ein Dokument (.pdf, .docx, .odt, .md, .pptx, .odp), eine TOML-Datei, ein
-    Ordner davon oder eine publiccode.yml.
+    PFAD: Git-Arbeitsverzeichnis (sein Commit), Ordner, Archiv oder Datei, auch für
+    jede neue Version. TOML-Entwürfe und publiccode.yml beschreiben Einträge.
 
-      --title, --type, --task, --licence   die Angaben zu einem Dokument
+      --title, --type, --task, --licence, --version   die Antworten vorab
+      --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
+      --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
+      --allow-older        eine ältere Version als die aktuelle veröffentlichen
       --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
@@ -324,7 +326,7 @@ help-command-recall =
     betroffenen Versionen: Sonst gilt jeder Nutzer öffentlich als betroffen.
 
       --reason TEXT        was nicht stimmt und was zu tun ist
-      --versions LISTE     etwa 2.1.0, 2.1 (alle 2.1.x), 2.0-2.1.3 oder "<2.2";
+      --versions LISTE     "=2.1" (nur 2.1), 2.1 (jede 2.1.x) oder ">=2.0,<2.2";
                            ohne Angabe alle, auch künftige
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
                            --versions nur die, die diese Versionen nennen
@@ -523,7 +525,7 @@ help-examples-pending =
     kreisnetz aufnahme ignore coesfeld
 help-examples-publish =
     kreisnetz veröffentlichen konzept.pdf
-    kreisnetz veröffentlichen eintraege/ --dry-run
+    kreisnetz veröffentlichen . --dry-run
 help-examples-recall =
     kreisnetz rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
     kreisnetz rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"

@@ -50,12 +50,17 @@ hint-degraded = kreisnetz status
 
 hint-disk_full = Platz schaffen, dann wiederholen
 
+hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
+hint-draft_invalid-older = falls das gewollt ist: kreisnetz publish PFAD --allow-older
+hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für jede unbedenkliche Datei oder ihren Ordner: --allow-secret PFAD
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
 hint-encoding_invalid-entry_files = die Gründe nennt: kreisnetz zeige { $ref }
 
+hint-encoding_invalid-hazard = bitten Sie den Herausgeber um eine Fassung ohne diese Datei
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
+hint-exists-occupied = jede Version braucht einen neuen oder leeren Ordner: --to ORDNER
 hint-exists-site = diese Datei stammt aus keinem früheren Export; verschieben Sie sie, oder nennen Sie einen anderen Ordner
 hint-exists-site_link = Der Export folgt keinen symbolischen Links. Entfernen Sie den Link, oder wählen Sie einen anderen Ordner
 hint-exists-yes = mit --yes ersetzen
@@ -102,24 +107,21 @@ hint-import_invalid-collection_format = legen Sie alle Dateien der Quelle in ein
 hint-import_invalid-document_link = geben Sie die Datei selbst an
 hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
-hint-import_invalid-file_format =
-    möglich sind Dokumente (.pdf, .docx, .odt, .md, .pptx, .odp), .toml und publiccode.yml
-    einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
+hint-import_invalid-empty = nennen Sie eine Datei oder einen Ordner mit Inhalt
+hint-import_invalid-git = git muss installiert sein, und das Verzeichnis muss Ihnen gehören
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-invitation_download =
     die Startseite des öffentlichen Katalogs im Browser öffnen und die Einladung von dort kopieren
     hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
 hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen Katalogs an, oder kopieren Sie die Einladung von dort
 hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
-hint-import_invalid-no_drafts = um einen Ordner mit publiccode.yml-Dateien zu spiegeln, ergänzen Sie --source QUELLE
+hint-import_invalid-no_commit = veröffentlicht wird nur, was eingecheckt ist: git commit
 hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
-hint-import_invalid-not_documents =
-    Tabellen werden auf diesem Weg nie als Datei veröffentlicht; nehmen Sie diese Dateien heraus
-    einen Eintrag mit beliebigen Dateien schreiben Sie mit: kreisnetz neu Lösung
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
 hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
+hint-import_invalid-tree = veröffentlichen Sie ein Archiv davon, erstellt mit tar oder mit: git archive -o NAME-1.0.tar.gz HEAD
 hint-internal = kreisnetz status
 
 hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
@@ -141,9 +143,6 @@ hint-missing_input-init =
     in einem Terminal fragt init diese Angaben ab
 hint-missing_input-licence = eine Lizenz wird nie ungefragt erteilt; ergänzen Sie etwa --licence CC-BY-4.0 oder --licence keine
 hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste andere uelzen
-hint-missing_input-mirror_source =
-    nennen Sie die Quelle, zum Beispiel: kreisnetz veröffentlichen { $file } --source openCode
-    für eigene Software geben Sie den Pfad der publiccode.yml an
 hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
 hint-missing_input-network =
     für den Beitritt bei einem Mitglied eine Einladung anfordern, dann zuerst: kreisnetz verbinden EINLADUNG
@@ -154,6 +153,9 @@ hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref }
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
+hint-missing_input-spreadsheet =
+    um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
+    um genutzte Software zu melden: kreisnetz adopt --csv DATEI
 hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
@@ -213,6 +215,7 @@ hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog w
 hint-not_found-no_files = Links und Kontakt: kreisnetz zeige { $ref }
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
 hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
+hint-not_found-own_asset = kreisnetz list mine
 hint-not_found-own_catalog =
     später erneut versuchen oder ihn aus einer Sicherung oder einem Bündel nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
@@ -243,6 +246,7 @@ hint-partial = noch einmal ausführen; Erledigtes bleibt erhalten
 
 hint-permission_denied = als Nutzer des Knotens ausführen: sudo -u kreisnetz kreisnetz …
 hint-permission_denied-mode = chmod 600 { $path }
+hint-permission_denied-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-permission_denied-owner =
     sudo systemctl start kreisnetz
     sudo -u { $owner } kreisnetz run

@@ -155,13 +155,15 @@ course-since = { $stage } seit { $day }
 derived-done = { $file } geschrieben, { $size }
 derived-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
 
-document-again = Eine Datei dieses Namens ist bereits veröffentlicht. Unter demselben Titel ersetzt { $name } sie; mit einem anderen Titel entsteht ein weiterer Eintrag.
 document-licence = Was dürfen andere damit tun?
-document-new = Vier Fragen zu { $name }. Die Eingabetaste übernimmt jeweils den Vorschlag. Soll die Datei eine frühere Fassung ersetzen, geben Sie deren Titel an.
+document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.
+document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
+document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
+document-replace-none = nein, ein neuer Eintrag
 document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
 document-title = Titel [{ $default }]:
-document-type = Um welche Art von Unterlage handelt es sich?
-
+document-type = Worum handelt es sich?
+document-version = Version [{ $default }]:
 download-done =
     { $count ->
         [one] 1 Datei
@@ -529,6 +531,14 @@ tasks-title = Aufgaben
 undo = Rückgängig: { $command }
 undo-each = Rückgängig, einzeln für jeden Eintrag: { $command }
 
+update-added = neu
+update-changed = geändert
+update-files = Dateien: { $added } neu, { $changed } geändert, { $removed } entfernt.
+update-files-unknown = Die Dateien lassen sich nicht vergleichen, weil eine der beiden Listen nicht erreichbar ist.
+update-gap = Die Liste reicht nicht bis zu Ihrer Version zurück; dazwischen kann es weitere geben.
+update-release = Version { $version }, laut Herausgeber:
+update-release-bare = Version { $version }: ohne Hinweise.
+update-removed = entfernt
 use-ended =
     { $count ->
         [one] 1 Kreis hat

@@ -45,9 +45,9 @@ warning-product_ignored = { $where } ist ein Eintrag des Netzes; --title und --v
 warning-product_known = Meinen Sie eine Lösung, die andere schon eingetragen haben? Ansehen: kreisnetz zeige { $where }. Stattdessen diese eintragen: kreisnetz nachnutzen { $where }
 warning-product_similar = Ihr Kreis hat bereits eine ähnliche Nutzung angegeben: { $where }. Ist dasselbe Produkt gemeint, ändern Sie besser diese: kreisnetz nachnutzen { $where }
 warning-proposal_damaged = Der Vorschlag { $where } ist nicht lesbar und fehlt in der Liste. Siehe: kreisnetz status
-warning-recall_covers_fix = Der Rückruf von { $where } gilt auch für eine berichtigte Fassung. So nehmen Sie diese aus: Geben Sie ihr mit kreisnetz bearbeiten { $where } eine neue Versionsnummer, etwa version = "2", rufen Sie mit --versions "<2" nur die früheren Fassungen zurück und ziehen Sie den zu weit gefassten Rückruf zurück
+warning-recall_covers = von den bekannten Versionen betrifft der Rückruf { $where }
+warning-recall_covers_fix = der Rückruf von { $where } gilt auch für eine korrigierte Fassung. Um sie auszunehmen, veröffentlichen Sie sie unter neuer Nummer, etwa mit --version 2, rufen nur die früheren zurück (--versions "<2" oder "=1.0") und ziehen den weiter gefassten Rückruf zurück
 warning-recall_not_current = Die veröffentlichte Version { $where } ist von diesem Rückruf nicht erfasst; bitte prüfen Sie, ob das so gemeint ist
-warning-recall_notation = „{ $where }“ ist keine Versionsnummer wie 2.1.0, 2.0-2.1.3 oder <2.2; vorsichtshalber gelten auch andere und künftige Versionen als betroffen
 warning-recall_unexplained = Nennen Sie den Grund; erst dann werden auch Kreise gewarnt, die den Eintrag nur als Produkt führen: kreisnetz rückruf { $where } --reason TEXT
 warning-recalled = { $where } wurde vom Herausgeber ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
 warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Vorschläge führen Sie zuerst aus: kreisnetz backup restore DATEI

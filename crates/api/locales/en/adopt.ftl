@@ -21,7 +21,7 @@ adopt-would-fetch =
     { $count ->
         [one] 1 file
        *[other] { $count } files
-    }, { $size }: would fetch { $missing }, from: { $holders }
+    }, { $size }: would fetch at most { $missing }, from: { $holders }
 adopt-would-held =
     { $count ->
         [one] 1 file

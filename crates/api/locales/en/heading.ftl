@@ -22,3 +22,4 @@ heading-task = Task
 heading-task-planned = Planned by
 heading-task-solutions = Also used for it
 heading-use = In use
+heading-variants = Builds on it

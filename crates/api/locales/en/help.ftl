@@ -67,7 +67,7 @@ help-command-adopt =
       --estimate           the amounts are estimates
       --covers T           what the amounts cover
       --effort-days N      effort in person-days
-      -o, --to DIR         save the files there, with a SHA256SUMS file
+      -o, --to DIR         save the files in this new or empty folder
       --update             record the current version as the one in use
       --publish-version[=no]  publish the version, which is otherwise private
       --despite-recall     adopt even though the publisher recalled it
@@ -167,17 +167,17 @@ help-command-doctor =
 help-command-download =
     kreisnetz download REF: save the verified files of an entry
 
-    Publishes nothing and needs no identity. Adds a SHA256SUMS file and never
-    overwrites other files. Run it again to resume an interrupted download.
+    Publishes nothing and needs no identity. Each version gets a folder of its own,
+    completely or not at all. Run it again to resume an interrupted download.
 
-      -o, --to DIR         where to save them (default: a folder named after the
-                           entry, in the current folder)
+      -o, --to DIR         a new or empty folder (default: SLUG-VERSION)
+      --despite-recall     save the files even though they are recalled
 help-command-edit =
     kreisnetz edit SLUG: change one of your entries in your editor, and publish it
 
     Files that the entry lists are taken from the current folder; those that are
     not there stay as they are. A refused text is kept. In a pipe, the command only
-    prints the entry. To release a version, change `version` and `release_notes`.
+    prints the entry. To release a version, `publish` its files.
 help-command-export =
     kreisnetz export: export catalogs
 
@@ -296,10 +296,13 @@ help-command-pending =
 help-command-publish =
     kreisnetz publish [PATH…]: show what would become public, ask, and sign it
 
-    PATH is a document (.pdf, .docx, .odt, .md, .pptx, .odp), a TOML file, a folder
-    of either, or a publiccode.yml.
+    PATH is a git checkout (its commit), a folder, an archive or any file; the next
+    release is the same command. TOML drafts and publiccode.yml describe entries.
 
-      --title, --type, --task, --licence   answer the questions about a document
+      --title, --type, --task, --licence, --version   answer the questions
+      --replace SLUG       the entry that this is a new version of
+      --allow-secret PATH  publish this file or folder despite suspected secrets
+      --allow-older        publish a version that is older than the current one
       --starter            also publish the built-in list of 165 solutions
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
@@ -316,7 +319,7 @@ help-command-recall =
     be affected.
 
       --reason TEXT        what is wrong, and what to do
-      --versions LIST      such as 2.1.0, 2.1 (every 2.1.x), 2.0-2.1.3 or "<2.2";
+      --versions LIST      "=2.1" (only 2.1), 2.1 (every 2.1.x) or ">=2.0,<2.2";
                            default: all, also future ones
       --all-clear TEXT     lift the entry's recalls; with --versions, only those
                            that name these versions
@@ -512,7 +515,7 @@ help-examples-pending =
     kreisnetz pending ignore coesfeld
 help-examples-publish =
     kreisnetz publish konzept.pdf
-    kreisnetz publish entries/ --dry-run
+    kreisnetz publish . --dry-run
 help-examples-recall =
     kreisnetz recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
     kreisnetz recall heidehelfer --all-clear "False alarm, the login is safe"

@@ -50,12 +50,17 @@ hint-degraded = kreisnetz status
 
 hint-disk_full = free some space, then run it again
 
+hint-disk_full-not_saved = choose a place where you may write and that has room: --to DIR
 hint-draft_invalid = correct them and run the command again
 
+hint-draft_invalid-older = if that is intended: kreisnetz publish PATH --allow-older
+hint-draft_invalid-secrets = remove real secrets, and change them; for each harmless file or folder, add: --allow-secret PATH
 hint-encoding_invalid = fetch it again from another source
 hint-encoding_invalid-entry_files = for the reasons: kreisnetz show { $ref }
 
+hint-encoding_invalid-hazard = ask the publisher to publish them without it
 hint-exists = choose another name, or edit what is there
+hint-exists-occupied = each version needs a new or empty folder: --to DIR
 hint-exists-site = no earlier export wrote this file; move it away, or name another folder
 hint-exists-site_link = the export follows no symbolic link; remove the link, or choose another folder
 hint-exists-yes = replace it with --yes
@@ -102,24 +107,21 @@ hint-import_invalid-collection_format = put all files of the source into one fol
 hint-import_invalid-document_link = name the file itself
 hint-import_invalid-document_unreadable = check its name, its size and its permissions
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
-hint-import_invalid-file_format =
-    publish takes documents (.pdf, .docx, .odt, .md, .pptx, .odp), .toml and publiccode.yml
-    to write an entry with any files: kreisnetz new asset
+hint-import_invalid-empty = name a file or a folder with content
+hint-import_invalid-git = git must be installed, and the checkout must belong to you
 hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-invitation_download =
     open the start page of the public catalog in a browser, and copy the invitation from there
     behind a proxy, put this before the command: HTTPS_PROXY=http://proxy.intern:3128
 hint-import_invalid-invitation_page = give the address of the public catalog's start page, or copy the invitation from that page
 hint-import_invalid-mistyped = compare it with the sheet; each group has five characters
-hint-import_invalid-no_drafts = to mirror a folder of publiccode.yml files, add --source NAME
+hint-import_invalid-no_commit = only what is committed is published: git commit
 hint-import_invalid-no_sheet = name the file that kreisnetz init wrote, or leave out --sheet and type the key in
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
-hint-import_invalid-not_documents =
-    a spreadsheet is never shared as a file in this way; move these files elsewhere
-    to write an entry with any files: kreisnetz new asset
 hint-import_invalid-not_text = save the file as UTF-8
 hint-import_invalid-proposal = restore the file from a backup, or delete it
 hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE
+hint-import_invalid-tree = publish it as an archive, made with tar or with: git archive -o NAME-1.0.tar.gz HEAD
 hint-internal = kreisnetz status
 
 hint-interrupted = run it again; completed work is kept
@@ -141,9 +143,6 @@ hint-missing_input-init =
     in a terminal, init asks for these values
 hint-missing_input-licence = no licence is granted without asking; add --licence CC-BY-4.0, for example, or --licence none
 hint-missing_input-like = name the county, for example: kreisnetz list others uelzen
-hint-missing_input-mirror_source =
-    name the source, for example: kreisnetz publish { $file } --source openCode
-    for software of your own, give the path of its publiccode.yml
 hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
 hint-missing_input-network =
     to join one, ask a member for an invitation and run first: kreisnetz connect INVITATION
@@ -154,6 +153,9 @@ hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAM
 hint-missing_input-question = for a question, give --title and --task
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
+hint-missing_input-spreadsheet =
+    to share it all, say what it is: --type dataset, template or software
+    to report the software that you use: kreisnetz adopt --csv FILE
 hint-moved = publish on the other machine; to move the county back here, stop the node and run: kreisnetz recover
 
 hint-network_mismatch = put the charter back, or use another --home
@@ -213,6 +215,7 @@ hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the
 hint-not_found-no_files = its links and contacts: kreisnetz show { $ref }
 hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
 hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise import a bundle or a backup that has its catalog.
+hint-not_found-own_asset = kreisnetz list mine
 hint-not_found-own_catalog =
     try again later, or take it from a backup or bundle: --from FILE
     start with an empty catalog: --offline
@@ -243,6 +246,7 @@ hint-partial = run it again; completed work is kept
 
 hint-permission_denied = run it as the user of the node: sudo -u kreisnetz kreisnetz …
 hint-permission_denied-mode = chmod 600 { $path }
+hint-permission_denied-not_saved = choose a place where you may write and that has room: --to DIR
 hint-permission_denied-owner =
     sudo systemctl start kreisnetz
     sudo -u { $owner } kreisnetz run
@@ -255,7 +259,7 @@ hint-quota = kreisnetz config show
 
 hint-recalled =
     ask its publisher; `show` names the contact
-    to adopt it all the same: --despite-recall
+    to take it all the same: --despite-recall
 
 hint-seq_exhausted = stop the node, then run on a clean machine: kreisnetz recover
 

@@ -137,13 +137,15 @@ course-since = { $stage } since { $day }
 derived-done = { $file } written, { $size }
 derived-would = Would write { $file }, { $size }; nothing was written
 
-document-again = A file of this name is already shared. Under the same title, { $name } replaces it; another title makes another entry.
 document-licence = What may others do with it?
-document-new = Four questions about { $name }. Enter accepts each suggestion. To replace an earlier version, give its title.
+document-new = A few questions about { $name }. Enter accepts each suggestion.
+document-replace = Is this a new version of one of your entries? You can also type its slug.
+document-replace-entry = yes, it replaces { $title } ({ $slug })
+document-replace-none = no, it is a new entry
 document-task = Which task is it for? Type a German keyword to find others.
 document-title = Title [{ $default }]:
-document-type = What type of document is it?
-
+document-type = What is it?
+document-version = Version [{ $default }]:
 download-done =
     { $count ->
         [one] 1 file
@@ -512,6 +514,14 @@ tasks-title = Tasks
 undo = Undo: { $command }
 undo-each = Undo, one entry at a time: { $command }
 
+update-added = added
+update-changed = changed
+update-files = Files: { $added } added, { $changed } changed, { $removed } removed.
+update-files-unknown = The files cannot be compared, because nobody reachable has both lists.
+update-gap = The entry's list does not reach back to your version, so there may be further releases.
+update-release = Version { $version }, as its publisher describes it:
+update-release-bare = Version { $version } has no notes.
+update-removed = removed
 use-ended =
     { $count ->
         [one] 1 county has

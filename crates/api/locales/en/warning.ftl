@@ -45,9 +45,9 @@ warning-product_ignored = { $where } is an entry of the network; --title and --v
 warning-product_known = Do you mean a solution that others already list? See: kreisnetz show { $where }. To record that one instead: kreisnetz adopt { $where }
 warning-product_similar = your county has already stated a similar use: { $where }. If you mean the same product, change that one instead: kreisnetz adopt { $where }
 warning-proposal_damaged = The proposal { $where } cannot be read and is not listed. See: kreisnetz status
-warning-recall_covers_fix = the recall of { $where } covers a corrected version too. To exempt it, give it a new number with kreisnetz edit { $where }, such as version = "2", recall only the earlier ones with --versions "<2", and withdraw the wider recall
+warning-recall_covers = of the known releases, this recall covers { $where }
+warning-recall_covers_fix = the recall of { $where } covers a corrected version too. To exempt it, publish it under a new number, such as --version 2, recall only the earlier ones with --versions "<2" or "=1.0", and withdraw the wider recall
 warning-recall_not_current = this recall does not cover the published version { $where }; please check that this is intended
-warning-recall_notation = "{ $where }" is not a version number such as 2.1.0, 2.0-2.1.3 or <2.2; to be safe, other and future versions count as affected too
 warning-recall_unexplained = give the reason; only then are counties warned that list it only as a product: kreisnetz recall { $where } --reason TEXT
 warning-recalled = { $where } was RECALLED by its publisher: stop using it until you have asked the publisher
 warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and proposals, first run: kreisnetz backup restore FILE

@@ -46,6 +46,9 @@ pub struct AdoptData {
     pub licence: Option<UntrustedText>,
     /// Prerequisites stated by the publisher.
     pub needs: Option<UntrustedText>,
+    /// What `adopt --update` has moved past. Only the command line fills this in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub update: Option<crate::Update>,
     /// The change to the catalog. It has no changes if the published adoption stays as it is.
     #[serde(flatten)]
     pub publication: crate::PublishData,

@@ -1,10 +1,13 @@
 //! The differences between two versions of an entry or a draft.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use similar::{Algorithm, capture_diff_slices};
+
+use crate::{Operation, UntrustedText};
 
 /// A field that differs between two versions. Strings in the values are untrusted.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -22,43 +25,107 @@ impl Difference {
     ///
     /// The result is sorted by path, with `version` first.
     pub fn between(before: &Map<String, Value>, after: &Map<String, Value>) -> Vec<Self> {
-        let [before, after] = [before, after].map(|object| {
-            let mut leaves = BTreeMap::new();
-            for (key, value) in object {
-                collect_leaves(key.clone(), value, &mut leaves);
-            }
-            leaves
-        });
-
-        let paths: BTreeSet<_> = before.keys().chain(after.keys()).collect();
-        let mut changes: Vec<_> = paths
-            .into_iter()
-            .map(|path| Self {
-                field: path.clone(),
-                before: before.get(path).copied().cloned(),
-                after: after.get(path).copied().cloned(),
-            })
-            .filter(|change| change.before != change.after)
-            .collect();
+        let mut changes = Vec::new();
+        compare_objects("", before, after, &mut changes);
         changes.sort_by_key(|change| change.field != "version");
         changes
     }
 }
 
-fn collect_leaves<'a>(path: String, value: &'a Value, leaves: &mut BTreeMap<String, &'a Value>) {
-    match value {
-        Value::Object(map) => {
-            for (key, value) in map {
-                collect_leaves(format!("{path}.{key}"), value, leaves);
+fn compare_objects(
+    prefix: &str,
+    before: &Map<String, Value>,
+    after: &Map<String, Value>,
+    changes: &mut Vec<Difference>,
+) {
+    let keys: BTreeSet<_> = before.keys().chain(after.keys()).collect();
+    for key in keys {
+        compare(
+            format!("{prefix}{key}"),
+            before.get(key),
+            after.get(key),
+            changes,
+        );
+    }
+}
+
+fn compare(
+    field: String,
+    before: Option<&Value>,
+    after: Option<&Value>,
+    changes: &mut Vec<Difference>,
+) {
+    if before == after {
+        return;
+    }
+    let no_fields = Map::new();
+    let objects = [before, after].map(|side| side.map_or(Some(&no_fields), Value::as_object));
+    let no_items = Vec::new();
+    let lists = [before, after].map(|side| side.map_or(Some(&no_items), Value::as_array));
+
+    if let [Some(before), Some(after)] = objects {
+        compare_objects(&format!("{field}."), before, after, changes);
+    } else if let [Some(before), Some(after)] = lists
+        && before.iter().chain(after).any(Value::is_object)
+    {
+        compare_lists(&field, before, after, changes);
+    } else {
+        changes.push(Difference {
+            field,
+            before: before.cloned(),
+            after: after.cloned(),
+        });
+    }
+}
+
+/// Aligns the items first, so that an inserted one is one change and shifts nothing.
+fn compare_lists(field: &str, before: &[Value], after: &[Value], changes: &mut Vec<Difference>) {
+    let texts = |items: &[Value]| items.iter().map(Value::to_string).collect::<Vec<_>>();
+    for operation in capture_diff_slices(Algorithm::Myers, &texts(before), &texts(after)) {
+        let (_, old, new) = operation.as_tag_tuple();
+        for offset in 0..old.len().max(new.len()) {
+            let old_item = before[old.clone()].get(offset);
+            let new_item = after[new.clone()].get(offset);
+            let start = if new_item.is_some() {
+                new.start
+            } else {
+                old.start
+            };
+            let field = format!("{field}[{}]", start + offset);
+            if before.is_empty() || old_item.and(new_item).is_some() {
+                compare(field, old_item, new_item, changes);
+            } else {
+                changes.push(Difference {
+                    field,
+                    before: old_item.cloned(),
+                    after: new_item.cloned(),
+                });
             }
-        }
-        Value::Array(items) if items.iter().any(|item| item.is_object() || item.is_array()) => {
-            for (index, item) in items.iter().enumerate() {
-                collect_leaves(format!("{path}[{index}]"), item, leaves);
-            }
-        }
-        _ => {
-            leaves.insert(path, value);
         }
     }
+}
+
+/// What lies between the adopted release of an asset and the current one.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Update {
+    /// SHA-256 of the adopted entry, if its files differ from the current ones.
+    pub earlier_files: Option<String>,
+    /// The later releases, newest first.
+    pub releases: Vec<Release>,
+    /// Whether further releases may lie between, which the entry does not list.
+    pub has_gap: bool,
+    /// The files that differ. Only the command line fetches both lists and fills this in.
+    pub files: Option<Vec<FileChange>>,
+}
+
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Release {
+    pub version: UntrustedText,
+    pub notes: Option<UntrustedText>,
+}
+
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct FileChange {
+    pub op: Operation,
+    pub path: UntrustedText,
 }

@@ -15,6 +15,9 @@ pub struct FetchData {
     pub reference: String,
     /// The publisher's version string for the entry.
     pub version: Option<UntrustedText>,
+    /// Whether the publisher has recalled this version.
+    #[serde(default)]
+    pub recalled: bool,
     /// SHA-256 of the entry, if a revision other than the current one was requested.
     pub entry: Option<String>,
     /// SHA-256 of the list of files; `null` for an entry without files.

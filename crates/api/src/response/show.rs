@@ -59,6 +59,9 @@ pub struct ShowData {
     pub recalls: Vec<crate::RecallInfo>,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
+    /// The releases and files behind `diff`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub update: Option<crate::Update>,
     /// Versions seen by this node, newest first.
     pub versions: Vec<VersionInfo>,
     /// The signed head of the catalog that contains the entry; `null` for a product.

@@ -25,6 +25,9 @@ pub struct Related {
     #[serde(rename = "ref")]
     pub reference: String,
     pub kind: String,
+    /// Whether it is software, which then builds on the shown entry.
+    #[serde(default)]
+    pub is_software: bool,
     pub title: UntrustedText,
     pub summary: Option<UntrustedText>,
     pub publisher: Publisher,

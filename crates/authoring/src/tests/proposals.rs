@@ -220,7 +220,11 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         ("files[1].path", "anhang.txt"),
         ("files[1].role", "documentation"),
     ];
-    let released = office.publish(&change("termine"), &release, &[("anhang.txt", "Anhang")]);
+    let released = office.publish(
+        &change("termine"),
+        &release,
+        &[("anhang.txt", "Anhang"), ("leitfaden.pdf", "%PDF 1")],
+    );
     let files = released.changes[0]
         .files
         .iter()
@@ -306,7 +310,11 @@ fn proposals_can_update_a_usage_record() {
     assert_eq!(values["costs.yearly"], "3600,50");
     assert_eq!(values["since"], "2026-11-23");
 
-    maker.publish(&change("termine"), &[("version", "2.0")], &[]);
+    maker.publish(
+        &change("termine"),
+        &[("version", "2.0")],
+        &[("leitfaden.pdf", "%PDF 1")],
+    );
     maker.send_to(&user);
     user.publish(&action, &[("effort_days", "12")], &[]);
     assert_eq!(user.version_in_use().unwrap(), "1.0");
@@ -574,7 +582,7 @@ fn proposals_cannot_access_protected_data() {
     office.publish_guide();
 
     let key = office.home().signing_key().display().to_string();
-    for path in [&key, "../../keys/signing.key", "../log.jsonl", "."] {
+    for path in [&key, "../../keys/signing.key", "../log.jsonl", ".."] {
         let (_, preview) = office.propose(&change("termine"), &[("files[0].path", path)], &[]);
         assert_eq!(errors(&preview), ["files[0].path"], "{path}");
     }

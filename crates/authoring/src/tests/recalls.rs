@@ -40,9 +40,8 @@ fn request(version: &str) -> RecallRequest {
 async fn warns_if_recalled_version_looks_mistyped() {
     let uelzen = maker().await;
     for (name, expected) in [
-        ("2.0-2.1.3", None),
+        ("2.0-2.1.3", Some("recall_covers")),
         ("2.10", Some("recall_not_current")),
-        ("bis2.2", Some("recall_notation")),
     ] {
         let warnings = uelzen
             .authoring
@@ -53,6 +52,7 @@ async fn warns_if_recalled_version_looks_mistyped() {
         let mut slugs = warnings.iter().map(|warning| warning.slug.as_str());
         assert_eq!(slugs.find(|slug| slug.starts_with("recall_")), expected);
     }
+    assert!(uelzen.authoring.recall(request("bis2.2")).await.is_err());
 }
 
 #[tokio::test]

@@ -130,7 +130,7 @@ impl Kept {
 
 /// Returns what a manifest counts against its publisher's quota. The minimums limit the number of
 /// files and records.
-pub(super) fn claimed_bytes(bytes: u64, files: u64) -> u64 {
+pub fn claimed_bytes(bytes: u64, files: u64) -> u64 {
     bytes.max(files.saturating_mul(16 << 10)).max(256 << 10)
 }
 

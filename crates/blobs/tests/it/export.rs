@@ -3,153 +3,107 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::Path;
-use std::process::Command;
 
 use kreisnetz_blobs::{Export, ExportError};
-use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_entries::manifest::{FileMode, Manifest};
+use proptest::prelude::*;
 
-use crate::support::{content, manifest};
+use crate::support::{manifest, manifest_file};
 
-/// Exports the missing files, and returns how many were written.
-fn export(folder: &Path, asset: &Manifest, files: &[(&str, &[u8])]) -> Result<usize, ExportError> {
-    let export = Export::open(folder, asset)?;
-    let missing = export.missing()?;
-    for file in &missing {
-        let (_, bytes) = files
-            .iter()
-            .find(|(path, _)| *path == file.path().as_str())
-            .unwrap();
-        export.write(file, *bytes)?;
+const FILES: &[(&str, &[u8])] = &[("a", b"right"), ("sub/Größe & Maß", b"right")];
+
+/// Exports with `content` for every file. Returns whether anything was written.
+fn export(folder: &Path, asset: &Manifest, content: &[u8]) -> Result<bool, ExportError> {
+    let Some(export) = Export::begin(folder, asset)? else {
+        return Ok(false);
+    };
+    for file in export.files() {
+        export.write(file, content)?;
     }
-    export.finish().map(|()| missing.len())
+    export.finish().map(|()| true)
 }
 
-/// Whether `sha256sum -c` succeeds in `folder`.
-fn sha256sum_passes(folder: &Path, checksum_file: &str) -> bool {
-    let check = Command::new("sha256sum")
-        .args(["--strict", "--quiet", "-c", checksum_file])
-        .current_dir(folder)
-        .output();
-    check
-        .expect("sha256sum should be installed")
-        .status
-        .success()
+fn count(folder: &Path) -> usize {
+    fs::read_dir(folder).unwrap().count()
 }
 
 #[test]
-fn sha256sum_verifies_export() {
+fn second_export_writes_nothing() {
     let folder = tempfile::tempdir().unwrap();
-    let large = content(1, 600_000);
-    let files: &[(&str, &[u8])] = &[
-        ("README.md", b"Radwege"),
-        ("docs/de/Größe & Maß.txt", b""),
-        (" führt -x", b"b"),
-        ("data/a.bin", &large),
-    ];
-    let asset = manifest(files);
-    assert_eq!(export(folder.path(), &asset, files).unwrap(), 4);
-    assert!(sha256sum_passes(folder.path(), "SHA256SUMS"));
-    assert_eq!(
-        export(folder.path(), &asset, files).unwrap(),
-        0,
-        "second export should write nothing"
-    );
-    fs::write(folder.path().join("docs/de/Größe & Maß.txt"), "x").unwrap();
-    assert!(!sha256sum_passes(folder.path(), "SHA256SUMS"));
+    assert!(export(folder.path(), &manifest(FILES), b"right").unwrap());
+    assert!(!export(folder.path(), &manifest(FILES), b"right").unwrap());
+    assert_eq!(count(folder.path()), 2);
 }
 
 #[test]
-fn second_export_overwrites_only_unmodified_files() {
-    let folder = tempfile::tempdir().unwrap();
-    let old: &[(&str, &[u8])] = &[("a.txt", b"1"), ("b.txt", b"1"), ("same", b"1")];
-    export(folder.path(), &manifest(old), old).unwrap();
-    fs::write(folder.path().join("notes.txt"), "ours").unwrap();
-    let new: &[(&str, &[u8])] = &[
-        ("a.txt", b"2"),
-        ("b.txt", b"1"),
-        ("same", b"1"),
-        ("c/d.txt", b"2"),
-    ];
-    assert_eq!(export(folder.path(), &manifest(new), new).unwrap(), 2);
-    assert!(sha256sum_passes(folder.path(), "SHA256SUMS"));
-    assert_eq!(fs::read(folder.path().join("notes.txt")).unwrap(), b"ours");
+fn folder_with_other_content_is_left_alone() {
+    for name in ["a", "SHA256SUMS"] {
+        let folder = tempfile::tempdir().unwrap();
+        export(folder.path(), &manifest(FILES), b"right").unwrap();
+        fs::write(folder.path().join(name), "ours").unwrap();
 
-    fs::write(folder.path().join("b.txt"), "changed by hand").unwrap();
-    let newest: &[(&str, &[u8])] = &[("a.txt", b"3"), ("b.txt", b"3")];
-    let error = export(folder.path(), &manifest(newest), newest).unwrap_err();
-    assert!(
-        matches!(&error, ExportError::Exists { path } if path == "b.txt"),
-        "{error}"
-    );
-    assert_eq!(
-        fs::read(folder.path().join("a.txt")).unwrap(),
-        b"2",
-        "failed export should write nothing"
-    );
+        let result = export(folder.path(), &manifest(FILES), b"right");
+        assert!(matches!(result, Err(ExportError::Occupied)), "{result:?}");
+        assert_eq!(fs::read(folder.path().join(name)).unwrap(), b"ours");
+    }
 }
 
 #[test]
-fn file_with_wrong_digest_is_not_exported() {
+fn wrong_digest_leaves_nothing() {
     let folder = tempfile::tempdir().unwrap();
-    let files: &[(&str, &[u8])] = &[("a", b"right")];
     for wrong in [&b"wrong"[..], b"righ", b"right!", b""] {
-        let error = export(folder.path(), &manifest(files), &[("a", wrong)]).unwrap_err();
-        assert!(
-            matches!(&error, ExportError::Mismatch { path } if path == "a"),
-            "{error}"
-        );
-        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 0);
+        for target in [folder.path(), &folder.path().join("new")] {
+            let result = export(target, &manifest(&[("a", wrong), ("b", b"right")]), wrong);
+            assert!(
+                matches!(&result, Err(ExportError::Mismatch { path }) if path == "b"),
+                "{result:?}"
+            );
+            assert_eq!(count(folder.path()), 0);
+        }
     }
 }
 
 #[test]
-fn does_not_follow_symlinks() {
+fn concurrent_export_is_refused() {
+    let folder = tempfile::tempdir().unwrap();
+    let asset = manifest(FILES);
+    let _first = Export::begin(folder.path(), &asset).unwrap();
+    assert!(matches!(
+        Export::begin(folder.path(), &asset),
+        Err(ExportError::Occupied)
+    ));
+}
+
+#[test]
+fn does_not_follow_planted_links() {
     let outside = tempfile::tempdir().unwrap();
     fs::write(outside.path().join("secret"), "untouched").unwrap();
-    let files: &[(&str, &[u8])] = &[("sub/a", b"1"), ("b", b"1")];
-    for (link, to) in [
-        ("sub", outside.path().to_owned()),
-        ("b", outside.path().join("secret")),
-        ("b", "nowhere".into()),
-    ] {
+    for link in ["sub", ".kreisnetz-unfinished"] {
         let folder = tempfile::tempdir().unwrap();
-        symlink(&to, folder.path().join(link)).unwrap();
-        let error = export(folder.path(), &manifest(files), files).unwrap_err();
-        assert!(
-            matches!(error, ExportError::UnsafePath { .. }),
-            "{link}: {error}"
-        );
+        symlink(outside.path(), folder.path().join(link)).unwrap();
+        let _ = export(folder.path(), &manifest(FILES), b"right");
+        assert_eq!(count(outside.path()), 1, "{link}");
+        assert!(outside.path().join("secret").exists());
     }
-    // The temporary file and the checksum file could be symlinks too.
-    let folder = tempfile::tempdir().unwrap();
-    symlink(
-        outside.path().join("secret"),
-        folder.path().join(".kreisnetz-unfinished"),
-    )
-    .unwrap();
-    assert_eq!(export(folder.path(), &manifest(files), files).unwrap(), 2);
-    fs::remove_file(folder.path().join("SHA256SUMS")).unwrap();
-    symlink(
-        outside.path().join("secret"),
-        folder.path().join("SHA256SUMS"),
-    )
-    .unwrap();
-    assert!(export(folder.path(), &manifest(files), files).is_err());
-    assert_eq!(
-        fs::read(outside.path().join("secret")).unwrap(),
-        b"untouched"
-    );
-    assert_eq!(fs::read_dir(outside.path()).unwrap().count(), 1);
 }
 
-#[test]
-fn export_does_not_overwrite_a_file_named_sha256sums() {
-    let folder = tempfile::tempdir().unwrap();
-    let files: &[(&str, &[u8])] = &[("sha256sums", b"theirs"), ("a", b"1")];
-    export(folder.path(), &manifest(files), files).unwrap();
-    assert_eq!(
-        fs::read(folder.path().join("sha256sums")).unwrap(),
-        b"theirs"
-    );
-    assert!(sha256sum_passes(folder.path(), "SHA256SUMS.kreisnetz"));
+proptest! {
+    /// The kernel resolves the links, so this does not repeat our own rule.
+    #[test]
+    fn saved_links_never_lead_outside(
+        links in prop::collection::btree_map("(d/){0,2}[ab]", r"((\.\.|\.|a|b|d)/){1,3}", 1..4),
+    ) {
+        let files = links.iter().map(|(path, target)| {
+            manifest_file(path, target.as_bytes()).with_mode(FileMode::Link(target.as_str().into()))
+        });
+        let asset = Manifest::new(files.collect()).unwrap();
+        let parent = tempfile::tempdir().unwrap();
+        let folder = parent.path().canonicalize().unwrap().join("saved");
+
+        let is_saved = export(&folder, &asset, b"").is_ok();
+        prop_assert_eq!(count(parent.path()), usize::from(is_saved));
+        for resolved in links.keys().filter_map(|path| folder.join(path).canonicalize().ok()) {
+            prop_assert!(resolved.starts_with(&folder), "{resolved:?}");
+        }
+    }
 }

@@ -470,7 +470,7 @@ fn accepts_valid_manifest() {
 }
 
 fn write_all(target: &Path, manifest: &Manifest) {
-    if let Ok(export) = Export::open(target, manifest) {
+    if let Ok(Some(export)) = Export::begin(target, manifest) {
         for file in manifest.files().iter().take(10) {
             let _ = export.write(file, &b""[..]);
         }

@@ -20,6 +20,7 @@ use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, nex
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
+use crate::update;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "adopt", alias = "nachnutzen")]
@@ -106,7 +107,18 @@ async fn adopt_one(session: &mut Session<'_>, mut args: SingleUse) -> Result<u8,
     let mut request = build_request(session, args)?;
 
     let client = handover::connect(session).await?;
+    // Afterwards, the earlier version is no longer known.
+    let update = if request.update {
+        update::load(session, &client, &request.reference).await
+    } else {
+        None
+    };
     if session.needs_confirmation() {
+        if let Some(update) = &update
+            && session.is_interactive()
+        {
+            session.show(&update::render(update, session.screen));
+        }
         request.shown = Some(confirm(session, &client, &request).await?);
     }
 
@@ -123,6 +135,7 @@ async fn adopt_one(session: &mut Session<'_>, mut args: SingleUse) -> Result<u8,
         request.shown = Some(fetched.shown.clone());
     }
     let mut response = client.call(&request).await?;
+    response.data.update = update;
     if let Some(Fetched { files, .. }) = fetched {
         response.data.to = match to {
             Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
@@ -296,13 +309,17 @@ pub(super) fn render(
     is_temporary: bool,
     screen: &Screen,
 ) -> String {
+    let mut out = match &data.update {
+        Some(update) if has_values => update::render(update, screen),
+        _ => String::new(),
+    };
     let published = &data.publication;
     if published.dry_run {
-        return render_plan(data, screen)
+        return out
+            + &render_plan(data, screen)
             + &message_line(screen, "nothing-written", &Args::default());
     }
 
-    let mut out = String::new();
     if !data.files.is_empty() {
         let files_key = if is_temporary {
             "adopt-files-local"

@@ -7,7 +7,7 @@ use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest};
 use kreisnetz_home::Home;
 
-use crate::asset_files::{HiddenCopy, export, fetch, recall_warnings};
+use crate::asset_files::{HiddenCopy, export, fetch, recall_warning};
 use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
@@ -20,6 +20,8 @@ pub(super) struct DownloadArgs {
     reference: String,
     #[arg(short = 'o', long, alias = "output", value_name = "DIR")]
     to: Option<PathBuf>,
+    #[arg(long)]
+    despite_recall: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result<u8, Failure> {
@@ -48,9 +50,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
             .with("ref", &fetched.reference));
     }
 
-    // A slug consists of letters, digits and hyphens, so it cannot leave the current folder.
-    let slug = fetched.reference.rsplit('/').next().unwrap_or_default();
-    let to = args.to.unwrap_or_else(|| slug.into());
+    if fetched.recalled && !args.despite_recall {
+        return Err(Failure::new(ErrorCode::Recalled).with("ref", &fetched.reference));
+    }
+
+    let to = args.to.unwrap_or_else(|| default_folder(&fetched));
     let is_hidden = hidden.is_some();
     match hidden {
         _ if request.dry_run => {}
@@ -60,16 +64,26 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     fetched.to = Some(to.display().to_string());
 
     let mut response = ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
-    response.warnings = recall_warnings(session, &node, &response.data.reference).await;
+    response.warnings.extend(recall_warning(&response.data));
     if is_hidden {
         let name = response.data.reference.clone();
         response = response.warn("hidden_copy", Some(name));
     }
-    let may_adopt = !is_hidden && !Home::new(session.home()).is_reader();
+    let may_adopt = !is_hidden && !response.data.recalled && !Home::new(session.home()).is_reader();
     session.print(&response, |_, screen| {
         render(&response.data, may_adopt, screen)
     })?;
     Ok(0)
+}
+
+/// Returns `SLUG-VERSION`, without the characters of a version that a path or a shell would interpret.
+fn default_folder(fetched: &FetchData) -> PathBuf {
+    let slug = fetched.reference.rsplit('/').next().unwrap_or_default();
+    let Some(version) = &fetched.version else {
+        return slug.into();
+    };
+    let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
+    format!("{slug}-{}", version.as_untrusted().replace(is_special, "-")).into()
 }
 
 fn render(data: &FetchData, may_adopt: bool, screen: &Screen) -> String {

@@ -159,10 +159,7 @@ pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8
     let slug = page_url::reference(&args.slug)?.unwrap_or(args.slug);
     let response = node_or_embedded(session)
         .await?
-        .call(&DraftRequest {
-            slug,
-            document: None,
-        })
+        .call(&DraftRequest { slug })
         .await?;
     if only_prints(session) {
         return print(session, &response, &draft_text::with_header(&response.data));

@@ -1,4 +1,4 @@
-//! `publish`: signs documents, TOML files and `publiccode.yml` files into the catalog.
+//! `publish`: shares files and folders, and signs drafts into the catalog.
 //!
 //! Signed entries are public, so every writing command shows its changes and asks first.
 
@@ -8,10 +8,11 @@ use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
-use kreisnetz_authoring::document::Document;
+use kreisnetz_authoring::share::Share;
+use kreisnetz_entries::path::{SafePath, SafePathError};
 
-use self::document::Answers;
 use self::input::Input;
+use self::questions::Answers;
 use crate::args::parse_number;
 use crate::client::Client;
 use crate::connect::Node;
@@ -22,8 +23,9 @@ use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
-mod document;
+mod consent;
 pub(super) mod input;
+mod questions;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "publish", aliases = ["veroeffentlichen", "veroeffentliche"])]
@@ -32,6 +34,10 @@ pub(super) struct PublishArgs {
     paths: Vec<PathBuf>,
     #[command(flatten)]
     answers: Answers,
+    #[arg(long, value_name = "PATH", requires = "paths", value_parser = parse_path)]
+    allow_secret: Vec<SafePath>,
+    #[arg(long, requires = "paths")]
+    allow_older: bool,
     #[arg(long, value_name = "NAME", conflicts_with = "from", requires = "paths")]
     source: Option<String>,
     #[arg(long, conflicts_with_all = ["from", "source"])]
@@ -47,14 +53,21 @@ pub(super) struct PublishArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
     let node = handover::connect(session).await?;
     let mut input = Input::new(session);
-    let documents = add_paths(session, &mut input, &args)?;
+    let shares = add_paths(session, &mut input, &args)?;
 
-    args.answers.check_count(documents.len())?;
-    for document in &documents {
-        let draft = document::describe(session, &node, document, &args.answers).await?;
-        input.add_document(document, draft)?;
+    args.answers.check_count(shares.len())?;
+    for share in &shares {
+        let draft =
+            questions::describe(session, &node, share, &args.answers, &mut input.problems).await?;
+        input.add_share(share, draft)?;
     }
 
+    for draft in &mut input.request.drafts {
+        draft
+            .allow_secrets
+            .extend(args.allow_secret.iter().map(SafePath::to_string));
+        draft.allow_older = args.allow_older;
+    }
     input.request.from.clone_from(&args.from);
     input.request.confirm = args.confirm;
     input.request.starter = args.starter;
@@ -77,14 +90,18 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
     }
 }
 
-/// Adds the paths on the command line to `input`. Returns the documents among them, which the user
+fn parse_path(text: &str) -> Result<SafePath, SafePathError> {
+    SafePath::parse_lenient(text.trim_end_matches('/'))
+}
+
+/// Adds the paths on the command line to `input`. Returns those that are no drafts, which the user
 /// has to describe first.
 fn add_paths(
     session: &mut Session<'_>,
     input: &mut Input,
     args: &PublishArgs,
-) -> Result<Vec<Document>, Failure> {
-    let mut documents = Vec::new();
+) -> Result<Vec<Share>, Failure> {
+    let mut shares = Vec::new();
     if args.from.is_some() {
         // With `--from`, the arguments are slugs.
         let slugs = args.paths.iter().map(|path| path.display().to_string());
@@ -93,10 +110,10 @@ fn add_paths(
         input.add_mirror(session, &args.paths, source)?;
     } else {
         for path in &args.paths {
-            documents.extend(input.add(session, path)?);
+            shares.extend(input.add(session, path)?);
         }
     }
-    Ok(documents)
+    Ok(shares)
 }
 
 /// Renders the note below the result. Empty if there is nothing to explain.
@@ -126,7 +143,13 @@ pub(super) async fn sign(
     }
 
     let shown = if session.needs_confirmation() {
-        let planned = plan(node, input).await?;
+        let planned = match plan(session, node, input).await {
+            Err(failure) => {
+                consent::ask(session, input, failure)?;
+                plan(session, node, input).await?
+            }
+            Ok(planned) => planned,
+        };
         Some(confirm(session, planned, "publish-go-on")?)
     } else {
         None
@@ -148,7 +171,7 @@ pub(super) async fn sign(
         input.mark_published(session, node).await;
         handover::run(session, node).await;
     }
-    result
+    result.map_err(consent::with_flags)
 }
 
 /// Converts `--wait` to its value in a request, where `None` means not to wait at all.
@@ -163,12 +186,16 @@ fn replicas_to_await(session: &Session<'_>, node: &Node, flag: Option<u64>) -> O
 }
 
 /// Asks the node what `input` would change.
-async fn plan(client: &Client, input: &Input) -> Result<ApiResponse<PublishData>, Failure> {
+async fn plan(
+    session: &mut Session<'_>,
+    client: &Client,
+    input: &Input,
+) -> Result<ApiResponse<PublishData>, Failure> {
     let request = PublishRequest {
         dry_run: true,
         ..input.request.clone()
     };
-    input.call(client, &request).await
+    waiting(&mut session.output, "check", input.call(client, &request)).await
 }
 
 /// Shows a plan that changes something, and asks for confirmation. Returns the plan's digest.

@@ -27,6 +27,7 @@ use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 use crate::shell::shell_quote;
+use crate::update;
 
 /// Minimum terminal height that the overview assumes, in rows.
 const ROWS_MIN: usize = 24;
@@ -145,6 +146,13 @@ async fn show_entry(
         None
     };
     drop(backend);
+
+    if let Some(update) = &mut response.data.update
+        && update.earlier_files.is_some()
+        && let Ok(client) = node_or_embedded(session).await
+    {
+        update::add_files(session, &client, &response.data.entry.reference, update).await;
+    }
 
     let mut exit = 0;
     if args.files && has_files(&response.data) && response.data.files.is_empty() {
@@ -442,7 +450,11 @@ pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> Stri
         0 => message_line(screen, "show-diff-none", &Args::default()),
         count => message_line(screen, "show-diff", &args!["count" => count]),
     };
-    heading(data, screen) + &summary + &lines.concat()
+    let update = data
+        .update
+        .as_ref()
+        .map(|update| update::render(update, screen));
+    heading(data, screen) + &summary + &lines.concat() + &update.unwrap_or_default()
 }
 
 /// Renders the entry's name and its warnings.

@@ -93,7 +93,9 @@ fn diff_shows_only_changes() {
         &screen(Language::German),
     );
     assert_eq!(
-        text.lines().skip(2).collect::<Vec<_>>(),
+        text.lines()
+            .filter(|line| line.starts_with("  "))
+            .collect::<Vec<_>>(),
         ["  ~ Version: 2.1.0 → 2.2.0"]
     );
 }

@@ -127,17 +127,12 @@ fn blob_disk_usage(blobs: &Path) -> u64 {
     of("partial") + of("files")
 }
 
-fn assert_checksums(folder: &Path) {
-    let check = Command::new("sha256sum")
-        .args(["--strict", "--quiet", "-c", "SHA256SUMS"])
-        .current_dir(folder)
-        .output()
-        .unwrap();
-    assert!(
-        check.status.success(),
-        "{}",
-        String::from_utf8_lossy(&check.stderr)
-    );
+fn assert_saved(publisher: &Node, folder: &Path) {
+    let mut diff = Command::new("diff");
+    diff.arg("-r")
+        .arg(publisher.home.join("drafts/kuubu"))
+        .arg(folder);
+    assert!(diff.status().unwrap().success());
 }
 
 #[test]
@@ -215,10 +210,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
     town.nodes[1].kill();
     let first = first.wait_with_output().unwrap();
     assert_eq!(first.status.code(), Some(11), "the node is not running");
-    assert!(
-        !to.join("SHA256SUMS").exists(),
-        "a partial download must not look complete"
-    );
+    assert!(!to.exists(), "a partial download must not look complete");
 
     town.nodes[1].start();
     town.nodes[1].wait_ready();
@@ -244,7 +236,7 @@ fn download_completes_despite_bad_peers_and_a_crash() {
         adopted["resumed_bytes"], adopted["fetched_bytes"], adopted["holders"]
     );
 
-    assert_checksums(&to);
+    assert_saved(&town.nodes[0], &to);
     assert_eq!(
         fs::read(to.join("daten/groß.bin")).unwrap(),
         random_bytes(0, all / 2)
@@ -331,7 +323,7 @@ fn download_fails_when_storage_is_exhausted() {
     town.nodes[1].wait_ready();
     let folder = tempfile::tempdir().unwrap();
     adopt(&town.nodes[1], &["--to", folder.path().to_str().unwrap()]).ok();
-    assert_checksums(folder.path());
+    assert_saved(&town.nodes[0], folder.path());
 
     // Files edited by the user are not overwritten.
     fs::write(folder.path().join("daten/eins.txt"), "unsere Notiz").unwrap();
@@ -389,7 +381,7 @@ fn download_resumes_after_disk_full() {
         u64_field(&adopted, "resumed_bytes") > 3_000_000,
         "data already received is not fetched again: {adopted}"
     );
-    assert_checksums(folder.path());
+    assert_saved(&town.nodes[0], folder.path());
     assert!(has_adopted(&town.nodes[1]));
 }
 

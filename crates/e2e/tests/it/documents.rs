@@ -92,8 +92,11 @@ fn second_version_replaces_the_first_and_keeps_the_answers() {
     assert_eq!(unchanged["data"]["changes"], json!([]));
 
     let path = write(&town, "neu/konzept.md", "Zweite Fassung");
-    let asked = node.converse(&["publish", &path], ACCEPT).ok().stderr;
-    assert!(asked.contains("already shared"), "{asked}");
+    let asked = node
+        .converse(&["publish", &path], &format!("\n{ACCEPT}"))
+        .ok()
+        .stderr;
+    assert!(asked.contains("1  yes, it replaces"), "{asked}");
     assert!(asked.contains("files have changed"), "{asked}");
     let reference = "uelzen/rufbus-im-kreis";
     assert_eq!(content(node, reference, "konzept.md"), "Zweite Fassung");
@@ -107,13 +110,13 @@ fn second_version_replaces_the_first_and_keeps_the_answers() {
 }
 
 #[test]
-fn another_title_makes_another_entry() {
+fn file_of_the_same_name_can_be_another_entry() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let first = write(&town, "rufbus/konzept.md", "Rufbus");
     let second = write(&town, "pflege/konzept.md", "Pflege");
     node.converse(&["publish", &first], ACCEPT).ok();
-    node.converse(&["publish", &second], "Pflege\n\n\n\ny\n")
+    node.converse(&["publish", &second], "2\nPflege\n\n\n\ny\n")
         .ok();
 
     assert_eq!(content(node, "uelzen/konzept", "konzept.md"), "Rufbus");
@@ -158,7 +161,7 @@ fn folder_is_one_entry_that_follows_its_files() {
 }
 
 #[test]
-fn spreadsheet_is_never_shared_as_a_file() {
+fn spreadsheet_needs_an_explicit_type() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let disguised = write(
@@ -172,7 +175,7 @@ fn spreadsheet_is_never_shared_as_a_file() {
 
     for (path, named) in [(disguised, "liste.docx"), (folder, "preise.csv")] {
         let arguments = ["publish", &path, "--licence", "none", "--yes", "--json"];
-        let error = node.run(&arguments).fails(7, "import_invalid");
+        let error = node.run(&arguments).fails(2, "missing_input");
         let message = error["error"]["message"].as_str().unwrap();
         assert!(message.contains(named), "{message}");
     }

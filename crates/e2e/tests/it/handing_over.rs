@@ -157,7 +157,7 @@ fn other_version_of_the_successor_makes_every_recall_apply() {
         .replace("2.1.0", "0.5.0")
         .replace("Heidehelfer", "Wendhelfer");
     successor.write_draft("heidehelfer", &renumbered);
-    successor.publish();
+    successor.publish_with(&["--yes", "--allow-older"]).ok();
     user.wait_title(NEW, "Wendhelfer");
     handover_message(user);
 

@@ -9,6 +9,7 @@ use std::process::{Command, Stdio};
 use crate::assets::DRAFT;
 use crate::portals::get;
 use crate::recipes::Recipe;
+use crate::software::{checkout, differences, sh};
 use crate::town::{CommandOutput, Node, PROGRAM, Town, wait_for};
 
 const AGS: &str = "03360002";
@@ -49,6 +50,7 @@ fn warnings(output: CommandOutput) -> Vec<String> {
 fn municipality_publishes_files_without_a_server() {
     let mut town = Town::founded(2);
     let folder = town.folder().to_owned();
+    let source = checkout(&town);
     let [county, third] = &mut town.nodes[..] else {
         unreachable!()
     };
@@ -62,7 +64,10 @@ fn municipality_publishes_files_without_a_server() {
     );
     let recipe = Recipe::load("docs/everyday-work.md", "Publishing each release from CI")
         .replace("init --network", &answers)
-        .replace("--wait 1", &format!("--wait 1 {PATIENT}"));
+        .replace(
+            "--wait 1",
+            &format!("--wait 1 --allow-secret template.env {PATIENT}"),
+        );
     let [setup, release] = recipe.scripts()[..] else {
         panic!("expected two scripts")
     };
@@ -104,15 +109,10 @@ fn municipality_publishes_files_without_a_server() {
     assert!(synced.contains("karte are held by: uelzen"), "{synced}");
 
     // Two runs of the recipe, each from the same secret.
-    fs::create_dir(folder.join("dist")).unwrap();
-    fs::write(
-        folder.join("heidehelfer.toml"),
-        DRAFT.replace("daten", "dist"),
-    )
-    .unwrap();
+
     for tag in ["v1.0.0", "v1.1.0"] {
-        fs::write(folder.join("dist/app.txt"), tag).unwrap();
-        let mut job = shell(release, &folder);
+        sh(&source, &format!("git checkout -q {tag}"));
+        let mut job = shell(release, &source);
         let job = job.arg(tag).env("PUBLISHER_SECRET", &secret);
         let log = CommandOutput::from(job.output().unwrap()).ok().stdout;
         assert!(log.contains("heidehelfer are held by: uelzen"), "{log}");
@@ -122,14 +122,15 @@ fn municipality_publishes_files_without_a_server() {
 
     // The third member has never run a node either.
     for (slug, file, content) in [
-        ("heidehelfer", "dist/app.txt", "v1.1.0"),
+        ("heidehelfer", ".env.example", "PORT=8080\n"),
         ("karte", "daten/a.txt", "Karte"),
     ] {
-        let mut download = third.command(&["get", &format!("{AGS}/{slug}"), PATIENT]);
+        let mut download = third.command(&["get", &format!("{AGS}/{slug}"), "--to", slug, PATIENT]);
         CommandOutput::from(download.current_dir(&folder).output().unwrap()).ok();
         let saved = fs::read_to_string(folder.join(slug).join(file));
         assert_eq!(saved.unwrap(), content);
     }
+    assert_eq!(differences(&source, &folder.join("heidehelfer")), "");
 
     // A service that starts while `web` has the home waits for it.
     let mut web = third.command(&["web"]);

@@ -73,6 +73,7 @@ mod settings;
 mod sheets;
 mod signing;
 mod site;
+mod software;
 mod starter;
 mod status_coverage;
 mod succession;

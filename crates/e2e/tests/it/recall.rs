@@ -229,7 +229,11 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let digests = [&old_digest, &shown["digest"]];
     let digests = digests.map(|digest| count(&hex::decode(digest.as_str().unwrap()).unwrap()));
     assert_eq!(digests, [0, 1], "only the maker's leaf has a digest");
-    assert_eq!([count(b"2.1.0"), count(b"2.2.0")], [0, 1]);
+    assert_eq!(
+        [count(b"2.1.0"), count(b"2.2.0")],
+        [1, 1],
+        "only the maker names its releases"
+    );
     let adopters = json(behind, &["show", KUUBU])["adopters_list"].take();
     assert!(!adopters.to_string().contains("2.1.0"), "{adopters}");
 

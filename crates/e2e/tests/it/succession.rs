@@ -137,6 +137,8 @@ fn one_county_absorbs_another() {
     // version.
     let draft = successor.text_of("kuubu");
     successor.write_draft("kuubu", &draft.replace("2.1.0", "3.0.0"));
+    let files = format!("{}/kuubu", successor.drafts());
+    successor.run(&["download", "kuubu", "--to", &files]).ok();
     successor.publish();
     wait_for("the new version", || {
         messages(adopter).contains(&"new_version".into())

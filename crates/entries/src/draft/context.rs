@@ -37,6 +37,11 @@ pub trait Context {
     /// Returns the files of the entry `slug` that are at or below `path`.
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile>;
 
+    /// Returns the git commit that the files of the draft come from.
+    fn commit(&self) -> Option<&str> {
+        None
+    }
+
     /// Returns the five-digit codes of former counties.
     fn predecessors(&self) -> &BTreeSet<Ags>;
 

@@ -70,6 +70,9 @@ const TOKEN_PREFIXES: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"]
 /// Minimum length of an access token after its prefix. A shorter string is taken to be a mere
 /// mention of the prefix.
 const TOKEN_CHARS_MIN: usize = 16;
+/// Minimum length of the base64 text that counts as a line of a key.
+const KEY_CHARS_MIN: usize = 40;
+
 /// Number of bytes after the word "password" that are scanned for its value.
 const PASSWORD_SCAN_BYTES: usize = 128;
 
@@ -90,14 +93,30 @@ pub fn is_excluded(name: &str) -> bool {
 /// Returns whether a file name suggests that the file contains a secret.
 pub fn is_secret_name(name: &str) -> bool {
     let name = name.to_lowercase();
-    SECRET_NAMES.contains(&name.as_str())
+    if ["example", "sample", "template", "beispiel", ".dist"]
+        .iter()
+        .any(|word| name.contains(word))
+    {
+        return false;
+    }
+    name.starts_with(".env.")
+        || SECRET_NAMES.contains(&name.as_str())
         || SECRET_EXTENSIONS
             .iter()
             .any(|extension| name.ends_with(extension))
 }
 
-/// Returns whether `bytes` contain a private key (RFC 7468) or an access token.
+/// Returns whether `bytes` contain a private key, an access token or an address with a password.
 pub fn contains_secret(bytes: &[u8]) -> bool {
+    // Without its zero bytes, UTF-16 reads as ASCII. A byte order mark takes two bytes.
+    if bytes
+        .get(2..6)
+        .is_some_and(|start| matches!(start, [0, 1..=255, 0, 1..=255] | [1..=255, 0, 1..=255, 0]))
+    {
+        let narrow: Vec<u8> = bytes.iter().copied().filter(|byte| *byte != 0).collect();
+        return contains_secret(&narrow);
+    }
+
     let has = |needle: &[u8]| memmem::find(bytes, needle).is_some();
     let is_token = |prefix: &&[u8]| {
         memmem::find_iter(bytes, prefix).any(|offset| {
@@ -109,7 +128,45 @@ pub fn contains_secret(bytes: &[u8]) -> bool {
         })
     };
     let is_own_key = bytes.starts_with(b"# kreisnetz ") && has(b"Keep it secret");
-    is_own_key || has(b"PRIVATE KEY-----") || TOKEN_PREFIXES.iter().any(is_token)
+    is_own_key
+        || has_private_key(bytes)
+        || has_password_in_url(bytes)
+        || TOKEN_PREFIXES.iter().any(is_token)
+}
+
+/// Returns up to 256 bytes after each occurrence of `needle`.
+fn following<'a>(bytes: &'a [u8], needle: &'a [u8]) -> impl Iterator<Item = &'a [u8]> {
+    memmem::find_iter(bytes, needle).map(move |offset| {
+        let rest = &bytes[offset + needle.len()..];
+        &rest[..rest.len().min(256)]
+    })
+}
+
+/// Finds the armour of RFC 7468 or RFC 9580, unless code merely quotes its first line.
+fn has_private_key(bytes: &[u8]) -> bool {
+    let is_base64 = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/".contains(byte);
+    let mut bodies =
+        following(bytes, b"PRIVATE KEY-----").chain(following(bytes, b"PRIVATE KEY BLOCK-----"));
+    bodies.any(|body| {
+        matches!(body, [] | [b'\r' | b'\n', ..])
+            || body
+                .split(|byte| !is_base64(byte))
+                .any(|run| run.len() >= KEY_CHARS_MIN)
+    })
+}
+
+/// Finds `scheme://user:password@`, unless a variable or a placeholder stands for the password.
+fn has_password_in_url(bytes: &[u8]) -> bool {
+    following(bytes, b"://").any(|rest| {
+        let end = rest
+            .iter()
+            .position(|byte| !byte.is_ascii_graphic() || b"@/\"'`<>{}()[]\\,".contains(byte));
+        let Some(end) = end.filter(|end| rest[*end] == b'@') else {
+            return false;
+        };
+        let password = rest[..end].splitn(2, |byte| *byte == b':').nth(1);
+        !matches!(password, None | Some([] | [b'$' | b'*', ..] | b"%s"))
+    })
 }
 
 /// Returns whether `bytes` assign a value with a digit to a password key. Examples match too, so

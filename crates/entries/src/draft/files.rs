@@ -9,6 +9,7 @@ use crate::manifest::{
 use crate::path::SafePath;
 use crate::schema::{Issue, Level, Path, slug};
 use crate::tree::{Tree, TreeMap};
+use crate::vocabulary::MAIN_ROLES;
 
 /// File roles that are displayed as images.
 const IMAGE_ROLES: &[&str] = &["screenshot", "logo"];
@@ -19,6 +20,10 @@ pub struct ListedFile {
     /// The key that names it, such as `files[0].path`.
     pub key: Path,
     pub path: SafePath,
+    /// Its position in `files`.
+    pub index: usize,
+    /// Whether it is the release itself, and no mere attachment.
+    pub is_main: bool,
     /// Whether pages display it, as a logo or a screenshot.
     pub is_picture: bool,
 }
@@ -33,7 +38,11 @@ pub(super) fn listed(body: &TreeMap) -> Vec<ListedFile> {
             let file = file.as_map()?;
             Some(ListedFile {
                 key: Path::from_key("files").index(index).key("path"),
-                path: file.text("path")?.parse().ok()?,
+                path: SafePath::parse_listed(file.text("path")?).ok()?,
+                index,
+                is_main: file
+                    .text("role")
+                    .is_some_and(|role| MAIN_ROLES.contains(&role)),
                 is_picture: file
                     .text("role")
                     .is_some_and(|role| IMAGE_ROLES.contains(&role)),

@@ -389,10 +389,12 @@ fn lenient_text(shape: &Shape, text: &str) -> Option<Converted> {
 
 /// Removes a leading `./`, and the slash that shell completion appends to folder names.
 fn trim_file_path(text: &str) -> &str {
-    let path = text.trim().trim_start_matches("./");
-    path.strip_suffix('/')
+    let path = text.trim();
+    let path = path
+        .strip_suffix('/')
         .filter(|path| !path.is_empty())
-        .unwrap_or(path)
+        .unwrap_or(path);
+    path.trim_start_matches("./")
 }
 
 /// Returns the vocabulary value with the label `text`, falling back to `text` itself.

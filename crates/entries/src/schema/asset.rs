@@ -49,6 +49,20 @@ pub(super) const ASSET: Schema = Schema {
             "Neuerungen, in dieser Version",
             "release notes, for this version",
         ),
+        Field::optional(
+            "earlier_releases",
+            Shape::list(&RELEASE, EARLIER_RELEASES_MAX),
+            "frühere Versionen",
+            "earlier releases",
+        )
+        .set_by_command(),
+        Field::optional(
+            "commit",
+            Shape::Line { max: 64 },
+            "Git-Commit",
+            "git commit",
+        )
+        .set_on_publish(),
         Field::optional("repository", Shape::Url, "Quelltext", "source code"),
         Field::optional(
             "maintained_until",
@@ -124,6 +138,19 @@ pub(super) const ASSET: Schema = Schema {
     change_rules: check_release,
     ..Schema::DEFAULT
 };
+
+/// Maximum number of earlier releases that an entry lists.
+pub(crate) const EARLIER_RELEASES_MAX: usize = 10;
+
+const RELEASE: Shape = Shape::Table(&[
+    Field::required("version", Shape::Version, "Version", "version"),
+    Field::optional(
+        "notes",
+        Shape::LangText { max: 2000 },
+        "Neuerungen",
+        "release notes",
+    ),
+]);
 
 const MAINTENANCE_TABLE: Shape = Shape::Table(&[
     Field::required(

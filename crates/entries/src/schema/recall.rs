@@ -16,7 +16,7 @@ pub(super) const RECALL: Schema = Schema {
     origin: Origin::Command,
     can_go_stale: false,
     listing: Listing::Hidden,
-    overview: &["about", "versions", "reason", "all_clear"],
+    overview: &["about", "versions", "only", "reason", "all_clear"],
     body: &[
         Field::required(
             "about",
@@ -29,6 +29,12 @@ pub(super) const RECALL: Schema = Schema {
             Shape::list(&Shape::Version, 32),
             "Versionen; ohne Angabe alle",
             "versions; defaults to all",
+        ),
+        Field::optional(
+            "only",
+            Shape::list(&Shape::Version, 32),
+            "davon nur",
+            "of these only",
         ),
         Field::required("reason", TEXT, "Grund", "reason"),
         Field::optional("all_clear", TEXT, "Entwarnung", "all-clear"),

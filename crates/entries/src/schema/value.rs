@@ -103,7 +103,7 @@ impl<'a> Check<'a> {
             Shape::Url => (scalar::is_url(value), slug::BAD_URL),
             Shape::Phone => (is_written_phone(value), slug::BAD_PHONE),
             Shape::FilePath => (
-                value.parse::<crate::path::SafePath>().is_ok(),
+                crate::path::SafePath::parse_listed(value).is_ok(),
                 slug::BAD_PATH,
             ),
             Shape::PeerId => (scalar::is_peer_id(value), slug::BAD_PEER_ID),

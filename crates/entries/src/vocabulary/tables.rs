@@ -150,6 +150,9 @@ pub const FILE_ROLE: Vocabulary = Vocabulary {
     ],
 };
 
+/// The roles of the files that are a release itself, and no mere attachment.
+pub const MAIN_ROLES: &[&str] = &["main", "source"];
+
 /// The file roles of procurement documents, such as tenders.
 pub const PAPER_ROLES: &[&str] = &[
     "impact-assessment",

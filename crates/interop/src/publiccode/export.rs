@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_entries::entry::{Contact, Entry, Link};
+use kreisnetz_entries::path::PICTURE_COPIES;
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::tree::TreeMap;
 use kreisnetz_entries::vocabulary::publiccode;
@@ -299,7 +300,7 @@ fn files_with_role<'a>(
     let files = entry.files();
     files
         .filter(move |file| file.role() == Some(role))
-        .filter_map(|file| file.path())
+        .filter_map(|file| Some(file.path()?.trim_start_matches(PICTURE_COPIES)))
         .filter(|path| formats::has_extension(path, extensions))
 }
 

@@ -6,6 +6,7 @@ use kreisnetz_api::{Difference, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Shape};
 use serde_json::Value;
+use similar::{Algorithm, DiffTag, capture_diff_slices, group_diff_ops};
 
 use super::fields;
 use super::text::join_nonempty;
@@ -14,6 +15,8 @@ use super::text::join_nonempty;
 const REFERENCE_INTERNALS: [&str; 5] = ["publisher", "ags", "slug", "digest", "product"];
 /// Number of unchanged words shown on each side of a change.
 const CONTEXT_WORDS: usize = 5;
+/// Maximum number of words in a value that is shown in full, before and after.
+const PLAIN_WORDS_MAX: usize = 3;
 const TEXT: Shape = Shape::Line { max: 0 };
 
 /// Formats a change as `label: before → after`. Returns `None` for internal fields.
@@ -25,8 +28,7 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
 
     let described = match values {
         [Some(before), Some(after)] => {
-            let [before, after] = elide_common([before, after]);
-            format!("{label}: {before} → {after}")
+            format!("{label}: {}", changed_text(&before, &after))
         }
         [None, Some(added)] => {
             language.text("change-added", &args!["label" => label, "value" => added])
@@ -121,35 +123,39 @@ const fn is_reference(shape: &Shape) -> bool {
     matches!(shape, Shape::Ref(_))
 }
 
-/// Shortens two texts to the part in which they differ.
-fn elide_common(texts: [String; 2]) -> [String; 2] {
-    let [before, after] = texts
-        .each_ref()
-        .map(|text| text.split(' ').collect::<Vec<_>>());
-    let start = before
-        .iter()
-        .zip(&after)
-        .take_while(|(a, b)| a == b)
-        .count();
-    let end = before[start..]
-        .iter()
-        .rev()
-        .zip(after[start..].iter().rev())
-        .take_while(|(a, b)| a == b)
-        .count();
+/// Shows a short value as `before → after`. In a longer text, marks the words as `git diff
+/// --word-diff` does, and leaves out what is far from a change.
+fn changed_text(before: &str, after: &str) -> String {
+    let [old, new] = [before, after].map(|text| text.split(' ').collect::<Vec<_>>());
+    if old.len().max(new.len()) <= PLAIN_WORDS_MAX || old == new {
+        return format!("{before} → {after}");
+    }
 
-    let [start, end] = [start, end].map(|same| same.saturating_sub(CONTEXT_WORDS));
-    [before, after].map(|words| {
-        let gap = |omitted: usize| (omitted > 0).then(|| "…".to_owned());
-        join_nonempty(
-            [
-                gap(start),
-                Some(words[start..words.len() - end].join(" ")),
-                gap(end),
-            ],
-            " ",
-        )
-    })
+    let mut pieces = Vec::new();
+    let mut shown = 0;
+    let operations = capture_diff_slices(Algorithm::Myers, &old, &new);
+    for operation in group_diff_ops(operations, CONTEXT_WORDS).concat() {
+        let (tag, removed, added) = operation.as_tag_tuple();
+        if removed.start > shown {
+            pieces.push("…".to_owned());
+        }
+        shown = removed.end;
+
+        if tag == DiffTag::Equal {
+            pieces.push(old[removed].join(" "));
+            continue;
+        }
+        if !removed.is_empty() {
+            pieces.push(format!("[-{}-]", old[removed].join(" ")));
+        }
+        if !added.is_empty() {
+            pieces.push(format!("{{+{}+}}", new[added].join(" ")));
+        }
+    }
+    if shown < old.len() {
+        pieces.push("…".to_owned());
+    }
+    join_nonempty(pieces, " ")
 }
 
 #[cfg(test)]
@@ -183,7 +189,7 @@ mod tests {
                 Some(json!(text("neu")))
             )
             .as_deref(),
-            Some("Beschreibung: … c d e f g alt h i j k l … → … c d e f g neu h i j k l …")
+            Some("Beschreibung: … c d e f g [-alt-] {+neu+} h i j k l …")
         );
     }
 

@@ -59,6 +59,7 @@ pub fn related_heading(shown_kind: &str, item: &Related) -> &'static str {
         (Ok(Kind::Request), _) => "heading-answers",
         (_, Ok(Kind::Offer)) => "heading-offers",
         (_, Ok(Kind::Service)) => "heading-services",
+        _ if item.is_software => "heading-variants",
         _ => "heading-papers",
     }
 }

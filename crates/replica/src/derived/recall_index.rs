@@ -8,7 +8,7 @@ use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_identity::PublisherId;
 
 use super::Subject;
-use super::version_names::may_cover;
+use super::version_names::{covers_precisely, may_cover};
 
 /// A publisher's warning not to use some versions of an entry.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -18,6 +18,8 @@ pub struct Recall {
     pub about: EntryRef,
     /// The recalled versions. An empty list means all versions.
     pub versions: Vec<String>,
+    /// Narrows `versions` by notations that 0.10.0 does not know, unless it is empty.
+    pub only: Vec<String>,
     /// The date on which the recall was issued or lifted.
     pub modified: Option<Date>,
     pub is_cleared: bool,
@@ -30,14 +32,28 @@ impl Recall {
             entry: (author, entry.slug().clone()),
             about: view.about()?,
             versions: view.versions().into_iter().map(str::to_owned).collect(),
+            only: entry.body()?.texts("only").map(str::to_owned).collect(),
             modified: entry.modified(),
             is_cleared: view.all_clear().is_some(),
         })
     }
 
+    /// Returns the versions as the author has named them.
+    pub fn names(&self) -> &[String] {
+        if self.only.is_empty() || self.versions.is_empty() {
+            &self.versions
+        } else {
+            &self.only
+        }
+    }
+
     /// Whether the recall is in force for `version`. An unknown version counts as affected.
     pub fn affects(&self, version: Option<&str>) -> bool {
-        let is_named = |version| self.versions.iter().any(|name| may_cover(name, version));
+        let is_named = |version| {
+            let is_spared = !self.only.is_empty()
+                && !self.only.iter().any(|name| covers_precisely(name, version));
+            self.versions.iter().any(|name| may_cover(name, version)) && !is_spared
+        };
         !self.is_cleared && (self.versions.is_empty() || version.is_none_or(is_named))
     }
 }

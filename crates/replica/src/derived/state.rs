@@ -215,6 +215,17 @@ impl Derived {
         newest.into_values().collect()
     }
 
+    /// Whether a recall in force covers `version` of an entry. An unknown version counts as covered.
+    pub fn is_recalled(
+        &self,
+        subject: &Subject,
+        version: Option<&str>,
+        membership: &MembershipView,
+    ) -> bool {
+        self.recalls_of(subject, membership)
+            .any(|recall| recall.affects(version))
+    }
+
     /// Returns the recalls of `subject`, including lifted ones.
     pub fn recalls_of<'a>(
         &'a self,

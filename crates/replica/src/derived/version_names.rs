@@ -8,13 +8,164 @@ use std::ops::Bound::{self, Excluded, Included, Unbounded};
 type Number = Vec<u64>;
 type Range = (Bound<Number>, Bound<Number>);
 
-/// Whether `name` is a version number, a series such as `2.x`, or a range of versions.
-pub fn is_version_range(name: &str) -> bool {
-    range(&normalise(name)).is_some()
+/// The versions of a new recall.
+#[derive(Debug, Default, Eq, PartialEq)]
+pub struct VersionNames {
+    /// What the author means, for [`covers_precisely`].
+    pub precise: Vec<String>,
+    /// The same or more, for [`may_cover`], which is all that 0.10.0 knows.
+    pub wide: Vec<String>,
+}
+
+impl VersionNames {
+    /// Parses what an author typed. `known` are the versions of the entry's releases.
+    ///
+    /// # Errors
+    ///
+    /// Returns a name that would be misread.
+    pub fn parse(typed: &[&str], known: &[&str]) -> Result<Self, String> {
+        let mut names = Self::default();
+        let mut rest = typed;
+        while let [name, following @ ..] = rest {
+            rest = following;
+            if let Some(version) = exact_version(name, known) {
+                let precise = format!("={version}");
+                // A name that is no number at all covers every version.
+                let wide = if may_cover(version, version) {
+                    version
+                } else {
+                    &precise
+                };
+                names.wide.push(wide.to_owned());
+                names.precise.push(precise);
+            } else if is_misread(name, known) {
+                return Err((*name).to_owned());
+            } else if let [next, following @ ..] = rest
+                && !is_misread(next, known)
+                && let Some(wide) = between(name, next).or_else(|| between(next, name))
+            {
+                rest = following;
+                names.precise.push(format!("{name},{next}"));
+                names.wide.push(wide);
+            } else {
+                names.precise.push((*name).to_owned());
+                names.wide.push((*name).to_owned());
+            }
+        }
+
+        // Two bounds that do not stand together would add up to every version.
+        let all = &names.precise;
+        if let Some(low) = all
+            .iter()
+            .find(|low| all.iter().any(|high| between(low, high).is_some()))
+        {
+            return Err(low.clone());
+        }
+        for list in [&mut names.precise, &mut names.wide] {
+            list.sort_unstable();
+            list.dedup();
+        }
+        Ok(names)
+    }
+}
+
+/// Returns the one version that `name` stands for: `=1.0`, or a release such as `2.25-muc45`.
+fn exact_version<'a>(name: &'a str, known: &[&str]) -> Option<&'a str> {
+    let is_series = normalise(name)
+        .chars()
+        .all(|c| c.is_ascii_digit() || c == '.');
+    if !is_series
+        && known
+            .iter()
+            .any(|version| normalise(version) == normalise(name))
+    {
+        return Some(name);
+    }
+    name.strip_prefix('=').filter(|version| {
+        version.starts_with(char::is_alphanumeric)
+            && !version.ends_with(".x")
+            && !version.contains('*')
+    })
+}
+
+fn is_misread(name: &str, known: &[&str]) -> bool {
+    let name = normalise(name);
+    let Some((low, high)) = range(&name) else {
+        return true;
+    };
+    // `>2.0` would include 2.0, and `2.0-rc1` all of 2.0.
+    let is_widened =
+        (name.starts_with('>') && !name.starts_with(">=")) || strip_prerelease(&name).is_some();
+    let has_dates = ends_in_year(&name) || known.iter().any(|version| ends_in_year(version));
+    is_widened || (low != high && has_dates)
+}
+
+/// Whether `text` is a date such as `01.06.2026`, `01.06.26` or `03.2026`, which does not sort by its parts.
+fn ends_in_year(text: &str) -> bool {
+    let parts: Vec<&str> = text
+        .split(|c: char| !c.is_ascii_digit())
+        .filter(|part| !part.is_empty())
+        .collect();
+    match parts[..] {
+        [day, month, year] if [day, month, year].map(str::len) == [2; 3] => {
+            day <= "31"
+                && month <= "12"
+                && (day.starts_with('0') || month.starts_with('0'))
+                && year >= "20"
+        }
+        [first, .., year] => first.len() <= 2 && year.len() == 4 && year.starts_with("20"),
+        _ => false,
+    }
+}
+
+/// Returns `LOW..HIGH` if `from` is a lower bound, and `to` an upper bound above it.
+fn between(from: &str, to: &str) -> Option<String> {
+    let (Included(low), Unbounded) = range(&normalise(from))? else {
+        return None;
+    };
+    let (Unbounded, Included(high) | Excluded(high)) = range(&normalise(to))? else {
+        return None;
+    };
+    let spell = |number: &Number| {
+        number
+            .iter()
+            .map(u64::to_string)
+            .collect::<Vec<_>>()
+            .join(".")
+    };
+    compare(&low, &high)
+        .is_le()
+        .then(|| format!("{}..{}", spell((&low).min(&high)), spell(&high)))
+}
+
+/// Like [`may_cover`], but also knows `=1.0` and `>=2.0,<2.20`.
+pub fn covers_precisely(name: &str, version: &str) -> bool {
+    match name.strip_prefix('=') {
+        Some(exact) => {
+            normalise(exact).trim_end_matches(".0") == normalise(version).trim_end_matches(".0")
+        }
+        None => name.split(',').all(|bound| may_cover(bound, version)),
+    }
+}
+
+/// Whether `version` clearly comes before `other`.
+pub fn is_older(version: &str, other: &str) -> bool {
+    let parts = |version: &str| {
+        let version = normalise(version);
+        let mut parts = number(&version).or_else(|| leading_number(&version))?;
+        if ends_in_year(&version) {
+            parts.reverse();
+        }
+        while parts.pop_if(|part| *part == 0).is_some() {}
+        Some(parts)
+    };
+    parts(version)
+        .zip(parts(other))
+        .is_some_and(|(version, other)| version < other)
 }
 
 /// Whether the version or version range `name` may include `version`. Returns `true` if in doubt.
-pub fn may_cover(name: &str, version: &str) -> bool {
+pub(super) fn may_cover(name: &str, version: &str) -> bool {
     let name = normalise(name);
     let version = normalise(version);
     let Some((low, high)) = range(&name) else {
@@ -114,7 +265,7 @@ fn strip_prerelease(name: &str) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::may_cover;
+    use super::*;
 
     #[test]
     fn matches_common_version_range_notations() {
@@ -142,5 +293,61 @@ mod tests {
         ] {
             assert!(!may_cover(name, version), "{name}");
         }
+    }
+
+    fn parse(typed: &str) -> Result<VersionNames, String> {
+        VersionNames::parse(
+            &typed.split(',').collect::<Vec<_>>(),
+            &["2.25.00-muc45", "1.0"],
+        )
+    }
+
+    #[test]
+    fn precise_names_narrow_what_earlier_releases_read() {
+        for (typed, covered, spared) in [
+            ("=1.0", "1.0", "1.0.1"),
+            ("=v1.0", "1.0.0", "1.0-fix"),
+            (">=2.0,<2.20", "2.19.3", "2.20"),
+            ("<2.20,>=2.0", "2.0", "1.9"),
+            (">=2.1.3,<=2.1", "2.1.4", "2.2"),
+            ("<1.0,>=2.0", "3", "1.5"),
+            ("2.25.00-muc45", "2.25.00-muc45", "2.26.00"),
+            ("15.03.2026", "15.03.2026", "01.06.2026"),
+        ] {
+            let names = parse(typed).unwrap();
+            let covers = |version| {
+                names
+                    .precise
+                    .iter()
+                    .any(|name| covers_precisely(name, version))
+            };
+            assert!(covers(covered) && !covers(spared), "{typed}");
+            assert!(
+                names.wide.iter().any(|name| may_cover(name, covered)),
+                "{typed}"
+            );
+        }
+    }
+
+    #[test]
+    fn refuses_what_would_be_misread() {
+        for typed in [
+            "<01.06.2026",
+            "<03.2026",
+            "<01.06.26",
+            ">2.0",
+            "^2.0",
+            "alle",
+            ">=2,5,<3",
+            "=2.x",
+        ] {
+            assert!(parse(typed).is_err(), "{typed}");
+        }
+    }
+
+    #[test]
+    fn orders_numbers_and_dates() {
+        assert!(is_older("2.4.9", "3.0.0") && is_older("15.03.2026", "01.06.2026"));
+        assert!(!is_older("2.10", "2.9") && !is_older("2", "2.0-rc1") && !is_older("Herbst", "1"));
     }
 }

@@ -1,6 +1,6 @@
 //! The page with a form, its errors and its conflicts.
 
-use crate::rich_text::{self, Block};
+use crate::rich_text::{self, Token};
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, ShowData};
@@ -39,7 +39,7 @@ struct Page<'a> {
     intro: Option<String>,
     subject: Option<Link>,
     /// The text of the question that the form answers.
-    question: Vec<Block>,
+    question: Vec<Token>,
     /// Links to related tasks and proposals.
     pointers: Vec<Link>,
     comment: Option<String>,
@@ -146,7 +146,7 @@ pub(super) fn page(
         .or(question.map(str::to_owned))
         .and_then(|reference| load_if_stored(ui, &reference));
     let question_text = match &subject {
-        Some(data) if question.is_some() => description_blocks(data),
+        Some(data) if question.is_some() => description(data),
         _ => Vec::new(),
     };
 
@@ -234,9 +234,9 @@ fn load_if_stored(ui: &Ui<'_>, reference: &str) -> Option<ShowData> {
     Some(ui.show(reference).ok()?.data)
 }
 
-fn description_blocks(data: &ShowData) -> Vec<Block> {
+fn description(data: &ShowData) -> Vec<Token> {
     match &data.description {
-        Some(text) => rich_text::blocks(text.as_untrusted()),
+        Some(text) => rich_text::field(text.as_untrusted()),
         None => Vec::new(),
     }
 }

@@ -19,7 +19,7 @@ use super::tasks;
 use super::wording::{self, Wording};
 use super::{form, input, references};
 use crate::links::{Link, encode_segments};
-use crate::rich_text::{self, Block};
+use crate::rich_text::{self, Token};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 use kreisnetz_authoring::desk::{
@@ -84,7 +84,7 @@ struct Card {
     kicker: String,
     title: String,
     summary: String,
-    description: Vec<Block>,
+    description: Vec<Token>,
     facts: Vec<Detail>,
 }
 
@@ -525,7 +525,7 @@ fn card(description: Description<'_>, kind: String, title: String, fields: &[Fie
         kicker: format!("{kind} · {}", description.wording.ui.own_name()),
         title,
         summary: terminal::line(text("summary.de")),
-        description: rich_text::blocks(text("description.de")),
+        description: rich_text::field(text("description.de")),
         facts: details(rest, fields),
     }
 }

@@ -27,7 +27,7 @@ use crate::exchange::Response;
 use crate::links::{Link, external_host, mailto};
 use crate::pages::files::download_button;
 use crate::pictures::Pictures;
-use crate::rich_text::{self, Block, Span};
+use crate::rich_text::{self, Span, Token};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
@@ -54,7 +54,7 @@ struct Page<'a> {
     /// Recalling and withdrawing, which stand apart from the other actions.
     grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
-    description: Vec<Block>,
+    description: Vec<Token>,
     fields: fields::Fields,
     /// Answers, results, offers or papers, each list with its heading.
     related: Vec<(String, Vec<Related>)>,
@@ -104,7 +104,7 @@ struct Related {
     link: Link,
     summary: Option<String>,
     /// The text of an answer.
-    text: Vec<Block>,
+    text: Vec<Token>,
 }
 
 struct Finding {
@@ -180,7 +180,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         description: data
             .description
             .iter()
-            .flat_map(|text| rich_text::blocks(text.as_untrusted()))
+            .flat_map(|text| rich_text::field(text.as_untrusted()))
             .collect(),
         fields: fields::Fields::new(ui, data),
         related: related(ui, data),
@@ -349,7 +349,7 @@ fn related(ui: &Ui<'_>, data: &ShowData) -> Vec<(String, Vec<Related>)> {
         let related = match &item.text {
             Some(text) => Related {
                 link: Link::new(line(&item.publisher.name), href),
-                text: rich_text::blocks(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
+                text: rich_text::field(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
                 summary: None,
             },
             None => Related {

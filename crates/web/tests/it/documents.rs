@@ -25,7 +25,7 @@ fn markdown_is_rendered_without_active_content() {
     };
     assert_eq!((texts("h2"), texts("h3")), (vec!["Ziel", "–"], vec!["Weg"]));
     assert_eq!(texts("td"), ["1", "2"]);
-    assert_eq!(document.one("ol").attribute("start"), Some("3"));
+    assert_eq!(texts("li"), ["3. drei"]);
     assert_eq!(
         texts("a")[..2],
         ["https://evil.example/a", "https://kreis.example"]

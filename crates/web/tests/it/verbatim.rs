@@ -12,13 +12,13 @@ use kreisnetz_testworld::entries::{asset, tree};
 use kreisnetz_testworld::verbatim::{text, words, world};
 use kreisnetz_testworld::world::{UELZEN, World, search};
 
-fn description(site: &Site, number: usize) -> Vec<String> {
+fn description(site: &Site, number: usize) -> String {
     let page = site.page(&format!("/entries/uelzen/text-{number}"), "de");
-    let elements = page.all(".prose .prose")[0].all("*");
-    let lines = elements
-        .iter()
-        .filter(|element| ["p", "li"].contains(&element.name.as_str()));
-    lines.map(|line| line.text.clone()).collect()
+    let words: Vec<_> = page.all(".prose .prose")[0]
+        .text
+        .split_whitespace()
+        .collect();
+    words.join(" ")
 }
 
 proptest! {
@@ -31,7 +31,7 @@ proptest! {
         let world = world(&texts);
         let site = Site::new(&world, 3);
         for (number, text) in texts.iter().enumerate() {
-            prop_assert_eq!(words(&description(&site, number).join(" ")), words(text), "{:?}", text);
+            prop_assert_eq!(words(&description(&site, number)), words(text), "{:?}", text);
         }
     }
 
@@ -48,8 +48,8 @@ fn stars_and_dates_are_not_treated_as_markup() {
         "* zuzüglich Steuer",
     ];
     let site = Site::new(&world(&[lines.join("\n\n"), lines[1..3].join("\n")]), 3);
-    assert_eq!(description(&site, 0), lines);
-    assert_eq!(description(&site, 1), lines[1..3]);
+    assert_eq!(description(&site, 0), lines.join(" "));
+    assert_eq!(description(&site, 1), lines[1..3].join(" "));
 }
 
 #[test]
@@ -69,6 +69,23 @@ fn basic_markdown_is_rendered_as_html() {
     );
     assert_eq!(texts("b"), ["Ablauf", "Antrag"]);
     assert_eq!(texts("a"), ["https://a.example/b"]);
+}
+
+#[test]
+fn code_keeps_its_lines_and_tables_their_cells() {
+    let text = "```\n# als root\napt install portal\nsystemctl start portal\n```\n\n\
+        | Modul | Preis |\n|---|---|\n| Basis | 100 |\n\n* Punkt mit *Betonung* und `code`, datei\\_name";
+    let site = Site::new(&world(&[text.to_owned()]), 3);
+    let page = site.page("/entries/uelzen/text-0", "de");
+    let html = String::from_utf8(site.respond("/entries/uelzen/text-0", "de").body).unwrap();
+    assert!(html.contains("# als root\napt install portal\nsystemctl start portal"));
+    assert_eq!(page.all(".prose .prose pre").len(), 1);
+    assert_eq!(page.all(".prose td")[1].text, "100");
+    assert!(
+        page.all(".prose .prose")[0]
+            .text
+            .contains("Punkt mit Betonung und code, datei_name")
+    );
 }
 
 #[test]

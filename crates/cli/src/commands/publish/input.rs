@@ -9,13 +9,15 @@ use kreisnetz_api::{
     ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
     PublishRequest, UsesInput,
 };
-use kreisnetz_authoring::document::{self, Document};
+use kreisnetz_authoring::share::Share;
 use kreisnetz_authoring::{draft_text, files, mirror, publiccode};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_catalog::Leaf;
-use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, Draft, is_excluded};
+use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
-use kreisnetz_home::{Home, SECRET_MODE, Scratch, decode, io_failure, read_file, replace};
+use kreisnetz_home::{
+    Home, SECRET_MODE, Scratch, decode, io_failure, read_file, read_prefix, replace,
+};
 use kreisnetz_system::entropy::token;
 
 use crate::client::Client;
@@ -69,63 +71,92 @@ impl Input {
         self.home.resolve(FOLDER).join(&self.staging).join(name)
     }
 
-    /// Adds a TOML file, a folder of them or a `publiccode.yml`. A document or a folder of
-    /// documents is returned instead, because its author has to describe it first.
+    /// Adds a draft, a folder of drafts or a `publiccode.yml`. Anything else is returned, because its
+    /// author has to describe it first.
     pub(crate) fn add(
         &mut self,
         session: &mut Session<'_>,
         path: &Path,
-    ) -> Result<Option<Document>, Failure> {
-        let open_document = |session: &Session<'_>| session.as_user(path, || Document::open(path));
-        if document::has_extension(path) {
-            return open_document(session).map(Some);
-        }
-        if !session.as_user(path, || path.is_dir()) {
-            return self.add_file(session, path).map(|()| None);
-        }
+    ) -> Result<Option<Share>, Failure> {
+        let home = self.home.clone();
+        let ags = session.config().node.county.parse().ok();
+        let share = |path| Share::open(&home, path, ags).map(Some);
 
-        let drafts = session
-            .as_user(path, || list_drafts(path))
-            .map_err(|error| io_failure(path, &error))?;
-        if drafts.is_empty() {
-            return open_document(session).map(Some);
+        if session.as_user(path, || path.is_dir()) {
+            return if self.add_folder(session, path)? {
+                Ok(None)
+            } else {
+                share(path)
+            };
         }
-        for draft in &drafts {
-            self.add_toml(session, draft, true)?;
+        // Only a draft can come through a pipe.
+        let Some(text) = peek(session, path) else {
+            return self.add_toml(session, path, false).map(|()| None);
+        };
+
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        if Share::is_described_by(&home, parent(path), &name)? {
+            return share(parent(path));
+        }
+        match extension(path).as_str() {
+            "yml" | "yaml"
+                if name.starts_with("publiccode") || text.contains("publiccodeYmlVersion") =>
+            {
+                let (draft, problems) = convert(session, path)?;
+                self.problems.extend(problems);
+                self.add_draft(draft, parent(path))?;
+            }
+            "" | "toml" | "txt" if draft_text::is_draft(&text) || name.contains(EDITED_MARK) => {
+                self.add_toml(session, path, false)?
+            }
+            _ => return share(path),
         }
         Ok(None)
     }
 
-    /// Adds the draft that shares `document`, with a copy of its files.
-    pub(crate) fn add_document(
+    /// Adds the drafts at the top of `folder`. Returns whether it has any.
+    fn add_folder(&mut self, session: &mut Session<'_>, folder: &Path) -> Result<bool, Failure> {
+        let files = session
+            .as_user(folder, || list_toml(folder))
+            .map_err(|error| io_failure(folder, &error))?;
+        // An unreadable file may be a draft, and is reported as one.
+        let (drafts, others): (Vec<_>, Vec<_>) = files
+            .into_iter()
+            .partition(|path| peek(session, path).is_none_or(|text| draft_text::is_draft(&text)));
+        if drafts.is_empty() {
+            return Ok(false);
+        }
+
+        for draft in &drafts {
+            self.add_toml(session, draft, true)?;
+        }
+        for other in others {
+            self.problems.push(Problem::with_args(
+                ProblemLevel::Warning,
+                &other.to_string_lossy(),
+                "no_draft",
+                &[],
+            ));
+        }
+        Ok(true)
+    }
+
+    /// Adds the draft for `share`, with a copy of its files.
+    pub(crate) fn add_share(&mut self, share: &Share, draft: DraftText) -> Result<(), Failure> {
+        self.add_staged(draft, |draft, target| share.stage(draft, target))
+    }
+
+    fn add_staged(
         &mut self,
-        document: &Document,
         mut draft: DraftText,
+        stage: impl FnOnce(&mut DraftText, &Path) -> Result<Vec<Problem>, Failure>,
     ) -> Result<(), Failure> {
         let name = self.request.drafts.len().to_string();
-        let problems = document.stage(&self.home, &self.staged(&name))?;
+        let problems = stage(&mut draft, &self.staged(&name))?;
         self.problems.extend(problems);
         draft.files = Some(format!("{}/{name}", self.staging));
         self.request.drafts.push(draft);
         Ok(())
-    }
-
-    fn add_file(&mut self, session: &mut Session<'_>, path: &Path) -> Result<(), Failure> {
-        let name = path.display().to_string();
-        match extension(path).as_str() {
-            "yml" | "yaml" => {
-                let (draft, problems) = convert(session, path)?;
-                self.problems.extend(problems);
-                self.add_draft(draft, parent(path))
-            }
-            "zip" | "gz" | "tgz" | "tar" => Err(Failure::new(ErrorCode::MissingInput)
-                .detail("mirror_source")
-                .with("file", name)),
-            "" | "toml" | "txt" => self.add_toml(session, path, false),
-            _ => Err(Failure::new(ErrorCode::ImportInvalid)
-                .detail("file_format")
-                .with("file", name)),
-        }
     }
 
     /// Adds the rows of a CSV file of uses.
@@ -176,17 +207,11 @@ impl Input {
     }
 
     /// Adds a draft, with copies of the files that it lists in `folder`.
-    pub(crate) fn add_draft(&mut self, mut draft: DraftText, folder: &Path) -> Result<(), Failure> {
-        let slug = draft.slug.as_deref().unwrap_or("new");
-        // The node reports the errors.
-        if let Ok(parsed) = Draft::parse_as(slug, &draft.path, &draft.text) {
-            let name = self.request.drafts.len().to_string();
-            let problems = files::stage(&self.home, &parsed, folder, &self.staged(&name))?;
-            self.problems.extend(problems);
-            draft.files = Some(format!("{}/{name}", self.staging));
-        }
-        self.request.drafts.push(draft);
-        Ok(())
+    pub(crate) fn add_draft(&mut self, draft: DraftText, folder: &Path) -> Result<(), Failure> {
+        let home = self.home.clone();
+        self.add_staged(draft, |draft, target| {
+            files::stage(&home, draft, folder, target)
+        })
     }
 
     pub(crate) fn add_mirror(
@@ -293,6 +318,14 @@ impl Input {
     }
 }
 
+/// Returns the start of a regular file as text, or `None` if there is no such file to read.
+fn peek(session: &Session<'_>, path: &Path) -> Option<String> {
+    let bytes = session
+        .as_user(path, || read_prefix(path, DRAFT_BYTES_MAX as u64))
+        .ok()?;
+    Some(decode(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
+}
+
 async fn own_leaves(client: &Client) -> Result<Vec<Leaf>, Failure> {
     let request = LeavesRequest {
         county: "self".to_owned(),
@@ -358,7 +391,7 @@ pub(crate) fn convert(
 
 /// Returns the sorted paths of the TOML files in `folder`. Notepad appends `.txt`, and such a file is
 /// listed so that validation reports its name.
-fn list_drafts(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
+fn list_toml(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     for entry in std::fs::read_dir(folder)? {
         let entry = entry?;

@@ -14,7 +14,7 @@ use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;
-use crate::asset_files::{fetch, recall_warnings};
+use crate::asset_files::{fetch, recall_warning};
 use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
@@ -58,7 +58,7 @@ pub(super) async fn run(
         return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
     };
 
-    let recall = recall_warnings(session, &client, &fetched.reference).await;
+    let recall: Vec<_> = recall_warning(&fetched).into_iter().collect();
     if !dry_run {
         let request = FileRequest {
             reference: fetched.reference.clone(),

@@ -91,6 +91,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
     };
 
     wrap_response(ShowData {
+        update: None,
         entry,
         recalls: Vec::new(),
         description: None,

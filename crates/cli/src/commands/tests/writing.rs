@@ -78,6 +78,8 @@ fn plan() -> ApiResponse<PublishData> {
 
 fn adoption() -> ApiResponse<AdoptData> {
     let file = File {
+        executable: false,
+        link: None,
         path: "kuubu.tar".into(),
         size_bytes: 1,
         sha256: String::new(),
@@ -85,6 +87,7 @@ fn adoption() -> ApiResponse<AdoptData> {
         held_bytes: 1,
     };
     wrap_response(AdoptData {
+        update: None,
         publication: PublishData {
             dry_run: false,
             head: Some("2".repeat(64)),

@@ -1,6 +1,7 @@
 //! An earlier build of the program in one network with this one.
 
 use crate::compromised_keys::{publish_asset, wait_version};
+use crate::software::{FIRST_RELEASE, REF, checkout, differences, download, run, sh};
 use crate::town::{Node, PROGRAM, Town};
 
 #[test]
@@ -34,6 +35,34 @@ fn network_is_upgraded_node_by_node() {
     for node in &town.nodes {
         assert_eq!(node.status()["keys"]["foreign_heads"]["count"], 0);
     }
+}
+
+#[test]
+#[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
+fn earlier_node_keeps_and_passes_on_a_checkout() {
+    let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
+    let mut town = Town::unfounded(3);
+    town.nodes[1].program = earlier.into();
+    town.nodes[1].uses_processes = true;
+    town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
+    let source = checkout(&town);
+    let [publisher, relay, adopter] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    publisher.start();
+    relay.start();
+    publisher.wait_ready();
+    for tag in ["v1.0.0", "v1.1.0"] {
+        sh(&source, &format!("git checkout -q {tag}"));
+        run(publisher, &source, FIRST_RELEASE).ok();
+    }
+    wait_version(relay, REF, "1.1.0");
+    relay.run(&["adopt", REF, "--yes"]).ok();
+    publisher.stop();
+
+    adopter.start();
+    wait_version(adopter, REF, "1.1.0");
+    assert_eq!(differences(&source, download(adopter, REF).path()), "");
 }
 
 /// Lets each county publish an asset, which the others adopt with its file. Returns the assets.

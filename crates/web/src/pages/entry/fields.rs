@@ -5,7 +5,7 @@ use kreisnetz_present::wording::{Fact, costs, fields, solution};
 use serde_json::Value;
 
 use crate::links::external_host;
-use crate::rich_text::{self, Block, Span};
+use crate::rich_text::{self, Span, Token};
 use crate::table::Detail;
 use crate::ui::Ui;
 
@@ -17,7 +17,7 @@ const LOOKUPS_MAX: usize = 64;
 pub(super) struct Fields {
     /// The entry's features, as `(language tag, text)` pairs.
     pub(super) features: Vec<(String, String)>,
-    pub(super) requirements: Option<(String, Vec<Block>)>,
+    pub(super) requirements: Option<(String, Vec<Token>)>,
     /// The fields that are shown below the description.
     pub(super) main: Vec<Detail>,
     /// The fields that are shown beside the description.
@@ -78,7 +78,7 @@ impl Fields {
                 .map(|(lang, text)| (lang.to_owned(), Span::plain(text).text))
                 .collect(),
             requirements: fields::best_translation(language, &requirements)
-                .map(|(lang, text)| (lang.to_owned(), rich_text::blocks(text))),
+                .map(|(lang, text)| (lang.to_owned(), rich_text::field(text))),
             main,
             aside,
         }

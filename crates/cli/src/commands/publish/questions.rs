@@ -1,28 +1,28 @@
-//! The four questions that `publish` asks about a document.
+//! The questions that `publish` asks about a file or a folder.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{DraftRequest, DraftText, choice, terminal};
-use kreisnetz_authoring::document::{Description, Document};
+use kreisnetz_api::{AssetDraftsRequest, DraftText, Problem, choice, terminal};
+use kreisnetz_authoring::share::{Description, Share, fields_of, is_software, text_of};
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
 use kreisnetz_query::suggest_task;
-use toml::Table;
 
 use crate::client::Client;
 use crate::prompts::{Choice, missing};
 use crate::session::Session;
 
 /// The types that are offered, each with the words of a title that suggest it.
-const TYPES: [(AssetType, &[&str]); 6] = [
+const TYPES: [(AssetType, &[&str]); 7] = [
     (AssetType::Guide, &["leitfaden", "anleitung", "handbuch"]),
     (AssetType::Strategy, &["strategie"]),
     (AssetType::Contract, &["vertrag", "vereinbarung"]),
     (AssetType::Template, &["vorlage", "muster", "checkliste"]),
     (AssetType::TrainingMaterial, &["schulung"]),
     (AssetType::ProcessModel, &["prozessmodell"]),
+    (AssetType::Software, &[]),
 ];
 /// The licences that are offered, each with the key of its explanation. The first is the default.
 const LICENCES: [(&str, &str); 4] = [
@@ -31,6 +31,18 @@ const LICENCES: [(&str, &str); 4] = [
     ("CC0-1.0", "edit-licence-free"),
     (NO_LICENCE, "edit-licence-none"),
 ];
+/// The same for software. The first is the default.
+const SOFTWARE_LICENCES: [&str; 5] = [
+    "EUPL-1.2",
+    "MIT",
+    "Apache-2.0",
+    "AGPL-3.0-or-later",
+    NO_LICENCE,
+];
+/// Stands for a new entry among the slugs of those that could be replaced.
+const NEW_ENTRY: &str = "";
+/// Maximum number of entries that are offered for replacing. Others can be typed.
+const REPLACEABLE_MAX: usize = 8;
 const NO_LICENCE: &str = "none";
 /// The task that fits everything.
 const OTHER_TASK: &str = "sonstiges";
@@ -50,13 +62,17 @@ pub(super) struct Answers {
     task: Option<String>,
     #[arg(long, aliases = ["license", "lizenz"], value_name = "SPDX")]
     licence: Option<String>,
+    #[arg(long, value_name = "V")]
+    version: Option<String>,
+    #[arg(long, alias = "ersetze", value_name = "SLUG")]
+    replace: Option<String>,
 }
 
 impl Answers {
-    /// Fails if these answers cannot apply to `count` documents.
+    /// Fails if these answers cannot apply to `count` files or folders.
     pub(super) fn check_count(&self, count: usize) -> Result<(), Failure> {
         let is_unused = count == 0 && *self != Self::default();
-        let is_title_shared = count > 1 && self.title.is_some();
+        let is_title_shared = count > 1 && (self.title.is_some() || self.replace.is_some());
         if is_unused || is_title_shared {
             return Err(Failure::new(ErrorCode::Usage).detail("document_flags"));
         }
@@ -64,39 +80,80 @@ impl Answers {
     }
 }
 
-/// Asks for what `answers` lacks, and returns the draft that shares `document`.
+/// Asks for what `answers` lacks, and returns the draft for `share`.
 ///
-/// Without a terminal the defaults apply, except that no licence is granted by default.
+/// Without a terminal the defaults apply, except that no licence is granted without evidence.
 pub(super) async fn describe(
     session: &mut Session<'_>,
     client: &Client,
-    document: &Document,
+    share: &Share,
     answers: &Answers,
+    problems: &mut Vec<Problem>,
 ) -> Result<DraftText, Failure> {
-    let title = match &answers.title {
-        Some(title) => title.clone(),
-        None => ask_title(session, client, document).await?,
+    let mut suggested = share.suggest(problems);
+    let given_type = match &answers.asset_type {
+        Some(name) => Some(choice::term("--type", name, &ASSET_TYPE)?),
+        None => {
+            share.require_no_spreadsheet()?;
+            None
+        }
+    };
+    if let Some(asset_type) = given_type {
+        suggested.insert("type".into(), asset_type.into());
+    }
+
+    if session.is_interactive() {
+        session.explain(
+            "document-new",
+            &args!["name" => terminal::line(share.name())],
+        );
+    }
+    let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
+    let earlier = match &answers.replace {
+        Some(slug) => Some(by_slug(&assets, slug)?),
+        None => {
+            let likely = share.predecessor(&assets, &suggested, answers.title.as_deref());
+            ask_replaced(session, &assets, likely, is_software(&suggested))?
+        }
+    };
+    // The answers for an earlier version are the defaults.
+    let fields = match earlier {
+        Some(earlier) => share.continued(earlier, &suggested),
+        None => suggested,
     };
 
-    // The answers for an earlier version are the defaults.
-    let earlier = find_shared(client, &title).await?;
-    let published = fields(earlier.as_ref());
-
-    let asset_type = match &answers.asset_type {
-        Some(name) => parse_type(name)?.to_owned(),
-        None => ask_type(session, &title, text(&published, "type"))?,
+    let present = text_of(&fields, "title").unwrap_or_default();
+    let title = match &answers.title {
+        // The flag has only found the entry, whose title may have been edited since.
+        Some(_) if earlier.is_some() && answers.replace.is_none() => present.to_owned(),
+        Some(title) => title.clone(),
+        None => ask_line(session, "document-title", present)?,
+    };
+    let asset_type = match given_type {
+        Some(asset_type) => asset_type.to_owned(),
+        None => ask_type(session, &title, text_of(&fields, "type"))?,
     };
     let task = match &answers.task {
         Some(name) => choice::task("--task", name)?.id().to_owned(),
-        None => ask_task(session, &title, text(&published, "tasks"))?,
+        None => ask_task(session, &title, text_of(&fields, "tasks"))?,
     };
-    let licence = match &answers.licence {
-        Some(name) => parse_licence(name)?,
-        None if earlier.is_some() => {
-            ask_licence(session, text(&published, "licence").unwrap_or(NO_LICENCE))?
-        }
-        None if session.is_interactive() => ask_licence(session, LICENCES[0].0)?,
-        None => return Err(missing("--licence").hint("licence")),
+
+    let for_documents = LICENCES.map(|(value, _)| value);
+    let offered = if asset_type == AssetType::Software.value() {
+        &SOFTWARE_LICENCES[..]
+    } else {
+        &for_documents
+    };
+    let licence = match (&answers.licence, text_of(&fields, "licence")) {
+        (Some(name), _) => parse_licence(name)?,
+        (None, Some(known)) => ask_licence(session, known, offered)?,
+        (None, None) if earlier.is_some() => ask_licence(session, NO_LICENCE, offered)?,
+        (None, None) if session.is_interactive() => ask_licence(session, offered[0], offered)?,
+        (None, None) => return Err(missing("--licence").hint("licence")),
+    };
+    let version = match (&answers.version, text_of(&fields, "version")) {
+        (None, Some(known)) => Some(ask_line(session, "document-version", known)?),
+        (given, _) => given.clone(),
     };
 
     let description = Description {
@@ -104,35 +161,64 @@ pub(super) async fn describe(
         asset_type,
         task,
         licence: (licence != NO_LICENCE).then_some(licence),
+        version,
     };
-    Ok(document.draft(&description, earlier))
+    Ok(share.draft(fields, &description, earlier))
 }
 
-async fn ask_title(
-    session: &mut Session<'_>,
-    client: &Client,
-    document: &Document,
-) -> Result<String, Failure> {
-    let earlier = find_shared(client, document.name()).await?;
-    let published = fields(earlier.as_ref());
-    let name = args!["name" => terminal::line(document.name())];
-    let default = match text(&published, "title") {
-        Some(title) => {
-            session.explain("document-again", &name);
-            title.to_owned()
-        }
-        None => document.suggested_title(),
-    };
-    if !session.is_interactive() {
-        return Ok(default);
-    }
+fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Failure> {
+    let found = assets
+        .iter()
+        .find(|asset| asset.slug.as_deref() == slug.rsplit('/').next());
+    found.ok_or_else(|| {
+        Failure::new(ErrorCode::NotFound)
+            .detail("own_asset")
+            .with("value", slug)
+    })
+}
 
-    if earlier.is_none() {
-        session.explain("document-new", &name);
+/// Asks which entry is replaced, if any could be. The `likely` one is the default.
+fn ask_replaced<'a>(
+    session: &mut Session<'_>,
+    assets: &'a [DraftText],
+    likely: Option<&DraftText>,
+    wants_software: bool,
+) -> Result<Option<&'a DraftText>, Failure> {
+    let language = session.screen.language;
+    let choice = |asset: &DraftText| {
+        let slug = asset.slug.as_deref().unwrap_or_default();
+        let names = args!["slug" => slug, "title" => text_of(&fields_of(asset), "title").unwrap_or_default()];
+        Choice::new(slug, &language.text("document-replace-entry", &names))
+    };
+    let similar = assets
+        .iter()
+        .filter(|asset| is_software(&fields_of(asset)) == wants_software);
+
+    let mut choices: Vec<Choice> = likely.into_iter().map(choice).collect();
+    choices.push(Choice::new(
+        NEW_ENTRY,
+        &language.say("document-replace-none"),
+    ));
+    choices.extend(similar.take(REPLACEABLE_MAX).map(choice));
+    if choices.len() == 1 {
+        return Ok(None);
     }
-    let question = args!["default" => terminal::line(&default)];
-    let answer = session.prompt_with("document-title", &question)?;
-    Ok(if answer.is_empty() { default } else { answer })
+    let slug = session.choose("document-replace", choices, |slug| {
+        Ok(vec![choice(by_slug(assets, slug)?)])
+    })?;
+    Ok(by_slug(assets, &slug).ok())
+}
+
+fn ask_line(session: &mut Session<'_>, key: &str, default: &str) -> Result<String, Failure> {
+    if !session.is_interactive() {
+        return Ok(default.to_owned());
+    }
+    let answer = session.prompt_with(key, &args!["default" => terminal::line(default)])?;
+    Ok(if answer.is_empty() {
+        default.to_owned()
+    } else {
+        answer
+    })
 }
 
 fn ask_type(
@@ -155,16 +241,11 @@ fn ask_type(
         .chain(offered)
         .map(|asset_type| Choice::new(asset_type.value(), asset_type.label(language)));
     session.choose("document-type", choices.collect(), |name| {
-        Ok(vec![Choice::new(parse_type(name)?, name)])
+        Ok(vec![Choice::new(
+            choice::term("--type", name, &ASSET_TYPE)?,
+            name,
+        )])
     })
-}
-
-fn parse_type(name: &str) -> Result<&'static str, Failure> {
-    let value = choice::term("--type", name, &ASSET_TYPE)?;
-    if value == AssetType::Software.value() {
-        return Err(Failure::new(ErrorCode::Usage).detail("document_software"));
-    }
-    Ok(value)
 }
 
 fn ask_task(
@@ -219,14 +300,18 @@ fn tasks_for(text: &str) -> Vec<&'static Task> {
     tasks
 }
 
-fn ask_licence(session: &mut Session<'_>, default: &str) -> Result<String, Failure> {
+fn ask_licence(
+    session: &mut Session<'_>,
+    default: &str,
+    offered: &[&str],
+) -> Result<String, Failure> {
     let language = session.screen.language;
     let choice = |value: &str| match LICENCES.iter().find(|(offered, _)| *offered == value) {
         Some((_, key)) => Choice::new(value, &language.text(key, &args!["value" => value])),
         None => Choice::new(value, value),
     };
 
-    let offered = LICENCES.iter().map(|(value, _)| *value);
+    let offered = offered.iter().copied();
     let choices = std::iter::once(default).chain(offered).map(choice);
     session.choose("document-licence", choices.collect(), |name| {
         Ok(vec![choice(&parse_licence(name)?)])
@@ -242,29 +327,4 @@ fn parse_licence(name: &str) -> Result<String, Failure> {
             .detail("licence")
             .with("value", name)
     })
-}
-
-/// Returns the entry of our shared document with this title or file name.
-async fn find_shared(client: &Client, name: &str) -> Result<Option<DraftText>, Failure> {
-    let request = DraftRequest {
-        document: Some(name.to_owned()),
-        ..DraftRequest::default()
-    };
-    match client.call(&request).await {
-        Ok(response) => Ok(Some(response.data)),
-        Err(failure) if failure.code() == ErrorCode::NotFound => Ok(None),
-        Err(failure) => Err(failure),
-    }
-}
-
-fn fields(draft: Option<&DraftText>) -> Table {
-    draft
-        .and_then(|draft| draft.text.parse().ok())
-        .unwrap_or_default()
-}
-
-/// Returns a field's text: the German one of several, or the first of a list.
-fn text<'a>(fields: &'a Table, key: &str) -> Option<&'a str> {
-    let value = fields.get(key)?;
-    value.get("de").or(value.get(0)).unwrap_or(value).as_str()
 }

@@ -1,0 +1,230 @@
+//! Reads a commit with the user's `git`.
+//!
+//! `git archive` would omit and alter files by `.gitattributes`, and the working tree can hide local
+//! passwords. So names and modes come from `ls-tree`, and bytes from `cat-file`.
+
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::Home;
+
+/// A folder that git tracks, at the commit that is checked out.
+#[derive(Clone, Debug)]
+pub(crate) struct Checkout {
+    home: Home,
+    folder: PathBuf,
+    pub(crate) commit: String,
+}
+
+/// A line of `git ls-tree`.
+pub(crate) struct Object {
+    pub(crate) path: Vec<u8>,
+    /// In octal, such as `100755`.
+    pub(crate) mode: String,
+    pub(crate) id: String,
+    pub(crate) size: u64,
+}
+
+/// Whether `folder` is the top of a working tree.
+pub(crate) fn is_top(folder: &Path) -> bool {
+    folder.join(".git").is_file() || folder.join(".git/objects").is_dir()
+}
+
+impl Checkout {
+    /// Returns `None` unless the commit has files in `folder`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if git cannot read the repository. Taking it for a plain folder would publish what git ignores.
+    pub(crate) fn open(home: &Home, folder: &Path) -> Result<Option<Self>, Failure> {
+        let depth = home.as_user(folder, || {
+            folder.canonicalize().ok()?.ancestors().position(is_top)
+        });
+        let Some(depth) = depth else {
+            return Ok(None);
+        };
+        let mut checkout = Self {
+            home: home.clone(),
+            folder: folder.to_owned(),
+            commit: String::new(),
+        };
+
+        checkout.commit = checkout.text(&[
+            "rev-list",
+            "--max-count=1",
+            "--ignore-missing",
+            "HEAD",
+            "--",
+        ])?;
+        if !checkout.commit.is_empty() && !checkout.run(&["ls-tree", &checkout.commit])?.is_empty()
+        {
+            Ok(Some(checkout))
+        } else if depth > 0 {
+            Ok(None)
+        } else {
+            Err(Failure::new(ErrorCode::ImportInvalid)
+                .detail("no_commit")
+                .with("file", folder.display()))
+        }
+    }
+
+    /// Lists the files, links and submodules, relative to the folder.
+    pub(crate) fn objects(&self) -> Result<Vec<Object>, Failure> {
+        let parse = |line: &[u8]| {
+            let tab = line.iter().position(|byte| *byte == b'\t')?;
+            let fields: Vec<&str> = str::from_utf8(&line[..tab])
+                .ok()?
+                .split_whitespace()
+                .collect();
+            let [mode, _type, id, size] = fields[..] else {
+                return None;
+            };
+            Some(Object {
+                path: line[tab + 1..].to_vec(),
+                mode: mode.to_owned(),
+                id: id.to_owned(),
+                size: size.parse().unwrap_or(0),
+            })
+        };
+        let listing = self.run(&["ls-tree", "-r", "-z", "--long", &self.commit])?;
+        let lines = listing
+            .split(|byte| *byte == 0)
+            .filter(|line| !line.is_empty());
+        lines
+            .map(|line| parse(line).ok_or_else(|| self.failure("unexpected output of ls-tree")))
+            .collect()
+    }
+
+    /// Returns the paths with uncommitted changes, and those that git ignores.
+    pub(crate) fn local_paths(&self) -> Result<(Vec<String>, Vec<String>), Failure> {
+        let status = self.run(&[
+            "status",
+            "--porcelain",
+            "-z",
+            "--no-renames",
+            "--untracked-files=normal",
+            "--ignored=matching",
+            "--ignore-submodules=all",
+            ".",
+        ])?;
+        let mut changed = Vec::new();
+        let mut ignored = Vec::new();
+        for line in String::from_utf8_lossy(&status).split('\0') {
+            match line.split_at_checked(3) {
+                Some(("!! ", path)) => ignored.push(path.to_owned()),
+                Some((_, path)) => changed.push(path.to_owned()),
+                None => {}
+            }
+        }
+        Ok((changed, ignored))
+    }
+
+    /// Returns the commit's tag, or else a name such as `v1.2-3-g1a2b3c4`. Tags without a digit, such as
+    /// `latest`, name no version.
+    pub(crate) fn describe(&self) -> Option<String> {
+        self.text(&["describe", "--tags", "--match=*[0-9]*", &self.commit])
+            .ok()
+    }
+
+    /// Returns the message of an annotated tag, without its signature.
+    pub(crate) fn tag_message(&self, tag: &str) -> Option<String> {
+        let object = self
+            .text(&["cat-file", "tag", &format!("refs/tags/{tag}")])
+            .ok()?;
+        let (_header, message) = object.split_once("\n\n")?;
+        let lines: Vec<&str> = message
+            .lines()
+            .take_while(|line| !line.starts_with("-----BEGIN "))
+            .filter(|line| !line.contains("-by: "))
+            .collect();
+        Some(lines.join("\n"))
+    }
+
+    pub(crate) fn has_commit(&self, commit: &str) -> bool {
+        self.run(&["cat-file", "-e", "--", commit]).is_ok()
+    }
+
+    /// Returns a small file of the folder as it was in `commit`.
+    pub(crate) fn file_at(&self, commit: &str, path: &str) -> Option<Vec<u8>> {
+        self.run(&["cat-file", "--", "blob", &format!("{commit}:./{path}")])
+            .ok()
+    }
+
+    /// Passes the content of each blob to `receive`, with the value that came with its id.
+    pub(crate) fn read_blobs<T>(
+        &self,
+        blobs: &[(&str, T)],
+        mut receive: impl FnMut(&T, &mut dyn Read) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let mut child = self.spawn(&["cat-file", "--batch"], Stdio::null())?;
+        let mut input = child.stdin.take().expect("stdin is piped");
+        let mut output = BufReader::new(child.stdout.take().expect("stdout is piped"));
+        let failed = |error: io::Error| self.failure(error);
+
+        let result = blobs.iter().try_for_each(|(id, value)| {
+            writeln!(input, "{id}").map_err(failed)?;
+            let mut header = String::new();
+            output.read_line(&mut header).map_err(failed)?;
+            let size = header
+                .split_whitespace()
+                .nth(2)
+                .and_then(|size| size.parse().ok());
+            let size = size.ok_or_else(|| self.failure(format!("object {id} is missing")))?;
+            receive(value, &mut output.by_ref().take(size))?;
+            // A line feed follows, unless git has died halfway.
+            output.read_exact(&mut [0]).map_err(failed)
+        });
+
+        drop((input, output));
+        child.wait().map_err(failed)?;
+        result
+    }
+
+    fn text(&self, arguments: &[&str]) -> Result<String, Failure> {
+        Ok(String::from_utf8_lossy(&self.run(arguments)?)
+            .trim()
+            .to_owned())
+    }
+
+    fn run(&self, arguments: &[&str]) -> Result<Vec<u8>, Failure> {
+        let output = self
+            .spawn(arguments, Stdio::piped())?
+            .wait_with_output()
+            .map_err(|error| self.failure(error))?;
+        if !output.status.success() {
+            let message = String::from_utf8_lossy(&output.stderr);
+            return Err(self.failure(message.lines().next().unwrap_or_default()));
+        }
+        Ok(output.stdout)
+    }
+
+    fn spawn(&self, arguments: &[&str], stderr: Stdio) -> Result<Child, Failure> {
+        let mut git = Command::new("git");
+        git.args([
+            "--no-optional-locks",
+            "--no-replace-objects",
+            "-c",
+            "core.fsmonitor=false",
+        ])
+        .args(arguments);
+        git.stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(stderr);
+        // In a hook, these name the hook's repository.
+        for name in ["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"] {
+            git.env_remove(name);
+        }
+        self.home
+            .spawn_as_user(&self.folder, &mut git)
+            .map_err(|error| self.failure(error))
+    }
+
+    fn failure(&self, why: impl std::fmt::Display) -> Failure {
+        Failure::new(ErrorCode::ImportInvalid)
+            .detail("git")
+            .with("file", self.folder.display())
+            .with("why", why)
+    }
+}

@@ -1,0 +1,287 @@
+//! Copies the files that a draft lists into the home, reading them with the user's rights.
+
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_blobs::{ScanError, open_beneath};
+use kreisnetz_entries::draft::{Draft, ListedFile, is_excluded};
+use kreisnetz_entries::manifest::{FileMode, IMAGE_BYTES_MAX};
+use kreisnetz_entries::path::{PICTURE_COPIES, WHOLE_FOLDER};
+use kreisnetz_home::{Home, read_file};
+use toml_edit::DocumentMut;
+
+use super::git::Checkout;
+use super::remarks::Remarks;
+use super::tree::Tree;
+use super::{INSPECTED_BYTES_MAX, copy, located, pictures};
+use crate::draft_text;
+
+/// Copies the files that the draft `text` lists to `target`, and records their modes in it. They are
+/// in the subfolder of `folder` that is named after the slug, or else in `folder` itself.
+///
+/// Returns problems that name the files left out.
+pub fn stage(
+    home: &Home,
+    text: &mut DraftText,
+    folder: &Path,
+    target: &Path,
+) -> Result<Vec<Problem>, Failure> {
+    let is_copy = draft_text::is_copy(&text.text);
+    let Some(mut staging) = Staging::new(home, text, target) else {
+        return Ok(Vec::new());
+    };
+    let mut listed = staging.draft.files();
+
+    // A draft that lists the subfolder, or all of `folder`, counts its paths from `folder`.
+    let slug = staging.draft.slug().to_string();
+    let own = folder.join(&slug);
+    let lists_own = listed
+        .iter()
+        .any(|file| [Some(WHOLE_FOLDER), Some(&slug)].contains(&file.path.parts().next()));
+    let is_in_own = |file: &ListedFile| {
+        !lists_own
+            && home.as_user(&own, || {
+                own.join(file.path.as_str()).symlink_metadata().is_ok()
+            })
+    };
+    if listed.iter().any(is_in_own) {
+        for name in home.as_user(&own, || unlisted(&own, Path::new(""), &listed)) {
+            staging.remarks.warn("files_unnamed", name);
+        }
+    }
+
+    // `edit` writes its copy into any folder, which is not the one that was published.
+    if is_copy {
+        listed.retain(|file| file.path.as_str() != WHOLE_FOLDER);
+    }
+    // A folder comes before the paths inside it.
+    listed.sort_by_key(|file| (file.path.as_str() != WHOLE_FOLDER, file.path.clone()));
+    for file in &listed {
+        staging.add(file, if is_in_own(file) { &own } else { folder })?;
+    }
+    staging.finish()
+}
+
+/// Like [`stage`] for the one listed `path` in `folder`. The other files stay as they are published.
+pub(crate) fn stage_only(
+    home: &Home,
+    text: &mut DraftText,
+    folder: &Path,
+    path: &str,
+    target: &Path,
+) -> Result<Vec<Problem>, Failure> {
+    let Some(mut staging) = Staging::new(home, text, target) else {
+        return Ok(Vec::new());
+    };
+    if let Some(file) = staging
+        .draft
+        .files()
+        .iter()
+        .find(|file| file.path.as_str() == path)
+    {
+        staging.add(file, folder)?;
+    }
+    staging.finish()
+}
+
+struct Staging<'a> {
+    home: &'a Home,
+    text: &'a mut DraftText,
+    draft: Draft,
+    target: &'a Path,
+    remarks: Remarks,
+    problems: Vec<Problem>,
+}
+
+impl<'a> Staging<'a> {
+    /// Returns `None` for a malformed draft, whose errors the node reports.
+    fn new(home: &'a Home, text: &'a mut DraftText, target: &'a Path) -> Option<Self> {
+        let slug = text.slug.as_deref().unwrap_or("new");
+        let draft = Draft::parse_as(slug, &text.path, &text.text).ok()?;
+        Some(Self {
+            home,
+            text,
+            draft,
+            target,
+            remarks: Remarks::default(),
+            problems: Vec::new(),
+        })
+    }
+
+    fn add(&mut self, file: &ListedFile, folder: &Path) -> Result<(), Failure> {
+        let name = file.path.as_str();
+        let is_whole = name == WHOLE_FOLDER;
+        if !is_whole && self.target.join(name).exists() {
+            return Ok(());
+        }
+
+        // No step may be a link, which could lead anywhere.
+        let path = if is_whole {
+            folder.to_owned()
+        } else {
+            folder.join(name)
+        };
+        let mut steps = path.ancestors().take(file.path.parts().count());
+        let is_folder = is_whole
+            || self.home.as_user(&path, || {
+                steps.all(|step| step.symlink_metadata().is_ok_and(|found| found.is_dir()))
+            });
+        if !is_folder {
+            return self.add_documents(file, folder);
+        }
+        let checkout = Checkout::open(self.home, &path)?;
+        if checkout.is_none() && !is_whole && (!self.draft.is_software() || file.is_picture) {
+            return self.add_documents(file, folder);
+        }
+
+        if let Some(checkout) = &checkout
+            && file.is_main
+        {
+            self.text.commit = Some(checkout.commit.clone());
+        }
+        let prefix = if is_whole {
+            String::new()
+        } else {
+            format!("{name}/")
+        };
+        let tree = Tree::list(self.home, &path, checkout, prefix, &mut self.remarks)?;
+        tree.copy_to(self.target, &mut self.remarks)?;
+
+        self.text.verbatim.insert(name.to_owned());
+        for file in tree.files() {
+            let paths = match file.mode() {
+                FileMode::Regular => continue,
+                FileMode::Executable => &mut self.text.executable,
+                FileMode::Link(_) => &mut self.text.links,
+            };
+            paths.insert(file.path().to_string());
+        }
+        Ok(())
+    }
+
+    /// Copies a file, or a folder without what is hidden, temporary or linked.
+    fn add_documents(&mut self, file: &ListedFile, folder: &Path) -> Result<(), Failure> {
+        let listing = self.home.as_user(folder, || {
+            kreisnetz_blobs::list(folder, file.path.as_str(), is_excluded)
+        });
+        let (names, skipped) = match listing {
+            Ok(found) => found,
+            Err(ScanError::NotFound { .. }) => return Ok(()),
+            Err(error) => {
+                self.report_unreadable(file, &error);
+                return Ok(());
+            }
+        };
+        for name in skipped {
+            self.remarks.warn("files_left_out", name);
+        }
+
+        for name in names {
+            match self.home.as_user(folder, || open_beneath(folder, &name)) {
+                Ok(source) => {
+                    copy(&source, &self.target.join(&name))?;
+                    // On a Windows share, every document is executable.
+                    let is_executable = source
+                        .metadata()
+                        .is_ok_and(|found| found.permissions().mode() & 0o100 != 0);
+                    if is_executable && self.draft.is_software() {
+                        self.text.executable.insert(name);
+                    }
+                }
+                Err(error) => self.report_unreadable(file, &error),
+            }
+        }
+        Ok(())
+    }
+
+    fn report_unreadable(&mut self, file: &ListedFile, error: &ScanError) {
+        let problem = Problem::with_args(
+            ProblemLevel::Error,
+            "",
+            "file_unreadable",
+            &[("path", file.path.as_str()), ("detail", &error.to_string())],
+        );
+        self.problems.push(located(&self.draft, &file.key, problem));
+    }
+
+    fn finish(mut self) -> Result<Vec<Problem>, Failure> {
+        self.copy_pictures()?;
+        self.problems
+            .extend(self.remarks.into_problems(&self.text.path));
+        Ok(self.problems)
+    }
+
+    /// Lists a cleaned copy in place of each picture that has to keep its bytes.
+    fn copy_pictures(&mut self) -> Result<(), Failure> {
+        let Ok(mut document) = self.text.text.parse::<DocumentMut>() else {
+            return Ok(());
+        };
+        for file in self
+            .draft
+            .files()
+            .iter()
+            .rev()
+            .filter(|file| file.is_picture)
+        {
+            let original = file.path.as_str().trim_start_matches(PICTURE_COPIES);
+            let staged = self.target.join(original);
+            if !super::is_verbatim(self.text, original) || !staged.is_file() {
+                continue;
+            }
+
+            if let Some(cleaned) = cleaned_picture(&staged) {
+                let path = format!("{PICTURE_COPIES}{original}");
+                copy(&cleaned[..], &self.target.join(&path))?;
+                if let Some(item) = document["files"]
+                    .get_mut(file.index)
+                    .and_then(|item| item.get_mut("path"))
+                {
+                    *item = toml_edit::value(path);
+                }
+            } else {
+                self.remarks.warn("files_not_shown", original);
+                match &mut document["files"] {
+                    toml_edit::Item::ArrayOfTables(items) => drop(items.remove(file.index)),
+                    toml_edit::Item::Value(toml_edit::Value::Array(items)) => {
+                        drop(items.remove(file.index))
+                    }
+                    _ => {}
+                }
+            }
+        }
+        self.text.text = document.to_string();
+        Ok(())
+    }
+}
+
+/// Returns a picture as an entry may list it. Other formats than PNG and JPEG stay as they are.
+fn cleaned_picture(path: &Path) -> Option<Vec<u8>> {
+    let bytes = read_file(path, INSPECTED_BYTES_MAX).ok()?;
+    if super::is_cleanable(file_format::FileFormat::from_bytes(&bytes)) {
+        return pictures::fit(pictures::without_metadata(bytes)?);
+    }
+    (bytes.len() as u64 <= IMAGE_BYTES_MAX).then_some(bytes)
+}
+
+/// Returns the sorted paths below `parent` that are not listed, except hidden ones.
+fn unlisted(root: &Path, parent: &Path, listed: &[ListedFile]) -> Vec<String> {
+    let mut found = Vec::new();
+    let entries = std::fs::read_dir(root.join(parent)).into_iter().flatten();
+    for entry in entries.flatten() {
+        let path = parent.join(entry.file_name());
+        let mut below = listed
+            .iter()
+            .map(|file| Path::new(file.path.as_str()))
+            .filter(|listed_path| listed_path.starts_with(&path))
+            .peekable();
+        if below.peek().is_none() && !entry.file_name().as_encoded_bytes().starts_with(b".") {
+            found.push(path.display().to_string());
+        } else if below.peek().is_some() && below.all(|listed_path| listed_path != path) {
+            found.extend(unlisted(root, &path, listed));
+        }
+    }
+    found.sort();
+    found
+}

@@ -1,0 +1,132 @@
+//! What an update brings: the notes of each release since the adopted one, and the changed files.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{FetchRequest, File, FileChange, Operation, ShowRequest, Update, terminal};
+use kreisnetz_entries::path::PICTURE_COPIES;
+
+use crate::asset_files::fetch;
+use crate::client::Client;
+use crate::render::layout::{hanging, message_line};
+use crate::render::screen::Screen;
+use crate::session::Session;
+
+/// Returns the update of our adoption of `reference`, or `None` if the adopted version is unknown.
+pub(crate) async fn load(
+    session: &mut Session<'_>,
+    client: &Client,
+    reference: &str,
+) -> Option<Update> {
+    let request = ShowRequest {
+        reference: reference.to_owned(),
+        diff: true,
+        lang: session.lang(),
+    };
+    let mut update = client.call(&request).await.ok()?.data.update?;
+    add_files(session, client, reference, &mut update).await;
+    Some(update)
+}
+
+/// Compares both lists of files. If nobody has one of them, [`render`] says so.
+pub(crate) async fn add_files(
+    session: &mut Session<'_>,
+    client: &Client,
+    reference: &str,
+    update: &mut Update,
+) {
+    let mut list = async |entry| {
+        let request = FetchRequest {
+            reference: reference.to_owned(),
+            entry,
+            path: None,
+            dry_run: true,
+        };
+        Ok::<_, Failure>(fetch(session, client, &request).await?.files)
+    };
+    if update.earlier_files.is_some()
+        && let Ok(before) = list(update.earlier_files.clone()).await
+        && let Ok(after) = list(None).await
+    {
+        update.files = Some(changes(&before, &after));
+    }
+}
+
+/// Returns the removed files first: they are the easiest to overlook in an installation.
+fn changes(before: &[File], after: &[File]) -> Vec<FileChange> {
+    let mut remaining: BTreeMap<_, _> = before
+        .iter()
+        .map(|file| (file.path.as_untrusted(), file))
+        .collect();
+    let mut changes = Vec::new();
+    for file in after {
+        match remaining.remove(file.path.as_untrusted()) {
+            None => changes.push((Operation::Add, file)),
+            Some(old)
+                if old.sha256 != file.sha256
+                    || old.executable != file.executable
+                    || old.link != file.link =>
+            {
+                changes.push((Operation::Change, file))
+            }
+            Some(_) => {}
+        }
+    }
+
+    let removed = remaining
+        .into_values()
+        .map(|file| (Operation::Withdraw, file));
+    removed
+        .chain(changes)
+        .filter(|(_, file)| !file.path.as_untrusted().starts_with(PICTURE_COPIES))
+        .map(|(op, file)| FileChange {
+            op,
+            path: file.path.clone(),
+        })
+        .collect()
+}
+
+/// Renders the files and then the notes, which a long list would otherwise push off the screen.
+pub(crate) fn render(update: &Update, screen: &Screen) -> String {
+    let mut text = String::new();
+    if let Some(files) = &update.files {
+        for file in files {
+            let key = match file.op {
+                Operation::Add => "update-added",
+                Operation::Change => "update-changed",
+                Operation::Withdraw => "update-removed",
+            };
+            text += &format!(
+                "  {:9}{}\n",
+                screen.language.say(key),
+                terminal::line(file.path.as_untrusted())
+            );
+        }
+        let count = |op| files.iter().filter(|file| file.op == op).count();
+        let counts = args!["added" => count(Operation::Add), "changed" => count(Operation::Change), "removed" => count(Operation::Withdraw)];
+        text += &message_line(screen, "update-files", &counts);
+    } else if update.earlier_files.is_some() {
+        text += &message_line(screen, "update-files-unknown", &Args::default());
+    }
+
+    for release in &update.releases {
+        let key = if release.notes.is_some() {
+            "update-release"
+        } else {
+            "update-release-bare"
+        };
+        text += &message_line(screen, key, &args!["version" => &release.version]);
+        for line in release
+            .notes
+            .iter()
+            .flat_map(|notes| notes.as_untrusted().lines())
+        {
+            text += &hanging(screen, "  ", 2, &terminal::line(line), None);
+        }
+    }
+    if update.has_gap {
+        text += &message_line(screen, "update-gap", &Args::default());
+    }
+    text
+}

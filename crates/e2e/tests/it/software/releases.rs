@@ -1,0 +1,257 @@
+//! The next release, its recall, and an adopter who follows.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::{
+    DRAFT, FIRST_RELEASE, REF, assert_refused, assert_says, checkout, differences, download, run,
+    sh, show,
+};
+use crate::compromised_keys::wait_version;
+use crate::recipes::Recipe;
+use crate::town::{CommandOutput, Node, Town};
+
+/// Returns a town whose first county has published 1.0.0, and the checkout.
+fn released(counties: usize) -> (Town, PathBuf) {
+    let town = Town::started(counties);
+    let source = checkout(&town);
+    sh(&source, "git checkout -q v1.0.0");
+    run(&town.nodes[0], &source, FIRST_RELEASE).ok();
+    (town, source)
+}
+
+fn release(node: &Node, source: &Path, version: &str) -> CommandOutput {
+    let script = format!(
+        "echo {version} | tee VERSION >>pem.py; git add -A; git commit -qm neu; git tag -m 'Neu in {version}.' v{version}"
+    );
+    sh(source, &script);
+    run(node, source, "publish . --yes")
+}
+
+fn recall(node: &Node, versions: &str) -> CommandOutput {
+    node.run(&[
+        "recall",
+        "deichwart",
+        "--versions",
+        versions,
+        "--reason",
+        "Das Hochladen ist unsicher.",
+        "--yes",
+    ])
+}
+
+/// Publishes the entry's text as `edit` prints it, with one replacement.
+fn edit(town: &Town, old: &str, new: &str) -> CommandOutput {
+    let text = town.nodes[0].text_of("deichwart");
+    assert!(text.contains(old), "{text}");
+    fs::write(town.folder().join("deichwart.toml"), text.replace(old, new)).unwrap();
+    run(
+        &town.nodes[0],
+        town.folder(),
+        "publish deichwart.toml --yes",
+    )
+}
+
+#[test]
+fn adopter_gets_the_fix_in_a_folder_of_its_own() {
+    let (town, source) = released(2);
+    let [publisher, adopter] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let adopt = |flags: &str| {
+        run(
+            adopter,
+            town.folder(),
+            &format!("adopt {REF} {flags} --yes"),
+        )
+    };
+    let is_warned = || adopter.run(&["status"]).stdout.contains("recall");
+    wait_version(adopter, REF, "1.0.0");
+    adopt("--stage operation --to alt").ok();
+    sh(town.folder(), "echo unser >>alt/README.md");
+
+    recall(publisher, "=1.0.0").ok();
+    sh(&source, "git checkout -q main");
+    run(publisher, &source, "publish . --yes").ok();
+    release(publisher, &source, "1.2.0").ok();
+    wait_version(adopter, REF, "1.2.0");
+
+    let news = [
+        "Entfernt das unsichere Hochladen.",
+        "Neu in 1.2.0.",
+        "removed upload.php",
+        "added VERSION",
+        "changed pem.py",
+    ];
+    assert_says(&adopter.run(&["show", REF, "--diff"]).ok(), &news);
+    assert_says(&adopt("--update --dry-run").ok(), &["at most"]);
+    assert_refused(&adopt("--update --to alt"), &["nothing was changed"]);
+    assert!(is_warned());
+
+    assert_says(&adopt("--update --to neu").ok(), &news);
+    assert_eq!(differences(&source, &town.folder().join("neu")), "");
+    assert!(!is_warned());
+}
+
+#[test]
+fn manual_carries_local_changes_along() {
+    let (town, source) = released(1);
+    let node = &town.nodes[0];
+    let recipe = Recipe::load("docs/everyday-work.md", "Updating adopted software");
+    let [setup, update] = recipe.scripts()[..] else {
+        panic!("expected two scripts")
+    };
+    run(node, town.folder(), "download deichwart --to ours").ok();
+    let ours = town.folder().join("ours");
+    sh(&ours, setup);
+    sh(
+        &ours,
+        "echo unser >>README.md; git commit -qam unser; touch local.py",
+    );
+
+    sh(&source, "git checkout -q main");
+    release(node, &source, "1.2.0").ok();
+    run(node, town.folder(), "download deichwart --to new").ok();
+    sh(&ours, update);
+    assert_eq!(differences(&source, &ours), "README.md\nlocal.py\n");
+}
+
+#[test]
+fn recalled_files_are_not_handed_out() {
+    let (town, _) = released(1);
+    let kreisnetz = |line| run(&town.nodes[0], town.folder(), line);
+    assert_says(
+        &recall(&town.nodes[0], "<1.1").ok(),
+        &["this recall covers 1.0.0"],
+    );
+
+    for line in ["download deichwart", "show deichwart --file upload.php"] {
+        assert_refused(&kreisnetz(line), &["recall"]);
+    }
+    kreisnetz("export site site").ok();
+    assert_eq!(
+        sh(
+            town.folder(),
+            "find site -name 'upload.php*' -o -name '*.zip'"
+        ),
+        ""
+    );
+    assert_says(
+        &kreisnetz("download deichwart --despite-recall").ok(),
+        &["recall"],
+    );
+}
+
+#[test]
+fn recalled_files_cannot_become_the_fix() {
+    let (town, source) = released(1);
+    recall(&town.nodes[0], "=1.0.0").ok();
+
+    assert_refused(
+        &edit(&town, "\"1.0.0\"", "\"1.0.1\""),
+        &["that of the old one"],
+    );
+    assert_refused(
+        &run(&town.nodes[0], &source, "publish . --version 1.0.1 --yes"),
+        &["files of the recalled version"],
+    );
+}
+
+#[test]
+fn new_version_needs_its_listed_file() {
+    let town = Town::started(1);
+    let draft = format!("{DRAFT}files = [{{ path = 'app.jar', role = 'main' }}]");
+    fs::write(town.folder().join("app.toml"), draft).unwrap();
+    let publish = || run(&town.nodes[0], town.folder(), "publish app.toml --yes");
+    sh(town.folder(), "echo alt >app.jar");
+    publish().ok();
+
+    sh(town.folder(), "rm app.jar; sed -i s/1.0/1.1/ app.toml");
+    assert_refused(&publish(), &["that of the old one"]);
+}
+
+#[test]
+fn one_version_can_be_recalled_alone() {
+    let (town, source) = released(1);
+    let node = &town.nodes[0];
+    for (bad, name, fix) in [
+        ("2.0", "=2.0", "2.0.1"),
+        ("2.25.00-muc45", "2.25.00-muc45", "2.25.00-muc46"),
+        ("3.5", ">=3.0,<3.20", "3.20"),
+    ] {
+        release(node, &source, bad).ok();
+        recall(node, name).ok();
+        assert_refused(&run(node, town.folder(), "download deichwart"), &["recall"]);
+        release(node, &source, fix).ok();
+        download(node, REF);
+    }
+    assert_refused(&recall(node, "<01.06.2026"), &["could be misread"]);
+}
+
+#[test]
+fn older_version_needs_confirmation() {
+    let (town, source) = released(1);
+    assert_refused(
+        &release(&town.nodes[0], &source, "0.9.1"),
+        &["older than the published 1.0.0", "--allow-older"],
+    );
+    run(&town.nodes[0], &source, "publish . --allow-older --yes").ok();
+}
+
+#[test]
+fn next_release_keeps_what_was_edited() {
+    let (town, source) = released(1);
+    let node = &town.nodes[0];
+    edit(&town, "\"Deichwart\"", "\"Unser Deich\"").ok();
+    assert_eq!(differences(&source, download(node, REF).path()), "");
+
+    release(node, &source, "1.0.1").ok();
+    assert_eq!(show(node, REF)["body"]["version"], "1.0.1");
+    assert_eq!(node.title(REF).unwrap(), "Unser Deich");
+}
+
+#[test]
+fn preview_marks_only_what_was_inserted() {
+    let (town, _) = released(1);
+    assert_says(
+        &edit(&town, "Schäden bei", "Schäden nicht bei").ok(),
+        &["Schäden {+nicht+} bei"],
+    );
+
+    sh(town.folder(), "echo a >a.txt; echo b >b.txt; echo c >c.txt");
+    let publish = |names: &[&str]| {
+        let files: Vec<_> = names
+            .iter()
+            .map(|name| format!("{{ path = '{name}.txt', role = 'main' }}"))
+            .collect();
+        fs::write(
+            town.folder().join("liste.toml"),
+            format!("{DRAFT}files = [{}]", files.join(",")),
+        )
+        .unwrap();
+        run(&town.nodes[0], town.folder(), "publish liste.toml --yes")
+            .ok()
+            .stdout
+    };
+    publish(&["b", "c"]);
+    let preview = publish(&["a", "b", "c"]);
+    assert!(
+        preview.contains("a.txt") && !preview.contains('→'),
+        "{preview}"
+    );
+}
+
+#[test]
+fn variant_is_listed_as_building_on_the_original() {
+    let (town, _) = released(1);
+    fs::write(
+        town.folder().join("variante.toml"),
+        format!("{DRAFT}about = ['{REF}']"),
+    )
+    .unwrap();
+    run(&town.nodes[0], town.folder(), "publish variante.toml --yes").ok();
+    assert_says(
+        &town.nodes[0].run(&["show", REF]).ok(),
+        &["Builds on it", "uelzen/variante"],
+    );
+}
