@@ -10,7 +10,7 @@ ADMIN = "anna"
 ASKS_COUNTY = r"County \(name or AGS\):"
 ANSWERS = {
     ASKS_COUNTY: "Uelzen",
-    r"(Title|Version) \[[^]]*\]:|Your choice \[1\]:": "",
+    r"(Title|Version|for none) \[[^]]*\]:|Your choice \[1\]:": "",
     r"Role mailbox:": "it@kreis.example",
     r"if they cannot\):": "",
     r"none: no proxy\):": "",

@@ -1,7 +1,7 @@
 //! Publisher, entry and file types shared by all responses.
 
 use kreisnetz_entries::schema;
-use kreisnetz_entries::vocabulary::{Stage, State};
+use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -198,9 +198,23 @@ pub struct Entry {
     pub evaluations: u64,
     /// The files; `null` if there are none.
     pub files: Option<FileCounts>,
+    /// The extension in capitals, such as `PDF`, if all main files of a document have the same.
+    #[serde(default)]
+    pub format: Option<String>,
+    /// The pages or slides of the main files.
+    #[serde(default)]
+    pub pages: Option<u64>,
 }
 
 impl Entry {
+    /// Whether this is an asset that is read and adapted, and not operated.
+    pub fn is_document(&self) -> bool {
+        self.subtype
+            .as_deref()
+            .and_then(AssetType::from_value)
+            .is_some_and(AssetType::is_document)
+    }
+
     pub fn is_product(&self) -> bool {
         self.kind == crate::facets::PRODUCTS
     }

@@ -12,7 +12,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
-use kreisnetz_entries::vocabulary::{STAGE, Stage};
+use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
 use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject, successor_chain};
@@ -495,7 +495,18 @@ pub(crate) fn select(
 
     let mut defaults = Values::new();
     if before.is_none() {
-        defaults.insert("stage".to_owned(), Stage::Interest.value().to_owned());
+        // A document needs no introduction.
+        let asset_type = view
+            .derived
+            .model
+            .row(&subject)
+            .and_then(|row| row.asset_type);
+        let stage = if asset_type.is_some_and(AssetType::is_document) {
+            Stage::Operation
+        } else {
+            Stage::Interest
+        };
+        defaults.insert("stage".to_owned(), stage.value().to_owned());
     }
     Ok(Selection {
         defaults,

@@ -34,6 +34,9 @@ pub trait Desk {
     /// Fails with `usage` if `edit.action` or `edit.kind` differs from the proposal's.
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
 
+    /// Suggests the values of a new asset from the file `name`, which came with this request.
+    fn suggest(&self, name: &str) -> Values;
+
     /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
     /// preview, not as an error.
     fn preview(&self, id: &str) -> Result<Preview, Failure>;
@@ -246,6 +249,8 @@ pub struct EntryChange {
     pub kind: String,
     pub values_before: Values,
     pub values_after: Values,
+    /// The words that become searchable, between spaces. Empty if they stay as they are.
+    pub words: String,
     /// Added, changed and removed files.
     pub files: Vec<FileChange>,
 }

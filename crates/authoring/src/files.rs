@@ -256,12 +256,6 @@ fn report_metadata(
     report: &mut impl FnMut(ProblemLevel, &str, &str),
 ) {
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
-    if bytes
-        .as_ref()
-        .is_some_and(|bytes| metadata::embeds_workbook(bytes))
-    {
-        report(ProblemLevel::Warning, "file_workbook", "");
-    }
     match bytes.and_then(|bytes| metadata::find(format, &bytes)) {
         Some(found) if found.is_empty() => {}
         Some(found) => report(ProblemLevel::Warning, "file_metadata", &enumerate(&found)),

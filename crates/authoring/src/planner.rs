@@ -24,6 +24,7 @@ use self::uses::Uses;
 use crate::plan::{ChangeSet, Plan};
 use crate::{PlanSources, View, draft_text, files};
 
+mod documents;
 mod references;
 mod releases;
 pub(crate) mod uses;
@@ -54,6 +55,10 @@ pub(crate) struct Planner<'a> {
     has_whole_folder: bool,
     /// The git commit of its files.
     commit: Option<String>,
+    /// What its documents say.
+    content: draft::Content,
+    /// The size of each published list of words, once it was needed.
+    published_words: Option<BTreeMap<Slug, usize>>,
 }
 
 /// The result of validating one draft.
@@ -82,6 +87,8 @@ impl<'a> Planner<'a> {
             supplied: Vec::new(),
             has_whole_folder: false,
             commit: None,
+            content: draft::Content::default(),
+            published_words: None,
             sources,
             view,
             own,
@@ -114,6 +121,8 @@ impl<'a> Planner<'a> {
             before.as_ref().and_then(Entry::commit)
         };
         self.commit = commit.map(str::to_owned);
+        self.content =
+            self.read_documents(draft, folder.as_deref(), before.as_ref(), &mut problems)?;
 
         let mut entry = None;
         let mut files = None;
@@ -553,6 +562,10 @@ impl Context for Planner<'_> {
 
     fn commit(&self) -> Option<&str> {
         self.commit.as_deref()
+    }
+
+    fn content(&self) -> draft::Content {
+        self.content.clone()
     }
 
     fn predecessors(&self) -> &BTreeSet<Ags> {

@@ -17,11 +17,14 @@ use std::collections::BTreeMap;
 
 use crate::desk::{
     Action, Comment, Desk, Edit, LogEvent, LogRecord, Preview, Proposal, ProposalFile, State,
-    Summary, User,
+    Summary, User, Values,
 };
+use crate::form_values::to_values;
 use crate::planner::Planner;
+use crate::share::{document, is_software};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ProblemLevel, terminal};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::text::shorten;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
 use kreisnetz_query::Context;
@@ -124,6 +127,18 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             was_closed,
             ..self.describe(record, target.as_ref(), true)?
         })
+    }
+
+    fn suggest(&self, name: &str) -> Values {
+        let upload = self.uploads.iter().find(|file| file.name() == name);
+        let mut fields = document::suggest(
+            name,
+            &upload.and_then(ReceivedFile::read).unwrap_or_default(),
+        );
+        if !is_software(&fields) {
+            fields.insert("licence".into(), document::DEFAULT_LICENCE.into());
+        }
+        to_values(Kind::Asset, &fields)
     }
 
     fn preview(&self, id: &str) -> Result<Preview, Failure> {

@@ -3,6 +3,7 @@
 //! A [`Share`] suggests the fields of a new entry, and the published entry that it may replace. The
 //! author decides both.
 
+pub mod document;
 mod evidence;
 
 use std::path::{Path, PathBuf};
@@ -242,8 +243,19 @@ impl Share {
         self.files.iter().flatten().any(|file| file == path)
     }
 
-    /// Returns the fields that the name, the tag, `publiccode.yml`, README and licence suggest.
+    /// Returns the fields that the name, the text, the tag, `publiccode.yml`, README and licence suggest.
     pub fn suggest(&self, problems: &mut Vec<Problem>) -> Table {
+        if self.files.is_none() && !self.looks_like_software() {
+            // Publishing reports why a file cannot be read.
+            let file = self
+                .home
+                .as_user(&self.path, || open_beneath(self.parent(), &self.name));
+            let reading = file
+                .ok()
+                .and_then(|file| kreisnetz_documents::read(&self.name, file).ok()?);
+            return document::suggest(&self.name, &reading.unwrap_or_default());
+        }
+
         let mut fields = Table::new();
         if let Some(name) = self.top_file(is_publiccode) {
             match self.convert(name, self.read(name).unwrap_or_default().as_bytes()) {
@@ -283,8 +295,6 @@ impl Share {
                     .find_map(read)
                     .and_then(|text| evidence::licence(&text)),
             );
-        } else if has_extension(&self.name, &["bpmn"]) {
-            suggest("type", Some(AssetType::ProcessModel.value().to_owned()));
         }
         suggest("title", Some(evidence::title_of_name(stem)));
 

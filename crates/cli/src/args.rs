@@ -105,3 +105,7 @@ impl TypedValueParser for Choice {
 pub(crate) fn parse_number(text: &str) -> Result<u64, &'static str> {
     lenient::integer(text).ok_or("not a whole number")
 }
+
+pub(crate) fn parse_bool(text: &str) -> Result<bool, &'static str> {
+    kreisnetz_entries::lenient::boolean(text).ok_or("yes, no")
+}

@@ -56,6 +56,10 @@ use output::Output;
 
 /// Runs the program with this process's arguments, environment and streams.
 pub fn main() -> ExitCode {
+    if let Some(exit) = kreisnetz_documents::enter() {
+        return exit;
+    }
+
     // Best effort: a sandbox may forbid this.
     let _ = protect_memory();
     kreisnetz_system::panics::install_hook();

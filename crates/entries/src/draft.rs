@@ -4,6 +4,7 @@
 //! references, files, the previous version and the date through [`Context`]. A single run reports
 //! all problems, each with its line and column. This module does no I/O.
 
+mod content;
 mod context;
 mod exclude;
 mod files;
@@ -14,6 +15,7 @@ mod source;
 
 use std::collections::BTreeMap;
 
+pub use content::Content;
 pub use context::{Context, RefError};
 pub use exclude::{assigns_password, contains_secret, is_excluded, is_secret_name};
 pub use files::ListedFile;
@@ -139,12 +141,21 @@ impl Draft {
 
     /// Returns the files and folders that the draft lists with a valid path.
     pub fn files(&self) -> Vec<ListedFile> {
+        files::listed(&self.unresolved_body())
+    }
+
+    /// Whether the author has set `searchable = false`.
+    pub fn declines_words(&self) -> bool {
+        self.unresolved_body().get("searchable") == Some(&Tree::Bool(false))
+    }
+
+    fn unresolved_body(&self) -> TreeMap {
         let mut unresolved = |_: &Path, _: &Reference, _: &[&str]| Err(RefError::NotFound);
         let lowered = self
             .kind()
             .map(|kind| Lowering::new(&mut unresolved, None).entry(&self.source, schema::of(kind)));
         lowered
-            .and_then(|lowered| lowered.root.map("body").map(files::listed))
+            .and_then(|lowered| lowered.root.map("body").cloned())
             .unwrap_or_default()
     }
 
@@ -260,6 +271,8 @@ impl Draft {
         if let Some(previous) = previous {
             issues.extend(check_changes(schema, &root, &previous));
         }
+        // The checks for prose would take two neighbours in the list of words for a name.
+        context.content().record(&mut root);
         issues.extend(check_size(&root));
 
         Checked {

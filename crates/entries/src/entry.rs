@@ -288,6 +288,20 @@ impl Entry {
         self.body()?.text("commit")
     }
 
+    /// Returns the words of the entry's documents, between spaces.
+    pub fn words(&self) -> &str {
+        let words = self
+            .body()
+            .and_then(|body| body.text("words"))
+            .unwrap_or_default();
+        &words[..words.floor_char_boundary(crate::WORDS_BYTES_MAX)]
+    }
+
+    /// Returns the number of pages of the main files.
+    pub fn pages(&self) -> Option<u64> {
+        self.body()?.uint("pages")
+    }
+
     /// Returns the version of an asset, such as `2.1.0`, or `None` for other kinds.
     pub fn content_version(&self) -> Option<&str> {
         if self.kind() == Some(Kind::Asset) {

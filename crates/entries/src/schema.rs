@@ -195,6 +195,11 @@ impl Schema {
         self.body.iter().any(|field| field.name == "manifest")
     }
 
+    /// Whether entries of this kind carry the words of their documents.
+    pub fn has_words(&self) -> bool {
+        self.body.iter().any(|field| field.name == "words")
+    }
+
     /// Returns the type of the body field at a dotted path, such as `costs.once`.
     ///
     /// For a list, this is the item type.

@@ -9,7 +9,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
-use kreisnetz_entries::vocabulary::State;
+use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, State};
 use kreisnetz_identity::Timestamp;
 
 use super::QueryView;
@@ -184,6 +184,8 @@ impl QueryView {
             tasks: entry.tasks().map(str::to_owned).collect(),
             adopters,
             evaluations: solution.evaluators() as u64,
+            format: format(entry),
+            pages: entry.pages(),
             files: entry.manifest().map(|manifest| FileCounts {
                 count: manifest.files(),
                 bytes: manifest.bytes(),
@@ -242,6 +244,8 @@ impl QueryView {
             adopters: self.adoption_counts(solution),
             evaluations: solution.evaluators() as u64,
             files: None,
+            format: None,
+            pages: None,
         }
     }
 
@@ -327,4 +331,19 @@ impl QueryView {
         let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
         Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))
     }
+}
+
+/// Returns the common extension of the main files, unless they are software.
+fn format(entry: &Entry) -> Option<String> {
+    if entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Software) {
+        return None;
+    }
+    let main = entry
+        .files()
+        .filter(|file| file.role().is_some_and(|role| MAIN_ROLES.contains(&role)));
+    let mut extensions = main.map(|file| Some(file.path()?.rsplit_once('.')?.1.to_uppercase()));
+    let first = extensions.next()??;
+    let is_extension =
+        (2..=4).contains(&first.len()) && first.bytes().all(|byte| byte.is_ascii_uppercase());
+    (is_extension && extensions.all(|other| other.as_ref() == Some(&first))).then_some(first)
 }

@@ -143,6 +143,7 @@ impl QueryView {
         Ok(OwnUse {
             lacks_task: adoption.names_product() && item.tasks.is_empty(),
             adoption: item,
+            is_document: self.solutions().of_entry(subject).is_document(),
             others_pay: self.others_pay(subject)?,
             contract_until: adoption.contract_until.map(Into::into),
             is_due: self.confirmation_due(adoption).is_some(),

@@ -12,7 +12,10 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
-const WORDING: [&str; 11] = [
+const WORDING: [&str; 14] = [
+    "words",
+    "pages",
+    "searchable",
     "commit",
     "earlier_releases",
     "successor",

@@ -17,6 +17,7 @@ use kreisnetz_api::{ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
+use kreisnetz_replica::index::file_content;
 use kreisnetz_search::original_spelling;
 
 use self::order::{Order, Ranked, Ranker};
@@ -184,7 +185,21 @@ impl QueryView {
                 (Some(words), Resolved::Entry(_)) => words.snippet(one.row, style.lang)?,
                 _ => None,
             };
+            let mut in_document = Vec::new();
+            if let (Some(words), Resolved::Entry(found)) = (style.words, &found)
+                && one.is_mention()
+            {
+                let content = file_content(&found.entry);
+                in_document.extend(
+                    words
+                        .results
+                        .found_in(&content)
+                        .into_iter()
+                        .map(UntrustedText::from),
+                );
+            }
             hits.push(SearchHit {
+                in_document,
                 usage: self.usage(&found, style.lang.unwrap_or("en"))?,
                 entry: self.summary(&found, style.lang),
                 rank,
@@ -238,6 +253,7 @@ fn written_form<'a>(
             .into_iter()
             .chain(&hit.entry.summary)
             .chain(&hit.snippet)
+            .chain(&hit.in_document)
     });
     texts
         .find_map(|text| original_spelling(word, text.as_untrusted()))

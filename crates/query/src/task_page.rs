@@ -306,7 +306,7 @@ impl QueryView {
 
         let listed = listed.into_values();
         listed
-            .filter(|(solution, _)| solution.is_adoptable())
+            .filter(|(solution, _)| solution.is_adoptable() && !solution.is_document())
             .filter_map(|(solution, voice)| UsedSolution::new(solution, voice, task, county))
             .collect()
     }
@@ -398,6 +398,7 @@ impl QueryView {
                     rank: items.len() as u64 + 1,
                     score: 0.0,
                     snippet: None,
+                    in_document: Vec::new(),
                     marks: Vec::new(),
                 });
             }

@@ -32,7 +32,10 @@ impl QueryView {
         let mut list = Vec::new();
         for row in self.uses_of(id).take(limit) {
             let solution = solutions.subject_of(row);
-            if !solution.is_adoptable() || !seen.insert(solution.id.clone()) {
+            if !solution.is_adoptable()
+                || solution.is_document()
+                || !seen.insert(solution.id.clone())
+            {
                 continue;
             }
             let Some(found) = self.shown_as(&solution)? else {

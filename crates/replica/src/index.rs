@@ -11,6 +11,7 @@ pub(crate) mod indexer;
 pub(crate) mod updater;
 mod view;
 
+pub use document::file_content;
 pub use updater::{
     IndexContext, SYNONYMS_FILE, index_in_memory, index_on_disk, load_synonyms, watermark,
 };

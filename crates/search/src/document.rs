@@ -29,6 +29,8 @@ pub struct Document {
     /// entry related, never a hit.
     pub labels: String,
     pub texts: Vec<LocalText>,
+    /// The words and names of the entry's files, one on each line. See [`crate::Tier::Mentioned`].
+    pub content: String,
 }
 
 impl Document {
@@ -45,7 +47,7 @@ pub struct LocalText {
     /// The title. Matches in it have the highest weight.
     pub title: String,
     pub summary: String,
-    /// The description, in Markdown. Matches in it have the lowest weight.
+    /// The description, in Markdown.
     pub description: String,
     /// Keywords, features, places and other names. Matches here score higher than matches in the
     /// summary.

@@ -18,6 +18,8 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
     }
 
     doc.add_text(fields.labels.field, &document.labels);
+    let [.., content] = &fields.classes;
+    doc.add_text(content.field, &document.content);
     let translation = glossary::translate(&document.texts);
     for text in document.texts.iter().chain(&translation) {
         add_classes(&mut doc, text, fields);
@@ -30,7 +32,7 @@ pub(crate) fn to_tantivy(document: &Document, fields: &Fields) -> TantivyDocumen
 
 /// Adds each class of `text` to its own field.
 fn add_classes(doc: &mut TantivyDocument, text: &LocalText, fields: &Fields) {
-    let [title, other, summary, description] = &fields.classes;
+    let [title, other, summary, description, _] = &fields.classes;
     doc.add_text(title.field, &text.title);
     doc.add_text(other.field, &text.other);
     doc.add_text(summary.field, &text.summary);

@@ -12,7 +12,7 @@ use tantivy::schema::IndexRecordOption;
 
 use crate::analysis::{Form, Token, compound, stem, thesaurus, words};
 use crate::limits::{CORRECTIONS_MAX, SIMILAR_WORDS_MAX, TYPO_LETTERS};
-use crate::schema::{CLASSES, TextClass};
+use crate::schema::{SUBJECT_CLASSES, TextClass};
 use crate::scoring::Corpus;
 use crate::synonyms::Synonyms;
 use crate::tokenizer::{part_term, word_terms};
@@ -60,7 +60,7 @@ fn all(required: Vec<Box<dyn Query>>, factor: f32) -> Box<dyn Query> {
 pub(crate) struct Interpreter<'a> {
     corpus: &'a Corpus<'a>,
     synonyms: &'a Synonyms,
-    classes: &'a [TextClass; CLASSES],
+    classes: &'a [TextClass],
     /// The searched terms that some entry has, for highlighting.
     pub(crate) terms: BTreeSet<String>,
     /// The searched synonyms that some entry has.
@@ -70,11 +70,15 @@ pub(crate) struct Interpreter<'a> {
 }
 
 impl<'a> Interpreter<'a> {
-    pub(crate) fn new(corpus: &'a Corpus<'a>, synonyms: &'a Synonyms) -> Self {
+    pub(crate) fn new(
+        corpus: &'a Corpus<'a>,
+        synonyms: &'a Synonyms,
+        classes: &'a [TextClass],
+    ) -> Self {
         Self {
             corpus,
             synonyms,
-            classes: &corpus.snapshot.fields.classes,
+            classes,
             terms: BTreeSet::new(),
             found_synonyms: Vec::new(),
             corrections: Vec::new(),
@@ -164,7 +168,7 @@ impl<'a> Interpreter<'a> {
 
     /// Title, keywords and summary, which say what an entry is about.
     fn subject_classes(&self) -> &'a [TextClass] {
-        &self.classes[..CLASSES - 1]
+        &self.classes[..SUBJECT_CLASSES]
     }
 
     /// Matches the inflections of a word, and optionally the compounds that contain it. Terms that no

@@ -51,6 +51,7 @@ mod synonyms;
 mod tokenizer;
 mod writer;
 
+pub use analysis::content_stem;
 pub use analysis::thesaurus::THESAURUS_NOTICE;
 pub use classifier::Classifier;
 pub use document::{Document, DocumentId, LocalText, PublisherKey};

@@ -11,6 +11,7 @@ use tantivy::query::{BooleanQuery, BoostQuery, Occur, Query};
 use crate::analysis::{self, Token, words};
 use crate::interpret::{Alternatives, Interpreter, any};
 use crate::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
+use crate::schema::ENTRY_CLASSES;
 use crate::scoring::Corpus;
 use crate::{Match, SearchError, SearchResults, Synonyms, Tier, names};
 
@@ -52,6 +53,7 @@ pub(crate) fn search(
         words: matches.words,
         corrections: matches.corrections,
         terms: matches.terms,
+        hit_terms: matches.hit_terms,
     })
 }
 
@@ -61,6 +63,7 @@ struct Matches {
     /// Indexed by the document's number in the snapshot.
     by_document: Vec<Option<Match>>,
     terms: BTreeSet<String>,
+    hit_terms: BTreeSet<String>,
     words: Vec<String>,
     corrections: Vec<String>,
 }
@@ -72,7 +75,12 @@ impl Matches {
         corpus: &Corpus<'_>,
         synonyms: &Synonyms,
     ) -> tantivy::Result<()> {
-        let mut interpreter = Interpreter::new(corpus, synonyms);
+        let classes = &corpus.snapshot.fields.classes;
+        let mut everywhere = Interpreter::new(corpus, synonyms, classes);
+        let with_content = ways_to_hit(tokens, &mut everywhere)?;
+        self.hit_terms = everywhere.terms;
+
+        let mut interpreter = Interpreter::new(corpus, synonyms, &classes[..ENTRY_CLASSES]);
         let ways = ways_to_hit(tokens, &mut interpreter)?;
 
         let typed = tokens.iter().map(|token| &token.text);
@@ -83,8 +91,12 @@ impl Matches {
         }
 
         let queries = Queries::new(tokens, ways, &mut interpreter)?;
-        // Hits come second, so that they overwrite the match as a related document.
-        for (tier, required) in [(Tier::Related, queries.related), (Tier::Hit, queries.hits)] {
+        // A better tier overwrites a worse one.
+        for (tier, required) in [
+            (Tier::Related, queries.related),
+            (Tier::Mentioned, all_words(tokens, &with_content)),
+            (Tier::Hit, queries.hits),
+        ] {
             let mut clauses: Vec<_> = queries
                 .optional
                 .iter()
@@ -142,18 +154,16 @@ impl Queries {
         ways: Vec<Alternatives>,
         interpreter: &mut Interpreter<'_>,
     ) -> tantivy::Result<Self> {
-        let has_specific = !tokens.iter().all(is_generic);
         let has_noun = tokens.iter().any(is_noun);
 
-        let mut hits = Vec::new();
+        let hits = all_words(tokens, &ways);
         let mut related = Vec::new();
         let mut optional = Vec::new();
         for (token, mut ways) in tokens.iter().zip(ways) {
-            if has_specific && is_generic(token) {
+            if is_optional(token, tokens) {
                 optional.push(any(ways, GENERIC_FACTOR));
                 continue;
             }
-            hits.push(any(ways.iter().map(|way| way.box_clone()).collect(), 1.0));
 
             ways.extend(interpreter.related(token)?);
             let factor = if has_noun && !is_noun(token) {
@@ -172,7 +182,7 @@ impl Queries {
         )));
 
         Ok(Self {
-            hits: BooleanQuery::intersection(hits),
+            hits,
             related: BooleanQuery::union(related),
             optional,
         })
@@ -196,6 +206,21 @@ fn ways_to_hit(
         }
     }
     Ok(ways)
+}
+
+/// Requires each token in one of its `ways`.
+fn all_words(tokens: &[Token], ways: &[Alternatives]) -> BooleanQuery {
+    let required = tokens
+        .iter()
+        .zip(ways)
+        .filter(|(token, _)| !is_optional(token, tokens));
+    let queries =
+        required.map(|(_, ways)| any(ways.iter().map(|way| way.box_clone()).collect(), 1.0));
+    BooleanQuery::intersection(queries.collect())
+}
+
+fn is_optional(token: &Token, all: &[Token]) -> bool {
+    is_generic(token) && !all.iter().all(is_generic)
 }
 
 fn is_generic(token: &Token) -> bool {

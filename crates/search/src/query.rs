@@ -29,9 +29,28 @@ pub struct SearchResults {
     pub corrections: Vec<String>,
     /// The index terms to highlight.
     pub(crate) terms: BTreeSet<String>,
+    /// Those of them that can make a hit.
+    pub(crate) hit_terms: BTreeSet<String>,
 }
 
 impl SearchResults {
+    /// Returns the words of a document's `content` that match: the first one for each term.
+    pub fn found_in<'a>(&self, content: &'a str) -> Vec<&'a str> {
+        let mut missing = self.hit_terms.clone();
+        let mut found = Vec::new();
+        for mark in crate::snippet::matches(content, &self.hit_terms) {
+            let word = &content[mark];
+            let before = missing.len();
+            for term in crate::tokenizer::terms(&word.replace('-', "")) {
+                missing.remove(&term);
+            }
+            if missing.len() < before {
+                found.push(word);
+            }
+        }
+        found
+    }
+
     /// Returns the matching documents, the best first.
     pub fn ranked(&self) -> Vec<(DocumentId, Match)> {
         let matches = self.matches.iter();
@@ -57,6 +76,8 @@ pub struct Match {
 pub enum Tier {
     /// The document has only some words, a part of a word, a loose synonym or a label.
     Related,
+    /// The document has all the words, but some only in its files.
+    Mentioned,
     /// The document has all the words.
     Hit,
     /// The query is exactly the document's publisher plus its slug or title.

@@ -8,7 +8,7 @@ use crate::{DocumentId, tokenizer};
 
 /// Index format version. Bump it whenever the fields, their contents or the analysis change. An
 /// index with a different version is rebuilt.
-pub(crate) const INDEX_VERSION: u32 = 13;
+pub(crate) const INDEX_VERSION: u32 = 14;
 
 /// A class of text, such as title or summary, with its scoring parameters.
 #[derive(Clone, Copy, Debug)]
@@ -22,7 +22,11 @@ pub(crate) struct TextClass {
 }
 
 /// Number of separately weighted classes of text, such as title and summary.
-pub(crate) const CLASSES: usize = 4;
+pub(crate) const CLASSES: usize = 5;
+/// The first classes say what an entry is about.
+pub(crate) const SUBJECT_CLASSES: usize = 3;
+/// With the next one, they are all that its author has written.
+pub(crate) const ENTRY_CLASSES: usize = 4;
 
 /// Handles to the schema's fields.
 #[derive(Clone, Debug)]
@@ -36,7 +40,7 @@ pub(crate) struct Fields {
     pub(crate) name: Field,
     /// Source text for snippets, one `language\ntext` value per passage.
     pub(crate) passage: Field,
-    /// In the order title, other, summary, description.
+    /// In the order title, other, summary, description, content.
     pub(crate) classes: [TextClass; CLASSES],
     pub(crate) labels: TextClass,
 }
@@ -80,6 +84,7 @@ pub(crate) fn schema() -> (Schema, Fields) {
         class("other", &words, 2.4, 36),
         class("summary", &words, 2.0, 36),
         class("description", &words, 1.0, 240),
+        class("content", &words, 0.3, 2000),
     ];
     let labels = class("labels", &stems, 1.0, 24);
 

@@ -44,7 +44,7 @@ fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
+pub(crate) fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
     let starts: Vec<_> = highlights
         .iter()
         .map(|term| term.trim_start_matches(['+', '~']))

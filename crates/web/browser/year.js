@@ -155,7 +155,7 @@ async function offerSolution () {
     Kurzbeschreibung: 'Bürgerinnen und Bürger buchen ihren Termin selbst.',
     'Aufgabe 1': 'Terminvergabe und Aufruf'
   })
-  await anna.tick('Software')
+  await anna.page.locator('select[name=type]').selectOption('software')
   await anna.unfold('Weitere Angaben')
   await anna.fill({ Version: '1.0' })
   await anna.page.getByLabel('Dateien auswählen').setInputFiles([

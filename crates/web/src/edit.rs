@@ -18,6 +18,7 @@ mod references;
 mod searches;
 mod solution;
 mod tasks;
+mod uploads;
 mod wording;
 
 use askama::Template;

@@ -39,7 +39,10 @@ impl Teaser {
             is_strong: true,
             ..Span::plain(&text)
         };
-        let mut facts = vec![Span::plain(&solution::origin(language, entry))];
+        let mut facts = vec![
+            Span::plain(&solution::origin(language, entry)),
+            Span::plain(&solution::extent(language, entry)),
+        ];
         if entry.kind == Kind::Programme.name() {
             facts.extend(programme_facts(ui, &entry.reference));
         }
@@ -64,7 +67,7 @@ impl Teaser {
             lang: entry.lang.clone(),
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),
-            passage: passage(hit).unwrap_or_default(),
+            passage: passage(ui, hit).unwrap_or_default(),
             facts,
             is_comparable: entry.is_adoptable() || ui.all("kind") == [entry.kind.as_str()],
             is_picked: ui.all("ref").contains(&entry.reference),
@@ -92,7 +95,10 @@ fn programme_facts(ui: &Ui<'_>, reference: &str) -> Vec<Span> {
     facts
 }
 
-fn passage(hit: &SearchHit) -> Option<Vec<Span>> {
+fn passage(ui: &Ui<'_>, hit: &SearchHit) -> Option<Vec<Span>> {
+    if !hit.in_document.is_empty() {
+        return Some(vec![Span::plain(&solution::in_document(ui.language, hit))]);
+    }
     if hit.marks.is_empty() || hit.snippet == hit.entry.summary {
         return None;
     }

@@ -489,7 +489,7 @@ impl Ui<'_> {
     /// Returns the link with which a county enters its software, while no county has done so.
     pub(crate) fn first_step(&self) -> Option<String> {
         let is_shown = self.overview.needs_first_entry && !self.path.starts_with("/edit");
-        is_shown.then(|| self.form_href("/edit/new/asset", ("type", "guide")))
+        is_shown.then(|| self.form_href("/edit/new/asset", ("at", "_upload")))
     }
 
     /// Returns the link to the feed that belongs to this page.

@@ -306,7 +306,8 @@ help-command-publish =
     PFAD: Git-Arbeitsverzeichnis (sein Commit), Ordner, Archiv oder Datei, auch für
     jede neue Version. TOML-Entwürfe und publiccode.yml beschreiben Einträge.
 
-      --title, --type, --task, --licence, --version   die Antworten vorab
+      --title, --summary, --type, --task, --licence, --version   die Antworten
+      --searchable=nein    den Text eines Dokuments nicht durchsuchbar machen
       --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
       --allow-older        eine ältere Version als die aktuelle veröffentlichen

@@ -155,15 +155,25 @@ course-since = { $stage } seit { $day }
 derived-done = { $file } geschrieben, { $size }
 derived-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
 
+document-description = Beschreibung, oder - für keine [wie oben]:
 document-licence = Was dürfen andere damit tun?
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.
+document-pages =
+    { $count ->
+        [one] 1 Seite
+       *[other] { $count } Seiten
+    }
 document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
+document-searchable = Der Text wird überall durchsuchbar, auch schwarz überdeckte Stellen. Zahl der Suchwörter: { $value }.
+document-searchable-how = --dry-run zeigt sie; --searchable=nein verzichtet darauf (im Entwurf: searchable = false).
+document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
 document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
 document-title = Titel [{ $default }]:
 document-type = Worum handelt es sich?
 document-version = Version [{ $default }]:
+document-words = Die Suchwörter von { $slug }:
 download-done =
     { $count ->
         [one] 1 Datei

@@ -76,6 +76,20 @@ problem-dates_out_of_order =
         [confirmed_on] Die Bestätigung darf nicht vor dem Beginn des Betriebs liegen
        *[stage] Die Stufe „{ TERM($before, of: "stage") }“ muss vor der Stufe „{ TERM($after, of: "stage") }“ beginnen
     }
+problem-document_attachments = Angehängte oder eingebettete Dateien in { $names }, etwa die ganze Excel-Arbeitsmappe hinter einem Diagramm. Löschen Sie sie oder drucken Sie in eine neue PDF-Datei
+problem-document_changes = Nachverfolgte Änderungen in { $names }; Gelöschtes bleibt dort lesbar. Nehmen Sie alle Änderungen an und speichern Sie erneut
+problem-document_comments = Kommentare in { $names }. Löschen Sie alle Kommentare und speichern Sie erneut
+problem-document_damaged = { $names }: anscheinend beschädigt, daher weder geprüft noch durchsuchbar
+problem-document_format = { $names }: älteres Dateiformat, daher weder geprüft noch durchsuchbar. Speichern Sie als PDF oder in einem aktuellen Format
+problem-document_hidden_text = Ausgeblendeter Text oder ausgeblendete Ebenen in { $names }. Blenden Sie sie ein und löschen Sie sie, oder drucken Sie in eine neue PDF-Datei
+problem-document_limit = { $names }: zu aufwendig zu lesen, daher weder geprüft noch durchsuchbar
+problem-document_macros = Makros oder Skripte in { $names }. Speichern Sie in einem Format ohne Makros, etwa .docx, oder drucken Sie in eine neue PDF-Datei
+problem-document_no_text = In { $names } wurde kein Text gefunden; der Inhalt ist daher nicht durchsuchbar. Ein Scan braucht zuvor eine Texterkennung (OCR)
+problem-document_notes = Vortragsnotizen in { $names }. Löschen Sie sie in der Notizenansicht oder geben Sie die Folien als PDF weiter
+problem-document_password = Ohne das Kennwort kann niemand { $names } öffnen, und der Text ist nicht durchsuchbar. Speichern Sie ohne Kennwort
+problem-document_sheets = Ausgeblendete Tabellenblätter in { $names }. Blenden Sie sie ein und löschen Sie sie, oder kopieren Sie die übrigen in eine neue Datei
+problem-document_slides = Ausgeblendete Folien in { $names }. Löschen Sie sie in der Foliensortierung
+problem-document_unchanged = { $names }: Die Veröffentlichung erfolgt unverändert, also mit allem, was darin verborgen oder nur schwarz überdeckt ist
 problem-draft_differs = veröffentlicht ist { $published }; in der Datei steht { $ours }
 problem-draft_outdated = { $slug } wurde inzwischen an anderer Stelle geändert. Holen Sie den aktuellen Text mit `kreisnetz bearbeiten { $slug } > DATEI` und wiederholen Sie Ihre Änderung dort
 problem-draft_recalled = { $slug } wurde zurückgerufen oder aus Rechts- oder Datenschutzgründen zurückgezogen und wird hiermit erneut veröffentlicht
@@ -104,7 +118,6 @@ problem-file_twice = Manche Systeme verwechseln { $path } mit einer anderen Date
 problem-file_unchecked = Die Dateieigenschaften von { $path } ließen sich nicht lesen; prüfen Sie, ob sie Personen oder Orte nennen
 problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
 problem-file_windows = Den Namen { $path } lässt Windows nicht zu; bitte benennen Sie die Datei ohne ? " < > | und ohne Punkt oder Leerzeichen am Ende
-problem-file_workbook = { $path } enthält eine eingebettete Excel-Arbeitsmappe, etwa hinter einem Diagramm. Alle ihre Blätter werden öffentlich; eine PDF-Datei enthält sie nicht
 problem-files_allowed = enthalten möglicherweise Zugangsdaten und werden mit Ihrer Zustimmung öffentlich: { $names }
 problem-files_beyond_quota = Ihre Dateien belegen zusammen { $actual } MB, andere bewahren für Sie aber höchstens { $limit } MB auf. Was darüber hinausgeht, ist nur abrufbar, solange Ihr eigener Server läuft und erreichbar ist
 problem-files_hidden = auch diese versteckten Dateien und Ordner werden öffentlich: { $names }
@@ -265,6 +278,7 @@ problem-version_newer = Version { $value } ist neuer als { $known }, die neueste
 problem-version_older = { $actual } ist älter als die veröffentlichte Version { $before }; sie würde diese ersetzen und anderen als neu angeboten
 problem-version_public = damit wird die eingesetzte Version öffentlich, und nach einem Rückruf sehen alle, ob Sie betroffen sind; lassen Sie die Version weg
 problem-version_unknown = „{ $value }“ ist keine Version des Standards
+problem-words_shortened = Der Text wird nur zum Teil oder gar nicht durchsuchbar, weil der dafür vorgesehene Platz in Ihrem Katalog ausgeschöpft ist
 problem-wrong_type =
     Erwartet ist { $expected ->
         [integer] eine ganze Zahl

@@ -10,6 +10,7 @@ search-found-words =
     }, { $ms } ms (gesucht: { $words })
 search-hidden = { $found }. { $count } abgelaufene: --all
 search-hidden-only = Abgelaufene Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
+search-in-document = im Dokument: { $words }
 search-inexact = Kein genauer Treffer für „{ $words }“. Verwandt ist:
 search-more = { $shown } von { $total } angezeigt; weiter mit --offset { $offset }
 search-narrow = Eingrenzen, in Klammern die Treffer:

@@ -520,6 +520,7 @@ web-related = Vielleicht verwandt
 web-remove = entfernen
 web-reusable = Zum Nachnutzen
 web-reusable-lead = Von Kreisen erarbeitet oder quelloffen.
+web-reused = nachgenutzt
 web-runs-on = Kosten und Dateien finden Sie bei der Lösung, mit der dieser Dienst betrieben wird:
 web-screenshot = Bildschirmfoto { $number } zu { $title }
 web-screenshots = Bildschirmfotos

@@ -137,15 +137,25 @@ course-since = { $stage } since { $day }
 derived-done = { $file } written, { $size }
 derived-would = Would write { $file }, { $size }; nothing was written
 
+document-description = Description, or - for none [as above]:
 document-licence = What may others do with it?
 document-new = A few questions about { $name }. Enter accepts each suggestion.
+document-pages =
+    { $count ->
+        [one] 1 page
+       *[other] { $count } pages
+    }
 document-replace = Is this a new version of one of your entries? You can also type its slug.
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
+document-searchable = The text becomes searchable everywhere, also text under a black box. Distinct words: { $value }.
+document-searchable-how = --dry-run shows them; --searchable=no declines (in a draft: searchable = false).
+document-summary = Summary, or - for none [{ $default }]:
 document-task = Which task is it for? Type a German keyword to find others.
 document-title = Title [{ $default }]:
 document-type = What is it?
 document-version = Version [{ $default }]:
+document-words = The words of { $slug }:
 download-done =
     { $count ->
         [one] 1 file

@@ -16,6 +16,7 @@ search-found-words =
     }, { $ms } ms (searched: { $words })
 search-hidden = { $found }. { $count } expired hidden: --all
 search-hidden-only = { $count } expired hidden: --all
+search-in-document = in the document: { $words }
 search-inexact = No exact hit for "{ $words }". Related:
 search-more = { $shown } of { $total } are listed; to go on: --offset { $offset }
 search-narrow = To narrow, hits in brackets:

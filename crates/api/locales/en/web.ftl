@@ -524,6 +524,7 @@ web-related = Perhaps related
 web-remove = remove
 web-reusable = To reuse
 web-reusable-lead = Made by counties, or open source.
+web-reused = reused
 web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
 web-screenshot = Screenshot { $number } of { $title }
 web-screenshots = Screenshots

@@ -41,6 +41,8 @@ pub struct OwnUse {
     /// The county's adoption of the solution. Its `version` is set only if the county has made the
     /// version public.
     pub adoption: AdoptionItem,
+    /// Whether a document is reused, which is no application.
+    pub is_document: bool,
     /// Last day of the contract.
     pub contract_until: Option<crate::Day>,
     /// What other counties pay for the same solution.

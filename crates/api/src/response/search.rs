@@ -72,6 +72,9 @@ pub struct SearchHit {
     pub snippet: Option<UntrustedText>,
     /// UTF-8 byte ranges of the matches in `snippet`, in ascending order.
     pub marks: Vec<Range<usize>>,
+    /// The matching words in the entry's files or their names, if only they make it a hit.
+    #[serde(default)]
+    pub in_document: Vec<UntrustedText>,
     #[serde(flatten)]
     pub usage: Usage,
 }

@@ -1,24 +1,18 @@
-//! Finds the names and places in the metadata of files that are published unchanged.
+//! Finds the names and places in the metadata of pictures that are published unchanged.
 
 use std::collections::BTreeSet;
-use std::io::{Cursor, Read};
+use std::io::Cursor;
 
 use exif::Tag;
 use file_format::{FileFormat, Kind};
 use kreisnetz_entries::text::{clean_line, shorten};
 use quick_xml::events::Event;
 
-/// Maximum unpacked size of the XML that is read from an office document.
-const XML_BYTES_MAX: u64 = 32 << 20;
 const VALUE_CHARS_MAX: usize = 80;
-/// Local names of the elements and attributes that name a person or a position in OOXML, ODF, XMP and SVG.
-const PERSONS: [&[u8]; 10] = [
+/// Local names of the elements and attributes that name a person or a position in XMP and SVG.
+const PERSONS: [&[u8]; 6] = [
     b"creator",
-    b"lastModifiedBy",
-    b"initial-creator",
     b"author",
-    b"Manager",
-    b"displayName",
     b"Artist",
     b"GPSLatitude",
     b"GPSLongitude",
@@ -26,30 +20,13 @@ const PERSONS: [&[u8]; 10] = [
 ];
 
 pub(super) fn may_occur(format: FileFormat) -> bool {
-    is_office(format)
-        || matches!(
-            format,
-            FileFormat::PortableDocumentFormat | FileFormat::ExtensibleMarkupLanguage
-        )
-        || matches!(format.kind(), Kind::Image | Kind::Video | Kind::Audio)
-        || matches!(format.extension(), "doc" | "xls" | "ppt" | "cfb" | "rtf")
-}
-
-fn is_office(format: FileFormat) -> bool {
-    ["opendocument", "openxmlformats"]
-        .iter()
-        .any(|family| format.media_type().contains(family))
+    matches!(format.kind(), Kind::Image | Kind::Video | Kind::Audio)
 }
 
 /// Returns the persons and positions in the file's metadata, or `None` if that cannot be read.
 pub(super) fn find(format: FileFormat, bytes: &[u8]) -> Option<Vec<String>> {
     let found = match format {
-        _ if is_office(format) => office(bytes)?,
-        FileFormat::ScalableVectorGraphics | FileFormat::ExtensibleMarkupLanguage => persons(bytes),
-        FileFormat::PortableDocumentFormat => {
-            let author = lopdf::Document::load_metadata_mem(bytes).ok()?.author;
-            author.into_iter().chain(xmp(bytes)).collect()
-        }
+        FileFormat::ScalableVectorGraphics => persons(bytes),
         _ if format.kind() == Kind::Image => exif(bytes).into_iter().chain(xmp(bytes)).collect(),
         _ => return None,
     };
@@ -60,20 +37,6 @@ pub(super) fn find(format: FileFormat, bytes: &[u8]) -> Option<Vec<String>> {
         .filter(|value| !value.is_empty())
         .collect();
     Some(distinct.into_iter().collect())
-}
-
-/// Whether an office document contains a workbook. A chart that was pasted from Excel brings all
-/// sheets of its workbook along.
-pub(super) fn embeds_workbook(bytes: &[u8]) -> bool {
-    let Ok(mut archive) = zip::ZipArchive::new(Cursor::new(bytes)) else {
-        return false;
-    };
-    (0..archive.len()).any(|index| {
-        archive.by_index_raw(index).is_ok_and(|member| {
-            let name = String::from_utf8_lossy(member.name_raw());
-            name.contains("/embeddings/") && name.contains(".xls")
-        })
-    })
 }
 
 fn exif(bytes: &[u8]) -> Vec<String> {
@@ -102,24 +65,6 @@ fn xmp(bytes: &[u8]) -> Vec<String> {
     packet.map(persons).unwrap_or_default()
 }
 
-/// Reads all XML parts, since comments and tracked changes name their authors too.
-fn office(bytes: &[u8]) -> Option<Vec<String>> {
-    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).ok()?;
-    let mut found = Vec::new();
-    let mut remaining = XML_BYTES_MAX;
-    for index in 0..archive.len() {
-        let member = archive.by_index(index).ok()?;
-        if member.name_raw().ends_with(b".xml") {
-            let mut xml = Vec::new();
-            let packed = member.compressed_size();
-            let size = member.take(remaining + 1).read_to_end(&mut xml).ok()?;
-            remaining = remaining.checked_sub(packed.max(size as u64))?;
-            found.extend(persons(&xml));
-        }
-    }
-    Some(found)
-}
-
 fn persons(xml: &[u8]) -> Vec<String> {
     let mut reader = quick_xml::Reader::from_reader(xml);
     reader.config_mut().expand_empty_elements = true;
@@ -132,10 +77,8 @@ fn persons(xml: &[u8]) -> Vec<String> {
                 is_person |= PERSONS.contains(&element.local_name().as_ref());
                 let mut attributes = element.attributes();
                 let attributes = attributes.with_checks(false).map_while(Result::ok);
-                let named = attributes.filter(|attribute| {
-                    PERSONS.contains(&attribute.key.local_name().as_ref())
-                        && element.local_name().as_ref() != b"table"
-                });
+                let named = attributes
+                    .filter(|attribute| PERSONS.contains(&attribute.key.local_name().as_ref()));
                 found.extend(
                     named.map(|attribute| String::from_utf8_lossy(&attribute.value).into_owned()),
                 );

@@ -122,12 +122,15 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
             .get(change.slug())
             .map(|(manifest, _)| manifest.files().to_vec());
         let files = files.unwrap_or_else(|| sources.published_files(change.after.as_ref()));
+        let [earlier_words, words] =
+            [&change.before, &change.after].map(|entry| entry.as_ref().map_or("", Entry::words));
         EntryChange {
             op: change.op(),
             reference: format!("{county}/{}", change.slug()),
             kind: change.kind.clone(),
             values_before: values(&change.before),
             values_after: values(&change.after),
+            words: if words == earlier_words { "" } else { words }.to_owned(),
             files: file_changes(&sources.published_files(change.before.as_ref()), &files),
         }
     });

@@ -106,6 +106,11 @@ impl ReceivedFile {
         &self.name
     }
 
+    /// Returns `None` unless this is a document. The preview reports why one cannot be read.
+    pub(super) fn read(&self) -> Option<kreisnetz_documents::Reading> {
+        kreisnetz_documents::read(&self.name, kreisnetz_home::open_file(&self.path).ok()?).ok()?
+    }
+
     /// Changes `a.pdf` to the first of `a-2.pdf`, `a-3.pdf` and so on that is not taken.
     pub(super) fn rename(&mut self, is_taken: impl Fn(&str) -> bool) {
         let name = &self.name;

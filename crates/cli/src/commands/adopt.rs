@@ -11,7 +11,7 @@ use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE};
 
 use super::publish::input::Input;
 use super::publish::{finish, sign};
-use crate::args::{Choice, parse_number};
+use crate::args::{Choice, parse_bool, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
 use crate::handover;
@@ -190,10 +190,6 @@ fn build_request(session: &mut Session<'_>, args: SingleUse) -> Result<AdoptRequ
         lang: session.lang(),
         dry_run: session.global.dry_run,
     })
-}
-
-fn parse_bool(text: &str) -> Result<bool, &'static str> {
-    kreisnetz_entries::lenient::boolean(text).ok_or("yes, no")
 }
 
 /// Shows what the adoption would make public and asks for confirmation. Returns the plan's digest.

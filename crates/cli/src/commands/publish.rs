@@ -275,7 +275,10 @@ pub(super) fn render(
         return out;
     }
     if data.dry_run {
-        return out + &message_line(screen, "nothing-written", &Args::default());
+        // The words come first, so that they do not push the warnings off the screen.
+        return preview::words(data, screen)
+            + &out
+            + &message_line(screen, "nothing-written", &Args::default());
     }
     if data.is_alone {
         return out

@@ -274,6 +274,7 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     let mut facts = vec![
         terminal::line(&entry.reference),
         labels::kind(language, &entry.kind),
+        solution::extent(language, entry),
     ];
     if entry.is_disputed() {
         facts.push(language.say("admission-disputed"));
@@ -288,6 +289,7 @@ fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
             .as_ref()
             .map(|summary| truncate(&line(summary), width))
             .unwrap_or_default(),
+        solution::in_document(language, hit),
         solution::vendor(language, entry),
         join_nonempty(facts, " · "),
         labels::mirror(language, entry),

@@ -56,6 +56,8 @@ fn county(slug: &str, name: &str, ags: &str) -> Publisher {
 
 fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &str) -> Entry {
     Entry {
+        format: None,
+        pages: None,
         reference: format!("{}/{slug}", publisher.slug),
         kind: kind.into(),
         title: slug.into(),

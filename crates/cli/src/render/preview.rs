@@ -111,6 +111,7 @@ fn render_changes(
         text += &headline;
         if has_values && !is_new_mirror(change) {
             text += &(values(change, screen) + &render_files(change, screen));
+            text += &searchable(change, screen);
         }
     }
     if has_many_mirrors {
@@ -146,6 +147,32 @@ fn problems<'a>(problems: impl IntoIterator<Item = &'a Problem>, screen: &Screen
         .into_iter()
         .map(|problem| problem::line(problem, screen))
         .collect()
+}
+
+fn new_words(change: &Change) -> Option<&str> {
+    let field = change.fields.iter().find(|field| field.field == "words")?;
+    field.after.as_ref()?.as_str()
+}
+
+fn searchable(change: &Change, screen: &Screen) -> String {
+    let Some(words) = new_words(change) else {
+        return String::new();
+    };
+    let count = args!["value" => words.split(' ').count()];
+    message_line(screen, "document-searchable", &count)
+        + &message_line(screen, "document-searchable-how", &count)
+}
+
+/// Lists the words that become searchable.
+pub(crate) fn words(data: &PublishData, screen: &Screen) -> String {
+    let mut text = String::new();
+    for change in &data.changes {
+        if let Some(words) = new_words(change) {
+            text += &message_line(screen, "document-words", &args!["slug" => slug(change)]);
+            text += &hanging(screen, "  ", 2, &terminal::line(words), None);
+        }
+    }
+    text
 }
 
 /// Renders one line for each changed value.

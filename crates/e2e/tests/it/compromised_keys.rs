@@ -25,7 +25,7 @@ pub(crate) fn publish_asset(node: &Node, slug: &str, version: &str) {
 pub(crate) fn wait_version(node: &Node, reference: &str, version: &str) {
     wait_for(&format!("{reference} {version} at {}", node.slug), || {
         let shown = node.run(&["show", reference, "--json"]);
-        shown.code == 0 && shown.stdout.contains(&format!("\"{version}\""))
+        shown.code == 0 && shown.json()["data"]["version"] == version
     });
 }
 

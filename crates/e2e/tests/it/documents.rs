@@ -1,5 +1,7 @@
 //! Sharing a document with one command, for the first and the second time.
 
+mod content;
+
 use std::fs;
 use std::io::Write;
 use std::path::Path;
@@ -8,8 +10,8 @@ use serde_json::{Value, json};
 
 use crate::town::{Node, Town};
 
-/// Accepts the four suggestions, and signs.
-const ACCEPT: &str = "\n\n\n\ny\n";
+/// Accepts the five suggestions, and signs.
+const ACCEPT: &str = "\n\n\n\n\ny\n";
 
 fn write(town: &Town, name: &str, content: impl AsRef<[u8]>) -> String {
     let path = town.folder().join(name);
@@ -70,7 +72,7 @@ fn answers_are_numbers_or_words() {
     let node = &town.nodes[0];
     let path = write(&town, "scan.md", "Text");
 
-    let answers = "Unser Plan\n99\n2\nQuxolibrax\nEhrenamt\n1\n4\ny\n";
+    let answers = "Unser Plan\n\n99\n2\nQuxolibrax\nEhrenamt\n1\n4\ny\n";
     let asked = node.converse(&["publish", &path], answers).ok().stderr;
     assert!(asked.contains("no task fits"), "{asked}");
 
@@ -85,7 +87,7 @@ fn second_version_replaces_the_first_and_keeps_the_answers() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     let path = write(&town, "konzept.md", "Erste Fassung");
-    let answers = "Rufbus im Kreis\n2\n\n3\ny\n";
+    let answers = "Rufbus im Kreis\n\n2\n\n3\ny\n";
     node.converse(&["publish", &path], answers).ok();
 
     let unchanged = node.run(&["publish", &path, "--yes", "--json"]).ok().json();
@@ -116,7 +118,7 @@ fn file_of_the_same_name_can_be_another_entry() {
     let first = write(&town, "rufbus/konzept.md", "Rufbus");
     let second = write(&town, "pflege/konzept.md", "Pflege");
     node.converse(&["publish", &first], ACCEPT).ok();
-    node.converse(&["publish", &second], "2\nPflege\n\n\n\ny\n")
+    node.converse(&["publish", &second], "2\nPflege\n\n\n\n\ny\n")
         .ok();
 
     assert_eq!(content(node, "uelzen/konzept", "konzept.md"), "Rufbus");

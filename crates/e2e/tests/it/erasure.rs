@@ -301,6 +301,33 @@ fn withdrawn_personal_data_is_eventually_deleted() {
 }
 
 #[test]
+fn erased_document_takes_its_words_along() {
+    let mut town = Town::started(2);
+    let path = town.folder().join("regeln.txt");
+    std::fs::write(&path, "Quirlbeck").unwrap();
+    town.nodes[0]
+        .run(&[
+            "publish",
+            path.to_str().unwrap(),
+            "--summary",
+            "Regeln",
+            "--licence",
+            "none",
+            "--yes",
+        ])
+        .ok();
+    town.nodes[1].wait_hits("Quirlbeck", &["uelzen/regeln"]);
+
+    town.nodes[0].withdraw("regeln", "personal-data");
+    town.nodes[1].wait_hits("Quirlbeck", &[]);
+    for node in &mut town.nodes {
+        node.stop();
+        node.start();
+        wait_for("the erasure", || find_on_disk(node, "Quirlbeck").is_empty());
+    }
+}
+
+#[test]
 fn replaced_text_leaves_the_index_files() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];

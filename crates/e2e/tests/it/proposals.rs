@@ -128,7 +128,7 @@ fn digest(preview: &str) -> &str {
     after(preview, "name=\"digest\" value=\"")
 }
 
-fn peak_memory_mib(node: &Node) -> usize {
+pub(crate) fn peak_memory_mib(node: &Node) -> usize {
     let status = fs::read_to_string(format!("/proc/{}/status", node.pid())).unwrap();
     let kib = after(&status, "VmHWM:").trim().trim_end_matches(" kB");
     kib.parse::<usize>().unwrap() / 1024
@@ -557,4 +557,90 @@ fn table_that_waited_for_approval_lapses() {
         303,
     );
     assert!(!folder.with_extension("json").exists());
+}
+
+/// Posts `form` as the proposal `number` and approves it. Returns the preview.
+fn publish_form(node: &Node, number: u8, view: &str, form: &Form) -> String {
+    let path = format!("/edit/proposals/{number:016x}");
+    expect(
+        node,
+        APPROVER,
+        &format!("{path}/form?view={view}"),
+        Some(form),
+        303,
+    );
+    let preview = expect(node, APPROVER, &format!("{path}?lang=de"), None, 200);
+    expect(
+        node,
+        APPROVER,
+        &path,
+        Some(&Form::decision("approve", digest(&preview))),
+        303,
+    );
+    preview
+}
+
+#[test]
+fn document_is_shared_reused_and_replaced_in_the_browser() {
+    let mut town = Town::founded(2);
+    town.nodes.iter().for_each(enable_editors_and_approvers);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [publisher, reader] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let form = |action, kind| Form::default().with("_action", action).with("_kind", kind);
+
+    let upload = form(r#"{"type":"new","kind":"asset"}"#, "asset")
+        .with("_op", "split:files")
+        .with_file("Satzung.md", "Rufbus <!-- intern -->")
+        .with_file("Lastenheft.md", "Biber");
+    let preview = publish_form(publisher, 1, "", &upload);
+    for text in [
+        "Satzung oder Regelung",
+        "Kommentare in Satzung.md",
+        "Suchwörter anzeigen",
+    ] {
+        assert!(preview.contains(text), "{text}: {preview}");
+    }
+    assert!(!preview.contains("Lastenheft"));
+    assert!(expect(publisher, APPROVER, "/edit/proposals", None, 200).contains("Lastenheft"));
+
+    reader.wait_title("uelzen/satzung", "Satzung");
+    let page = |path| expect(reader, APPROVER, path, None, 200);
+    let reuse = page("/edit/use?ref=uelzen/satzung");
+    assert!(
+        !reuse.contains("costs.yearly") && !reuse.contains("name=\"stage\""),
+        "{reuse}"
+    );
+    publish_form(
+        reader,
+        2,
+        "short",
+        &form(r#"{"type":"use","reference":"uelzen/satzung"}"#, "adoption"),
+    );
+    assert!(!page("/software?lang=de").contains("1 Anwendung"));
+
+    let blank = expect(
+        publisher,
+        APPROVER,
+        "/edit/entries/satzung/release",
+        None,
+        200,
+    );
+    let edition = form(r#"{"type":"change","slug":"satzung"}"#, "asset")
+        .with("_seen", after(&blank, "name=\"_seen\" value=\""))
+        .with("version", "2")
+        .with("files[0].path", "Satzung.md")
+        .with("files[0].role", "main")
+        .with_file("Neufassung.md", "Zwergotter");
+    publish_form(publisher, 3, "short", &edition);
+    assert!(!publisher.text_of("satzung").contains("Satzung.md"));
+    reader.wait_hits("Zwergotter", &["uelzen/satzung"]);
+    assert!(
+        reader
+            .run(&["inbox", "--json"])
+            .stdout
+            .contains("new_version")
+    );
 }

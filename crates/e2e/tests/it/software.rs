@@ -81,7 +81,7 @@ pub(crate) fn differences(checkout: &Path, saved: &Path) -> String {
 }
 
 #[track_caller]
-fn assert_says(output: &CommandOutput, phrases: &[&str]) {
+pub(crate) fn assert_says(output: &CommandOutput, phrases: &[&str]) {
     let words: Vec<&str> = output
         .stdout
         .split_whitespace()
@@ -241,8 +241,8 @@ fn secrets_need_a_confirmation_of_their_own() {
     assert_says(&refused, &["--allow-secret", ".htaccess"]);
 
     let arguments = ["publish", app.to_str().unwrap()];
-    assert_refused(&node.converse(&arguments, "\n\n\n\nn\ny\n"), &secrets);
-    node.converse(&arguments, "\n\n\n\ny\ny\n").ok();
+    assert_refused(&node.converse(&arguments, "\n\n\n\n\nn\ny\n"), &secrets);
+    node.converse(&arguments, "\n\n\n\n\ny\ny\n").ok();
 
     sh(&app, "echo neu >index.php");
     run(node, &app, "publish . --yes").ok();
@@ -396,7 +396,7 @@ fn arrow_keys_edit_an_answer() {
     sh(town.folder(), "echo Text >scan.md");
     let path = town.folder().join("scan.md");
     let line = format!(
-        "publish {} --type guide --task rufbus --licence none",
+        "publish {} --summary Text --type guide --task rufbus --licence none",
         path.display()
     );
     let publish = command(&town.nodes[0], town.folder(), &line);

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use jiff::civil::Date;
 use kreisnetz_identity::Ags;
 
+use super::Content;
 use crate::entry::{Entry, EntryRef, Writer};
 use crate::manifest::ManifestFile;
 use crate::path::SafePath;
@@ -40,6 +41,11 @@ pub trait Context {
     /// Returns the git commit that the files of the draft come from.
     fn commit(&self) -> Option<&str> {
         None
+    }
+
+    /// Returns what the draft's documents say.
+    fn content(&self) -> Content {
+        Content::default()
     }
 
     /// Returns the five-digit codes of former counties.

@@ -26,6 +26,7 @@ pub struct ListedFile {
     pub is_main: bool,
     /// Whether pages display it, as a logo or a screenshot.
     pub is_picture: bool,
+    pub is_licence: bool,
 }
 
 /// Returns the listed files. The schema check reports those with an unsafe path.
@@ -43,6 +44,7 @@ pub(super) fn listed(body: &TreeMap) -> Vec<ListedFile> {
                 is_main: file
                     .text("role")
                     .is_some_and(|role| MAIN_ROLES.contains(&role)),
+                is_licence: file.text("role") == Some("licence"),
                 is_picture: file
                     .text("role")
                     .is_some_and(|role| IMAGE_ROLES.contains(&role)),

@@ -4,7 +4,7 @@
 //! it plans.
 
 use super::check::Check;
-use super::envelope::{ABOUT, COSTS, FILES, MANIFEST, PERIOD};
+use super::envelope::{ABOUT, COSTS, FILES, MANIFEST, PAGES, PERIOD, SEARCHABLE, WORDS};
 use super::{
     Facet, Field, Issue, Kind, Label, Listing, Path, Schema, Shape, Targets, licence, mirror, slug,
 };
@@ -99,6 +99,9 @@ pub(super) const ASSET: Schema = Schema {
         ),
         FILES,
         MANIFEST,
+        SEARCHABLE,
+        WORDS,
+        PAGES,
         mirror::FIELD,
         // The rest is kept for `publiccode.yml`.
         Field::optional(

@@ -62,6 +62,31 @@ pub(super) const FILES: Field = Field::optional(
     "files, beside this file or in the folder <slug>/",
 );
 
+pub(super) const SEARCHABLE: Field = Field::optional(
+    "searchable",
+    Shape::Bool,
+    "Text durchsuchbar; ohne Angabe ja",
+    "searchable text; yes by default",
+);
+pub(super) const WORDS: Field = Field::optional(
+    "words",
+    Shape::Line {
+        max: crate::WORDS_BYTES_MAX,
+    },
+    "Wörter der Dokumente",
+    "words of the documents",
+)
+.set_on_publish();
+pub(super) const PAGES: Field = Field::optional(
+    "pages",
+    Shape::Uint {
+        min: 1,
+        max: crate::PAGES_MAX,
+    },
+    "Seiten",
+    "pages",
+)
+.set_on_publish();
 pub(super) const MANIFEST: Field = Field::optional(
     "manifest",
     Shape::Table(&[

@@ -1,6 +1,6 @@
 //! `offer`: an answer to a request, or a standing offer of help or operation.
 
-use super::envelope::{ABOUT, FILES, MANIFEST};
+use super::envelope::{ABOUT, FILES, MANIFEST, PAGES, SEARCHABLE, WORDS};
 use super::{Facet, Field, Label, Schema, Shape};
 use crate::vocabulary::SUPPORT_FORM;
 
@@ -18,6 +18,9 @@ pub(super) const OFFER: Schema = Schema {
         Field::optional("valid_until", Shape::Date, "gilt bis", "valid until"),
         FILES,
         MANIFEST,
+        SEARCHABLE,
+        WORDS,
+        PAGES,
     ],
     ..Schema::DEFAULT
 };

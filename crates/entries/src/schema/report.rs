@@ -1,6 +1,6 @@
 //! `report`: a trial, an evaluation, a participation or feedback. Its results are its description.
 
-use super::envelope::{ABOUT, FILES, MANIFEST, PERIOD};
+use super::envelope::{ABOUT, FILES, MANIFEST, PAGES, PERIOD, SEARCHABLE, WORDS};
 use super::{Facet, Field, Label, Schema, Shape};
 use crate::vocabulary::{RECOMMENDATION, REPORT_TYPE};
 
@@ -53,6 +53,9 @@ pub(super) const REPORT: Schema = Schema {
         Field::optional("limits", Shape::LangText { max: 2000 }, "Grenzen", "limits"),
         FILES,
         MANIFEST,
+        SEARCHABLE,
+        WORDS,
+        PAGES,
     ],
     ..Schema::DEFAULT
 };

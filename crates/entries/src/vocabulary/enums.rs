@@ -102,6 +102,18 @@ term_enum! {
         Contract = "contract", "Vertragsmuster", "model contract";
         Configuration = "configuration", "Konfiguration", "configuration";
         TrainingMaterial = "training-material", "Lernmaterial", "training material";
+        Statute = "statute", "Satzung oder Regelung", "statute or rule";
+        Tender = "tender", "Vergabeunterlage", "tender document";
+        DataProtection = "data-protection", "Datenschutzunterlage", "data protection document";
+        FundingApplication = "funding-application", "Förderantrag", "funding application";
+        Document = "document", "Dokument", "document";
+    }
+}
+
+impl AssetType {
+    /// Whether it is read and adapted, so that a county neither introduces nor operates it.
+    pub const fn is_document(self) -> bool {
+        !matches!(self, Self::Software | Self::Dataset | Self::Configuration)
     }
 }
 

@@ -54,7 +54,7 @@ pub fn labelled(
     let is_in_reference =
         || resolve(language, kind, parent).is_some_and(|(_, shape)| is_reference(&shape));
     match (parent, last) {
-        ("manifest", _) => return None,
+        ("manifest", _) | ("", "words") => return None,
         _ if REFERENCE_INTERNALS.contains(&last) && is_in_reference() => return None,
         _ => {}
     }

@@ -33,6 +33,7 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     };
     let parts = [
         Some(origin),
+        Some(solution::extent(language, entry)),
         state(language, entry),
         Some(labels::updated(language, entry.updated.day())),
     ];

@@ -20,8 +20,11 @@ pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fac
     let mut facts = Vec::new();
     let elsewhere = schema::by_name(kind).map_or(&[][..], |schema| schema.shown_elsewhere);
     for field in fields_of(kind) {
-        let is_elsewhere =
-            elsewhere.contains(&field.name) || matches!(field.name, "state" | "files" | "manifest");
+        let is_elsewhere = elsewhere.contains(&field.name)
+            || matches!(
+                field.name,
+                "state" | "files" | "manifest" | "words" | "pages" | "searchable"
+            );
         if is_elsewhere {
             continue;
         }

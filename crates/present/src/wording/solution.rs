@@ -3,7 +3,7 @@
 use super::text::{format_list, join_nonempty, line};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{Entry, KnownSolution, ShowData, Statement, UntrustedText};
+use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, Statement, UntrustedText};
 use kreisnetz_entries::vocabulary::STATE;
 
 /// Maximum number of counties named in a sentence.
@@ -18,6 +18,23 @@ pub fn vendor(language: Language, entry: &Entry) -> String {
     vendor
         .map(|vendor| language.text("solution-vendor", &args!["vendor" => vendor]))
         .unwrap_or_default()
+}
+
+/// Formats a document's format and length, such as "PDF, 12 pages". Empty if neither is known.
+pub fn extent(language: Language, entry: &Entry) -> String {
+    let pages = entry
+        .pages
+        .map(|count| language.text("document-pages", &args!["count" => count]));
+    join_nonempty([entry.format.clone(), pages], ", ")
+}
+
+/// Names the words that a search has found only in the files. Empty if there are none.
+pub fn in_document(language: Language, hit: &SearchHit) -> String {
+    if hit.in_document.is_empty() {
+        return String::new();
+    }
+    let words = join_nonempty(hit.in_document.iter().map(line), ", ");
+    language.text("search-in-document", &args!["words" => words])
 }
 
 /// Formats the vendor of a product or a mirror, or else the name of the publisher.

@@ -223,6 +223,10 @@ impl QueryView {
             let [row] = candidate.rows[..] else {
                 continue;
             };
+            // What a document mentions says nothing about its subject.
+            if candidate.found.tier == Tier::Mentioned {
+                continue;
+            }
             let Some(root) = lineage.root_of(row) else {
                 continue;
             };

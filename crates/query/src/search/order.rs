@@ -100,6 +100,10 @@ impl Ranked<'_> {
         self.key.score as f64 / SCORE_STEPS
     }
 
+    pub(super) fn is_mention(&self) -> bool {
+        self.key.tier == Tier::Mentioned
+    }
+
     pub(super) const fn has_task(&self) -> bool {
         self.key.has_task
     }
@@ -146,10 +150,20 @@ impl<'a> Ranker<'a> {
             (Reverse(one.key), &slugs[publisher], slug)
         });
 
-        share::deal(ranked, |one| {
+        // No county's share lifts a mere mention above an entry on the subject.
+        let first_mention = ranked
+            .iter()
+            .rposition(|one| !one.is_mention())
+            .map_or(0, |last| last + 1);
+        let mentions = ranked.split_off(first_mention);
+        let authors = |one: &Ranked<'_>| {
             let is_by_relevance = one.key.similarity == 0 && one.key.sort_value == 0;
             is_by_relevance.then(|| one.authors.clone())
-        })
+        };
+        [ranked, mentions]
+            .into_iter()
+            .flat_map(|hits| share::deal(hits, authors))
+            .collect()
     }
 
     fn ranked(&self, candidate: &Candidate<'a>) -> Option<Ranked<'a>> {

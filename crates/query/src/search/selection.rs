@@ -305,7 +305,7 @@ impl<'a> Selector<'a> {
 }
 
 fn is_hit(candidate: &Candidate<'_>) -> bool {
-    candidate.found.tier >= Tier::Hit
+    candidate.found.tier > Tier::Related
 }
 
 /// Removes the candidates that are folded into one of the others.

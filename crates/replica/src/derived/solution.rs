@@ -191,6 +191,13 @@ impl<'a> Solution<'a> {
         })
     }
 
+    /// Whether this is a member's document, which is no application.
+    pub fn is_document(&self) -> bool {
+        self.descriptions().any(|row| {
+            row.product.is_none() && row.asset_type.is_some_and(|found| found.is_document())
+        })
+    }
+
     fn is_listed(&self) -> bool {
         self.descriptions().next().is_some()
     }

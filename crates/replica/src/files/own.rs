@@ -25,6 +25,11 @@ impl OwnFiles {
         Self { store }
     }
 
+    /// Opens a published file, or returns `None` if it is not stored intact.
+    pub fn open(&self, file: &ManifestFile) -> Option<std::fs::File> {
+        self.store.read(file).ok()
+    }
+
     /// Returns the files of one of our entries, or an empty list if they are unknown.
     pub fn of(&self, own: PublisherId, entry: &Entry) -> Vec<ManifestFile> {
         let files = AssetFiles::from_entry(own, entry);

@@ -2,6 +2,8 @@
 
 mod labels;
 
+use std::path::Path;
+
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_search::{Document, LocalText};
@@ -17,7 +19,18 @@ pub(crate) fn document(publisher: &KnownPublisher, entry: &Entry, fingerprint: u
         fingerprint,
         labels: labels::build(publisher, entry),
         texts: texts(publisher, entry),
+        content: file_content(entry),
     }
+}
+
+/// Returns the words of the entry's documents and the names of its files, one on each line.
+pub fn file_content(entry: &Entry) -> String {
+    let files = entry
+        .files()
+        .filter(|file| !matches!(file.role(), Some("logo" | "screenshot" | "licence")));
+    let names = files.filter_map(|file| Path::new(file.path()?).file_stem()?.to_str());
+    let lines: Vec<&str> = entry.words().split(' ').chain(names).collect();
+    lines.join("\n").replace('_', " ")
 }
 
 fn texts(publisher: &KnownPublisher, entry: &Entry) -> Vec<LocalText> {

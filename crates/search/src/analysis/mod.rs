@@ -86,6 +86,15 @@ pub(crate) fn surfaces(text: &str, language: Language) -> Vec<String> {
     surfaces
 }
 
+/// Returns what the inflections of `word` have in common, or `None` if a search would ignore it.
+pub fn content_stem(word: &str) -> Option<String> {
+    let is_stop_word = |language| words::is_stop_word(&fold::fold(word, language), language);
+    let is_abbreviation = !word.contains(char::is_lowercase);
+    let is_ignored =
+        is_stop_word(Language::German) || (is_stop_word(Language::English) && !is_abbreviation);
+    (!is_ignored).then(|| Form::new(word).german.stem)
+}
+
 /// Where a word stands in its text.
 #[derive(Clone, Copy)]
 pub(crate) struct Place {

@@ -64,7 +64,7 @@ impl Library {
         for (id, one) in found.results.ranked() {
             match one.tier {
                 Tier::Related => found.related.push(&self.documents[&id]),
-                Tier::Hit | Tier::Named => found.hits.push(&self.documents[&id]),
+                Tier::Mentioned | Tier::Hit | Tier::Named => found.hits.push(&self.documents[&id]),
             }
         }
         found

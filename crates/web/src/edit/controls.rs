@@ -15,6 +15,7 @@ use kreisnetz_present::wording::labels;
 
 use super::references;
 use super::tasks;
+use super::uploads::is_new_asset;
 use super::wording::Wording;
 use kreisnetz_authoring::desk::Proposal;
 use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};
@@ -559,6 +560,9 @@ impl<'a> Builder<'a> {
             ..part("_upload".to_owned(), ui.say("edit-upload"))
         };
         self.push(control, Widget::Upload);
+        if is_new_asset(&self.proposal.summary.action) && !self.proposal.is_saved {
+            self.button(ui.say("edit-upload-split"), "split:files".to_owned());
+        }
     }
 
     fn row(&mut self, control: Control, fields: &[Field], is_required: bool, is_stored: bool) {

@@ -112,8 +112,9 @@ pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> V
         });
     }
 
-    let needs_task =
-        proposal.slug.is_none() && writable(&proposal.summary.kind).is_some_and(requires_task);
+    let needs_task = proposal.slug.is_none()
+        && writable(&proposal.summary.kind).is_some_and(requires_task)
+        && !is_reuse(ui, &proposal.summary.action);
     if needs_task && rows(&proposal.values, "tasks").is_empty() {
         mistakes.push(Mistake {
             key: "tasks".to_owned(),
@@ -133,7 +134,7 @@ pub(super) fn page(
     let ui = editor.ui;
     let summary = &proposal.summary;
     let action = &summary.action;
-    let (mut layout, is_short) = layout(proposal, is_short, mistakes)?;
+    let (mut layout, is_short) = layout(proposal, is_short || is_reuse(ui, action), mistakes)?;
     let fields = layout.names();
 
     let question = if is_short {
@@ -155,12 +156,16 @@ pub(super) fn page(
         .is_some_and(|data| data.entry.version.is_some());
     let is_subject_recalled = subject.as_ref().is_some_and(is_recalled);
     layout.first.retain(|field| match field.name {
-        "update" => has_version && proposal.slug.is_some(),
+        "update" => (has_version || is_short) && proposal.slug.is_some(),
         "despite_recall" => {
             is_subject_recalled || mistakes.iter().any(|mistake| mistake.key == field.name)
         }
         _ => true,
     });
+
+    if is_short && proposal.slug.is_none() {
+        layout.more.retain(|field| field.name != "stage");
+    }
 
     let wording = Wording {
         ui,
@@ -226,6 +231,14 @@ pub(super) fn page(
 /// Returns the reference of the question that `proposal` answers, without a version.
 fn answered_question(proposal: &Proposal) -> Option<&str> {
     proposal.values.get("about[0]")?.split('@').next()
+}
+
+/// Whether `action` reports the use of a document.
+fn is_reuse(ui: &Ui<'_>, action: &Action) -> bool {
+    let Action::Use { reference } = action else {
+        return false;
+    };
+    load_if_stored(ui, reference).is_some_and(|data| data.entry.is_document())
 }
 
 fn load_if_stored(ui: &Ui<'_>, reference: &str) -> Option<ShowData> {
@@ -321,6 +334,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     let mut pointers = Vec::new();
     match action {
         Action::New { kind } if kind == Kind::Asset.name() => {
+            pointers.push(pointer("edition", ui.to("/ours")));
             pointers.push(pointer("service", ui.to("/edit/new/service")));
         }
         Action::New { kind } if kind == Kind::Request.name() => {

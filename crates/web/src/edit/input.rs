@@ -1,8 +1,8 @@
 //! Reads a posted form, stores it, and performs the operation of the pressed button.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
 use kreisnetz_entries::reference::from_page_url;
+use kreisnetz_entries::schema::Presence;
 use kreisnetz_entries::text::clean;
 use std::collections::BTreeSet;
 
@@ -11,12 +11,13 @@ use super::editor::{Editor, Outcome};
 use super::form::{self, Mistake};
 use super::layout::Layout;
 use super::tasks;
+use super::uploads;
 use super::wording;
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{
     Action, Edit, Proposal, State, Submission, Summary, Values, field_of,
 };
-use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
+use kreisnetz_authoring::form_values::{is_within, next_row, renumber};
 
 /// Maximum length of an input name, in bytes.
 const NAME_BYTES_MAX: usize = 64;
@@ -53,9 +54,9 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let button = Button::pressed_in(form);
 
     let fields = layout.names();
-    let mut values = values_to_store(form, &fields, button);
-    let mut mistakes = attach(ui, form, &mut values);
-    let edit = Edit {
+    let values = values_to_store(form, &fields, button);
+
+    let mut edit = Edit {
         id: id.to_owned(),
         action,
         kind: kind.to_owned(),
@@ -64,6 +65,9 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         values,
     };
 
+    let mut mistakes = uploads::mistakes(ui, form);
+    let is_split = button.verb == "split";
+    let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
     let proposal = match editor.desk.save(&edit) {
         Ok(proposal) => proposal,
         Err(failure) => return unsaved(editor, edit, &failure),
@@ -82,7 +86,15 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         return form::page(editor, &proposal, is_short, &mistakes, 422);
     }
 
-    Ok(Outcome::SeeOther(next_href(editor, &proposal, button)))
+    let href = if is_split && form.uploads.len() > 1 {
+        ui.to("/edit/proposals")
+    } else if is_prefilled {
+        // The author has not seen the suggestions yet.
+        editor.form_href(id, is_short, &[("at", "title")])
+    } else {
+        next_href(editor, &proposal, button)
+    };
+    Ok(Outcome::SeeOther(href))
 }
 
 /// Returns the posted values of `fields`, without removed rows and repeated tasks.
@@ -116,9 +128,12 @@ fn values_to_store(form: &Submission, fields: &BTreeSet<String>, button: Button<
     renumber(&values)
 }
 
-/// Checks the first field of a short form, which its kind of entry does not require.
+/// Checks the main field of a short form, which its kind of entry does not require.
 fn missing_main_field(ui: &Ui<'_>, layout: &Layout, proposal: &Proposal) -> Option<Mistake> {
-    let main = layout.first.first()?;
+    let main = layout
+        .first
+        .iter()
+        .find(|field| field.presence == Presence::Required)?;
     if proposal
         .values
         .keys()
@@ -146,7 +161,7 @@ fn next_href(editor: &Editor<'_>, proposal: &Proposal, button: Button<'_>) -> St
             back(&[("add", target), ("at", row.as_str())])
         }
         "find" => back(&[("find", target), ("at", target)]),
-        "remove" | "upload" => back(&[("at", field_of(target))]),
+        "remove" | "upload" | "split" => back(&[("at", field_of(target))]),
         "save" => back(&[("saved", "1")]),
         _ => editor.preview_href(id, is_short),
     }
@@ -184,66 +199,6 @@ fn read(form: &Submission) -> Values {
         }
     }
     values
-}
-
-/// Adds the names of the accepted uploads to `values`. Returns a message for each upload that was
-/// refused or renamed.
-fn attach(ui: &Ui<'_>, form: &Submission, values: &mut Values) -> Vec<Mistake> {
-    let mut mistakes = Vec::new();
-    for upload in &form.uploads {
-        if let Some(original) = &upload.renamed_from {
-            let args = args!["name" => original, "stored" => &upload.name];
-            mistakes.push(Mistake {
-                key: "_upload".to_owned(),
-                text: ui.text("edit-upload-renamed", &args),
-            });
-        }
-
-        if let Some(refusal) = &upload.refusal {
-            let args = args!["name" => &upload.name, "why" => wording::failure(ui, refusal)];
-            mistakes.push(Mistake {
-                key: "_upload".to_owned(),
-                text: ui.text("edit-upload-refused", &args),
-            });
-        } else {
-            add_file(values, &upload.name);
-        }
-    }
-    mistakes
-}
-
-/// Adds a row for the file `name` to the list `files`, unless it already has one.
-fn add_file(values: &mut Values, name: &str) {
-    let files = rows(values, "files");
-    let any_file_has = |part: &str, wanted: &str| {
-        files
-            .iter()
-            .filter_map(|row| values.get(&format!("files[{row}].{part}")))
-            .any(|value| value == wanted)
-    };
-    if any_file_has("path", name) {
-        return;
-    }
-
-    let role = guess_role(name, any_file_has("role", "main"));
-    let row = next_row(values, "files");
-    values.insert(format!("files[{row}].path"), name.to_owned());
-    values.insert(format!("files[{row}].role"), role.to_owned());
-}
-
-fn guess_role(name: &str, has_main: bool) -> &'static str {
-    let name = name.to_lowercase();
-    let is_image = crate::pictures::has_picture_extension(&name);
-    let is_licence = ["licen", "lizenz"]
-        .iter()
-        .any(|start| name.starts_with(start));
-    match (is_image, is_licence) {
-        (true, _) if name.contains("logo") => "logo",
-        (true, _) => "screenshot",
-        (false, true) => "licence",
-        (false, false) if has_main => "documentation",
-        (false, false) => "main",
-    }
 }
 
 /// Renders the posted form again with an error, after saving has failed.

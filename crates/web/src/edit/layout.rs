@@ -44,6 +44,7 @@ impl Layout {
     /// Returns the layout of the form for `action`, or `None` if `kind` has no form.
     pub(super) fn new(action: &Action, kind: &str, is_short: bool) -> Option<Self> {
         Some(match action {
+            Action::Use { .. } if is_short => Self::reuse(),
             Action::Use { .. } => Self::use_of_entry(),
             Action::New { .. } | Action::Change { .. } => match writable(kind)? {
                 Kind::Asset if is_short => Self::release(),
@@ -82,7 +83,7 @@ impl Layout {
 
     fn entry(kind: Kind, is_new: bool) -> Self {
         let names = match kind {
-            Kind::Asset if is_new => "title type summary tasks period files",
+            Kind::Asset if is_new => "files title summary type tasks period licence",
             Kind::Asset => "title summary description tasks state version licence files",
             Kind::Service => "title summary tasks url uses state",
             Kind::Adoption => {
@@ -114,20 +115,34 @@ impl Layout {
 
     fn release() -> Self {
         let mut fields = editable(Kind::Asset);
-        let mut first = take(&mut fields, "version release_notes files");
+        let mut first = take(&mut fields, "files version release_notes");
         require(&mut first, "version");
         Self {
             form: "release",
             first,
-            more: take(&mut fields, "state repository"),
+            more: take(
+                &mut fields,
+                "summary description searchable state repository",
+            ),
         }
     }
 
     /// Returns the form for an answer. Its title and its question are filled in, and not shown.
     fn answer() -> Self {
-        let mut first = take(&mut editable(Kind::Offer), "description");
+        let mut first = take(&mut editable(Kind::Offer), "description files");
         require(&mut first, "description");
         Self::simple(ANSWER, first)
+    }
+
+    /// Returns the form for reusing a document. Its stage only serves to end that later.
+    fn reuse() -> Self {
+        Self {
+            form: "reuse",
+            first: ["update", "despite_recall"]
+                .map(|name| field(name, Shape::Bool, Optional))
+                .into(),
+            more: take(&mut editable(Kind::Adoption), "experience stage"),
+        }
     }
 
     /// Returns the form for the use of an entry or a product that the user has already chosen.

@@ -68,6 +68,8 @@ struct Page<'a> {
     /// The comment that the user typed, kept after a failed attempt.
     typed_comment: String,
     form: Option<String>,
+    /// The URL of the input that declines the words.
+    decline: String,
 }
 
 struct Change {
@@ -75,6 +77,8 @@ struct Change {
     differences: Vec<Difference>,
     files: Vec<Link>,
     pictures: Vec<Link>,
+    /// The words that become searchable.
+    words: Vec<String>,
     /// The entry after the change.
     card: Option<Card>,
     is_new: bool,
@@ -258,6 +262,7 @@ pub(super) fn page(
         may_return: user.is_approver && is_submitted,
         may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
         typed_comment: terminal::block(refusal.as_ref().map_or("", |refusal| refusal.comment)),
+        decline: editor.form_href(id, false, &[("at", "searchable")]),
         form: has_form.then(|| editor.form_href(id, is_short, &[])),
     };
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
@@ -487,6 +492,11 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         differences,
         files: files(ui, proposal, change),
         pictures: pictures(ui, proposal, change),
+        words: change
+            .words
+            .split_whitespace()
+            .map(terminal::line)
+            .collect(),
         card: has_card.then(|| card(after, kind, title, &fields)),
         is_new: change.op == Operation::Add,
     }

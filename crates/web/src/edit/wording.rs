@@ -128,6 +128,7 @@ fn task(action: &Action, is_short: bool) -> &str {
         Action::New { kind } => kind.as_str(),
         Action::Change { .. } if is_short => "release",
         Action::Change { .. } => "change",
+        Action::Use { .. } if is_short => "reuse",
         Action::Use { .. } => "use",
         Action::Confirm { slug } if slug == "county" => "confirm-all",
         Action::Confirm { .. } => "confirm",

@@ -206,7 +206,7 @@ fn signature(ui: &Ui<'_>, data: &ShowData) -> Option<String> {
 /// Returns the short facts below the title, such as the version.
 fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     let language = ui.language;
-    let mut meta = Vec::new();
+    let mut meta = vec![wording::solution::extent(language, entry)];
     if entry.is_outside() {
         meta.push(wording::solution::vendor(language, entry));
     }

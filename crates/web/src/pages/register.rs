@@ -57,7 +57,7 @@ struct Total {
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let entries = load(ui)?;
-    let mut uses: Vec<&OwnUse> = entries.uses.iter().collect();
+    let mut uses: Vec<&OwnUse> = entries.uses.iter().filter(|own| !own.is_document).collect();
     let order = sort(ui, &mut uses);
     let in_use: Vec<&OwnUse> = uses
         .iter()

@@ -89,7 +89,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             [only] if only.id == ui.own_id() => Some(line(&only.name)),
             _ => None,
         },
-        share_href: ui.form_href("/edit/new/asset", ("type", "guide")),
+        share_href: ui.form_href("/edit/new/asset", ("at", "_upload")),
         use_href: ui.to(if ui.can_edit() {
             "/edit/use"
         } else {

@@ -113,12 +113,16 @@ impl Desk for FakeDesk {
         read_only()
     }
 
+    fn suggest(&self, _: &str) -> Values {
+        Values::new()
+    }
+
     fn preview(&self, _: &str) -> Result<Preview, Failure> {
         let change = EntryChange {
             op: Operation::Change,
             reference: "luechow-dannenberg/entry".to_owned(),
             kind: self.kind.to_owned(),
-
+            words: MARKUP.to_owned(),
             values_before: Values::new(),
             values_after: self.values.clone(),
             files: vec![FileChange {

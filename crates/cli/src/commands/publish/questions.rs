@@ -3,30 +3,23 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{AssetDraftsRequest, DraftText, Problem, choice, terminal};
+use kreisnetz_authoring::share::document::{DEFAULT_LICENCE, TYPES, type_named_in};
 use kreisnetz_authoring::share::{Description, Share, fields_of, is_software, text_of};
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
 use kreisnetz_query::suggest_task;
+use toml::Table;
 
+use crate::args::parse_bool;
 use crate::client::Client;
 use crate::prompts::{Choice, missing};
 use crate::session::Session;
 
-/// The types that are offered, each with the words of a title that suggest it.
-const TYPES: [(AssetType, &[&str]); 7] = [
-    (AssetType::Guide, &["leitfaden", "anleitung", "handbuch"]),
-    (AssetType::Strategy, &["strategie"]),
-    (AssetType::Contract, &["vertrag", "vereinbarung"]),
-    (AssetType::Template, &["vorlage", "muster", "checkliste"]),
-    (AssetType::TrainingMaterial, &["schulung"]),
-    (AssetType::ProcessModel, &["prozessmodell"]),
-    (AssetType::Software, &[]),
-];
 /// The licences that are offered, each with the key of its explanation. The first is the default.
 const LICENCES: [(&str, &str); 4] = [
-    ("CC-BY-4.0", "edit-licence-documents"),
+    (DEFAULT_LICENCE, "edit-licence-documents"),
     ("CC-BY-SA-4.0", "edit-licence-share-alike"),
     ("CC0-1.0", "edit-licence-free"),
     (NO_LICENCE, "edit-licence-none"),
@@ -43,6 +36,8 @@ const SOFTWARE_LICENCES: [&str; 5] = [
 const NEW_ENTRY: &str = "";
 /// Maximum number of entries that are offered for replacing. Others can be typed.
 const REPLACEABLE_MAX: usize = 8;
+/// The answer that removes a text.
+const NO_TEXT: &str = "-";
 const NO_LICENCE: &str = "none";
 /// The task that fits everything.
 const OTHER_TASK: &str = "sonstiges";
@@ -56,6 +51,8 @@ const WORD_CHARS_MIN: usize = 4;
 pub(super) struct Answers {
     #[arg(long, alias = "titel", value_name = "WORDS")]
     title: Option<String>,
+    #[arg(long, value_name = "TEXT")]
+    summary: Option<String>,
     #[arg(long = "type", alias = "art", value_name = "TYPE")]
     asset_type: Option<String>,
     #[arg(long, alias = "aufgabe", value_name = "TASK")]
@@ -66,6 +63,9 @@ pub(super) struct Answers {
     version: Option<String>,
     #[arg(long, alias = "ersetze", value_name = "SLUG")]
     replace: Option<String>,
+    #[arg(long, alias = "durchsuchbar", value_name = "BOOL", num_args = 0..=1, require_equals = true,
+        default_missing_value = "yes", value_parser = parse_bool)]
+    searchable: Option<bool>,
 }
 
 impl Answers {
@@ -91,6 +91,10 @@ pub(super) async fn describe(
     problems: &mut Vec<Problem>,
 ) -> Result<DraftText, Failure> {
     let mut suggested = share.suggest(problems);
+    if answers.searchable == Some(false) && !is_software(&suggested) {
+        suggested.remove("summary");
+        suggested.remove("description");
+    }
     let given_type = match &answers.asset_type {
         Some(name) => Some(choice::term("--type", name, &ASSET_TYPE)?),
         None => {
@@ -117,7 +121,7 @@ pub(super) async fn describe(
         }
     };
     // The answers for an earlier version are the defaults.
-    let fields = match earlier {
+    let mut fields = match earlier {
         Some(earlier) => share.continued(earlier, &suggested),
         None => suggested,
     };
@@ -129,6 +133,17 @@ pub(super) async fn describe(
         Some(title) => title.clone(),
         None => ask_line(session, "document-title", present)?,
     };
+    if earlier.is_none() && title != present && !is_software(&fields) {
+        follow_title(&mut fields, &title);
+    }
+    ask_summary(session, &mut fields, answers.summary.as_deref())?;
+    if earlier.is_none() && !is_software(&fields) {
+        ask_description(session, &mut fields)?;
+    }
+    if let Some(is_searchable) = answers.searchable {
+        fields.insert("searchable".into(), is_searchable.into());
+    }
+
     let asset_type = match given_type {
         Some(asset_type) => asset_type.to_owned(),
         None => ask_type(session, &title, text_of(&fields, "type"))?,
@@ -164,6 +179,55 @@ pub(super) async fn describe(
         version,
     };
     Ok(share.draft(fields, &description, earlier))
+}
+
+/// A title that the author has typed says more than the name of the file.
+fn follow_title(fields: &mut Table, title: &str) {
+    if type_named_in(title).is_some() {
+        fields.remove("type");
+    }
+    if !tasks_for(title).is_empty() {
+        fields.remove("tasks");
+    }
+}
+
+fn ask_summary(
+    session: &mut Session<'_>,
+    fields: &mut Table,
+    given: Option<&str>,
+) -> Result<(), Failure> {
+    let present = text_of(fields, "summary").unwrap_or(NO_TEXT);
+    let summary = match given {
+        Some(summary) => summary.to_owned(),
+        None => ask_line(session, "document-summary", present)?,
+    };
+    // The present one may have a translation.
+    if summary != present {
+        set_text(fields, "summary", summary);
+    }
+    Ok(())
+}
+
+/// Shows the description that the headings suggest, and lets the author replace it.
+fn ask_description(session: &mut Session<'_>, fields: &mut Table) -> Result<(), Failure> {
+    if let Some(suggested) = text_of(fields, "description")
+        && session.is_interactive()
+    {
+        session.show(&format!("{}\n", terminal::block(suggested)));
+        let answer = session.prompt("document-description")?;
+        if !answer.is_empty() {
+            set_text(fields, "description", answer);
+        }
+    }
+    Ok(())
+}
+
+fn set_text(fields: &mut Table, key: &str, text: String) {
+    if text.is_empty() || text == NO_TEXT {
+        fields.remove(key);
+    } else {
+        fields.insert(key.into(), text.into());
+    }
 }
 
 fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Failure> {
@@ -226,11 +290,7 @@ fn ask_type(
     title: &str,
     published: Option<&str>,
 ) -> Result<String, Failure> {
-    let title = title.to_lowercase();
-    let suggested = TYPES
-        .iter()
-        .find(|(_, words)| words.iter().any(|word| title.contains(word)))
-        .map_or(AssetType::Guide, |(asset_type, _)| *asset_type);
+    let suggested = type_named_in(title).unwrap_or(AssetType::Document);
     let default = published
         .and_then(AssetType::from_value)
         .unwrap_or(suggested);

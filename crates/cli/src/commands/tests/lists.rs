@@ -43,6 +43,7 @@ fn search_response() -> ApiResponse<SearchData> {
         rank,
         score: 1.0,
         snippet: None,
+        in_document: Vec::new(),
         usage: Default::default(),
     };
     wrap_response(SearchData {

@@ -39,7 +39,7 @@ fn network_is_upgraded_node_by_node() {
 
 #[test]
 #[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
-fn earlier_node_keeps_and_passes_on_a_checkout() {
+fn earlier_node_keeps_and_passes_on_checkouts_and_words() {
     let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
     let mut town = Town::unfounded(3);
     town.nodes[1].program = earlier.into();
@@ -56,13 +56,25 @@ fn earlier_node_keeps_and_passes_on_a_checkout() {
         sh(&source, &format!("git checkout -q {tag}"));
         run(publisher, &source, FIRST_RELEASE).ok();
     }
-    wait_version(relay, REF, "1.1.0");
+    run(
+        publisher,
+        &source,
+        "publish README.md --title Satzung --version 1 --licence none --yes",
+    )
+    .ok();
+    relay.wait_title("uelzen/satzung", "Satzung");
     relay.run(&["adopt", REF, "--yes"]).ok();
     publisher.stop();
 
     adopter.start();
     wait_version(adopter, REF, "1.1.0");
     assert_eq!(differences(&source, download(adopter, REF).path()), "");
+    assert!(
+        adopter
+            .run(&["show", "uelzen/satzung", "--json"])
+            .stdout
+            .contains("\"words\"")
+    );
 }
 
 /// Lets each county publish an asset, which the others adopt with its file. Returns the assets.

@@ -33,6 +33,8 @@ pub(super) fn report_use(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     }
     let key = if is_used_by_us(data) {
         "web-action-update"
+    } else if entry.is_offered() && entry.is_document() {
+        "edit-title-reuse"
     } else if entry.is_offered() {
         "web-action-use"
     } else {

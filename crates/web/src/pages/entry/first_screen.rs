@@ -46,7 +46,7 @@ impl FirstScreen {
             Ok(Kind::Request) => (question_figures(ui, data), question_button(ui, data)),
             Ok(Kind::Programme) => (programme_figures(ui, data), None),
             Ok(Kind::Report) => (Vec::new(), download),
-            Ok(Kind::Offer) => (Vec::new(), write_button(ui, data)),
+            Ok(Kind::Offer) => (Vec::new(), download.or_else(|| write_button(ui, data))),
             Ok(Kind::Adoption) => (Vec::new(), row_button(ui, data)),
             Ok(Kind::Asset) if !is_software => (solution_figures(ui, data), download.or(steps)),
             _ => (solution_figures(ui, data), steps),

@@ -41,7 +41,11 @@ impl Usage {
     pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
         let mut rows = Vec::new();
         for priced in costs::rows_of_entry(ui.language, data) {
-            rows.push(Row::new(ui, priced.user, UserRow::new(ui, &priced)));
+            let mut row = Row::new(ui, priced.user, UserRow::new(ui, &priced));
+            if data.entry.is_document() && priced.user.stage == Stage::Operation {
+                row.stage = ui.say("web-reused");
+            }
+            rows.push(row);
         }
         for user in data.all_adopters().filter(|user| !user.stage.is_in_use()) {
             rows.push(Row::new(ui, user, UserRow::without_price(ui, user)));

@@ -1,0 +1,223 @@
+//! Reads the documents of a draft, and tells the author what becomes public with them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_documents::{Hidden, Obstacle, Reading, merge_words};
+use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::{FileMode, ManifestFile};
+use kreisnetz_entries::tree::Tree;
+use kreisnetz_entries::{Slug, schema};
+use kreisnetz_home::{io_failure, open_file};
+
+use super::Planner;
+use crate::files::remarks::{Remarks, enumerate};
+
+/// All lists of words together take at most this part of a catalog's limit.
+const CATALOG_DIVISOR: usize = 3;
+
+impl Planner<'_> {
+    /// Returns what the draft's documents say. `folder` holds the supplied ones.
+    pub(super) fn read_documents(
+        &mut self,
+        draft: &Draft,
+        folder: Option<&Path>,
+        before: Option<&Entry>,
+        problems: &mut Vec<Problem>,
+    ) -> Result<Content, Failure> {
+        if self.supplied.is_empty()
+            && let Some(kept) = before.and_then(|before| kept_content(draft, before))
+        {
+            return Ok(kept);
+        }
+        let has_content = draft
+            .kind()
+            .is_some_and(|kind| schema::of(kind).has_words());
+        let is_searchable = has_content && !draft.declines_words();
+
+        let mut remarks = Remarks::default();
+        let mut shared = Vec::new();
+        let mut lists = Vec::new();
+        let mut pages = Some(0);
+        for listed in draft.files().iter().filter(|listed| !listed.is_picture) {
+            for file in self.readable_files(draft, listed) {
+                let folder = folder.filter(|_| self.supplied.contains(&file));
+                let reading = self.read_file(&file, folder)?;
+                let is_readme = draft.is_software() && *file.path() != listed.path;
+                if let Some(reading) = &reading
+                    && folder.is_some()
+                    && !is_readme
+                {
+                    shared.push(file.path().to_string());
+                    remark(&mut remarks, file.path().as_str(), reading);
+                }
+
+                let reading = reading.unwrap_or_default();
+                if listed.is_main {
+                    pages = pages
+                        .zip(reading.pages)
+                        .map(|(sum, more)| more.saturating_add(sum));
+                }
+                // The entry itself names only the folder.
+                if *file.path() != listed.path && !is_readme {
+                    lists.push(name_words(&file));
+                }
+                if !listed.is_licence {
+                    lists.push(reading.words);
+                }
+            }
+        }
+
+        let mut report = |level, slug, args: &[(&str, &str)]| {
+            problems.push(Problem::with_args(level, draft.file(), slug, args))
+        };
+        if !shared.is_empty() {
+            report(
+                ProblemLevel::Warning,
+                "document_unchanged",
+                &[("names", &enumerate(&shared))],
+            );
+        }
+        let mut content = Content {
+            words: if is_searchable {
+                merge_words(&lists)
+            } else {
+                String::new()
+            },
+            pages: pages.filter(|_| has_content),
+        };
+        if !content.words.is_empty() {
+            let room = self.room_for_words(draft.slug())?;
+            if content.words.len() > room {
+                content.shorten(room);
+                report(ProblemLevel::Warning, "words_shortened", &[]);
+            }
+        }
+        problems.extend(remarks.into_problems(draft.file()));
+        Ok(content)
+    }
+
+    /// Returns the files at a listed path. Of a folder of software, that is only its README.
+    fn readable_files(&self, draft: &Draft, listed: &ListedFile) -> Vec<ManifestFile> {
+        let mut files = self.files(draft.slug(), &listed.path);
+        files.retain(|file| !matches!(file.mode(), FileMode::Link(_)));
+        if draft.is_software() {
+            files.retain(|file| {
+                let path = Path::new(file.path().as_str());
+                let inner = path
+                    .strip_prefix(listed.path.as_str())
+                    .unwrap_or(path)
+                    .to_string_lossy()
+                    .to_lowercase();
+                inner.is_empty() || (inner.starts_with("readme") && !inner.contains('/'))
+            });
+        }
+        files
+    }
+
+    /// Reads `file` from `folder`, or else as it is published.
+    fn read_file(
+        &self,
+        file: &ManifestFile,
+        folder: Option<&Path>,
+    ) -> Result<Option<Reading>, Failure> {
+        let name = file.path().as_str();
+        let failed = |error| io_failure(Path::new(name), &error);
+        let opened = match folder {
+            Some(folder) => Some(open_file(&folder.join(name)).map_err(failed)?),
+            None => self.sources.files.open(file),
+        };
+        opened.map_or(Ok(None), |opened| {
+            kreisnetz_documents::read(name, opened).map_err(failed)
+        })
+    }
+
+    /// Returns how many bytes of words the other entries leave for `slug`.
+    fn room_for_words(&mut self, slug: &Slug) -> Result<usize, Failure> {
+        if self.published_words.is_none() {
+            let mut sizes = BTreeMap::new();
+            for kind in Kind::ALL
+                .iter()
+                .filter(|kind| schema::of(**kind).has_words())
+            {
+                for entry in self.sources.all_published(*kind)? {
+                    sizes.insert(entry.slug().clone(), entry.words().len());
+                }
+            }
+            self.published_words = Some(sizes);
+        }
+
+        let mut sizes: BTreeMap<&Slug, usize> = self
+            .published_words
+            .iter()
+            .flatten()
+            .map(|(slug, size)| (slug, *size))
+            .collect();
+        sizes.extend(
+            self.accepted
+                .iter()
+                .map(|(slug, entry)| (slug, entry.words().len())),
+        );
+        sizes.remove(slug);
+        let limit = CatalogLimits::of(self.own.identity.class()).bytes as usize / CATALOG_DIVISOR;
+        Ok(limit.saturating_sub(sizes.values().sum()))
+    }
+}
+
+/// Returns the content of `before` if `draft` changes nothing that it depends on. So correcting a title
+/// never makes a text searchable.
+fn kept_content(draft: &Draft, before: &Entry) -> Option<Content> {
+    let listed = draft.files();
+    let paths: BTreeSet<&str> = listed.iter().map(|file| file.path.as_str()).collect();
+    let had_declined = before.body()?.get("searchable") == Some(&Tree::Bool(false));
+    let is_same = paths == before.files().filter_map(|file| file.path()).collect()
+        && had_declined == draft.declines_words();
+    is_same.then(|| Content {
+        words: before.words().to_owned(),
+        pages: before.pages(),
+    })
+}
+
+fn name_words(file: &ManifestFile) -> String {
+    let stem = Path::new(file.path().as_str())
+        .file_stem()
+        .unwrap_or_default();
+    stem.to_string_lossy()
+        .replace(|c: char| !c.is_alphanumeric(), " ")
+}
+
+fn remark(remarks: &mut Remarks, name: &str, reading: &Reading) {
+    for hidden in &reading.hidden {
+        let slug = match hidden {
+            Hidden::Changes => "document_changes",
+            Hidden::Comments => "document_comments",
+            Hidden::Notes => "document_notes",
+            Hidden::Text => "document_hidden_text",
+            Hidden::Slides => "document_slides",
+            Hidden::Attachments => "document_attachments",
+            Hidden::Macros => "document_macros",
+        };
+        remarks.warn(slug, name);
+    }
+    if !reading.hidden_sheets.is_empty() {
+        remarks.warn(
+            "document_sheets",
+            format!("{name} ({})", reading.hidden_sheets.join(", ")),
+        );
+    }
+    if let Some(obstacle) = reading.obstacle {
+        let slug = match obstacle {
+            Obstacle::NoText => "document_no_text",
+            Obstacle::Password => "document_password",
+            Obstacle::Damaged => "document_damaged",
+            Obstacle::Format => "document_format",
+            Obstacle::Limit => "document_limit",
+        };
+        remarks.warn(slug, name);
+    }
+}

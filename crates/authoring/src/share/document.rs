@@ -1,0 +1,84 @@
+//! Suggests the fields of a document, alike for the terminal and the browser.
+
+use kreisnetz_documents::Reading;
+use kreisnetz_entries::text::slugify;
+use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_query::suggest_task;
+use toml::Table;
+
+use super::{PACKAGES, evidence, has_extension};
+
+/// The licence that is preselected where the author sees it.
+pub const DEFAULT_LICENCE: &str = "CC-BY-4.0";
+
+/// The types that are offered, each with the parts of words that suggest it. The first match wins.
+pub const TYPES: [(AssetType, &str); 12] = [
+    (AssetType::Strategy, "strategie"),
+    (
+        AssetType::DataProtection,
+        "datenschutz dsfa folgenabsch verarbeitungstaetigk verarbeitungsverz auftragsverarbeitung",
+    ),
+    (
+        AssetType::Statute,
+        "satzung dienstanweisung dienstvereinbarung vorschrift richtlinie geschaeftsordnung verordnung gebuehrenordnung nutzungsordnung",
+    ),
+    (
+        AssetType::Tender,
+        "leistungsbeschreibung leistungsverzeichnis lastenheft ausschreibung vergabeunterlage vergabevermerk",
+    ),
+    (
+        AssetType::FundingApplication,
+        "foerderantrag projektantrag projektskizze vorhabenbeschreibung",
+    ),
+    (
+        AssetType::Guide,
+        "leitfaden anleitung handbuch handreichung",
+    ),
+    (AssetType::Contract, "vertrag vereinbarung"),
+    (AssetType::Template, "vorlage muster checkliste formular"),
+    (AssetType::TrainingMaterial, "schulung"),
+    (AssetType::ProcessModel, "prozessmodell bpmn"),
+    (AssetType::Document, ""),
+    (AssetType::Software, ""),
+];
+
+/// Returns the type that a title or an opening names.
+pub fn type_named_in(text: &str) -> Option<AssetType> {
+    let words: Vec<String> = text
+        .split(|c: char| !c.is_alphabetic())
+        .map(slugify)
+        .collect();
+    let is_named = |part| words.iter().any(|word| word.contains(part));
+    let found = TYPES
+        .iter()
+        .find(|(_, parts)| parts.split_whitespace().any(is_named));
+    found.map(|(asset_type, _)| *asset_type)
+}
+
+/// Returns the fields that the file's `name` and its text suggest.
+pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
+    let title = evidence::title_of_name(evidence::without_extension(name));
+    let asset_type = if has_extension(name, PACKAGES) {
+        AssetType::Software
+    } else {
+        type_named_in(name)
+            .or_else(|| type_named_in(&reading.opening))
+            .unwrap_or(AssetType::Document)
+    };
+
+    let mut fields = Table::new();
+    if let Some(task) = suggest_task(&title).or_else(|| suggest_task(&reading.opening)) {
+        fields.insert("tasks".into(), vec![task.id()].into());
+    }
+    fields.insert("title".into(), title.into());
+    fields.insert("type".into(), asset_type.value().into());
+    if !reading.opening.is_empty() {
+        fields.insert("summary".into(), reading.opening.as_str().into());
+    }
+    // A single heading is the title.
+    if reading.headings.len() > 1 {
+        let description = format!("Aus dem Inhalt:\n\n- {}", reading.headings.join("\n- "));
+        fields.insert("description".into(), description.into());
+    }
+    fields
+}

@@ -1,0 +1,119 @@
+//! Reads a document for its publisher: its words, its opening lines and what it hides.
+//!
+//! A file of 2 kB can make a parser take all memory, so [`read`] starts a confined copy of this
+//! program for each file. No node ever reads another publisher's document.
+
+mod office;
+mod pdf;
+mod plain;
+mod process;
+#[cfg(test)]
+mod tests;
+mod text;
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+pub use process::{enter, read};
+pub use text::merge_words;
+
+use self::text::Text;
+
+const ZIP: &[u8] = b"PK\x03\x04";
+const PDF: &[u8] = b"%PDF-";
+/// Starts the files of Office up to 2003, and encrypted ones of any version (MS-CFB, section 2.2).
+const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0";
+const RTF: &[u8] = b"{\\rtf";
+
+/// What a document says. All texts in it are untrusted.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+pub struct Reading {
+    /// The number of pages or slides, if the file states it.
+    pub pages: Option<u64>,
+    /// The distinct words between spaces, the most frequent first.
+    pub words: String,
+    /// The first lines, as one.
+    pub opening: String,
+    pub headings: Vec<String>,
+    pub hidden: BTreeSet<Hidden>,
+    pub hidden_sheets: Vec<String>,
+    /// Why there are no words. A spreadsheet has none without a reason.
+    pub obstacle: Option<Obstacle>,
+}
+
+/// Content that the structure of a file shows, and that its author may have overlooked.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Ord, PartialEq, PartialOrd, Serialize)]
+pub enum Hidden {
+    Changes,
+    Comments,
+    Notes,
+    Text,
+    Slides,
+    Attachments,
+    Macros,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub enum Obstacle {
+    /// The file has no text, like a scan.
+    NoText,
+    Password,
+    Damaged,
+    /// The format is an older one, such as `.doc`.
+    Format,
+    /// Reading took too much time or memory.
+    Limit,
+}
+
+impl From<Obstacle> for Reading {
+    fn from(obstacle: Obstacle) -> Self {
+        Self {
+            obstacle: Some(obstacle),
+            ..Self::default()
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+enum Format {
+    Pdf,
+    Office,
+    Legacy,
+    Markdown,
+    Plain,
+}
+
+impl Format {
+    /// Recognises a document by the `start` of its content, or else by its `name`.
+    fn of(name: &str, start: &[u8]) -> Option<Self> {
+        let is_office = contains(start, b"[Content_Types].xml") || contains(start, b"opendocument");
+        let name = name.to_lowercase();
+        Some(match name.rsplit(['.', '/']).next()? {
+            _ if start.starts_with(PDF) => Self::Pdf,
+            _ if start.starts_with(ZIP) && is_office => Self::Office,
+            _ if start.starts_with(COMPOUND_FILE) || start.starts_with(RTF) => Self::Legacy,
+            "pdf" => Self::Pdf,
+            "docx" | "docm" | "dotx" | "dotm" | "pptx" | "pptm" | "ppsx" | "potx" | "xlsx"
+            | "xlsm" | "xltx" | "odt" | "ott" | "odp" | "otp" | "ods" => Self::Office,
+            "md" | "markdown" => Self::Markdown,
+            "txt" | "rst" | "adoc" | "readme" => Self::Plain,
+            _ => return None,
+        })
+    }
+
+    fn parse(self, bytes: &[u8]) -> Reading {
+        let text = match self {
+            Self::Pdf => pdf::parse(bytes),
+            Self::Office => office::parse(bytes),
+            Self::Legacy => Err(office::legacy_obstacle(bytes)),
+            Self::Markdown => plain::markdown(bytes),
+            Self::Plain => plain::lines(bytes),
+        };
+        text.map_or_else(Reading::from, Text::finish)
+    }
+}
+
+fn contains(bytes: &[u8], part: &[u8]) -> bool {
+    bytes.windows(part.len()).any(|window| window == part)
+}

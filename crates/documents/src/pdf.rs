@@ -1,0 +1,95 @@
+//! PDF (ISO 32000-1). No page is rendered, so text under a black box is read like any other.
+
+use lopdf::{Dictionary, Document, Object, ObjectId};
+
+use crate::{Hidden, Obstacle, Text};
+
+pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
+    let mut document = match Document::load_mem(bytes) {
+        Ok(document) if !document.is_encrypted() => document,
+        Ok(_) | Err(lopdf::Error::Decryption(_) | lopdf::Error::InvalidPassword) => {
+            return Err(Obstacle::Password);
+        }
+        Err(_) => return Err(Obstacle::Damaged),
+    };
+    let pages = document.get_pages();
+    if pages.is_empty() {
+        return Err(Obstacle::Damaged);
+    }
+
+    let mut text = Text::default();
+    text.reading.pages = Some(pages.len() as u64);
+    let mut pending: Vec<&Object> = document.objects.values().collect();
+    while let Some(object) = pending.pop() {
+        match object {
+            Object::Array(items) => pending.extend(items),
+            Object::Dictionary(dictionary) => {
+                text.reading.hidden.extend(hidden(&document, dictionary));
+                pending.extend(dictionary.iter().map(|(_, value)| value));
+            }
+            _ => {}
+        }
+    }
+
+    for (number, page) in pages {
+        if text.reading.hidden.contains(&Hidden::Text)
+            && remove_layers(&mut document, page).is_err()
+        {
+            continue;
+        }
+        // One font that cannot be decoded does not cost the rest of its page.
+        text.body.extend(
+            document
+                .extract_text_chunks(&[number])
+                .into_iter()
+                .flatten(),
+        );
+    }
+    if let Ok(outline) = document.get_toc() {
+        text.headings
+            .extend(outline.toc.into_iter().map(|item| (item.level, item.title)));
+    }
+    Ok(text)
+}
+
+/// Recognises markup annotations (section 12.5.6.2), embedded files (7.11.4), scripts (12.6.4.16) and
+/// layers that are switched off (8.11.4.3).
+fn hidden(document: &Document, dictionary: &Dictionary) -> Option<Hidden> {
+    let name = |key| {
+        dictionary
+            .get(key)
+            .and_then(Object::as_name)
+            .unwrap_or_default()
+    };
+    let layers_off = dictionary
+        .get_deref(b"OFF", document)
+        .and_then(Object::as_array);
+    match name(b"Subtype") {
+        b"Text" | b"FreeText" | b"Highlight" | b"Underline" | b"StrikeOut" | b"Caret"
+        | b"Popup" | b"Redact" => Some(Hidden::Comments),
+        _ if dictionary.has(b"EF") => Some(Hidden::Attachments),
+        _ if dictionary.has(b"JS") => Some(Hidden::Macros),
+        _ if layers_off.is_ok_and(|layers| !layers.is_empty()) || name(b"BaseState") == b"OFF" => {
+            Some(Hidden::Text)
+        }
+        _ => None,
+    }
+}
+
+/// Removes the text of all layers from a page (section 8.11.3.2).
+fn remove_layers(document: &mut Document, page: ObjectId) -> lopdf::Result<()> {
+    let mut content = document.get_and_decode_page_content(page)?;
+    let mut open_marks = Vec::new();
+    content.operations.retain(|operation| {
+        match operation.operator.as_str() {
+            "BDC" | "BMC" => {
+                open_marks.push(operation.operands.first() == Some(&Object::from("OC")))
+            }
+            "EMC" => drop(open_marks.pop()),
+            "Tj" | "TJ" | "'" | "\"" => return !open_marks.contains(&true),
+            _ => {}
+        }
+        true
+    });
+    document.change_page_content(page, content.encode()?)
+}

@@ -1,0 +1,47 @@
+//! Markdown and plain text.
+
+use kreisnetz_home::decode;
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+
+use crate::{Hidden, Obstacle, Text};
+
+pub(crate) fn lines(bytes: &[u8]) -> Result<Text, Obstacle> {
+    let body = decode(bytes).map_err(|_| Obstacle::Damaged)?;
+    Ok(Text {
+        body,
+        ..Text::default()
+    })
+}
+
+pub(crate) fn markdown(bytes: &[u8]) -> Result<Text, Obstacle> {
+    let source = lines(bytes)?.body;
+    let options = Options::ENABLE_TABLES
+        | Options::ENABLE_STRIKETHROUGH
+        | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
+
+    let mut text = Text::default();
+    let mut heading_start = 0;
+    let mut skipped_depth = 0;
+    for event in Parser::new_ext(&source, options) {
+        match event {
+            Event::Start(Tag::Strikethrough | Tag::MetadataBlock(_) | Tag::Image { .. }) => {
+                skipped_depth += 1
+            }
+            Event::End(TagEnd::Strikethrough | TagEnd::MetadataBlock(_) | TagEnd::Image) => {
+                skipped_depth -= 1
+            }
+            Event::Text(piece) | Event::Code(piece) if skipped_depth == 0 => text.body += &piece,
+            Event::Html(html) | Event::InlineHtml(html) if html.contains("<!--") => {
+                text.reading.hidden.insert(Hidden::Comments);
+            }
+            Event::Start(Tag::Heading { .. }) => heading_start = text.body.len(),
+            Event::End(TagEnd::Heading(level)) => {
+                text.end_paragraph(heading_start, Some(level as usize))
+            }
+            Event::Start(Tag::Emphasis | Tag::Strong | Tag::Link { .. })
+            | Event::End(TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link) => {}
+            _ => text.body.push('\n'),
+        }
+    }
+    Ok(text)
+}

@@ -1,0 +1,202 @@
+//! Reduces the visible text of a document to its words, its opening and its headings.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_entries::WORDS_BYTES_MAX;
+use kreisnetz_entries::person::find_phone_numbers;
+use kreisnetz_entries::text::{TextFormat, check, clean_line, shorten};
+use kreisnetz_search::content_stem;
+use unicode_normalization::UnicodeNormalization;
+
+use crate::{Obstacle, Reading};
+
+/// The limit of an entry's summary.
+const OPENING_CHARS_MAX: usize = 150;
+const HEADINGS_MAX: usize = 20;
+const HEADING_CHARS_MAX: usize = 80;
+const WORD_CHARS: std::ops::RangeInclusive<usize> = 2..=50;
+/// A year has four digits. A longer number may be an account or a file number.
+const DIGITS_MAX: usize = 4;
+/// A page count that implies more is left over from a template.
+const PAGE_BYTES_MAX: u64 = 10_000;
+
+/// What a parser has found so far.
+#[derive(Debug, Default)]
+pub(crate) struct Text {
+    pub(crate) body: String,
+    /// Each heading with its level. It is in `body` too.
+    pub(crate) headings: Vec<(usize, String)>,
+    pub(crate) is_spreadsheet: bool,
+    pub(crate) reading: Reading,
+}
+
+impl Text {
+    /// Ends the paragraph that began at the offset `start`. With a `level`, it is a heading.
+    pub(crate) fn end_paragraph(&mut self, start: usize, level: Option<usize>) {
+        if let Some(level) = level {
+            self.headings.push((level, self.body[start..].to_owned()));
+        }
+        self.body.push('\n');
+    }
+
+    pub(crate) fn finish(self) -> Reading {
+        let mut reading = self.reading;
+        reading.hidden_sheets.truncate(HEADINGS_MAX);
+        if self.is_spreadsheet {
+            return reading;
+        }
+
+        // This form also takes ligatures apart.
+        let body = join_divided(&self.body.nfkc().collect::<String>());
+        reading.words = words(&body);
+        if reading.words.is_empty() {
+            reading.obstacle.get_or_insert(Obstacle::NoText);
+            return reading;
+        }
+        let lines: Vec<String> = body
+            .lines()
+            .filter_map(quotable)
+            .take(OPENING_CHARS_MAX)
+            .collect();
+        reading.opening = shorten(&lines.join(" "), OPENING_CHARS_MAX);
+        reading.headings = main_headings(&self.headings);
+        reading
+    }
+
+    /// Sets the number of pages that the file's properties state, unless that cannot be right.
+    pub(crate) fn set_stated_pages(&mut self, stated: Option<u64>) {
+        self.reading.pages =
+            stated.filter(|pages| self.body.len() as u64 / PAGE_BYTES_MAX < *pages);
+    }
+}
+
+/// Joins what the end of a line divides, as in `Ver- waltung`, but not `Ein- und Ausgang`.
+fn join_divided(text: &str) -> String {
+    let mut pieces = text.split_inclusive(['-', '\u{2010}', '\u{ad}']);
+    let mut joined = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let rest = piece.trim_start();
+        let next_word = rest
+            .split(|c: char| !c.is_alphabetic())
+            .next()
+            .unwrap_or_default();
+        let is_soft = joined.pop() == Some('\u{ad}');
+        // A PDF may set the hyphen apart from its word.
+        let before = joined.strip_suffix(" \n").unwrap_or(&joined);
+        let is_divided = rest.len() < piece.len()
+            && before.ends_with(char::is_lowercase)
+            && rest.starts_with(char::is_lowercase)
+            && !["und", "oder", "bzw", "sowie", "als", "bis", "and", "or"].contains(&next_word);
+        if is_soft || is_divided {
+            joined.truncate(before.len());
+            joined += rest;
+        } else {
+            joined.push('-');
+            joined += piece;
+        }
+    }
+    joined
+}
+
+fn is_address(token: &str) -> bool {
+    ["@", "(at)", "[at]", "://", "www."]
+        .iter()
+        .any(|mark| token.contains(mark))
+}
+
+fn is_word(word: &str) -> bool {
+    WORD_CHARS.contains(&word.chars().count())
+        && word.chars().all(|c| c.is_alphanumeric() || c == '-')
+        && word.contains(char::is_alphabetic)
+        && word.chars().filter(|c| c.is_numeric()).count() <= DIGITS_MAX
+        && check(word, TextFormat::Line).is_ok()
+}
+
+/// Returns one form of each word that a search could find, the most frequent first.
+fn words(text: &str) -> String {
+    // A change of font or of line may divide an address.
+    let text = text.split('@').map(str::trim).collect::<Vec<_>>().join("@");
+    let mut forms: BTreeMap<&str, usize> = BTreeMap::new();
+    for token in text.split_whitespace().filter(|token| !is_address(token)) {
+        for word in token.split(|c: char| !c.is_alphanumeric() && c != '-') {
+            *forms.entry(word.trim_matches('-')).or_default() += 1;
+        }
+    }
+
+    let mut by_stem: BTreeMap<String, (&str, usize)> = BTreeMap::new();
+    for (form, count) in forms {
+        if is_word(form)
+            && let Some(stem) = content_stem(form)
+        {
+            let (shown, total) = by_stem.entry(stem).or_insert((form, 0));
+            if !shown.contains(char::is_lowercase) {
+                *shown = form;
+            }
+            *total += count;
+        }
+    }
+
+    // Among rare words, a long noun says the most. The order reveals no sentence.
+    let mut ranked: Vec<_> = by_stem.into_values().collect();
+    ranked.sort_by_key(|(word, count)| {
+        Reverse((*count, word.starts_with(char::is_uppercase), word.len()))
+    });
+    list(ranked.into_iter().map(|(word, _)| word))
+}
+
+/// Merges the words of several documents into one list that an entry may hold. Each gets an equal share.
+pub fn merge_words(lists: &[String]) -> String {
+    let mut ranked: Vec<(usize, &str)> = lists
+        .iter()
+        .flat_map(|list| list.split(' ').enumerate())
+        .collect();
+    ranked.sort_by_key(|(rank, _)| *rank);
+    let mut seen = BTreeSet::new();
+    let words = ranked.into_iter().map(|(_, word)| word);
+    list(words.filter(|word| is_word(word) && seen.insert(word.to_lowercase())))
+}
+
+fn list<'a>(words: impl Iterator<Item = &'a str>) -> String {
+    let mut list = String::new();
+    for word in words {
+        if list.len() + word.len() > WORDS_BYTES_MAX {
+            break;
+        }
+        list += word;
+        list.push(' ');
+    }
+    list.pop();
+    list
+}
+
+/// Returns `line` as an entry may quote it, unless it has an address, a long number or markup.
+fn quotable(line: &str) -> Option<String> {
+    let line = clean_line(&line.split_whitespace().collect::<Vec<_>>().join(" ")).text;
+    let has_long_number = line
+        .split(|c: char| !c.is_ascii_digit())
+        .any(|digits| digits.len() > DIGITS_MAX);
+    let is_quotable = line.contains(char::is_alphabetic)
+        && !is_address(&line)
+        && !has_long_number
+        && find_phone_numbers(&line).is_empty()
+        && check(&line, TextFormat::Markdown).is_ok();
+    is_quotable.then_some(line)
+}
+
+/// Returns the distinct headings in their order. If there are too many, the deepest are left out.
+fn main_headings(headings: &[(usize, String)]) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    let mut chosen = Vec::new();
+    for (position, (level, heading)) in headings.iter().enumerate() {
+        if let Some(heading) = quotable(heading)
+            && seen.insert(heading.clone())
+        {
+            chosen.push((level, position, shorten(&heading, HEADING_CHARS_MAX)));
+        }
+    }
+    chosen.sort();
+    chosen.truncate(HEADINGS_MAX);
+    chosen.sort_by_key(|(_, position, _)| *position);
+    chosen.into_iter().map(|(_, _, heading)| heading).collect()
+}

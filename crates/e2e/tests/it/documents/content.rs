@@ -1,0 +1,219 @@
+//! A document is found by what it says, and its author learns what it hides.
+
+use super::{own_assets, show, write};
+use crate::proposals::peak_memory_mib;
+use crate::software::{assert_says, run};
+use crate::town::{CommandOutput, Node, Town};
+
+const STATUTE: &str =
+    "# Satzung\n\nDer Kreistag beschließt.\n\n## Gebühren\n\nDie Sperrmüllabfuhr ist frei.";
+
+fn publish(node: &Node, path: &str, flags: &[&str]) -> CommandOutput {
+    node.run(&[&["publish", path, "--licence", "none", "--yes"], flags].concat())
+        .ok()
+}
+
+fn case(name: &str) -> String {
+    format!("{}/tests/cases/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+fn words(node: &Node, slug: &str) -> String {
+    show(node, slug)["body"]["words"]
+        .as_str()
+        .unwrap_or_default()
+        .to_owned()
+}
+
+fn long_text(last: &str) -> String {
+    format!("{}{last}", "Der Kreistag beschließt. ".repeat(9))
+}
+
+#[test]
+fn another_county_finds_a_word_of_the_current_edition() {
+    let town = Town::started(2);
+    let [publisher, reader] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let published = publish(
+        publisher,
+        &write(&town, "regeln.txt", long_text("Zwergotter")),
+        &[],
+    );
+    assert_says(&published, &["becomes searchable everywhere"]);
+    reader.wait_hits("Zwergottern", &["uelzen/regeln"]);
+    assert_says(
+        &reader.run(&["search", "Zwergottern", "--lang", "de"]),
+        &["im Dokument: Zwergotter", "TXT"],
+    );
+
+    publish(
+        publisher,
+        &write(&town, "neu_Fassung.txt", long_text("Biber")),
+        &["--replace", "regeln"],
+    );
+    reader.wait_hits("Biber Fassung", &["uelzen/regeln"]);
+    assert!(reader.search("Zwergotter").is_empty());
+}
+
+#[test]
+fn mentions_come_after_all_entries_on_the_subject() {
+    let town = Town::started(2);
+    let [publisher, reader] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish(
+        publisher,
+        &write(&town, "regeln.txt", long_text("Zwergotter")),
+        &[],
+    );
+    reader.wait_hits("Zwergotter", &["uelzen/regeln"]);
+    for slug in ["eins", "zwei", "drei", "vier"] {
+        reader.write_draft(
+            slug,
+            "kind = 'service'\ntitle = 'Dienst'\ndescription = 'Zählt Zwergotter.'",
+        );
+    }
+    reader.publish();
+    assert_eq!(reader.search("Zwergotter")[4], "uelzen/regeln");
+}
+
+#[test]
+fn text_suggests_type_summary_and_description() {
+    let town = Town::started(1);
+    publish(&town.nodes[0], &write(&town, "anlage.md", STATUTE), &[]);
+    let shown = show(&town.nodes[0], "anlage");
+    assert_eq!(shown["type"], "statute");
+    assert!(
+        shown["summary"]
+            .as_str()
+            .unwrap()
+            .starts_with("Satzung Der Kreistag")
+    );
+    assert_eq!(
+        shown["description"],
+        "Aus dem Inhalt:\n\n- Satzung\n- Gebühren"
+    );
+}
+
+#[test]
+fn author_can_see_and_decline_the_words() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "regeln.txt", long_text("Zwergotter"));
+    assert_says(&publish(node, &path, &["--dry-run"]), &["Zwergotter"]);
+
+    for flags in [&["--searchable=no"][..], &[]] {
+        publish(node, &path, flags);
+        assert!(!show(node, "regeln").to_string().contains("Kreistag"));
+    }
+    for (old, new) in [("searchable = false", ""), ("Regeln", "Ordnung")] {
+        node.write_draft("regeln", &node.text_of("regeln").replace(old, new));
+        node.publish();
+        assert!(words(node, "regeln").contains("Zwergotter"));
+    }
+}
+
+#[test]
+fn preview_names_what_a_file_hides() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    for (name, warning) in [
+        ("tracked-deletion.docx", "tracked changes"),
+        ("hidden-sheet.xlsx", "hidden sheets"),
+        ("black-box.pdf", "becomes searchable"),
+        ("password.pdf", "nobody can open"),
+    ] {
+        assert_says(
+            &publish(node, &case(name), &["--type", "template"]),
+            &[warning, "lies under a black box"],
+        );
+    }
+    assert_eq!(show(node, "black-box")["pages"], 1);
+    assert_eq!(words(node, "hidden-sheet"), "");
+    assert_ne!(words(node, "tracked-deletion"), "");
+    assert!(
+        !show(node, "tracked-deletion")
+            .to_string()
+            .contains("Wiebke")
+    );
+}
+
+#[test]
+fn inflating_file_does_not_grow_the_node() {
+    let town = Town::spawned(1);
+    let node = &town.nodes[0];
+    publish(node, &case("black-box.pdf"), &[]);
+    let before = peak_memory_mib(node);
+
+    let mut publish = node.command(&[
+        "publish",
+        &case("inflates.pdf"),
+        "--licence",
+        "none",
+        "--yes",
+    ]);
+    assert_says(
+        &CommandOutput::from(publish.output().unwrap()).ok(),
+        &["not searchable"],
+    );
+    assert!(peak_memory_mib(node) < before + 30);
+}
+
+#[test]
+fn decomposed_name_is_the_same_document() {
+    let town = Town::started(1);
+    for text in ["alt", "neu"] {
+        publish(
+            &town.nodes[0],
+            &write(&town, "U\u{308}bersicht.md", text),
+            &[],
+        );
+    }
+    assert_eq!(own_assets(&town.nodes[0]), 1);
+}
+
+#[test]
+fn software_is_found_by_its_readme() {
+    let town = Town::started(1);
+    write(&town, "app/README.md", "# App\n\n## Zweck\n\nZwergotter");
+    write(&town, "app/tests/daten.txt", "Biber");
+    run(
+        &town.nodes[0],
+        town.folder(),
+        "publish app --type software --licence MIT --yes",
+    )
+    .ok();
+    assert_eq!(words(&town.nodes[0], "uelzen/app"), "Zwergotter Zweck App");
+}
+
+#[test]
+fn words_take_at_most_a_third_of_a_catalog() {
+    let town = Town::founded(1);
+    let node = Node::new("bevensen", town.folder().join("bevensen"));
+    run(&node, town.folder(), "init --county 03360002 --name Bevensen --contact it@bevensen.example --proxy none --sheet sheet.txt --no-input --network charter.cbor").ok();
+    let text: Vec<String> = (0..200)
+        .map(|number| format!("{}{number}", "Wort".repeat(10)))
+        .collect();
+    write(&town, "viele/text.txt", text.join(" "));
+    let third = kreisnetz_catalog::CatalogLimits::of(kreisnetz_identity::Class::Municipality).bytes
+        as usize
+        / 3;
+    for number in 0..third / 8000 + 2 {
+        let draft = "kind = 'asset'\ntitle = 'Text'\ntype = 'guide'\nfiles = [{ path = 'text.txt', role = 'main' }]";
+        write(&town, &format!("viele/text-{number}.toml"), draft);
+    }
+
+    let preview = run(&node, town.folder(), "publish viele --dry-run --json").ok();
+    assert_says(&preview, &["words_shortened"]);
+    let preview = preview.json();
+    let fields = preview["data"]["changes"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .flat_map(|change| change["fields"].as_array().unwrap());
+    let lists = fields.filter(|field| field["field"] == "words");
+    let total: usize = lists
+        .map(|field| field["after"].as_str().unwrap().len())
+        .sum();
+    assert!((third - 100..=third).contains(&total), "{total}");
+}

@@ -1,0 +1,164 @@
+//! Lists uploaded files in a form, and fills the form in from a document.
+
+use kreisnetz_api::args;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_authoring::desk::{Action, Edit, Submission, Values};
+use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::MAIN_ROLES;
+
+use super::editor::Editor;
+use super::form::Mistake;
+use super::wording;
+use crate::ui::Ui;
+
+const MAIN: &str = "main";
+
+/// Returns a message for each upload that was refused or renamed.
+pub(super) fn mistakes(ui: &Ui<'_>, form: &Submission) -> Vec<Mistake> {
+    let mut mistakes = Vec::new();
+    for upload in &form.uploads {
+        if let Some(original) = &upload.renamed_from {
+            let args = args!["name" => original, "stored" => &upload.name];
+            mistakes.push(Mistake {
+                key: "_upload".to_owned(),
+                text: ui.text("edit-upload-renamed", &args),
+            });
+        }
+        if let Some(refusal) = &upload.refusal {
+            mistakes.push(refused(ui, &upload.name, refusal));
+        }
+    }
+    mistakes
+}
+
+fn refused(ui: &Ui<'_>, name: &str, why: &Failure) -> Mistake {
+    let args = args!["name" => name, "why" => wording::failure(ui, why)];
+    Mistake {
+        key: "_upload".to_owned(),
+        text: ui.text("edit-upload-refused", &args),
+    }
+}
+
+pub(super) fn is_new_asset(action: &Action) -> bool {
+    matches!(action, Action::New { kind } if kind == Kind::Asset.name())
+}
+
+/// Lists the accepted uploads in `edit`. If they are split, all but the first become proposals of
+/// their own. Returns whether a file has filled in the form.
+pub(super) fn attach(
+    editor: &Editor<'_>,
+    form: &Submission,
+    edit: &mut Edit,
+    is_split: bool,
+    mistakes: &mut Vec<Mistake>,
+) -> bool {
+    let accepted = form
+        .uploads
+        .iter()
+        .filter(|upload| upload.refusal.is_none());
+    let names: Vec<&str> = accepted.map(|upload| upload.name.as_str()).collect();
+    let is_release = editor.is_short() && matches!(edit.action, Action::Change { .. });
+    if is_release {
+        remove_old_edition(editor, edit, &names);
+    }
+
+    let mut is_prefilled = false;
+    for name in names {
+        let has_main = !main_rows(&edit.values).is_empty();
+        if is_split && has_main && is_new_asset(&edit.action) {
+            if let Err(failure) = propose_alone(editor, edit, name) {
+                mistakes.push(refused(editor.ui, name, &failure));
+            }
+        } else if !lists(&edit.values, name) {
+            let role = guess_role(name, has_main);
+            add_file(&mut edit.values, name, role);
+            if role == MAIN && is_new_asset(&edit.action) && !edit.values.contains_key("title.de") {
+                let typed = std::mem::replace(&mut edit.values, editor.desk.suggest(name));
+                edit.values.extend(typed);
+                is_prefilled = true;
+            }
+        }
+    }
+    is_prefilled
+}
+
+/// Unlists the published main file if one of `names` takes its place. Of several main files, nothing
+/// tells which one is outdated.
+fn remove_old_edition(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {
+    let [row] = &main_rows(&edit.values)[..] else {
+        return;
+    };
+    let old = edit
+        .values
+        .get(&format!("{row}.path"))
+        .map_or("", String::as_str);
+    let files = editor
+        .desk
+        .load(&edit.id)
+        .map(|proposal| proposal.files)
+        .unwrap_or_default();
+    let is_uploaded =
+        names.contains(&old) || files.iter().any(|file| file.is_upload && file.path == old);
+    let has_successor = names
+        .iter()
+        .any(|name| guess_role(name, false) == MAIN && !lists(&edit.values, name));
+    if has_successor && !is_uploaded {
+        edit.values.retain(|name, _| !is_within(name, row));
+        edit.values = renumber(&edit.values);
+    }
+}
+
+fn propose_alone(editor: &Editor<'_>, like: &Edit, name: &str) -> Result<(), Failure> {
+    let blank = editor.desk.start(&like.action)?;
+    let mut values = editor.desk.suggest(name);
+    add_file(&mut values, name, MAIN);
+    let edit = Edit {
+        id: blank.summary.id,
+        seen: blank.seen,
+        values,
+        ..like.clone()
+    };
+    editor.desk.save(&edit).map(drop)
+}
+
+/// Returns the names of the rows with a main file, such as `files[0]`.
+fn main_rows(values: &Values) -> Vec<String> {
+    let all = rows(values, "files")
+        .into_iter()
+        .map(|row| format!("files[{row}]"));
+    all.filter(|row| {
+        values
+            .get(&format!("{row}.role"))
+            .is_some_and(|role| MAIN_ROLES.contains(&role.as_str()))
+    })
+    .collect()
+}
+
+fn lists(values: &Values, name: &str) -> bool {
+    rows(values, "files").iter().any(|row| {
+        values
+            .get(&format!("files[{row}].path"))
+            .is_some_and(|path| path == name)
+    })
+}
+
+fn add_file(values: &mut Values, name: &str, role: &str) {
+    let row = next_row(values, "files");
+    values.insert(format!("files[{row}].path"), name.to_owned());
+    values.insert(format!("files[{row}].role"), role.to_owned());
+}
+
+fn guess_role(name: &str, has_main: bool) -> &'static str {
+    let name = name.to_lowercase();
+    let is_image = crate::pictures::has_picture_extension(&name);
+    let first_word = name.split(|c: char| !c.is_alphabetic()).next();
+    let is_licence = matches!(first_word, Some("licence" | "license" | "lizenz"));
+    match (is_image, is_licence) {
+        (true, _) if name.contains("logo") => "logo",
+        (true, _) => "screenshot",
+        (false, true) => "licence",
+        (false, false) if has_main => "documentation",
+        (false, false) => MAIN,
+    }
+}
