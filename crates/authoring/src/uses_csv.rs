@@ -119,6 +119,9 @@ pub(crate) fn add(planner: &mut Planner<'_>, input: &UsesInput) -> Result<(), Fa
 fn locate(mut problem: Problem, path: &str, row: &Row) -> Problem {
     path.clone_into(&mut problem.file);
     if let Some(column) = problem.key.as_deref().and_then(Column::by_key) {
+        if let Some((allowed, choices)) = problem.args.get_mut("allowed").zip(column.choices()) {
+            *allowed = choices;
+        }
         problem = problem.with_key(column.heading);
     }
     problem.at(Some(row.line), None)

@@ -62,6 +62,7 @@ problem-csv_encoding = das ist keine lesbare CSV-Datei; speichern Sie sie als �
 problem-csv_no_task = Füllen Sie die Spalte „Aufgaben“ aus, damit andere es finden. Die Aufgaben: kreisnetz hilfe aufgaben
 problem-csv_outdated = die Nutzung wurde seit dem Export geändert, und die Zeile würde das überschreiben ({ $columns }); löschen Sie die Zeile oder exportieren Sie neu: kreisnetz adoptions -o DATEI.csv
 problem-csv_published = die Nutzung ist bereits mit anderen Angaben veröffentlicht ({ $columns }); ändern Sie sie in einer exportierten Zeile mit Kennung: kreisnetz adoptions -o DATEI.csv
+problem-csv_quote = Ein Anführungszeichen in dieser oder einer späteren Zeile wird nicht geschlossen
 problem-csv_row = { $text }
 problem-csv_rows = ein Katalog fasst höchstens { $max } Einträge; kürzen Sie die Datei
 problem-csv_twice = Zeile { $other } betrifft dieselbe Nutzung; löschen Sie eine der beiden oder leeren Sie die Kennung einer kopierten Zeile

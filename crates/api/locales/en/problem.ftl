@@ -62,6 +62,7 @@ problem-csv_encoding = this is not a CSV file in one encoding; save it as "CSV U
 problem-csv_no_task = fill in the column "Aufgaben", so that others find it. The tasks: kreisnetz help tasks
 problem-csv_outdated = this use has changed since the export, and the row would overwrite that ({ $columns }); delete the row, or export again: kreisnetz adoptions -o FILE.csv
 problem-csv_published = this use is already published with other values ({ $columns }); change it in an exported row, which has a Kennung: kreisnetz adoptions -o FILE.csv
+problem-csv_quote = a quotation mark is not closed in this row or a later one
 problem-csv_row = { $text }
 problem-csv_rows = a catalog holds at most { $max } entries; shorten the file
 problem-csv_twice = row { $other } is about the same use; delete one of them, or empty the Kennung of a copied row

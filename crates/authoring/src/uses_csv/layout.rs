@@ -82,6 +82,19 @@ impl Column {
             .find(|column| is_within(key, column.field) || is_within(column.field, key))
     }
 
+    /// Lists the choices of this column as a cell spells them.
+    pub(super) fn choices(&self) -> Option<String> {
+        let Format::Term(vocabulary) = self.format else {
+            return None;
+        };
+        let labels: Vec<&str> = vocabulary
+            .terms
+            .iter()
+            .map(|term| term.label("de"))
+            .collect();
+        Some(labels.join(", "))
+    }
+
     /// Returns this column's cell for a use with `values`.
     pub(super) fn write(&self, values: &Values) -> String {
         let value = values.get(self.field).map_or("", String::as_str);

@@ -68,6 +68,17 @@ pub(super) fn parse(input: &UsesInput) -> Result<Vec<Row>, Vec<Problem>> {
         if record.len() < columns.len() || width(&record) > columns.len() {
             problems.push(error(line, "csv_cells", &[]));
         }
+        // The reader lets an open quotation mark run to the end of the file.
+        let start = record
+            .position()
+            .map_or(0, |position| position.byte() as usize);
+        let is_multiline = record
+            .iter()
+            .next_back()
+            .is_some_and(|cell| cell.contains('\n'));
+        if is_multiline && text[start..].matches('"').count() % 2 == 1 {
+            problems.push(error(line, "csv_quote", &[]));
+        }
         let cells = columns
             .iter()
             .copied()

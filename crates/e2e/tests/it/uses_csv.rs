@@ -185,3 +185,20 @@ fn saving_in_libreoffice_changes_nothing() {
         assert_changes_nothing(node, saved);
     }
 }
+
+#[test]
+fn errors_speak_of_the_file() {
+    let town = Town::started(1);
+    assert_refused(
+        &town.nodes[0],
+        "Produkt;Erfahrungen\nAlpha;\"gut\nGamma;schlecht\n",
+        2,
+        "not closed",
+    );
+    assert_refused(
+        &town.nodes[0],
+        "Produkt;Status\nAlpha;im Einsatz\n",
+        2,
+        "Einführung, Betrieb",
+    );
+}
