@@ -173,6 +173,13 @@ impl Plan {
                 fields.retain(|difference| {
                     !["kind", "slug", "issued"].contains(&difference.field.as_str())
                 });
+                // A release only moves the public notes of the last one there.
+                if fields
+                    .iter()
+                    .any(|difference| difference.field == "version" && difference.before.is_some())
+                {
+                    fields.retain(|difference| !difference.field.starts_with("earlier_releases"));
+                }
                 fields
             });
 

@@ -339,6 +339,12 @@ impl Share {
         let is_top = self.home.as_user(&self.path, || git::is_top(&self.path));
         only(&|_, fields| self.is_main_file_of(fields) && !is_software(fields))
             .or_else(|| named(text_of(suggested, "title")?))
+            // Many repositories keep the README of their template.
+            .filter(|asset| {
+                !checkout
+                    .zip(asset.commit.as_ref())
+                    .is_some_and(|(checkout, commit)| checkout.is_unrelated_to(commit))
+            })
             .or_else(|| {
                 only(&|asset, _| {
                     is_top

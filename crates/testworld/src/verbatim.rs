@@ -59,6 +59,7 @@ pub fn text(pieces: usize) -> impl Strategy<Value = String> {
 /// Splits a text into words, trimming surrounding punctuation.
 pub fn words(text: &str) -> Vec<String> {
     text.replace("](https:", " (https:")
+        .replace("\\_", "_")
         .split_whitespace()
         .map(|word| word.trim_matches(|c: char| !c.is_alphanumeric()).to_owned())
         .filter(|word| !word.is_empty())

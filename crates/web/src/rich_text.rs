@@ -240,7 +240,10 @@ impl Writer {
             self.text(skipped.trim().trim_start_matches('`'));
             self.push(Token::Markup(if is_plain { " " } else { "</small>\n" }));
         } else if skipped == "\\" && !is_outside_word(source[..offset].chars().rev()) {
-            self.text(skipped);
+            // Converters write `datei\_name`. Any other backslash may belong to a path.
+            let is_escape = source[offset..].starts_with('_')
+                && source[..self.consumed].ends_with(char::is_alphanumeric);
+            self.text(if is_escape { "" } else { skipped });
         }
         self.consumed = offset;
     }

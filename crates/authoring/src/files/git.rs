@@ -124,6 +124,29 @@ impl Checkout {
     /// Returns the commit's tag, or else a name such as `v1.2-3-g1a2b3c4`. Tags without a digit, such as
     /// `latest`, name no version.
     pub(crate) fn describe(&self) -> Option<String> {
+        // Of several, the highest wins. In a repository of several programs, those that name this folder do.
+        let tags = self
+            .text(&[
+                "-c",
+                "versionsort.suffix=-",
+                "tag",
+                "--no-column",
+                "--sort=-version:refname",
+                "--points-at",
+                &self.commit,
+                "--list",
+                "*[0-9]*",
+            ])
+            .ok()?;
+        let prefix = self.text(&["rev-parse", "--show-prefix"]).ok()?;
+        let folder = prefix
+            .trim_end_matches('/')
+            .rsplit('/')
+            .next()
+            .unwrap_or_default();
+        if let Some(tag) = tags.lines().min_by_key(|tag| !tag.contains(folder)) {
+            return Some(tag.to_owned());
+        }
         self.text(&["describe", "--tags", "--match=*[0-9]*", &self.commit])
             .ok()
     }
@@ -144,6 +167,14 @@ impl Checkout {
 
     pub(crate) fn has_commit(&self, commit: &str) -> bool {
         self.run(&["cat-file", "-e", "--", commit]).is_ok()
+    }
+
+    /// Whether the history is complete, and does not have `commit`.
+    pub(crate) fn is_unrelated_to(&self, commit: &str) -> bool {
+        !self.has_commit(commit)
+            && self
+                .text(&["rev-parse", "--is-shallow-repository"])
+                .is_ok_and(|answer| answer == "false")
     }
 
     /// Returns a small file of the folder as it was in `commit`.

@@ -64,6 +64,12 @@ impl Release<'_> {
             );
         }
 
+        let view = &planner.view;
+        let subject = (view.own(), before.slug().clone());
+        let is_recalled = |version| {
+            view.derived
+                .is_recalled(&subject, version, &view.membership)
+        };
         let mut main = self.draft.files();
         main.retain(|listed| listed.is_main);
         let absent: Vec<_> = main
@@ -71,7 +77,7 @@ impl Release<'_> {
             .filter(|listed| !planner.is_supplied(listed))
             .collect();
         // A first version number only names the files that are there.
-        if previous.is_some() && !absent.is_empty() {
+        if (previous.is_some() || is_recalled(None)) && !absent.is_empty() {
             for listed in absent {
                 report(
                     ProblemLevel::Error,
@@ -83,16 +89,13 @@ impl Release<'_> {
             return problems;
         }
 
-        let view = &planner.view;
-        let subject = (view.own(), before.slug().clone());
-        let is_recalled = |version| {
-            view.derived
-                .is_recalled(&subject, version, &view.membership)
-        };
         // A job in CI has only the digest of the published files.
         let is_unchanged = self.entry.manifest() == before.manifest()
             || main_contents(self.entry, self.files) == main_contents(before, public);
-        if !main.is_empty() && is_unchanged && is_recalled(previous) && !is_recalled(version) {
+        let had_main = before
+            .files()
+            .any(|listed| listed.role().is_some_and(|role| MAIN_ROLES.contains(&role)));
+        if had_main && is_unchanged && is_recalled(previous) && !is_recalled(version) {
             report(ProblemLevel::Error, &version_key, "files_recalled", &[]);
         }
         problems

@@ -246,6 +246,10 @@ async fn fetch_files(
         dry_run: adoption.dry_run,
     };
     let fetched = fetch(session, client, &request).await?;
+    // Recording the version that is in use needs no consent, but getting it does.
+    if fetched.recalled && (to.is_some() || adoption.update) && !adoption.despite_recall {
+        return Err(Failure::new(ErrorCode::Recalled).with("ref", &fetched.reference));
+    }
     if let Some(to) = to
         && !adoption.dry_run
         && fetched.manifest.is_some()

@@ -251,6 +251,24 @@ fn secrets_need_a_confirmation_of_their_own() {
 }
 
 #[test]
+fn checkout_among_documents_stays_out() {
+    let town = Town::started(1);
+    checkout(&town);
+    sh(
+        town.folder(),
+        "mkdir mappe; mv checkout mappe; echo Text >mappe/konzept.md",
+    );
+    let published = run(
+        &town.nodes[0],
+        town.folder(),
+        "publish mappe --type guide --licence none --yes",
+    )
+    .ok();
+    assert_says(&published, &["mappe/checkout"]);
+    assert_eq!(show(&town.nodes[0], "mappe")["files"]["count"], 1);
+}
+
+#[test]
 fn any_file_is_shared() {
     let town = Town::started(1);
     let node = &town.nodes[0];
@@ -387,7 +405,10 @@ fn zip_of_the_site_has_links_and_modes() {
         .unwrap()
         .extract(&unpacked)
         .unwrap();
-    assert_eq!(differences(&source, unpacked.path()), "");
+    assert_eq!(
+        differences(&source, &unpacked.path().join("uelzen-deichwart")),
+        ""
+    );
 }
 
 #[test]

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::compromised_keys::wait_version;
 use crate::recipes::Recipe;
-use crate::town::{CommandOutput, Node, Town};
+use crate::town::{CommandOutput, Node, Town, wait_for};
 
 /// Returns a town whose first county has published 1.0.0, and the checkout.
 fn released(counties: usize) -> (Town, PathBuf) {
@@ -84,13 +84,19 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
         "changed pem.py",
     ];
     assert_says(&adopter.run(&["show", REF, "--diff"]).ok(), &news);
-    assert_says(&adopt("--update --dry-run").ok(), &["at most"]);
+
     assert_refused(&adopt("--update --to alt"), &["nothing was changed"]);
     assert!(is_warned());
 
     assert_says(&adopt("--update --to neu").ok(), &news);
     assert_eq!(differences(&source, &town.folder().join("neu")), "");
     assert!(!is_warned());
+
+    release(publisher, &source, "1.3.0").ok();
+    recall(publisher, "=1.3.0").ok();
+    wait_for("the recall", || show(adopter, REF)["recalled"] == true);
+    assert_refused(&adopt("--update --to weiter"), &["--despite-recall"]);
+    assert!(!town.folder().join("weiter").exists());
 }
 
 #[test]
@@ -125,7 +131,10 @@ fn recalled_files_are_not_handed_out() {
         &["this recall covers 1.0.0"],
     );
 
-    for line in ["download deichwart", "show deichwart --file upload.php"] {
+    for line in [
+        "download deichwart",
+        "show deichwart --file upload.php -o datei",
+    ] {
         assert_refused(&kreisnetz(line), &["recall"]);
     }
     kreisnetz("export site site").ok();
@@ -153,6 +162,18 @@ fn recalled_files_cannot_become_the_fix() {
     );
     assert_refused(
         &run(&town.nodes[0], &source, "publish . --version 1.0.1 --yes"),
+        &["files of the recalled version"],
+    );
+    let node = &town.nodes[0];
+    node.write_draft(
+        "deichwart",
+        &node
+            .text_of("deichwart")
+            .replace("1.0.0", "1.0.1")
+            .replace("\"main\"", "\"documentation\""),
+    );
+    assert_refused(
+        &node.publish_with(&["--yes"]),
         &["files of the recalled version"],
     );
 }
@@ -254,4 +275,42 @@ fn variant_is_listed_as_building_on_the_original() {
         &town.nodes[0].run(&["show", REF]).ok(),
         &["Builds on it", "uelzen/variante"],
     );
+}
+
+#[test]
+fn dry_run_gives_an_upper_bound() {
+    let mut town = Town::founded(2);
+    town.nodes[1]
+        .run(&["config", "set", "assets.steward", "none"])
+        .ok();
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    run(&town.nodes[0], &checkout(&town), FIRST_RELEASE).ok();
+    wait_version(&town.nodes[1], REF, "1.1.0");
+    assert_says(
+        &town.nodes[1].run(&["adopt", REF, "--dry-run"]).ok(),
+        &["at most"],
+    );
+}
+
+#[test]
+fn final_tag_wins_over_its_candidate() {
+    let (town, source) = released(1);
+    sh(
+        &source,
+        "git commit -q --allow-empty -m neu; git tag -m Probe v2.0.0-rc1; git tag v2.0.0",
+    );
+    run(&town.nodes[0], &source, "publish . --yes").ok();
+    assert_eq!(show(&town.nodes[0], REF)["version"], "2.0.0");
+}
+
+#[test]
+fn unrelated_repository_of_the_same_name_replaces_nothing() {
+    let (town, source) = released(1);
+    sh(
+        &source,
+        "rm -rf .git; git init -q; git add -A; git commit -qm anders",
+    );
+    run(&town.nodes[0], &source, FIRST_RELEASE).ok();
+    assert_eq!(show(&town.nodes[0], REF)["version"], "1.0.0");
 }
