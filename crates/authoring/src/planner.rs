@@ -145,6 +145,7 @@ impl<'a> Planner<'a> {
                         allows_older: input.allow_older,
                     };
                     problems.extend(release.check(self, before, &public));
+                    problems.extend(documents::outdated_quotes(draft, before, &completed));
                 }
                 entry = Some(completed);
             }

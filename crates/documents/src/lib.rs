@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 pub use process::{enter, read};
-pub use text::merge_words;
+pub use text::{dropped_words, merge_words};
 
 use self::text::Text;
 
@@ -110,7 +110,13 @@ impl Format {
             Self::Markdown => plain::markdown(bytes),
             Self::Plain => plain::lines(bytes),
         };
-        text.map_or_else(Reading::from, Text::finish)
+        let may_be_scan = matches!(self, Self::Pdf | Self::Office)
+            && text.as_ref().is_ok_and(|text| !text.is_spreadsheet);
+        let mut reading = text.map_or_else(Reading::from, Text::finish);
+        if may_be_scan && reading.words.is_empty() {
+            reading.obstacle = Some(Obstacle::NoText);
+        }
+        reading
     }
 }
 

@@ -1,11 +1,13 @@
 //! PDF (ISO 32000-1). No page is rendered, so text under a black box is read like any other.
 
-use lopdf::{Dictionary, Document, Object, ObjectId};
+mod lines;
+
+use lopdf::{Dictionary, Document, Object};
 
 use crate::{Hidden, Obstacle, Text};
 
 pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
-    let mut document = match Document::load_mem(bytes) {
+    let document = match Document::load_mem(bytes) {
         Ok(document) if !document.is_encrypted() => document,
         Ok(_) | Err(lopdf::Error::Decryption(_) | lopdf::Error::InvalidPassword) => {
             return Err(Obstacle::Password);
@@ -31,19 +33,9 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
         }
     }
 
-    for (number, page) in pages {
-        if text.reading.hidden.contains(&Hidden::Text)
-            && remove_layers(&mut document, page).is_err()
-        {
-            continue;
-        }
-        // One font that cannot be decoded does not cost the rest of its page.
-        text.body.extend(
-            document
-                .extract_text_chunks(&[number])
-                .into_iter()
-                .flatten(),
-        );
+    let skips_layers = text.reading.hidden.contains(&Hidden::Text);
+    for page in pages.into_values() {
+        text.body += &lines::of_page(&document, page, skips_layers);
     }
     if let Ok(outline) = document.get_toc() {
         text.headings
@@ -74,22 +66,4 @@ fn hidden(document: &Document, dictionary: &Dictionary) -> Option<Hidden> {
         }
         _ => None,
     }
-}
-
-/// Removes the text of all layers from a page (section 8.11.3.2).
-fn remove_layers(document: &mut Document, page: ObjectId) -> lopdf::Result<()> {
-    let mut content = document.get_and_decode_page_content(page)?;
-    let mut open_marks = Vec::new();
-    content.operations.retain(|operation| {
-        match operation.operator.as_str() {
-            "BDC" | "BMC" => {
-                open_marks.push(operation.operands.first() == Some(&Object::from("OC")))
-            }
-            "EMC" => drop(open_marks.pop()),
-            "Tj" | "TJ" | "'" | "\"" => return !open_marks.contains(&true),
-            _ => {}
-        }
-        true
-    });
-    document.change_page_content(page, content.encode()?)
 }

@@ -1,5 +1,7 @@
 use std::io::{Cursor, Write};
 
+use lopdf::dictionary;
+
 use super::*;
 
 fn office(parts: &[(&str, &str)]) -> Reading {
@@ -48,7 +50,7 @@ fn long_list_is_cut_and_shared_fairly() {
 
 #[test]
 fn markdown_hides_comments_and_struck_text() {
-    let reading = Format::Markdown.parse(b"# Satzung\n<!-- Geheim -->\n\n~~Geheim~~");
+    let reading = Format::Markdown.parse(b"# Satzung\n<!-- Geheim -->\n\n~~Geheim~~ <del>Geheim</del>\n\n<div hidden>\n\nGeheim\n\n</div>");
     assert_eq!(reading.words, "Satzung");
     assert_eq!(reading.headings, ["Satzung"]);
 }
@@ -66,6 +68,11 @@ fn word_hides_by_formats_styles_and_changes() {
             "<comments><comment><t>Geheim</t></comment></comments>",
         ),
         ("word/vbaProject.bin", ""),
+        (
+            "word/footnotes.xml",
+            "<footnote id='2'><t>Geheim</t></footnote>",
+        ),
+        ("word/header3.xml", "<t>Geheim</t>"),
     ]);
     assert_eq!(reading.words, "Satzung");
     assert_eq!(
@@ -106,4 +113,27 @@ fn opendocument_hides_by_styles_and_changes() {
         reading.hidden,
         [Hidden::Changes, Hidden::Comments, Hidden::Text].into()
     );
+}
+
+#[test]
+fn pdf_words_follow_positions_and_skip_hidden_layers() {
+    let mut document = lopdf::Document::with_version("1.5");
+    let content = b"BT /F 10 Tf (Sat) Tj ET BT 15 0 Td [(zung) -300 (Deich)] TJ 0 -12 Td (Amt) Tj /OC /L BDC (Geheim) Tj EMC ET";
+    let content = document.add_object(lopdf::Stream::new(dictionary! {}, content.into()));
+    let font = dictionary! { "Type" => "Font", "Encoding" => "WinAnsiEncoding" };
+    let resources = dictionary! { "Font" => dictionary! { "F" => font } };
+    let page = document.add_object(
+        dictionary! { "Type" => "Page", "Contents" => content, "Resources" => resources },
+    );
+    let pages = document
+        .add_object(dictionary! { "Type" => "Pages", "Kids" => vec![page.into()], "Count" => 1 });
+    let layers = dictionary! { "D" => dictionary! { "BaseState" => "OFF" } };
+    let root = document.add_object(
+        dictionary! { "Type" => "Catalog", "Pages" => pages, "OCProperties" => layers },
+    );
+    document.trailer.set("Root", root);
+
+    let mut bytes = Vec::new();
+    document.save_to(&mut bytes).unwrap();
+    assert_eq!(Format::Pdf.parse(&bytes).opening, "Satzung Deich Amt");
 }

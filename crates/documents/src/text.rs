@@ -9,7 +9,7 @@ use kreisnetz_entries::text::{TextFormat, check, clean_line, shorten};
 use kreisnetz_search::content_stem;
 use unicode_normalization::UnicodeNormalization;
 
-use crate::{Obstacle, Reading};
+use crate::Reading;
 
 /// The limit of an entry's summary.
 const OPENING_CHARS_MAX: usize = 150;
@@ -51,14 +51,15 @@ impl Text {
         let body = join_divided(&self.body.nfkc().collect::<String>());
         reading.words = words(&body);
         if reading.words.is_empty() {
-            reading.obstacle.get_or_insert(Obstacle::NoText);
             return reading;
         }
-        let lines: Vec<String> = body
+        // A header repeats the title, and counts the pages.
+        let mut seen = BTreeSet::new();
+        let quoted = body
             .lines()
             .filter_map(quotable)
-            .take(OPENING_CHARS_MAX)
-            .collect();
+            .filter(|line| !line.contains("Seite 1") && seen.insert(line.clone()));
+        let lines: Vec<String> = quoted.take(OPENING_CHARS_MAX).collect();
         reading.opening = shorten(&lines.join(" "), OPENING_CHARS_MAX);
         reading.headings = main_headings(&self.headings);
         reading
@@ -82,14 +83,11 @@ fn join_divided(text: &str) -> String {
             .next()
             .unwrap_or_default();
         let is_soft = joined.pop() == Some('\u{ad}');
-        // A PDF may set the hyphen apart from its word.
-        let before = joined.strip_suffix(" \n").unwrap_or(&joined);
         let is_divided = rest.len() < piece.len()
-            && before.ends_with(char::is_lowercase)
+            && joined.ends_with(char::is_lowercase)
             && rest.starts_with(char::is_lowercase)
             && !["und", "oder", "bzw", "sowie", "als", "bis", "and", "or"].contains(&next_word);
         if is_soft || is_divided {
-            joined.truncate(before.len());
             joined += rest;
         } else {
             joined.push('-');
@@ -157,6 +155,20 @@ pub fn merge_words(lists: &[String]) -> String {
     list(words.filter(|word| is_word(word) && seen.insert(word.to_lowercase())))
 }
 
+/// Returns the words of `text` that the list `before` has, and the list `after` no longer has.
+pub fn dropped_words(text: &str, before: &str, after: &str) -> Vec<String> {
+    let [before, after]: [BTreeSet<String>; 2] =
+        [before, after].map(|list| list.split(' ').filter_map(content_stem).collect());
+    let is_dropped = |word: &&str| {
+        content_stem(word).is_some_and(|stem| before.contains(&stem) && !after.contains(&stem))
+    };
+    words(text)
+        .split_whitespace()
+        .filter(is_dropped)
+        .map(str::to_owned)
+        .collect()
+}
+
 fn list<'a>(words: impl Iterator<Item = &'a str>) -> String {
     let mut list = String::new();
     for word in words {
@@ -173,7 +185,8 @@ fn list<'a>(words: impl Iterator<Item = &'a str>) -> String {
 /// Returns `line` as an entry may quote it, unless it has an address, a long number or markup.
 fn quotable(line: &str) -> Option<String> {
     let line = clean_line(&line.split_whitespace().collect::<Vec<_>>().join(" ")).text;
-    let has_long_number = line
+    let unspaced = line.replace(' ', "");
+    let has_long_number = unspaced
         .split(|c: char| !c.is_ascii_digit())
         .any(|digits| digits.len() > DIGITS_MAX);
     let is_quotable = line.contains(char::is_alphabetic)

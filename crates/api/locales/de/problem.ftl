@@ -90,7 +90,7 @@ problem-document_notes = Vortragsnotizen in { $names }. Löschen Sie sie in der 
 problem-document_password = Ohne das Kennwort kann niemand { $names } öffnen, und der Text ist nicht durchsuchbar. Speichern Sie ohne Kennwort
 problem-document_sheets = Ausgeblendete Tabellenblätter in { $names }. Blenden Sie sie ein und löschen Sie sie, oder kopieren Sie die übrigen in eine neue Datei
 problem-document_slides = Ausgeblendete Folien in { $names }. Löschen Sie sie in der Foliensortierung
-problem-document_unchanged = { $names }: Die Veröffentlichung erfolgt unverändert, also mit allem, was darin verborgen oder nur schwarz überdeckt ist
+problem-document_unchanged = Unverändert veröffentlicht, also mit allem, was darin verborgen oder nur schwarz überdeckt ist: { $names }
 problem-draft_differs = veröffentlicht ist { $published }; in der Datei steht { $ours }
 problem-draft_outdated = { $slug } wurde inzwischen an anderer Stelle geändert. Holen Sie den aktuellen Text mit `kreisnetz bearbeiten { $slug } > DATEI` und wiederholen Sie Ihre Änderung dort
 problem-draft_recalled = { $slug } wurde zurückgerufen oder aus Rechts- oder Datenschutzgründen zurückgezogen und wird hiermit erneut veröffentlicht
@@ -279,6 +279,7 @@ problem-version_newer = Version { $value } ist neuer als { $known }, die neueste
 problem-version_older = { $actual } ist älter als die veröffentlichte Version { $before }; sie würde diese ersetzen und anderen als neu angeboten
 problem-version_public = damit wird die eingesetzte Version öffentlich, und nach einem Rückruf sehen alle, ob Sie betroffen sind; lassen Sie die Version weg
 problem-version_unknown = „{ $value }“ ist keine Version des Standards
+problem-words_outdated = Bitte prüfen Sie Kurzbeschreibung und Beschreibung; dort stehen noch Wörter aus der früheren Fassung: { $names }
 problem-words_shortened = Der Text wird nur zum Teil oder gar nicht durchsuchbar, weil der dafür vorgesehene Platz in Ihrem Katalog ausgeschöpft ist
 problem-wrong_type =
     Erwartet ist { $expected ->

@@ -6,7 +6,7 @@ use std::path::Path;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_catalog::CatalogLimits;
-use kreisnetz_documents::{Hidden, Obstacle, Reading, merge_words};
+use kreisnetz_documents::{Hidden, Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -181,6 +181,25 @@ fn kept_content(draft: &Draft, before: &Entry) -> Option<Content> {
         words: before.words().to_owned(),
         pages: before.pages(),
     })
+}
+
+/// Warns if the summary or the description still quotes what a new edition has removed, such as a name.
+pub(super) fn outdated_quotes(draft: &Draft, before: &Entry, entry: &Entry) -> Option<Problem> {
+    if entry.manifest() == before.manifest() {
+        return None;
+    }
+    let texts = entry.summary().into_iter().chain(entry.description());
+    let text: Vec<&str> = texts.filter_map(|text| text.get("de")).collect();
+    let dropped = dropped_words(&text.join(" "), before.words(), entry.words());
+    let problem = || {
+        Problem::with_args(
+            ProblemLevel::Warning,
+            draft.file(),
+            "words_outdated",
+            &[("names", &enumerate(&dropped))],
+        )
+    };
+    (!dropped.is_empty()).then(problem)
 }
 
 fn name_words(file: &ManifestFile) -> String {

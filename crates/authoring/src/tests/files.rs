@@ -21,7 +21,8 @@ async fn publish(role: &str, files: &[(&str, Vec<u8>)]) -> (Vec<Problem>, Vec<(S
     }
     let (request, mut problems) = node.stage("plan");
     problems.extend(node.authoring.publish(request).await.unwrap().data.problems);
-    problems.retain(|problem| problem.slug.starts_with("file"));
+    problems
+        .retain(|problem| problem.slug.starts_with("file") || problem.slug == "document_changes");
     let published = node
         .authoring
         .sources
@@ -117,16 +118,18 @@ async fn names_that_windows_refuses_are_reported() {
 }
 
 #[tokio::test]
-async fn authors_of_documents_are_named() {
+async fn document_is_recognised_by_its_content() {
     let document = archive(&[
-        ("word/document.xml", br#"<w:ins w:author="Erika Muster"/>"#),
+        ("[Content_Types].xml", b""),
+        ("word/document.xml", b"<ins><t>Plan</t></ins>"),
         ("docProps/core.xml", b"<dc:creator>Max Muster</dc:creator>"),
     ]);
     let (problems, _) = publish("main", &[("plan.bin", document)]).await;
-    assert!(
-        problems[0].message.contains("Erika Muster, Max Muster"),
-        "{problems:?}"
-    );
+    let slugs: Vec<_> = problems
+        .iter()
+        .map(|problem| problem.slug.as_str())
+        .collect();
+    assert_eq!(slugs, ["document_changes"]);
 }
 
 fn archive(members: &[(&str, &[u8])]) -> Vec<u8> {

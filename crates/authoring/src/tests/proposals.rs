@@ -614,7 +614,7 @@ fn proposals_cannot_access_protected_data() {
     });
     let renamed = office.publish(
         &change("termine"),
-        &[("kind", "node"), ("slug", "county"), ("version", "2")],
+        &[("kind", "node"), ("slug", "county"), ("summary.de", "Neu")],
         &[],
     );
     assert_eq!(renamed.changes[0].reference, "uelzen/termine");

@@ -1,6 +1,6 @@
 //! Word, PowerPoint and Excel (ECMA-376, part 1).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use roxmltree::Node;
 
@@ -10,9 +10,16 @@ use crate::{Hidden, Obstacle, Text};
 pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
     let mut reader = Reader::default();
     package.each("word/styles.", |root| reader.add_styles(root))?;
-    for part in ["document", "footnotes", "endnotes", "header", "footer"] {
+    for part in ["document", "footnotes", "endnotes"] {
         package.each(&format!("word/{part}"), |root| reader.walk(root))?;
     }
+    // Word keeps headers that no page shows, so they give warnings but no words.
+    let (body, headings) = (reader.text.body.len(), reader.text.headings.len());
+    package.each("word/header", |root| reader.walk(root))?;
+    package.each("word/footer", |root| reader.walk(root))?;
+    reader.text.body.truncate(body);
+    reader.text.headings.truncate(headings);
+
     package.each("docProps/app", |root| {
         let pages = child(root, &["Pages"]).and_then(|pages| pages.text()?.parse().ok());
         reader.text.set_stated_pages(pages);
@@ -65,6 +72,8 @@ struct Reader {
     hiding: HidingStyles,
     /// The outline level of each style of headings.
     levels: BTreeMap<String, usize>,
+    /// The notes that visible text refers to, such as `footnote2`.
+    notes: BTreeSet<String>,
 }
 
 impl Reader {
@@ -90,7 +99,18 @@ impl Reader {
         }
 
         let name = node.tag_name().name();
+        let note = || {
+            format!(
+                "{}{}",
+                name.trim_end_matches("Reference"),
+                attribute(node, "id").unwrap_or_default()
+            )
+        };
         match name {
+            "footnoteReference" | "endnoteReference" => {
+                self.notes.insert(note());
+            }
+            "footnote" | "endnote" if !self.notes.contains(&note()) => return,
             // It repeats its sibling for older programs.
             "Fallback" => return,
             "t" => self.text.body += node.text().unwrap_or_default(),

@@ -213,7 +213,7 @@ fn warns_about_files_not_listed_in_the_draft() {
     for name in ["Anleitung.pdf", "Vertrag.pdf", ".DS_Store"] {
         fs::write(folder.join(name), "x").unwrap();
     }
-    let warning = uelzen.publish()["data"]["problems"][0].to_string();
+    let warning = uelzen.publish()["data"]["problems"].to_string();
     assert!(
         warning.contains("Anleitung.pdf, Vertrag.pdf") && !warning.contains("DS_Store"),
         "{warning}"

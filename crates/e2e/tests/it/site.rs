@@ -200,7 +200,11 @@ fn site_offers_the_free_files_of_a_county_that_is_off() {
             .replace("title = \"kuubu", "title = \"Eigen"),
     );
     fs::create_dir_all(uelzen.home.join("drafts/eigen/daten")).unwrap();
-    fs::write(uelzen.home.join("drafts/eigen/daten/vertrag.txt"), "unfrei").unwrap();
+    fs::write(
+        uelzen.home.join("drafts/eigen/daten/programm.php"),
+        "unfrei",
+    )
+    .unwrap();
     uelzen.publish();
     wait_known(&[offering, other]);
     // What the staff have downloaded must not show.

@@ -42,7 +42,7 @@ fn another_county_finds_a_word_of_the_current_edition() {
     assert_says(&published, &["becomes searchable everywhere"]);
     reader.wait_hits("Zwergottern", &["uelzen/regeln"]);
     assert_says(
-        &reader.run(&["search", "Zwergottern", "--lang", "de"]),
+        &reader.converse(&["search", "Zwergottern", "--lang", "de"], ""),
         &["im Dokument: Zwergotter", "TXT"],
     );
 
@@ -216,4 +216,16 @@ fn words_take_at_most_a_third_of_a_catalog() {
         .map(|field| field["after"].as_str().unwrap().len())
         .sum();
     assert!((third - 100..=third).contains(&total), "{total}");
+}
+
+#[test]
+fn removed_name_that_stays_in_the_summary_is_pointed_out() {
+    let town = Town::started(1);
+    publish(
+        &town.nodes[0],
+        &write(&town, "vermerk.txt", "Vermerk von Quirlbeck"),
+        &[],
+    );
+    let redacted = publish(&town.nodes[0], &write(&town, "vermerk.txt", "Vermerk"), &[]);
+    assert_says(&redacted, &["earlier edition: Quirlbeck"]);
 }

@@ -131,12 +131,11 @@ fn recalled_files_are_not_handed_out() {
         &["this recall covers 1.0.0"],
     );
 
-    for line in [
-        "download deichwart",
-        "show deichwart --file upload.php -o datei",
-    ] {
-        assert_refused(&kreisnetz(line), &["recall"]);
-    }
+    assert_refused(&kreisnetz("download deichwart"), &["recall"]);
+    assert_says(
+        &kreisnetz("show deichwart --file upload.php -o datei"),
+        &["RECALLED"],
+    );
     kreisnetz("export site site").ok();
     assert_eq!(
         sh(
@@ -281,7 +280,7 @@ fn variant_is_listed_as_building_on_the_original() {
 fn dry_run_gives_an_upper_bound() {
     let mut town = Town::founded(2);
     town.nodes[1]
-        .run(&["config", "set", "assets.steward", "none"])
+        .run(&["config", "set", "assets.steward", "false"])
         .ok();
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
