@@ -121,6 +121,7 @@ problem-file_unreadable = { $path } ist nicht lesbar: { $detail }
 problem-file_windows = Den Namen { $path } lässt Windows nicht zu; bitte benennen Sie die Datei ohne ? " < > | und ohne Punkt oder Leerzeichen am Ende
 problem-files_allowed = enthalten möglicherweise Zugangsdaten und werden mit Ihrer Zustimmung öffentlich: { $names }
 problem-files_beyond_quota = Ihre Dateien belegen zusammen { $actual } MB, andere bewahren für Sie aber höchstens { $limit } MB auf. Was darüber hinausgeht, ist nur abrufbar, solange Ihr eigener Server läuft und erreichbar ist
+problem-files_despite_git = Von Git ignoriert, wird aber mit dem nicht versionierten Ordner öffentlich: { $names }
 problem-files_hidden = auch diese versteckten Dateien und Ordner werden öffentlich: { $names }
 problem-files_ignored = von git ignoriert und nicht veröffentlicht: { $names }
 problem-files_left_out = Versteckte und temporäre Dateien sowie Verknüpfungen werden nicht veröffentlicht: { $names }

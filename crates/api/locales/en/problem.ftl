@@ -115,6 +115,7 @@ problem-file_unreadable = { $path } cannot be read: { $detail }
 problem-file_windows = Windows refuses the name { $path }; please rename it without ? " < > | and without a final dot or space
 problem-files_allowed = these look like secrets, and become public as you have allowed: { $names }
 problem-files_beyond_quota = your files take { $actual } MB together, but others keep at most { $limit } MB for you. What does not fit is available only while your own node runs and can be reached
+problem-files_despite_git = git ignores these, but they become public with their untracked folder: { $names }
 problem-files_hidden = these hidden files and folders become public too: { $names }
 problem-files_ignored = ignored by git, and not published: { $names }
 problem-files_left_out = left out as hidden, temporary or linked: { $names }

@@ -39,16 +39,8 @@ impl Checkout {
     ///
     /// Fails if git cannot read the repository. Taking it for a plain folder would publish what git ignores.
     pub(crate) fn open(home: &Home, folder: &Path) -> Result<Option<Self>, Failure> {
-        let depth = home.as_user(folder, || {
-            folder.canonicalize().ok()?.ancestors().position(is_top)
-        });
-        let Some(depth) = depth else {
+        let Some((mut checkout, depth)) = Self::find(home, folder) else {
             return Ok(None);
-        };
-        let mut checkout = Self {
-            home: home.clone(),
-            folder: folder.to_owned(),
-            commit: String::new(),
         };
 
         checkout.commit = checkout.text(&[
@@ -68,6 +60,37 @@ impl Checkout {
                 .detail("no_commit")
                 .with("file", folder.display()))
         }
+    }
+
+    /// Returns the working tree around `folder`, without a commit, and how deep the folder lies in it.
+    fn find(home: &Home, folder: &Path) -> Option<(Self, usize)> {
+        let depth = home.as_user(folder, || {
+            folder.canonicalize().ok()?.ancestors().position(is_top)
+        })?;
+        let checkout = Self {
+            home: home.clone(),
+            folder: folder.to_owned(),
+            commit: String::new(),
+        };
+        Some((checkout, depth))
+    }
+
+    /// Returns what git ignores in an untracked `folder`, unless that is all of it, as with a build.
+    pub(crate) fn ignored_in(home: &Home, folder: &Path) -> Result<Vec<String>, Failure> {
+        let Some((around, _)) = Self::find(home, folder) else {
+            return Ok(Vec::new());
+        };
+        if around.run(&["check-ignore", "."]).is_ok() {
+            return Ok(Vec::new());
+        }
+        let listing = around.text(&[
+            "ls-files",
+            "-z",
+            "--others",
+            "--ignored",
+            "--exclude-standard",
+        ])?;
+        Ok(listing.split_terminator('\0').map(str::to_owned).collect())
     }
 
     /// Lists the files, links and submodules, relative to the folder.

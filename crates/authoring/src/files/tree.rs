@@ -60,7 +60,12 @@ impl<'a> Tree<'a> {
         };
         match checkout {
             Some(checkout) => tree.add_checkout(checkout, Path::new(""), remarks)?,
-            None => tree.add_folder(Path::new(""), remarks)?,
+            None => {
+                tree.add_folder(Path::new(""), remarks)?;
+                for path in Checkout::ignored_in(home, folder)? {
+                    remarks.warn("files_despite_git", path);
+                }
+            }
         }
 
         let files: Vec<ManifestFile> = tree.files().cloned().collect();

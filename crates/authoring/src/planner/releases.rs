@@ -12,6 +12,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::schema::Path;
+use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::vocabulary::MAIN_ROLES;
 use kreisnetz_replica::derived::is_older;
 
@@ -95,7 +96,16 @@ impl Release<'_> {
         let had_main = before
             .files()
             .any(|listed| listed.role().is_some_and(|role| MAIN_ROLES.contains(&role)));
-        if had_main && is_unchanged && is_recalled(previous) && !is_recalled(version) {
+        let is_renumbered = had_main && is_unchanged && is_recalled(previous);
+        let earlier = before
+            .body()
+            .map_or(&[][..], |body| body.items("earlier_releases"));
+        let is_revived = earlier.iter().filter_map(Tree::as_map).any(|release| {
+            self.entry.commit().is_some()
+                && release.text("commit") == self.entry.commit()
+                && is_recalled(release.text("version"))
+        });
+        if (is_renumbered || is_revived) && !is_recalled(version) {
             report(ProblemLevel::Error, &version_key, "files_recalled", &[]);
         }
         problems

@@ -269,6 +269,23 @@ fn checkout_among_documents_stays_out() {
 }
 
 #[test]
+fn untracked_folder_names_what_git_ignores() {
+    let town = Town::started(1);
+    let source = checkout(&town);
+    sh(&source, "mkdir app; touch app/index.php app/local.sql");
+    let preview = |folder| {
+        run(
+            &town.nodes[0],
+            &source,
+            &format!("publish {folder} --licence MIT --dry-run"),
+        )
+        .ok()
+    };
+    assert_says(&preview("app"), &["untracked folder: local.sql"]);
+    assert!(!preview("var").stdout.contains("git ignores"));
+}
+
+#[test]
 fn any_file_is_shared() {
     let town = Town::started(1);
     let node = &town.nodes[0];

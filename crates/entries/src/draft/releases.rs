@@ -33,6 +33,9 @@ pub(super) fn record(root: &mut TreeMap, previous: Option<&Entry>, commit: Optio
         if let Some(notes) = before.get("release_notes") {
             release.insert("notes", notes.clone());
         }
+        if let Some(commit) = before.get("commit") {
+            release.insert("commit", commit.clone());
+        }
         releases.insert(0, Tree::Map(release));
     }
 

@@ -148,6 +148,12 @@ pub(crate) const EARLIER_RELEASES_MAX: usize = 10;
 const RELEASE: Shape = Shape::Table(&[
     Field::required("version", Shape::Version, "Version", "version"),
     Field::optional(
+        "commit",
+        Shape::Line { max: 64 },
+        "Git-Commit",
+        "git commit",
+    ),
+    Field::optional(
         "notes",
         Shape::LangText { max: 2000 },
         "Neuerungen",

@@ -313,3 +313,15 @@ fn unrelated_repository_of_the_same_name_replaces_nothing() {
     run(&town.nodes[0], &source, FIRST_RELEASE).ok();
     assert_eq!(show(&town.nodes[0], REF)["version"], "1.0.0");
 }
+
+#[test]
+fn recalled_commit_cannot_return_after_its_fix() {
+    let (town, source) = released(1);
+    recall(&town.nodes[0], "=1.0.0").ok();
+    release(&town.nodes[0], &source, "1.0.1").ok();
+    sh(&source, "git checkout -q v1.0.0");
+    assert_refused(
+        &run(&town.nodes[0], &source, "publish . --version 1.2 --yes"),
+        &["files of the recalled version"],
+    );
+}
