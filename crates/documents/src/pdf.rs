@@ -34,9 +34,18 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
     }
 
     let skips_layers = text.reading.hidden.contains(&Hidden::Text);
+    let mut is_complete = true;
     for page in pages.into_values() {
-        text.body += &lines::of_page(&document, page, skips_layers);
+        // One detailed map does not cost the text of the other pages.
+        match lines::of_page(&document, page, skips_layers) {
+            Ok(lines) => text.body += &lines,
+            Err(_) => is_complete = false,
+        }
     }
+    if !is_complete && text.body.trim().is_empty() {
+        return Err(Obstacle::Limit);
+    }
+
     if let Ok(outline) = document.get_toc() {
         text.headings
             .extend(outline.toc.into_iter().map(|item| (item.level, item.title)));

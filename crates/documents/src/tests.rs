@@ -137,3 +137,14 @@ fn pdf_words_follow_positions_and_skip_hidden_layers() {
     document.save_to(&mut bytes).unwrap();
     assert_eq!(Format::Pdf.parse(&bytes).opening, "Satzung Deich Amt");
 }
+
+#[test]
+fn sections_of_a_statute_are_its_headings() {
+    let reading = Format::Plain.parse(
+        "§ 1 Zweck\n§ 2 Abs. 1 gilt\n§ 2\nGebühren\n§ 3 Inkrafttreten .... 4\nText".as_bytes(),
+    );
+    assert_eq!(
+        reading.headings,
+        ["§ 1 Zweck", "§ 2 Gebühren", "§ 3 Inkrafttreten"]
+    );
+}

@@ -14,6 +14,8 @@ use crate::Reading;
 /// The limit of an entry's summary.
 const OPENING_CHARS_MAX: usize = 150;
 const HEADINGS_MAX: usize = 20;
+/// Fewer numbered lines may be dates or a list.
+const NUMBERED_MIN: usize = 3;
 const HEADING_CHARS_MAX: usize = 80;
 const WORD_CHARS: std::ops::RangeInclusive<usize> = 2..=50;
 /// A year has four digits. A longer number may be an account or a file number.
@@ -61,7 +63,12 @@ impl Text {
             .filter(|line| !line.contains("Seite 1") && seen.insert(line.clone()));
         let lines: Vec<String> = quoted.take(OPENING_CHARS_MAX).collect();
         reading.opening = shorten(&lines.join(" "), OPENING_CHARS_MAX);
-        reading.headings = main_headings(&self.headings);
+        let headings = if self.headings.is_empty() {
+            numbered_headings(&body)
+        } else {
+            self.headings
+        };
+        reading.headings = main_headings(&headings);
         reading
     }
 
@@ -195,6 +202,48 @@ fn quotable(line: &str) -> Option<String> {
         && find_phone_numbers(&line).is_empty()
         && check(&line, TextFormat::Markdown).is_ok();
     is_quotable.then_some(line)
+}
+
+/// Finds the headings of a file that marks none: `§ 1 Zweck`, `§ 2 …`, or else `1. Zweck`, `2. …`.
+fn numbered_headings(body: &str) -> Vec<(usize, String)> {
+    let lines: Vec<&str> = body
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .collect();
+    let find = |sign: &str| {
+        let mut found = Vec::new();
+        for pair in lines.windows(2) {
+            let number = (found.len() + 1).to_string();
+            let Some(rest) = pair[0]
+                .strip_prefix(sign)
+                .and_then(|rest| rest.trim_start().strip_prefix(&number))
+            else {
+                continue;
+            };
+            let title = if rest.is_empty() && !sign.is_empty() {
+                pair[1]
+            } else {
+                rest
+            };
+            // A table of contents adds dots and a page number.
+            let title = title
+                .trim_start_matches(['.', ' ', '-', '–'])
+                .split("..")
+                .next()
+                .unwrap_or_default()
+                .trim();
+            if title.starts_with(char::is_uppercase)
+                && title.ends_with(char::is_alphabetic)
+                && title.len() < HEADING_CHARS_MAX
+                && !title.contains('.')
+            {
+                found.push((1, format!("{sign} {number} {title}")));
+            }
+        }
+        Some(found).filter(|found| found.len() >= NUMBERED_MIN)
+    };
+    find("§").or_else(|| find("")).unwrap_or_default()
 }
 
 /// Returns the distinct headings in their order. If there are too many, the deepest are left out.

@@ -275,7 +275,6 @@ edit-problem-date_in_future = Der Tag darf nicht in der Zukunft liegen.
 edit-problem-dates_out_of_order = Dieser Tag liegt vor dem Beginn. Bitte prüfen Sie die Reihenfolge der Daten.
 edit-problem-entry_too_large = Der Eintrag ist insgesamt zu lang. Bitte kürzen Sie diese Angabe.
 edit-problem-file_missing = Diese Datei liegt nicht vor. Bitte laden Sie sie erneut hoch oder entfernen Sie sie.
-edit-problem-file_password = Die Datei enthält anscheinend ein Kennwort. Bitte veröffentlichen Sie sie nur, wenn es sich um ein Beispiel handelt.
 edit-problem-file_person = Die Datei nennt eine Person. Bitte laden Sie sie ohne Namen und Kontaktdaten hoch.
 edit-problem-file_secret = Die Datei enthält vermutlich ein Kennwort oder einen Schlüssel. Bitte entfernen Sie sie.
 edit-problem-image_too_large = Das Bild ist zu groß. Bitte laden Sie es in geringerer Auflösung hoch.

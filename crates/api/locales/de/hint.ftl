@@ -421,7 +421,6 @@ hint-usage-compare_replace = nehmen Sie statt { $odd } einen Eintrag der Art { T
 hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: kreisnetz vergleiche 1 2
 hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstellt sie mit dem Befehl „einladen“
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
-hint-usage-document_software = Software beschreiben Sie mit: kreisnetz neu Lösung
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
 hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten Beträgen mit --estimate

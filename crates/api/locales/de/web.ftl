@@ -158,6 +158,11 @@ web-figure-reports =
        *[other] { $value } Berichte
     }
 web-figure-reusable = zum Nachnutzen
+web-figure-reuse =
+    { $value ->
+        [one] nutzt das Dokument nach
+       *[other] nutzen das Dokument nach
+    }
 web-figure-so-far = bisher eingegangen
 web-figure-solutions = { $value ->
         [one] 1 Lösung
@@ -617,7 +622,7 @@ web-step-talk = Nachfragen
 web-step-try = Prüfen und erproben
 web-step-try-text = Geben Sie die Unterlagen an die Fachabteilung, bei Software auch an IT und Datenschutz.
 web-step-update = Angaben aktuell halten
-web-step-update-text = Unser Kreis ist bereits eingetragen. Bitte melden Sie, wenn sich Status, Preis oder Vertrag ändern.
+web-step-update-text = Unser Kreis ist bereits eingetragen. Bitte melden Sie, wenn sich etwas ändert.
 web-step-visit = Ansehen und prüfen
 web-step-visit-text = Näheres steht auf einer Seite außerhalb von kreisnetz.
 web-steps = So übernehmen Sie es

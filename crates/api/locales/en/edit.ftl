@@ -275,7 +275,6 @@ edit-problem-date_in_future = The date must not be in the future.
 edit-problem-dates_out_of_order = This date is before the start. Please check the order of the dates.
 edit-problem-entry_too_large = The entry as a whole is too long. Please shorten this part.
 edit-problem-file_missing = This file is not available. Please upload it again or remove it.
-edit-problem-file_password = The file seems to contain a password. Please publish it only if that is an example.
 edit-problem-file_person = The file names a person. Please upload it without names and contact details.
 edit-problem-file_secret = The file probably contains a password or a key. Please remove it.
 edit-problem-image_too_large = The picture is too large. Please upload it in a lower resolution.

@@ -421,7 +421,6 @@ hint-usage-compare_replace = replace { $odd } with an entry of the kind { TERM($
 hint-usage-compare_same = name different entries, after a search for example: kreisnetz compare 1 2
 hint-usage-connect_source = ask any member for an invitation; they get one with the command "invite"
 hint-usage-document_flags = to share several files as one entry, name their folder
-hint-usage-document_software = to describe software: kreisnetz new asset
 hint-usage-draft_copy = to change that entry, name the file { $slug }.toml; for a new entry, delete the line "# kreisnetz: …"
 hint-usage-editor = name an installed editor in VISUAL or EDITOR, such as EDITOR=nano
 hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if they are estimates

@@ -158,6 +158,11 @@ web-figure-reports =
        *[other] { $value } reports
     }
 web-figure-reusable = to reuse
+web-figure-reuse =
+    { $value ->
+        [one] reuses it
+       *[other] reuse it
+    }
 web-figure-so-far = so far
 web-figure-solutions = { $value ->
         [one] 1 solution
@@ -621,7 +626,7 @@ web-step-talk = Ask
 web-step-try = Check and try
 web-step-try-text = Pass the files to the department, and for software also to IT and data protection.
 web-step-update = Keep our details current
-web-step-update-text = Our county is already listed. Please report when the status, price or contract changes.
+web-step-update-text = Our county is already listed. Please report when something changes.
 web-step-visit = Look and check
 web-step-visit-text = A page outside kreisnetz has the details.
 web-steps = How to adopt it

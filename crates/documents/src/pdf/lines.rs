@@ -13,10 +13,16 @@ const WORD_GAP: f32 = 0.15;
 const LINE_STEP: f32 = 0.6;
 /// The width of a glyph whose font states none, in thousandths of the font size.
 const USUAL_WIDTH: f32 = 500.0;
+/// Maximum unpacked size of the instructions for one page.
+const PAGE_BYTES_MAX: usize = 4 << 20;
 const FORM_DEPTH_MAX: usize = 4;
 
 /// Returns the text of a page, optionally without that of its layers (section 8.11.3).
-pub(super) fn of_page(document: &Document, page: ObjectId, skips_layers: bool) -> String {
+pub(super) fn of_page(
+    document: &Document,
+    page: ObjectId,
+    skips_layers: bool,
+) -> lopdf::Result<String> {
     let (own, inherited) = document.get_page_resources(page).unwrap_or_default();
     let inherited = inherited
         .into_iter()
@@ -31,12 +37,12 @@ pub(super) fn of_page(document: &Document, page: ObjectId, skips_layers: bool) -
         open_marks: Vec::new(),
     };
     reader.read(
-        &document.get_page_content(page),
+        &document.get_page_content_with_limit(page, PAGE_BYTES_MAX)?,
         &resources,
         State::default(),
         0,
     );
-    reader.text + "\n"
+    Ok(reader.text + "\n")
 }
 
 /// An affine transformation (section 8.3.4).
@@ -159,9 +165,9 @@ impl<'a> Reader<'a> {
             match operation.operator.as_str() {
                 "q" => saved.push(state.clone()),
                 "Q" => state = saved.pop().unwrap_or_default(),
-                "BDC" | "BMC" => self
-                    .open_marks
-                    .push(self.skips_layers && first_name(operation) == b"OC"),
+                "BDC" | "BMC" => self.open_marks.push(
+                    is_header(operation) || (self.skips_layers && first_name(operation) == b"OC"),
+                ),
                 "EMC" => drop(self.open_marks.pop()),
                 _ if self.open_marks.contains(&true) => {}
                 "Tj" | "TJ" | "'" | "\"" => {
@@ -227,6 +233,11 @@ impl<'a> Reader<'a> {
             self.text.push(' ');
         }
     }
+}
+
+/// Whether marked content is a running header or footer (section 14.8.2.2).
+fn is_header(operation: &Operation) -> bool {
+    matches!(operation.operands.last(), Some(Object::Dictionary(properties)) if properties.has_type(b"Pagination"))
 }
 
 fn first_name(operation: &Operation) -> &[u8] {

@@ -146,7 +146,7 @@ fn recalled_files_are_not_handed_out() {
     );
     assert_says(
         &kreisnetz("download deichwart --despite-recall").ok(),
-        &["recall"],
+        &["RECALLED"],
     );
 }
 

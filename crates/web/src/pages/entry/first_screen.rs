@@ -78,8 +78,13 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
             1 => line(&first.publisher.name),
             count => ui.fill("web-figure-counties", count),
         };
+        let key = if data.entry.is_document() {
+            "web-figure-reuse"
+        } else {
+            "web-figure-use"
+        };
         let label = [
-            ui.fill("web-figure-use", counts.running()),
+            ui.fill(key, counts.running()),
             adopters::other_counts(ui.language, counts),
         ];
         figures.push(Figure::new(value, join_nonempty(label, ", "), "#who"));

@@ -20,6 +20,7 @@ pub(super) struct Usage {
     pub(super) columns: Columns,
     pub(super) germany: &'static Geometry,
     pub(super) operating: Vec<&'static Shape>,
+    pub(super) operating_label: String,
     pub(super) preparing: Vec<&'static Shape>,
     pub(super) own: Option<&'static Shape>,
 }
@@ -64,6 +65,11 @@ impl Usage {
             rows,
             germany: geometry::germany(),
             operating: places(&[Stage::Operation]),
+            operating_label: ui.say(if data.entry.is_document() {
+                "web-reused"
+            } else {
+                "web-pin-operating"
+            }),
             preparing: places(&[Stage::Interest, Stage::Introduction]),
             own: ui.overview.own.as_ref().and_then(geometry::place),
         }
