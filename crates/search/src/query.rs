@@ -34,23 +34,6 @@ pub struct SearchResults {
 }
 
 impl SearchResults {
-    /// Returns the words of a document's `content` that match: the first one for each term.
-    pub fn found_in<'a>(&self, content: &'a str) -> Vec<&'a str> {
-        let mut missing = self.hit_terms.clone();
-        let mut found = Vec::new();
-        for mark in crate::snippet::matches(content, &self.hit_terms) {
-            let word = &content[mark];
-            let before = missing.len();
-            for term in crate::tokenizer::terms(&word.replace('-', "")) {
-                missing.remove(&term);
-            }
-            if missing.len() < before {
-                found.push(word);
-            }
-        }
-        found
-    }
-
     /// Returns the matching documents, the best first.
     pub fn ranked(&self) -> Vec<(DocumentId, Match)> {
         let matches = self.matches.iter();

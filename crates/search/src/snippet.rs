@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use crate::analysis::{Language, fold::fold, groups};
 use crate::limits::SNIPPET_CHARS_MAX;
+use crate::query::SearchResults;
 use crate::{Snippet, tokenizer};
 
 /// Number of characters shown before the first match.
@@ -40,11 +41,30 @@ pub(crate) fn build(
     }
 }
 
+impl SearchResults {
+    /// Returns the words of a document's `content` that match: the first one for each term.
+    pub fn found_in<'a>(&self, content: &'a str) -> Vec<&'a str> {
+        let mut missing = self.hit_terms.clone();
+        let mut found = Vec::new();
+        for mark in matches(content, &self.hit_terms) {
+            let word = &content[mark];
+            let before = missing.len();
+            for term in tokenizer::terms(&word.replace('-', "")) {
+                missing.remove(&term);
+            }
+            if missing.len() < before {
+                found.push(word);
+            }
+        }
+        found
+    }
+}
+
 fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-pub(crate) fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
+fn matches(text: &str, highlights: &BTreeSet<String>) -> Vec<Range<usize>> {
     let starts: Vec<_> = highlights
         .iter()
         .map(|term| term.trim_start_matches(['+', '~']))

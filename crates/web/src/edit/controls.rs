@@ -13,9 +13,9 @@ use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::schema::{Field, Presence, Shape, Targets};
 use kreisnetz_present::wording::labels;
 
+use super::layout::is_new_asset;
 use super::references;
 use super::tasks;
-use super::uploads::is_new_asset;
 use super::wording::Wording;
 use kreisnetz_authoring::desk::Proposal;
 use kreisnetz_authoring::form_values::{is_multiline, is_within, next_row, parts, rows};

@@ -40,6 +40,10 @@ pub(super) fn writable(name: &str) -> Option<Kind> {
     (kind == Kind::Adoption || schema::of(kind).origin == Origin::Draft).then_some(kind)
 }
 
+pub(super) fn is_new_asset(action: &Action) -> bool {
+    matches!(action, Action::New { kind } if kind == Kind::Asset.name())
+}
+
 impl Layout {
     /// Returns the layout of the form for `action`, or `None` if `kind` has no form.
     pub(super) fn new(action: &Action, kind: &str, is_short: bool) -> Option<Self> {

@@ -4,11 +4,11 @@ use kreisnetz_api::args;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::desk::{Action, Edit, Submission, Values};
 use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::MAIN_ROLES;
 
 use super::editor::Editor;
 use super::form::Mistake;
+use super::layout::is_new_asset;
 use super::wording;
 use crate::ui::Ui;
 
@@ -38,10 +38,6 @@ fn refused(ui: &Ui<'_>, name: &str, why: &Failure) -> Mistake {
         key: "_upload".to_owned(),
         text: ui.text("edit-upload-refused", &args),
     }
-}
-
-pub(super) fn is_new_asset(action: &Action) -> bool {
-    matches!(action, Action::New { kind } if kind == Kind::Asset.name())
 }
 
 /// Lists the accepted uploads in `edit`. If they are split, all but the first become proposals of
