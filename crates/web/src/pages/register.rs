@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use askama::Template;
-use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::day;
 use kreisnetz_api::{OwnEntries, OwnUse, cents_per_inhabitant};
