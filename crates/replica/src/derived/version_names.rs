@@ -13,7 +13,7 @@ type Range = (Bound<Number>, Bound<Number>);
 pub struct VersionNames {
     /// What the author means, for [`covers_precisely`].
     pub precise: Vec<String>,
-    /// The same or more, for [`may_cover`], which is all that 0.10.0 knows.
+    /// The same or more, for `may_cover`, which is all that 0.10.0 knows.
     pub wide: Vec<String>,
 }
 
@@ -138,7 +138,7 @@ fn between(from: &str, to: &str) -> Option<String> {
         .then(|| format!("{}..{}", spell((&low).min(&high)), spell(&high)))
 }
 
-/// Like [`may_cover`], but also knows `=1.0` and `>=2.0,<2.20`.
+/// Like `may_cover`, but also knows `=1.0` and `>=2.0,<2.20`.
 pub fn covers_precisely(name: &str, version: &str) -> bool {
     match name.strip_prefix('=') {
         Some(exact) => {
