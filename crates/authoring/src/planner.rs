@@ -599,8 +599,11 @@ fn without_bad_suggestions(
             reasons.extend(left_out(problem, field));
         }
     }
+    if reasons.is_empty() {
+        return None;
+    }
     let pruned = Draft::parse_as(draft.slug().as_str(), draft.file(), &fields.to_string()).ok()?;
-    (!reasons.is_empty()).then_some((pruned, reasons))
+    Some((pruned, reasons))
 }
 
 /// Says that `field` is left out because of `problem`.

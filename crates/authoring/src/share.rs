@@ -510,7 +510,7 @@ fn set_release(fields: &mut Table, checkout: &Checkout) {
     }
 }
 
-/// Sets `version`, and removes what described another one. Returns whether it is new.
+/// Sets `version`, and on a change removes `release_notes` and `released`. Returns whether it is new.
 fn set_version(fields: &mut Table, version: &str) -> bool {
     if text_of(fields, "version") == Some(version) {
         return false;

@@ -173,7 +173,7 @@ pub fn erase(
     Ok(())
 }
 
-/// Deletes what 0.10.0 remembered of imported tables. Its record for `undo` has a copy of that.
+/// Deletes the `imports.json` of 0.10.0, and its copy in the `undo` record.
 pub(crate) fn forget_imports(home: &Home) -> Result<(), Failure> {
     let path = home.resolve(IMPORTS_FILE);
     if !path.exists() {

@@ -29,7 +29,7 @@ pub(crate) async fn load(
     Some(update)
 }
 
-/// Compares both lists of files. If nobody has one of them, [`render`] says so.
+/// Diffs the two manifests. Leaves `update.files` unset if one cannot be fetched.
 pub(crate) async fn add_files(
     session: &mut Session<'_>,
     client: &Client,

@@ -26,7 +26,7 @@ const PDF: &[u8] = b"%PDF-";
 const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0";
 const RTF: &[u8] = b"{\\rtf";
 
-/// What a document says. All texts in it are untrusted.
+/// The result of parsing a document. All texts in it are untrusted.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub struct Reading {
     /// The number of pages or slides, if the file states it.

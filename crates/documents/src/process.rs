@@ -48,9 +48,10 @@ fn serve(format: Format) -> io::Result<()> {
     output.flush()
 }
 
-/// Gives up the ids of whoever called `sudo`, and the means to open a file or a socket.
+/// Drops the real uid and gid of the `sudo` caller, and sets the resource limits.
 fn confine() -> io::Result<()> {
-    let (user, group) = (geteuid(), getegid());
+    let user = geteuid();
+    let group = getegid();
     // The unit forbids these calls, and has no other ids to give up.
     if user != getuid() {
         set_thread_res_gid(group, group, group)?;

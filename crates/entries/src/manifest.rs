@@ -43,7 +43,7 @@ pub const fn group_count(size: u64) -> u64 {
     size.div_ceil(GROUP_BYTES)
 }
 
-/// What kind of file a path is.
+/// The mode of a file, as git records it.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum FileMode {
     Regular,

@@ -179,7 +179,7 @@ impl<'a> Staging<'a> {
         }
 
         for name in names {
-            // Its working tree holds what git ignores.
+            // A nested checkout is skipped: its working tree contains ignored files.
             let mut inner = Path::new(&name)
                 .ancestors()
                 .take_while(|step| step.starts_with(file.path.as_str()));

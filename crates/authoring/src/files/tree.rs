@@ -19,7 +19,7 @@ use super::copy;
 use super::git::{Checkout, is_top};
 use super::remarks::Remarks;
 
-/// The start of a file that stands for one in Git LFS.
+/// The prefix of a Git LFS pointer file.
 const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
 
 /// The files of a folder, listed but not yet read.

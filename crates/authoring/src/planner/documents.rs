@@ -43,14 +43,14 @@ impl Planner<'_> {
         let mut remarks = Remarks::default();
         let mut shared = Vec::new();
         let mut lists = Vec::new();
-        let mut pages = Some(0);
+        let mut pages = has_content.then_some(0);
         for listed in draft.files().iter().filter(|listed| !listed.is_picture) {
             for file in self.readable_files(draft, listed) {
-                let folder = folder.filter(|_| self.supplied.contains(&file));
-                let reading = self.read_file(&file, folder)?;
+                let is_supplied = self.supplied.contains(&file);
+                let reading = self.read_file(&file, if is_supplied { folder } else { None })?;
                 let is_readme = draft.is_software() && *file.path() != listed.path;
                 if let Some(reading) = &reading
-                    && folder.is_some()
+                    && is_supplied
                     && !is_readme
                 {
                     shared.push(file.path().to_string());
@@ -89,7 +89,7 @@ impl Planner<'_> {
             } else {
                 String::new()
             },
-            pages: pages.filter(|_| has_content),
+            pages,
         };
         if !content.words.is_empty() {
             let room = self.room_for_words(draft.slug())?;

@@ -14,7 +14,8 @@ pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
         package.each(&format!("word/{part}"), |root| reader.walk(root))?;
     }
     // Word keeps headers that no page shows, so they give warnings but no words.
-    let (body, headings) = (reader.text.body.len(), reader.text.headings.len());
+    let body = reader.text.body.len();
+    let headings = reader.text.headings.len();
     package.each("word/header", |root| reader.walk(root))?;
     package.each("word/footer", |root| reader.walk(root))?;
     reader.text.body.truncate(body);
