@@ -1,5 +1,6 @@
 //! Applies a delta to a stored catalog and verifies the result against the signed head.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_canonical::text;
@@ -72,6 +73,7 @@ pub struct VerifiedUpdate {
     tree: LeafTree,
     changed: Vec<Leaf>,
     removed: Vec<Slug>,
+    lost: BTreeSet<Slug>,
     entries: BTreeMap<Digest, Vec<u8>>,
 }
 
@@ -132,8 +134,38 @@ impl Delta {
             tree,
             changed,
             removed,
+            lost: BTreeSet::new(),
             entries,
         })
+    }
+
+    /// Like [`Self::verify_excluding`], but also accepts the absence of entries in `ever_blocked`.
+    pub fn verify_tolerating(
+        self,
+        stored: &LeafTree,
+        blocked: &BTreeSet<Slug>,
+        ever_blocked: &BTreeSet<Slug>,
+        lookup_entry: impl Fn(&Digest) -> Option<Vec<u8>>,
+    ) -> Result<VerifiedUpdate, CatalogError> {
+        let absent = LazyCell::new(|| self.absent_slugs());
+        let is_lost = |leaf: &&Leaf| {
+            ever_blocked.contains(leaf.slug())
+                && !blocked.contains(leaf.slug())
+                && absent.contains(leaf.slug())
+                && leaf
+                    .entry()
+                    .is_some_and(|(digest, _)| lookup_entry(&digest).is_none())
+        };
+        let lost: BTreeSet<Slug> = self
+            .leaves
+            .iter()
+            .filter(is_lost)
+            .map(Leaf::slug)
+            .cloned()
+            .collect();
+
+        let update = self.verify_excluding(stored, &(blocked | &lost), lookup_entry)?;
+        Ok(VerifiedUpdate { lost, ..update })
     }
 
     /// Returns the slugs of the entries whose content is missing from the delta.
@@ -200,6 +232,7 @@ impl VerifiedUpdate {
             tree,
             changed,
             removed,
+            lost: BTreeSet::new(),
             entries,
         })
     }
@@ -221,6 +254,11 @@ impl VerifiedUpdate {
     /// Returns the leaves that were added or changed.
     pub fn changed(&self) -> &[Leaf] {
         &self.changed
+    }
+
+    /// Returns the entries that were once blocked, and that the sender did not have.
+    pub const fn lost(&self) -> &BTreeSet<Slug> {
+        &self.lost
     }
 
     pub fn removed(&self) -> &[Slug] {

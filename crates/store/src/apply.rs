@@ -8,11 +8,11 @@ use std::ops::Bound;
 
 use kreisnetz_catalog::{Head, Position, Ranked, VerifiedUpdate, is_fork, verify_head};
 use kreisnetz_entries::Slug;
-use kreisnetz_identity::{Signed, Verified};
+use kreisnetz_identity::{PublisherId, Signed, Verified};
 use redb::{ReadableTable, WriteTransaction};
 
 use crate::difference::Difference;
-use crate::rows::{blocked_slugs, read_leaves, stored_head};
+use crate::rows::{blocked_slugs, decode_leaf, read_leaves, stored_head};
 use crate::tables::{
     BLOCKED, CONFLICTS, ENTRY_PLACES, HEAD_HISTORY, HEADS, HISTORY_HEADS_MAX, IDENTITIES, LEAVES,
     LOSERS, META, META_OWN,
@@ -79,7 +79,9 @@ pub(crate) fn apply(
         return Ok(Err(Rejection::IdentityMissing));
     }
 
-    let blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, &head.publisher)?;
+    let mut blocked = blocked_slugs(&transaction.open_table(BLOCKED)?, &head.publisher)?;
+    let lost = update.lost() - &blocked;
+    blocked.extend(lost.iter().cloned());
     let difference = match &previous {
         None => Difference::initial(update, &blocked),
         Some(previous) if base == Base::from_head(previous.bytes()) => {
@@ -91,8 +93,28 @@ pub(crate) fn apply(
         return Ok(Err(Rejection::EntryMissing(slug)));
     }
 
+    omit(transaction, &head.publisher, &lost)?;
     let outcome = write_update(transaction, update, previous, &difference, on_fork)?;
     Ok(Ok(outcome))
+}
+
+/// Marks the `lost` entries as omitted until a peer sends them, and releases their earlier versions.
+fn omit(
+    transaction: &WriteTransaction,
+    publisher: &PublisherId,
+    lost: &BTreeSet<Slug>,
+) -> Result<(), StorageError> {
+    for slug in lost {
+        let key = (publisher.as_bytes(), slug.as_str());
+        transaction.open_table(BLOCKED)?.insert(key, ())?;
+        let leaves = transaction.open_table(LEAVES)?;
+        let earlier = leaves
+            .get(key)?
+            .map(|bytes| decode_leaf(bytes.value()))
+            .transpose()?;
+        entries::release(transaction, earlier.as_slice())?;
+    }
+    Ok(())
 }
 
 /// Writes an accepted update over the catalog whose head is `previous`.

@@ -1,3 +1,4 @@
+charter-block-final = Eine Sperre kann endgültig sein: Alle anderen Knoten löschen das Gesperrte. Gibt es den Herausgeber nicht mehr, bringt auch das Aufheben der Sperre nichts zurück.
 charter-blocked = Gesperrte Herausgeber
 charter-blocked-entries = Gesperrte Einträge
 charter-change-address_added = + Adresse von { $party }: { $value }

@@ -1,3 +1,4 @@
+charter-block-final = A block can be final: all other nodes delete what is blocked. If its publisher is gone, lifting the block brings nothing back.
 charter-blocked = Blocked publishers
 charter-blocked-entries = Blocked entries
 charter-change-address_added = + address of { $party }: { $value }

@@ -1,8 +1,9 @@
 //! A node's charter history and the rule for accepting new versions.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 
+use kreisnetz_entries::Slug;
 use kreisnetz_identity::cose::CoseError;
 use kreisnetz_identity::{Digest, NetworkId, PublisherId, SecretKey};
 use serde::{Deserialize, Serialize};
@@ -140,6 +141,15 @@ impl Chain {
     /// Whether a version is the current one or a known ancestor.
     pub fn contains(&self, digest: &Digest) -> bool {
         self.versions().any(|version| version.digest() == *digest)
+    }
+
+    /// Returns the slugs of `publisher` that any version has blocked. No copy of such an entry may be left.
+    pub fn ever_blocked(&self, publisher: &PublisherId) -> BTreeSet<Slug> {
+        let blocked = self.versions().flat_map(|version| &version.blocked_entries);
+        blocked
+            .filter(|(id, _)| id == publisher)
+            .map(|(_, slug)| slug.clone())
+            .collect()
     }
 
     /// Returns the digests of [`Self::versions`], newest first.

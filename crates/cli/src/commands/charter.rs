@@ -6,7 +6,7 @@ use kreisnetz_admin::{charter, founding};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterData, CharterEffect,
+    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
     CharterOperation, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest,
     terminal,
 };
@@ -358,6 +358,16 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
     text += &render_terms(data, screen);
     if let Some(predecessor) = &data.predecessor {
         text += &render_predecessor(predecessor, screen);
+        let is_block =
+            |change: &CharterChange| matches!(change.kind.as_str(), "blocked" | "entry_blocked");
+        if predecessor.changes.iter().any(is_block) {
+            text += &marked_line(
+                screen,
+                Mark::Warning,
+                "charter-block-final",
+                &Args::default(),
+            );
+        }
     }
 
     let warn = |key: &str, args: &Args| marked_line(screen, Mark::Warning, key, args);

@@ -367,15 +367,19 @@ impl<'a> Importer<'a> {
             Body::Complete(delta) => delta,
             Body::Refused(refusal) => return Err(refusal),
         };
+        let ever_blocked = self.membership.charter.ever_blocked(&delta.head.publisher);
         if self.data.check
-            && let Some(slug) = delta.absent_slugs().difference(blocked).next()
+            && let Some(slug) = delta
+                .absent_slugs()
+                .difference(&(blocked | &ever_blocked))
+                .next()
         {
             return Err(Refusal::Catalog(CatalogError::MissingEntry(slug.clone())));
         }
 
         let stored_entry = |digest: &_| self.store.entry(digest).ok().flatten();
         delta
-            .verify_excluding(held, blocked, stored_entry)
+            .verify_tolerating(held, blocked, &ever_blocked, stored_entry)
             .map_err(Refusal::Catalog)
     }
 

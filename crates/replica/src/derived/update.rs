@@ -231,6 +231,9 @@ pub(crate) fn apply_update(
 ) -> Result<(), Failure> {
     let publisher = update.head().publisher;
     let blocked = reader.blocked_slugs(&publisher).map_err(read_failure)?;
+    for slug in update.lost() {
+        Arc::make_mut(&mut derived.omitted).insert((publisher, slug.clone()));
+    }
 
     for leaf in update.changed() {
         let subject = (publisher, leaf.slug().clone());

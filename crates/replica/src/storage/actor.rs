@@ -50,7 +50,11 @@ impl Storage {
     /// Starts the storage and index threads. They exit cleanly when the last handle is dropped, or
     /// with an error if the disk fails.
     pub fn start(mut self) -> Result<(StorageHandle, JoinHandle<Result<(), Failure>>), Failure> {
-        let (handle, queue) = StorageHandle::new(self.store.reader().clone(), self.own());
+        let (handle, queue) = StorageHandle::new(
+            self.store.reader().clone(),
+            self.membership.subscribe(),
+            self.own(),
+        );
 
         let storage = handle.downgrade();
         let wake = move || {
@@ -163,7 +167,8 @@ impl Storage {
             };
         }
 
-        match verify(self.store.reader(), delta).map(Box::new) {
+        let charter = Arc::clone(&self.membership.borrow().charter);
+        match verify(self.store.reader(), &charter, delta).map(Box::new) {
             Ok(checked) => self.put_verified(Put { checked, reply }, batch),
             Err(outcome) => respond(reply, *outcome),
         }

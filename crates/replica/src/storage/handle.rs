@@ -11,7 +11,7 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{HeadInspection, StoreReader};
-use tokio::sync::{Semaphore, mpsc, oneshot};
+use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 
 use super::command::{Command, Put, PutIdentity};
 use super::state::{Step, Storage, respond, respond_or_stop};
@@ -70,17 +70,23 @@ pub struct StorageHandle {
     commands: mpsc::Sender<Command>,
     reader: StoreReader,
     verifying: Arc<Semaphore>,
+    membership: watch::Receiver<Arc<MembershipView>>,
     own: PublisherId,
 }
 
 impl StorageHandle {
-    pub(crate) fn new(reader: StoreReader, own: PublisherId) -> (Self, mpsc::Receiver<Command>) {
+    pub(crate) fn new(
+        reader: StoreReader,
+        membership: watch::Receiver<Arc<MembershipView>>,
+        own: PublisherId,
+    ) -> (Self, mpsc::Receiver<Command>) {
         let (commands, queue) = mpsc::channel(COMMANDS_MAX);
         (
             Self {
                 commands,
                 reader,
                 verifying: Arc::new(Semaphore::new(VERIFYING_MAX)),
+                membership,
                 own,
             },
             queue,
@@ -98,7 +104,9 @@ impl StorageHandle {
         let verified = {
             let _permit = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
             let reader = self.reader.clone();
-            tokio::task::spawn_blocking(move || verify(&reader, *delta).map(Box::new)).await
+            let charter = Arc::clone(&self.membership.borrow().charter);
+            tokio::task::spawn_blocking(move || verify(&reader, &charter, *delta).map(Box::new))
+                .await
         };
         match verified {
             Ok(Ok(checked)) => {
@@ -352,13 +360,29 @@ mod tests {
 
     use super::*;
 
+    fn membership(network: NetworkId) -> watch::Receiver<Arc<MembershipView>> {
+        let charter = Arc::new(kreisnetz_catalog::charter::Chain::unfounded(
+            network, "test",
+        ));
+        let register = Arc::new(kreisnetz_catalog::admission::Register::default());
+        watch::channel(Arc::new(MembershipView::new(
+            PublisherId::from_bytes([1; 32]),
+            charter,
+            register,
+        )))
+        .1
+    }
+
     #[tokio::test]
     async fn requests_fail_after_thread_exit() {
         let folder = tempfile::tempdir().unwrap();
         let network = NetworkId::derive("ended", &[1; 16]);
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
-        let (handle, queue) =
-            StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
+        let (handle, queue) = StorageHandle::new(
+            store.reader().clone(),
+            membership(network),
+            PublisherId::from_bytes([1; 32]),
+        );
         drop(queue);
         handle.stopped().await;
         assert!(
@@ -374,8 +398,11 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let network = NetworkId::derive("hangs", &[1; 16]);
         let store = Store::create(&folder.path().join("store.redb"), network).unwrap();
-        let (handle, mut queue) =
-            StorageHandle::new(store.reader().clone(), PublisherId::from_bytes([1; 32]));
+        let (handle, mut queue) = StorageHandle::new(
+            store.reader().clone(),
+            membership(network),
+            PublisherId::from_bytes([1; 32]),
+        );
         assert!(!handle.responds_within(Duration::from_millis(10)).await);
         // A dropped command ends the wait just as a reply does.
         let worker = std::thread::spawn(move || while queue.blocking_recv().is_some() {});

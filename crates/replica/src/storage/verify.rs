@@ -4,6 +4,7 @@
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
+use kreisnetz_catalog::charter::Chain;
 use kreisnetz_catalog::{CatalogError, Delta, Leaf, Since, VerifiedUpdate};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{Base, ReadError, StoreReader};
@@ -18,6 +19,7 @@ pub(crate) struct VerifiedCatalog {
 /// Verifies a delta. On failure, returns the outcome to report.
 pub(crate) fn verify(
     reader: &StoreReader,
+    charter: &Chain,
     delta: Delta,
 ) -> Result<VerifiedCatalog, Box<StoreOutcome>> {
     let publisher = delta.head.publisher;
@@ -44,7 +46,12 @@ pub(crate) fn verify(
         }
     };
 
-    match delta.verify_excluding(stored.tree(), &blocked, stored_entry) {
+    match delta.verify_tolerating(
+        stored.tree(),
+        &blocked,
+        &charter.ever_blocked(&publisher),
+        stored_entry,
+    ) {
         Ok(update) => Ok(VerifiedCatalog {
             update,
             base: stored.base(),
