@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_catalog::Head;
-use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_identity::{Class, PublisherId, Voice};
 
 use crate::limits::{
     DAY_MS, HEADS_BURST, HEADS_REFILL_MS, MUNICIPAL_HEADS_REFILL_MS, QUOTA_RENEWALS_PER_DAY,
@@ -19,6 +19,9 @@ use crate::quota::{Bucket, Taken};
 pub(crate) struct Intake {
     bytes_per_day: u64,
     quotas: BTreeMap<PublisherId, Quota>,
+    /// The bytes of each catalog that a voice, or the guests, sent although we had them. They count
+    /// for each catalog, since a publisher that forks could otherwise use up an honest sender's quota.
+    repeated: BTreeMap<(Option<Voice>, PublisherId), Day>,
 }
 
 #[derive(Debug)]
@@ -46,6 +49,7 @@ impl Intake {
         Self {
             bytes_per_day,
             quotas: BTreeMap::new(),
+            repeated: BTreeMap::new(),
         }
     }
 
@@ -83,6 +87,32 @@ impl Intake {
         let was_open = day.bytes < limit;
         day.bytes = day.bytes.saturating_add(bytes);
         was_open && day.bytes >= limit
+    }
+
+    pub(crate) fn charge_repeated(
+        &mut self,
+        sender: Option<Voice>,
+        publisher: PublisherId,
+        bytes: u64,
+        now: u64,
+    ) {
+        self.repeated.retain(|_, day| day.ends > now);
+        let day = self.repeated.entry((sender, publisher)).or_insert(Day {
+            ends: now + DAY_MS,
+            bytes: 0,
+        });
+        day.bytes = day.bytes.saturating_add(bytes);
+    }
+
+    /// Whether `sender` may still send the whole catalog of `publisher` instead of a delta.
+    pub(crate) fn may_repeat(
+        &self,
+        sender: Option<Voice>,
+        publisher: PublisherId,
+        now: u64,
+    ) -> bool {
+        let day = self.repeated.get(&(sender, publisher));
+        day.is_none_or(|day| day.ends <= now || day.bytes < self.bytes_per_day)
     }
 
     /// Returns when the publisher's quota next allows a download.

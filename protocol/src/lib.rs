@@ -82,6 +82,7 @@ mod session;
 mod small_delta;
 mod time;
 mod transfer;
+mod turns;
 mod verdict_cache;
 mod view;
 mod window;

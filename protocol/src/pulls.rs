@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_catalog::{Delta, Since};
+use kreisnetz_catalog::{Delta, Head, Leaf, Rank, Since};
 use kreisnetz_identity::PublisherId;
 
 use crate::backoff::Pace;
 use crate::limits::{BATCH_CATALOGS_MAX, PULL_BYTES_IN_FLIGHT};
 use crate::requests::Sent;
+use crate::turns::{Party, Turns};
 use crate::window::Window;
 
 #[derive(Debug)]
@@ -19,6 +20,10 @@ pub(crate) struct Pulls<P> {
     storing_bytes: u64,
     /// What failed pulls have shown. An entry ends when the publisher's next catalog is stored.
     histories: BTreeMap<PublisherId, History>,
+    /// Who was asked for each catalog. An entry ends when a catalog is stored and no newer one is on offer.
+    turns: BTreeMap<PublisherId, Turns>,
+    /// Who was asked for any catalog.
+    pub(crate) request_turns: Turns,
     /// Current maximum number of catalogs per batch request.
     batch_size: usize,
     pub(crate) window: Window,
@@ -38,6 +43,8 @@ pub(crate) struct Storing<P> {
     pub(crate) since: Since,
     /// Total size of the received entries.
     pub(crate) entry_bytes: u64,
+    /// The part of `entry_bytes` that an incremental delta would have left out.
+    pub(crate) repeated_bytes: u64,
     /// Whether the update arrived by gossip or in a batch.
     pub(crate) is_small: bool,
     reserved_bytes: u64,
@@ -46,23 +53,13 @@ pub(crate) struct Storing<P> {
 /// What failed pulls of one catalog have shown, whichever peer they went to.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct History {
-    pub(crate) mode: Mode,
-    /// When a guest last failed. Guests share one turn, because new peer IDs cost nothing.
-    pub(crate) guest_failed_at: Option<u64>,
+    /// Whether the catalog needs a request of its own, instead of a place in a batch.
+    pub(crate) is_alone: bool,
+    /// Until this time, only a party that has had no try is asked.
+    pub(crate) reserved_until: u64,
     /// Number of times that our own store failed to take the catalog.
     pub(crate) store_failures: u32,
     pub(crate) not_before: u64,
-}
-
-/// How to request a catalog.
-#[derive(Clone, Copy, Debug, Default, Eq, Ord, PartialEq, PartialOrd)]
-pub(crate) enum Mode {
-    #[default]
-    Batch,
-    /// In a request of its own.
-    Alone,
-    /// In a request of its own, and not as a delta, because our copy may have forked.
-    Full,
 }
 
 impl<P: Clone> Pulls<P> {
@@ -72,6 +69,8 @@ impl<P: Clone> Pulls<P> {
             storing: BTreeMap::new(),
             storing_bytes: 0,
             histories: BTreeMap::new(),
+            turns: BTreeMap::new(),
+            request_turns: Turns::new(),
             batch_size: BATCH_CATALOGS_MAX,
             window: Window::new(),
         }
@@ -100,6 +99,11 @@ impl<P: Clone> Pulls<P> {
         self.running.get(publisher)
     }
 
+    pub(crate) fn is_pulled_alone(&self, publisher: &PublisherId) -> bool {
+        self.running(publisher)
+            .is_some_and(|running| !running.is_batch)
+    }
+
     pub(crate) fn started(&mut self, publisher: PublisherId, running: Running<P>) {
         self.running.insert(publisher, running);
     }
@@ -110,7 +114,7 @@ impl<P: Clone> Pulls<P> {
     }
 
     /// Records that `delta` has arrived from `peer` and goes to the store.
-    pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta, is_small: bool) {
+    pub(crate) fn arrived(&mut self, peer: &P, delta: &Delta, held: Option<Rank>, is_small: bool) {
         let entry_bytes = delta.entry_bytes();
         let reserved_bytes = if is_small {
             entry_bytes
@@ -121,6 +125,7 @@ impl<P: Clone> Pulls<P> {
             peer: peer.clone(),
             since: delta.since,
             entry_bytes,
+            repeated_bytes: repeated_bytes(delta, held),
             is_small,
             reserved_bytes,
         };
@@ -142,17 +147,33 @@ impl<P: Clone> Pulls<P> {
         self.histories.get(publisher).copied().unwrap_or_default()
     }
 
-    pub(crate) fn forget_history(&mut self, publisher: &PublisherId) {
+    /// Forgets the failures. While a newer catalog `is_offered`, the order of the turns stays, or a
+    /// source could keep its place by delivering old versions one by one.
+    pub(crate) fn forget_history(&mut self, publisher: &PublisherId, is_offered: bool) {
         self.histories.remove(publisher);
+        if !is_offered {
+            self.turns.remove(publisher);
+        } else if let Some(turns) = self.turns.get_mut(publisher) {
+            turns.reset_tries();
+        }
     }
 
-    pub(crate) fn require(&mut self, publisher: PublisherId, mode: Mode) {
-        let history = self.histories.entry(publisher).or_default();
-        history.mode = history.mode.max(mode);
+    pub(crate) fn turns(&self, publisher: &PublisherId) -> &Turns {
+        static NONE: Turns = Turns::new();
+        self.turns.get(publisher).unwrap_or(&NONE)
     }
 
-    pub(crate) fn guest_failed(&mut self, publisher: PublisherId, now: u64) {
-        self.histories.entry(publisher).or_default().guest_failed_at = Some(now);
+    pub(crate) fn take_turn(&mut self, publisher: PublisherId, party: Party) {
+        self.turns.entry(publisher).or_default().take(party);
+        self.request_turns.take(party);
+    }
+
+    pub(crate) fn require_alone(&mut self, publisher: PublisherId) {
+        self.histories.entry(publisher).or_default().is_alone = true;
+    }
+
+    pub(crate) fn reserve(&mut self, publisher: PublisherId, until: u64) {
+        self.histories.entry(publisher).or_default().reserved_until = until;
     }
 
     /// Backs off from all sources, because none of them is at fault.
@@ -186,4 +207,26 @@ impl<P: Clone> Pulls<P> {
     pub(crate) fn limit_batches(&mut self, catalogs: usize) {
         self.batch_size = self.batch_size.min(catalogs.max(2));
     }
+}
+
+/// Returns the size of the entries in `delta` that are older than the stored head `held`.
+fn repeated_bytes(delta: &Delta, held: Option<Rank>) -> u64 {
+    let Some(seq) = delta_base(&delta.head, held) else {
+        return 0;
+    };
+    let old = delta
+        .leaves
+        .iter()
+        .filter(|leaf| leaf.rev() <= seq)
+        .filter_map(Leaf::entry);
+    let bytes = old.map(|(_, length)| length).fold(0, u64::saturating_add);
+    bytes.min(delta.entry_bytes())
+}
+
+/// Returns the `seq` from which an incremental delta leads to `head`, or `None` if its publisher has
+/// made the whole catalog necessary.
+pub(crate) fn delta_base(head: &Head, held: Option<Rank>) -> Option<u64> {
+    let held = held?;
+    let is_possible = held.epoch == head.epoch && (head.purge_floor..head.seq).contains(&held.seq);
+    is_possible.then_some(held.seq)
 }

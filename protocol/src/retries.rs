@@ -20,7 +20,10 @@ pub(crate) struct Try {
     lane: Lane,
     pub(crate) due: u64,
     pub(crate) failures: u32,
-    pub(crate) failed_at: Option<u64>,
+    /// When the need was added, or last failed.
+    pub(crate) waiting_since: u64,
+    /// Whether to ask for the whole catalog, because this neighbour's delta did not fit.
+    pub(crate) is_full: bool,
 }
 
 impl Retries {
@@ -34,7 +37,8 @@ impl Retries {
                     lane,
                     due: now,
                     failures: 0,
-                    failed_at: None,
+                    waiting_since: now,
+                    is_full: false,
                 };
                 self.tries.insert(need, first);
                 self.resume(need);
@@ -78,9 +82,13 @@ impl Retries {
         self.update(need, |known| {
             known.due = not_before.max(now + pace.wait(known.failures));
             known.failures = known.failures.saturating_add(1);
-            known.failed_at = Some(now);
+            known.waiting_since = now;
         });
         self.resume(need);
+    }
+
+    pub(crate) fn require_full(&mut self, need: Need) {
+        self.update(need, |known| known.is_full = true);
     }
 
     /// Forgets the failures of a need, and makes it due.
@@ -88,7 +96,7 @@ impl Retries {
         self.update(need, |known| {
             known.due = now;
             known.failures = 0;
-            known.failed_at = None;
+            known.is_full = false;
         });
     }
 

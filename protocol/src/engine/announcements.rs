@@ -158,7 +158,12 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Forgets the failed pulls of a catalog, and derives its needs again.
     pub(super) fn start_afresh(&mut self, publisher: PublisherId) {
-        self.pulls.forget_history(&publisher);
+        let held = self.held(&publisher);
+        let is_offered = self
+            .neighbours
+            .values()
+            .any(|neighbour| neighbour.offered(&publisher) > held);
+        self.pulls.forget_history(&publisher, is_offered);
         for neighbour in self.neighbours.values_mut() {
             let need = Need::Catalog(publisher);
             neighbour.retries.reset(need, self.now.millis);

@@ -9,7 +9,6 @@ use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, ENTRY_BYTES_PER_FRAME};
 use crate::need::Need;
-use crate::pulls::Mode;
 use crate::requests::Sent;
 use crate::session::{Allowance, RateClass};
 use crate::{BatchPart, BatchRead, Offence, Output, Reason, Response, StoreRead, StreamToken};
@@ -72,7 +71,7 @@ impl<P: Clone + Ord> Engine<P> {
             let neighbour = self.neighbours.get(&sent.peer);
             let next = neighbour.and_then(|peer| peer.retries.get(Need::Catalog(publisher)));
             if next.is_some_and(|next| next.failures > 1) {
-                self.pulls.require(publisher, Mode::Alone);
+                self.pulls.require_alone(publisher);
             }
             self.end_pull(publisher);
             self.pull_failed(&sent.peer, publisher, pace, not_before);
@@ -81,7 +80,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Takes a catalog out of its batch, to be requested on its own.
     pub(super) fn pull_alone(&mut self, publisher: PublisherId) {
-        self.pulls.require(publisher, Mode::Alone);
+        self.pulls.require_alone(publisher);
         self.end_pull(publisher);
         self.review_everywhere(publisher);
     }
@@ -103,6 +102,7 @@ impl<P: Clone + Ord> Engine<P> {
             return Ok(());
         };
         match self.check_pulled(publisher, peer, delta.head(), delta.since()) {
+            Ok(_) if self.pulls.is_pulled_alone(&publisher) => Ok(()),
             Ok((head, since)) => {
                 self.store_small(peer, delta.into_delta(head, since));
                 Ok(())

@@ -31,17 +31,20 @@ impl<P: Clone + Ord> Engine<P> {
         };
         let verdict = self.announced(peer, &head);
         if verdict != Verdict::Accept {
+            // A staller may have shown the head first. A false change would cancel an honest pull, so
+            // this counts as the sender's try.
+            if verdict == Verdict::Ignore(Reason::Old)
+                && self.tries(peer, &head.publisher) == 0
+                && self.store_change(peer, &head, change)
+            {
+                for party in self.parties(peer) {
+                    self.pulls.take_turn(head.publisher, party);
+                }
+            }
             return Some(verdict);
         }
 
-        let since = Since::Seq(change.since());
-        let charter = self.charters.chain.as_deref();
-        let is_blocked =
-            charter.is_some_and(|chain| change.carries_blocked(&head.publisher, chain));
-        let is_accepted = !is_blocked
-            && self.follows_held(&head, &change)
-            && self.store_small(peer, change.into_delta(head.clone(), since));
-
+        let is_accepted = self.store_change(peer, &head, change);
         if let Some(earlier) = self.relays.remove(&head.publisher) {
             self.report_verdict(earlier);
         }
@@ -60,6 +63,18 @@ impl<P: Clone + Ord> Engine<P> {
             due: self.now.millis + LATE_MS,
         });
         None
+    }
+
+    /// Passes `change` to the store if it follows the stored catalog. Returns whether it did.
+    fn store_change(&mut self, peer: &P, head: &Verified<Head>, change: SmallDelta) -> bool {
+        let since = Since::Seq(change.since());
+        let charter = self.charters.chain.as_deref();
+        let is_blocked =
+            charter.is_some_and(|chain| change.carries_blocked(&head.publisher, chain));
+        !is_blocked
+            && !self.awaits_later_epoch(&head.publisher, head.epoch)
+            && self.follows_held(head, &change)
+            && self.store_small(peer, change.into_delta(head.clone(), since))
     }
 
     /// Picks the delay between storing and relaying a change, in milliseconds.

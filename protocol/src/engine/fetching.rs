@@ -7,11 +7,12 @@ use super::Engine;
 use super::responses::{Flow, Handled};
 use super::sources::{Source, Standing};
 use crate::backoff::Pace;
-use crate::limits::{BATCH_CATALOGS_MAX, TRANSFER_RATE_MIN};
+use crate::limits::{BATCH_CATALOGS_MAX, LATE_MS, TRANSFER_RATE_MIN};
 use crate::need::{Lane, Need};
 use crate::pull::{Progress, Pull};
-use crate::pulls::{Mode, Running};
+use crate::pulls::{Running, delta_base};
 use crate::requests::{DeltaPull, Purpose, Sent};
+use crate::turns::Party;
 use crate::{Output, Reason, Request, Response};
 
 /// Maximum number of a neighbour's needs that are considered for one request.
@@ -81,6 +82,15 @@ impl<P: Clone + Ord> Engine<P> {
     /// quota. Returns whether it did.
     fn set_aside(&mut self, peer: &P, publisher: PublisherId) -> bool {
         let now = self.now.millis;
+        let history = self.pulls.history(&publisher);
+        let mut not_before = history.not_before;
+        if history.reserved_until > now
+            && self.tries(peer, &publisher) > 0
+            && self.has_untried_member(publisher)
+        {
+            not_before = not_before.max(history.reserved_until);
+        }
+
         let need = Need::Catalog(publisher);
         let Some(neighbour) = self.neighbours.get_mut(peer) else {
             return false;
@@ -91,11 +101,21 @@ impl<P: Clone + Ord> Engine<P> {
 
         let epoch = neighbour.offered(&publisher).map_or(0, |rank| rank.epoch);
         let available_at = self.intake.available_at_unverified(&publisher, epoch, now);
-        let due = available_at.max(self.pulls.history(&publisher).not_before);
+        let due = available_at.max(not_before);
         if due > now {
             neighbour.retries.reschedule(need, due);
         }
         due > now
+    }
+
+    /// Whether a member offers the catalog of `publisher`, and has not been asked for it.
+    fn has_untried_member(&self, publisher: PublisherId) -> bool {
+        self.neighbours.iter().any(|(peer, neighbour)| {
+            let next = neighbour.retries.get(Need::Catalog(publisher));
+            next.is_some_and(|next| next.due <= self.now.millis)
+                && self.is_members_node(peer)
+                && self.tries(peer, &publisher) == 0
+        })
     }
 
     /// Picks the catalogs for one request to `source`.
@@ -106,9 +126,8 @@ impl<P: Clone + Ord> Engine<P> {
         candidates: &[PublisherId],
         is_urgent: bool,
     ) -> Vec<PublisherId> {
-        let is_batched = |publisher: &PublisherId| {
-            !is_urgent && self.pulls.history(publisher).mode == Mode::Batch
-        };
+        let is_batched =
+            |publisher: &PublisherId| !is_urgent && !self.pulls.history(publisher).is_alone;
         let mut its_turn = candidates
             .iter()
             .copied()
@@ -146,15 +165,20 @@ impl<P: Clone + Ord> Engine<P> {
             self.pulls.window.sent(sent.id, sent.at);
         }
         for publisher in publishers {
+            for party in &source.parties {
+                self.pulls.take_turn(publisher, *party);
+            }
             let sent = sent.clone();
             self.pulls.started(publisher, Running { sent, is_batch });
         }
     }
 
     fn request_delta(&mut self, peer: &P, publisher: PublisherId) -> Sent<P> {
-        let since = match self.pulls.history(&publisher).mode {
-            Mode::Full => None,
-            Mode::Batch | Mode::Alone => self.held(&publisher),
+        let next = self.neighbours[peer].retries.get(Need::Catalog(publisher));
+        let since = if next.is_some_and(|next| next.is_full) {
+            None
+        } else {
+            self.held(&publisher)
         };
         let state = DeltaPull {
             publisher,
@@ -202,9 +226,8 @@ impl<P: Clone + Ord> Engine<P> {
         pace: Pace,
         not_before: u64,
     ) {
-        if !self.is_members_node(peer) {
-            self.pulls.guest_failed(publisher, self.now.millis);
-        }
+        // The source whose turn it is may be busy with other catalogs just now.
+        self.pulls.reserve(publisher, self.now.millis + LATE_MS);
         self.retry(peer, Need::Catalog(publisher), pace, not_before);
 
         let neighbour = self.neighbours.get_mut(peer);
@@ -242,7 +265,8 @@ impl<P: Clone + Ord> Engine<P> {
                 (Some(pull), Progress::More) => pull,
                 (_, Progress::Complete(delta)) => {
                     self.demote_if_slow(sent);
-                    self.pulls.arrived(peer, &delta, false);
+                    self.pulls
+                        .arrived(peer, &delta, self.held(&publisher), false);
                     self.out(Output::Store { delta });
                     return Ok(Flow::Ended);
                 }
@@ -298,6 +322,15 @@ impl<P: Clone + Ord> Engine<P> {
         }
 
         if since == 0 {
+            let may_repeat = |party: Party| {
+                self.intake
+                    .may_repeat(party.voice, publisher, self.now.millis)
+            };
+            if delta_base(&head, self.held(&publisher)).is_some()
+                && !self.parties(peer).into_iter().any(may_repeat)
+            {
+                return Err(Reason::Rate);
+            }
             return Ok((head, Since::Start));
         }
         match self.held(&publisher) {
@@ -309,19 +342,18 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Passes a small catalog update to the store. Returns whether the update was passed on.
+    /// Passes a small catalog update to the store, in place of a running pull. Returns whether it did.
     pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
-        let publisher = &delta.head.publisher;
-        let is_pulled_alone = self
-            .pulls
-            .running(publisher)
-            .is_some_and(|running| !running.is_batch);
+        let publisher = delta.head.publisher;
         let is_accepted = self.is_intake_open
-            && !is_pulled_alone
-            && !self.pulls.is_storing(publisher)
+            && !self.pulls.is_storing(&publisher)
             && self.available_at(&delta.head) <= self.now.millis;
         if is_accepted {
-            self.pulls.arrived(peer, &delta, true);
+            if self.pulls.is_pulled_alone(&publisher) {
+                self.cancel_pull(publisher);
+            }
+            self.pulls
+                .arrived(peer, &delta, self.held(&publisher), true);
             self.out(Output::Store { delta });
         }
         is_accepted

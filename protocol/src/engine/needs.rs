@@ -13,7 +13,6 @@ use super::Engine;
 use crate::backoff::Pace;
 use crate::need::{Lane, Need};
 use crate::neighbour::Neighbour;
-use crate::pulls::Mode;
 
 impl<P: Clone + Ord> Engine<P> {
     /// Returns what we need from `peer` about `publisher`.
@@ -31,8 +30,7 @@ impl<P: Clone + Ord> Engine<P> {
             .is_some_and(|rank| self.needs_catalog(&publisher, rank));
         // A batch brings the identity along.
         if is_catalog_needed
-            && (self.identity(&publisher).is_some()
-                || self.pulls.history(&publisher).mode == Mode::Batch)
+            && (self.identity(&publisher).is_some() || !self.pulls.history(&publisher).is_alone)
         {
             let lane = if self.followed.has_publisher(&publisher) {
                 Lane::Followed

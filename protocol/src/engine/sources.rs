@@ -1,14 +1,12 @@
 //! Ranks the neighbours that offer a catalog, so that no source can withhold what another can
 //! deliver.
 //!
-//! Sources take turns: the one whose last failure is longest ago goes first. Among equals, members
-//! come before guests, and a source that has timed out comes last. A slow guest also loses its pull
-//! to a member.
-
-use std::cmp::Reverse;
+//! Sources take turns by voice: the one that was asked longest ago goes first, and within a voice the
+//! county alternates with its municipalities. Among those that were not asked yet, members come before
+//! guests, and a source that has timed out comes last. A slow guest also loses its pull to a member.
 
 use kreisnetz_catalog::Rank;
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Class, PublisherId};
 use rand_core::Rng;
 
 use super::Engine;
@@ -17,6 +15,7 @@ use crate::limits::{
 };
 use crate::need::Need;
 use crate::requests::{Load, Pool, Sent};
+use crate::turns::{LastTurn, Party, Turns};
 
 /// How much a source is relied on, best first.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -35,17 +34,25 @@ pub(super) enum Standing {
 pub(super) struct Source<P> {
     pub(super) peer: P,
     pub(super) standing: Standing,
+    pub(super) parties: Vec<Party>,
 }
 
 /// A source's place in the queue for one catalog. The lowest goes first.
 #[derive(Debug, Eq, Ord, PartialEq, PartialOrd)]
 struct Place {
-    /// When the source's last turn ended in failure. All guests share one turn.
-    last_turn: Option<u64>,
-    standing: Standing,
-    /// Since when a guest has waited for its turn. A new peer ID thus queues behind the others.
+    last_turn: LastTurn,
+    /// The order within a party. A new peer ID or a renewed offer queues behind the others. `None` at a
+    /// member's first try, which goes to whichever source has the least load.
     waiting_since: Option<u64>,
-    rank: Reverse<Option<Rank>>,
+    standing: Standing,
+    is_municipal: bool,
+}
+
+impl<P> Source<P> {
+    fn last_turn(&self, turns: &Turns) -> LastTurn {
+        let last = self.parties.iter().map(|party| turns.last(*party));
+        last.min().unwrap_or_default()
+    }
 }
 
 impl<P: Clone + Ord> Engine<P> {
@@ -60,6 +67,36 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
+    /// Returns the parties of `peer`. Any member can list an honest peer as its own, so a peer has the
+    /// best place of all its parties.
+    pub(super) fn parties(&self, peer: &P) -> Vec<Party> {
+        let owners = self
+            .owners
+            .of(peer)
+            .filter(|owner| self.is_other_member(owner) && !self.is_recovering(owner));
+        let party = |owner| Party {
+            voice: Some(self.voice(owner)),
+            is_municipal: self.class(owner) == Class::Municipality,
+        };
+        let mut parties: Vec<Party> = owners.map(party).collect();
+        parties.sort_unstable();
+        parties.dedup();
+        if parties.is_empty() {
+            parties.push(Party::GUESTS);
+        }
+        parties
+    }
+
+    /// Returns how often the party of `peer` was asked since a catalog of `publisher` was last stored.
+    pub(super) fn tries(&self, peer: &P, publisher: &PublisherId) -> u32 {
+        let turns = self.pulls.turns(publisher);
+        let tries = self
+            .parties(peer)
+            .into_iter()
+            .map(|party| turns.tries(party));
+        tries.min().unwrap_or_default()
+    }
+
     /// Counts a pull that ends after a silent one would have timed out as a timeout. Otherwise a
     /// source could drip each catalog, and stop just in time.
     pub(super) fn demote_if_slow(&mut self, sent: &Sent<P>) {
@@ -69,8 +106,8 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    /// Returns the neighbours that offer something and have a free slot, the best and least loaded
-    /// first. Unless `is_urgent`, a neighbour that is sending large catalogs has none.
+    /// Returns the neighbours that offer something and have a free slot, the least loaded first,
+    /// and otherwise in turn. Unless `is_urgent`, a neighbour that is sending large catalogs has none.
     pub(super) fn free_sources(&self, is_urgent: bool) -> Vec<Source<P>> {
         let loads = self.requests.loads();
         let mut sources = Vec::new();
@@ -79,16 +116,23 @@ impl<P: Clone + Ord> Engine<P> {
             let is_free = load.requests < DELTAS_PER_PEER
                 && (is_urgent || has_room(load, neighbour.catalog_bytes));
             if is_free && !neighbour.offers.is_empty() {
-                sources.push((self.standing(peer), load.requests, peer));
+                let source = Source {
+                    peer: peer.clone(),
+                    standing: self.standing(peer),
+                    parties: self.parties(peer),
+                };
+                sources.push((load.requests, source));
             }
         }
 
-        sources.sort();
-        let source = |(standing, _, peer): (Standing, usize, &P)| Source {
-            peer: peer.clone(),
-            standing,
-        };
-        sources.into_iter().map(source).collect()
+        sources.sort_by_cached_key(|(load, source)| {
+            (
+                *load,
+                source.last_turn(&self.pulls.request_turns),
+                source.standing,
+            )
+        });
+        sources.into_iter().map(|(_, source)| source).collect()
     }
 
     /// Whether none of `sources` should be asked for the catalog of `publisher` before `source`.
@@ -119,17 +163,13 @@ impl<P: Clone + Ord> Engine<P> {
         } else {
             source.standing
         };
-        let is_guest = standing >= Standing::Guest;
-        let last_turn = if is_guest {
-            self.pulls.history(&publisher).guest_failed_at
-        } else {
-            next.failed_at
-        };
+        let last_turn = source.last_turn(self.pulls.turns(&publisher));
+        let is_queued = standing >= Standing::Guest || !last_turn.is_first_try();
         Some(Place {
             last_turn,
+            waiting_since: is_queued.then_some(next.waiting_since),
             standing,
-            waiting_since: is_guest.then(|| next.failed_at.unwrap_or(neighbour.connected_at)),
-            rank: Reverse(offer.rank()),
+            is_municipal: source.parties.iter().all(|party| party.is_municipal),
         })
     }
 
@@ -167,7 +207,9 @@ impl<P: Clone + Ord> Engine<P> {
     fn may_take_over(&self, member: &Source<P>, publisher: PublisherId) -> bool {
         let neighbour = &self.neighbours[&member.peer];
         let next = neighbour.retries.get(Need::Catalog(publisher));
-        next.is_some_and(|next| next.due <= self.now.millis && next.failures <= 1)
+        next.is_some_and(|next| {
+            next.due <= self.now.millis && self.tries(&member.peer, &publisher) <= 1
+        })
     }
 
     /// Returns when the next pull starts to count as slow.

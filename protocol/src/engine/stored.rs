@@ -9,15 +9,18 @@ use super::Engine;
 use crate::backoff::Pace;
 use crate::input::StoreOutcome;
 use crate::limits::{CATCH_UP_AFTER, PARKED_MS_MAX};
-use crate::pulls::{Mode, Storing};
+use crate::need::Need;
+use crate::pulls::Storing;
 use crate::{Notice, Output, Reason};
 
 impl<P: Clone + Ord> Engine<P> {
     pub(super) fn stored(&mut self, publisher: PublisherId, outcome: StoreOutcome) {
         self.schedule_relay(&publisher, &outcome);
         let storing = self.pulls.take_storing(&publisher);
-        let entry_bytes = storing.as_ref().map_or(0, |storing| storing.entry_bytes);
-        if storing.is_some() {
+        let mut entry_bytes = 0;
+        if let Some(storing) = &storing {
+            entry_bytes = storing.entry_bytes - storing.repeated_bytes;
+            self.count_repeated(publisher, storing);
             self.end_pull(publisher);
         }
 
@@ -76,16 +79,10 @@ impl<P: Clone + Ord> Engine<P> {
     fn not_stored(&mut self, publisher: PublisherId, storing: &Storing<P>, outcome: &StoreOutcome) {
         let now = self.now.millis;
         let peer = &storing.peer;
-        // A small bogus message must not trigger a full download.
-        let mode = if storing.is_small {
-            Mode::Alone
-        } else {
-            Mode::Full
-        };
 
         match outcome {
             StoreOutcome::RootMismatch | StoreOutcome::BadCatalog => {
-                self.pulls.require(publisher, mode);
+                self.widen_request(publisher, storing);
                 self.pull_failed(peer, publisher, self.pace_of(peer), now);
                 // A delta that does not fit proves nothing, because our copy may have forked.
                 if storing.since == Since::Start || matches!(outcome, StoreOutcome::BadCatalog) {
@@ -93,13 +90,38 @@ impl<P: Clone + Ord> Engine<P> {
                 }
             }
             StoreOutcome::Incomplete => {
-                self.pulls.require(publisher, mode);
+                self.widen_request(publisher, storing);
                 self.pull_failed(peer, publisher, Pace::UNSTORABLE, now);
             }
             StoreOutcome::Failed => self.pulls.store_failed(publisher, now),
             // The next view brings the head that the store prefers, and so ends the need.
             StoreOutcome::Superseded | StoreOutcome::Stored(_) | StoreOutcome::Repaired(_) => {
                 self.pull_failed(peer, publisher, Pace::RARELY, now);
+            }
+        }
+    }
+
+    /// Asks the sender of an update that did not fit for more next time. Other sources are still asked
+    /// for a delta, since the sender may have lied.
+    fn widen_request(&mut self, publisher: PublisherId, storing: &Storing<P>) {
+        self.pulls.require_alone(publisher);
+        // A small bogus message must not trigger a full download.
+        if !storing.is_small
+            && let Some(neighbour) = self.neighbours.get_mut(&storing.peer)
+        {
+            neighbour.retries.require_full(Need::Catalog(publisher));
+        }
+    }
+
+    fn count_repeated(&mut self, publisher: PublisherId, storing: &Storing<P>) {
+        if storing.repeated_bytes > 0 {
+            for party in self.parties(&storing.peer) {
+                self.intake.charge_repeated(
+                    party.voice,
+                    publisher,
+                    storing.repeated_bytes,
+                    self.now.millis,
+                );
             }
         }
     }

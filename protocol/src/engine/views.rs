@@ -143,7 +143,7 @@ impl<P: Clone + Ord> Engine<P> {
         if !self.validator().accepts(&publisher) {
             self.awaited.remove(&publisher);
             self.cancel_pull(publisher);
-            self.pulls.forget_history(&publisher);
+            self.pulls.forget_history(&publisher, false);
         }
     }
 }

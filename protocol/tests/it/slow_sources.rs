@@ -2,13 +2,16 @@
 
 use std::sync::Arc;
 
-use kreisnetz_catalog::{FrontierItem, Head, Leaf, combine_fingerprints, fingerprint};
+use kreisnetz_catalog::{
+    Change, FrontierItem, Head, Leaf, Since, combine_fingerprints, fingerprint,
+};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{
     BUCKETS, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, RETRY_MS_MIN,
 };
 use kreisnetz_protocol::{
-    Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response, View,
+    Announcement, Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response,
+    SmallDelta, StoreOutcome, View,
 };
 use kreisnetz_testkit::{County, network, put};
 
@@ -394,4 +397,158 @@ fn rejects_unrequested_fingerprints() {
         });
         assert_eq!(reason, Some(Reason::UnexpectedResponse));
     }
+}
+
+/// Returns an engine that holds a catalog of 2 MB, and its publisher.
+fn engine_with_catalog() -> (Engine<usize>, County) {
+    let (mut engine, _) = engine();
+    let mut county = County::new(0);
+    let entries = (0..200).map(|number| put(&format!("entry-{number}"), &"x".repeat(10_000)));
+    let head = county.publish(entries.collect());
+    finish(&mut engine, 0, &head, StoreOutcome::Stored(head.clone()));
+    (engine, county)
+}
+
+fn finish(
+    engine: &mut Engine<usize>,
+    millis: u64,
+    head: &Head,
+    outcome: StoreOutcome,
+) -> Vec<Output<usize>> {
+    outputs_at(
+        engine,
+        millis,
+        Input::Stored {
+            publisher: head.publisher,
+            outcome,
+        },
+    )
+}
+
+fn head_frame(head: &Verified<Head>, since: u64) -> Response {
+    Response::Head {
+        head: head.bytes().to_vec(),
+        since,
+    }
+}
+
+fn stores(all: &[Output<usize>]) -> bool {
+    all.iter()
+        .any(|output| matches!(output, Output::Store { .. }))
+}
+
+#[test]
+fn invented_heads_and_new_peer_ids_earn_no_second_turn() {
+    let (mut engine, head) = engine();
+    let owner = |peer| County::new(usize::from(peer != MEMBER)).publisher();
+    let owners = (0..CROWD)
+        .chain([MEMBER])
+        .map(|peer| (peer, owner(peer)))
+        .collect();
+    update(&mut engine, |view| view.owners = owners);
+    let mut invented = FrontierItem::from_head(&head);
+    invented.rank.seq += 1_000;
+
+    let (_, stalled) = pull(&list(&mut engine, 0, std::slice::from_ref(&invented))).unwrap();
+    offer(&mut engine, MEMBER, &head);
+    for peer in 1..CROWD {
+        connect(&mut engine, peer);
+        list(&mut engine, peer, std::slice::from_ref(&invented));
+    }
+
+    let next = answer(&mut engine, 9_000, stalled, &Response::Absent);
+    assert_eq!(pull(&next).unwrap().0, MEMBER);
+}
+
+#[test]
+fn gossiped_change_is_stored_despite_a_running_pull() {
+    let (mut engine, mut county) = engine_with_catalog();
+    let change = put("recall", "text");
+    let head = county.publish(vec![change.clone()]);
+    assert!(pull(&announce(&mut engine, GUEST, &head)).is_some());
+
+    let Change::Put { slug, kind, entry } = change else {
+        unreachable!()
+    };
+    let leaves = [Leaf::live(slug, kind, head.seq, &entry)];
+    let delta = SmallDelta::collect(&head, Since::Seq(1), &leaves, usize::MAX, |_| {
+        Some(entry.clone())
+    });
+    let bytes = Announcement::Change(delta.unwrap()).encode();
+    assert!(stores(&outputs(
+        &mut engine,
+        Input::Gossip {
+            peer: MEMBER,
+            token: 1,
+            bytes
+        }
+    )));
+}
+
+#[test]
+fn only_the_sender_of_a_misfit_is_asked_for_the_whole_catalog() {
+    let (mut engine, mut county) = engine_with_catalog();
+    let head = county.publish(vec![put("recall", "text")]);
+    let (_, request) = pull(&announce(&mut engine, GUEST, &head)).unwrap();
+    offer(&mut engine, MEMBER, &head);
+    answer(&mut engine, 0, request, &head_frame(&head, 1));
+    answer(&mut engine, 0, request, &Response::End);
+
+    let next = finish(&mut engine, 0, &head, StoreOutcome::RootMismatch);
+    assert!(matches!(
+        requests(&next)[..],
+        [(MEMBER, Request::Delta { since: Some(_), .. })]
+    ));
+
+    let last = answer(
+        &mut engine,
+        RETRY_MS_MIN,
+        pull(&next).unwrap().1,
+        &Response::Absent,
+    );
+    assert!(matches!(
+        requests(&last)[..],
+        [(GUEST, Request::Delta { since: None, .. })]
+    ));
+}
+
+#[test]
+fn repeated_bytes_count_against_their_sender() {
+    let (mut engine, mut county) = engine_with_catalog();
+    let Change::Put { slug, kind, entry } = put("entry-0", &"x".repeat(10_000)) else {
+        unreachable!()
+    };
+    let old_leaves = vec![Leaf::live(slug, kind, 1, &entry); 200];
+
+    // The guest answers each request for a change with the whole catalog, until that is refused.
+    for number in 1..40 {
+        let now = number * LATE_MS;
+        outputs_at(&mut engine, now, Input::DeadlineReached);
+        let head = county.publish(vec![put("news", &number.to_string())]);
+        let (_, request) =
+            pull(&announce(&mut engine, GUEST, &head)).expect("the publisher has quota left");
+        answer(&mut engine, now, request, &head_frame(&head, 0));
+        answer(
+            &mut engine,
+            now,
+            request,
+            &Response::Leaves(old_leaves.clone()),
+        );
+        for _ in 0..20 {
+            answer(
+                &mut engine,
+                now,
+                request,
+                &Response::Entries(vec![entry.clone(); 10]),
+            );
+        }
+
+        if !stores(&answer(&mut engine, now, request, &Response::End)) {
+            assert!(number > 1);
+            assert_eq!(pull(&offer(&mut engine, MEMBER, &head)).unwrap().0, MEMBER);
+            return;
+        }
+        finish(&mut engine, now, &head, StoreOutcome::Stored(head.clone()));
+    }
+    panic!("the guest's bytes have no limit");
 }

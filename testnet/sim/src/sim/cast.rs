@@ -20,6 +20,8 @@ use super::scenario::Scenario;
 const NODE_BITS: u32 = 20;
 /// The epoch number that is reserved for deriving root keys.
 const ROOT: u64 = 0;
+/// Number of further peer IDs of each besieger that all nodes know in advance.
+const BESIEGER_IDS: usize = 16;
 
 /// The index of a simulated node, or one of its peer IDs.
 ///
@@ -85,6 +87,8 @@ pub(crate) struct Cast {
     initial: usize,
     /// Number of non-member peers that publish nothing. They have the highest indices.
     guests: usize,
+    /// Number of publishers that take part in a siege. They are the last real ones.
+    besiegers: usize,
     parts: Vec<Part>,
     /// For each cloned node, the node that it was cloned from.
     copies: Vec<NodeId>,
@@ -107,6 +111,13 @@ impl Cast {
             .map_or(scenario.publishers, |vouching| vouching.founders);
 
         let mut real = claims(scenario.publishers);
+        let besiegers = scenario.siege.map_or(0, |siege| siege.municipalities + 1);
+        let first_besieger = real.len().saturating_sub(besiegers);
+        if let Some((county, municipalities)) = real[first_besieger..].split_first_mut() {
+            for (number, claims) in (1..).zip(municipalities) {
+                claims.ags = format!("{}{number:03}", county.ags);
+            }
+        }
         if scenario.decade.is_some() {
             let second = |first: &Claims| Claims {
                 name: format!("{}-2", first.name),
@@ -133,6 +144,7 @@ impl Cast {
         let mut cast = Self::make("simulated", real, founders, others, scenario.former_keys);
         cast.copies = copies;
         cast.guests = scenario.guests;
+        cast.besiegers = besiegers;
         // In `decade`, the last county joins on the last day.
         cast.initial = if scenario.decade.is_some() {
             scenario.publishers - 1
@@ -190,6 +202,7 @@ impl Cast {
             owners: NodeOwners::default(),
             real: size,
             guests: 0,
+            besiegers: 0,
             parts,
             copies: Vec::new(),
             numbers,
@@ -231,10 +244,23 @@ impl Cast {
 
     /// Returns the mapping from peer IDs to publishers.
     pub(crate) fn owners_with(&self, peer_id: impl Fn(NodeId) -> NodeId) -> NodeOwners<NodeId> {
-        self.all()
-            .filter(|node| !self.is_guest(*node))
-            .map(|node| (peer_id(node), self.publisher(node)))
-            .collect()
+        let mut owners = Vec::new();
+        for node in self.all().filter(|node| !self.is_guest(*node)) {
+            let mut peer = peer_id(node);
+            owners.push((peer, self.publisher(node)));
+            if self.is_besieger(node) {
+                for _ in 0..BESIEGER_IDS {
+                    // With the ID in between, it appears as a guest.
+                    peer = peer.rekeyed().rekeyed();
+                    owners.push((peer, self.publisher(node)));
+                }
+            }
+        }
+        owners.into_iter().collect()
+    }
+
+    pub(crate) fn is_besieger(&self, node: NodeId) -> bool {
+        (self.real.saturating_sub(self.besiegers)..self.real).contains(&node.index())
     }
 
     /// Returns the number of genuine publishers, excluding fake identities and guests.

@@ -1,6 +1,7 @@
 //! Hostile peers. Each attack has its own module. The honest engine handles everything that the
 //! attack does not override.
 
+mod besiege;
 mod endless;
 mod equivocate;
 mod flood;
@@ -101,6 +102,10 @@ impl Mode {
             Self::Junk => Box::new(junk::Junk),
             Self::Endless => Box::new(endless::Endless),
             Self::Stall => Box::new(stall::Stall),
+            Self::Besiege | Self::BesiegeAtRandom => Box::new(besiege::Besieger {
+                is_random: self == Self::BesiegeAtRandom,
+                is_offering: false,
+            }),
         }
     }
 }

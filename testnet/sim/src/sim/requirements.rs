@@ -8,6 +8,8 @@ use super::world::World;
 
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub(crate) enum Unmet {
+    #[error("an honest node pulled {kib} KiB; the limit is {at_most}")]
+    Pulled { kib: u64, at_most: u64 },
     #[error("{behind} catalogs have not converged; {first}")]
     NotConverged { behind: usize, first: String },
     #[error("converged after {took_s:.1} s (limit {at_most_s} s); the last delivery was {last}")]
@@ -75,6 +77,7 @@ pub(crate) fn unmet(
         .or_else(|| sizes(world, report))
         .or_else(|| cut_off(world))
         .or_else(|| recalled(world))
+        .or_else(|| pulled(world))
         .or_else(|| connectivity(world))
         .or_else(|| {
             difference.map(|difference| Unmet::Differs {
@@ -213,6 +216,15 @@ fn recalled(world: &World) -> Option<Unmet> {
         after,
         at_most_s,
     })
+}
+
+fn pulled(world: &World) -> Option<Unmet> {
+    let at_most = world.scenario.hold.pulled_kib?;
+    let received = world
+        .honest()
+        .map(|node| world.node(node).traffic.received.frames.bytes);
+    let kib = received.max()? / 1024;
+    (kib > at_most).then_some(Unmet::Pulled { kib, at_most })
 }
 
 /// Checks that counties behind firewalls have enough stable connections.

@@ -67,6 +67,7 @@ impl Setup {
 
         add_suppressors(&mut scenario, &cast);
         add_crowd(&mut scenario, &cast);
+        add_besiegers(&mut scenario, &cast);
 
         let initial_state = initial_state(&cast, &scenario, 0)?;
         Ok(Self {
@@ -192,6 +193,21 @@ fn add_crowd(scenario: &mut Scenario, cast: &Cast) {
             node,
             mode,
             from_s,
+            cut_off: false,
+        });
+    }
+}
+
+/// Expands the scenario's `siege` setting into hostile nodes.
+fn add_besiegers(scenario: &mut Scenario, cast: &Cast) {
+    let Some(siege) = scenario.siege else {
+        return;
+    };
+    for node in cast.all().filter(|node| cast.is_besieger(*node)) {
+        scenario.hostile.push(Hostile {
+            node: cast.name(node).to_owned(),
+            mode: siege.mode,
+            from_s: 1,
             cut_off: false,
         });
     }

@@ -13,7 +13,7 @@ use super::clock::{MILLISECOND, Micros, SECOND};
 pub(crate) use self::membership::{DecadePlan, SybilPlan, Vouching};
 
 /// The built-in scenarios, in the order in which `all` runs them.
-const BUILT_IN: [(&str, &str); 28] = [
+const BUILT_IN: [(&str, &str); 30] = [
     ("join", include_str!("../../scenarios/join.toml")),
     (
         "quick-join",
@@ -22,6 +22,11 @@ const BUILT_IN: [(&str, &str); 28] = [
     ("bursts", include_str!("../../scenarios/bursts.toml")),
     ("no-gossip", include_str!("../../scenarios/no-gossip.toml")),
     ("refusals", include_str!("../../scenarios/refusals.toml")),
+    ("siege", include_str!("../../scenarios/siege.toml")),
+    (
+        "siege-random",
+        include_str!("../../scenarios/siege-random.toml"),
+    ),
     ("stalling", include_str!("../../scenarios/stalling.toml")),
     ("islands", include_str!("../../scenarios/islands.toml")),
     ("partition", include_str!("../../scenarios/partition.toml")),
@@ -126,6 +131,7 @@ pub(crate) struct Scenario {
     pub(crate) sybil: Option<SybilPlan>,
     pub(crate) decade: Option<DecadePlan>,
     pub(crate) suppress: Option<Suppress>,
+    pub(crate) siege: Option<Siege>,
     #[serde(default, rename = "copy")]
     pub(crate) copies: Vec<Copied>,
     pub(crate) theft: Option<Theft>,
@@ -162,6 +168,10 @@ pub(crate) enum Mode {
     Endless,
     /// Announces each head first, and then stalls the download.
     Stall,
+    /// Renews invented offers in turn with others, and answers `Absent` after nine seconds.
+    Besiege,
+    /// Like `Besiege`, but also announces first, stays silent, omits leaves or drips.
+    BesiegeAtRandom,
 }
 
 impl Mode {
@@ -359,6 +369,15 @@ pub(crate) struct Crowd {
     pub(crate) from_s: u64,
 }
 
+/// A hostile county and its municipalities, which keep changing their peer IDs. They are the last of
+/// the publishers.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Siege {
+    pub(crate) municipalities: usize,
+    pub(crate) mode: Mode,
+}
+
 /// Settings for a network with firewalls. Only the first `open` counties accept inbound
 /// connections. The nodes use the production dialling logic.
 #[derive(Clone, Copy, Debug, Deserialize)]
@@ -390,6 +409,8 @@ pub(crate) struct Requirements {
     /// The time starts when the recall is signed. If the publisher is offline, it starts when the
     /// adopter first contacts an honest node that has the recall.
     pub(crate) recalled_s: Option<u64>,
+    /// The most that an honest node may receive in answer to its pulls, in KiB.
+    pub(crate) pulled_kib: Option<u64>,
     /// Minimum number of adopters that must receive the recall.
     pub(crate) recalled: usize,
     /// Whether the result must equal that of a run without attackers.

@@ -58,6 +58,19 @@ fn member_cannot_delay_a_change_by_announcing_it_first() {
 }
 
 #[test]
+fn county_and_its_municipalities_cannot_withhold_a_recall() {
+    for name in ["siege", "siege-random"] {
+        for lost in [0, 1_000] {
+            let mut scenario = Scenario::load(name).unwrap();
+            scenario.links.lost = lost;
+            if let Err(failed) = Setup::new(scenario).unwrap().run(0, || ()) {
+                panic!("{name} with {lost} of 1,000 messages lost: {}", failed.what);
+            }
+        }
+    }
+}
+
+#[test]
 #[ignore = "slow: one of the longest simulations"]
 fn halves_rejoin_after_a_long_partition() {
     holds("islands", None, 0..1);

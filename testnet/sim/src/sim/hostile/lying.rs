@@ -20,7 +20,7 @@ impl Adversary for LyingFrontier {
         if context.rng.below(120) > 0 {
             return Vec::new();
         }
-        let greeting = Request::Hello(hello(context)).encode();
+        let greeting = Request::Hello(hello(context, &lies(context))).encode();
         context
             .peers
             .iter()
@@ -38,7 +38,7 @@ impl Adversary for LyingFrontier {
         request: &Request,
     ) -> Option<Reply> {
         let frames = match request {
-            Request::Hello(_) => vec![Response::Hello(hello(context)).encode()],
+            Request::Hello(_) => vec![Response::Hello(hello(context, &lies(context))).encode()],
             Request::Frontier => ResponseFrames::frontier(&lies(context)),
             Request::Delta { .. } => ResponseFrames::absent(),
             _ => return None,
@@ -47,7 +47,7 @@ impl Adversary for LyingFrontier {
     }
 }
 
-fn lies(context: &AttackContext<'_>) -> Vec<FrontierItem> {
+pub(super) fn lies(context: &AttackContext<'_>) -> Vec<FrontierItem> {
     let lie = |node: NodeId| {
         let held = context.store.catalog(node)?;
         let mut item = FrontierItem::from_head(&held.head);
@@ -60,12 +60,15 @@ fn lies(context: &AttackContext<'_>) -> Vec<FrontierItem> {
     lies
 }
 
-fn hello(context: &AttackContext<'_>) -> kreisnetz_protocol::Hello {
+pub(super) fn hello(
+    context: &AttackContext<'_>,
+    items: &[FrontierItem],
+) -> kreisnetz_protocol::Hello {
     let network = kreisnetz_protocol::Hello::network_prefix(&context.cast.network);
-    let items = lies(context);
+
     kreisnetz_protocol::Hello {
         network,
-        fingerprint: kreisnetz_catalog::fingerprint(&items),
+        fingerprint: kreisnetz_catalog::fingerprint(items),
         count: items.len() as u64,
         charter: None,
     }

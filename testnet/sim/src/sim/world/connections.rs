@@ -127,7 +127,7 @@ impl World {
         // Only honest peers count, since hostile nodes do not attack each other.
         let honest: Vec<NodeId> = self.honest().collect();
         match hostile.mode {
-            Mode::Stall => honest,
+            Mode::Stall | Mode::Besiege | Mode::BesiegeAtRandom => honest,
             mode if mode.equivocates() => {
                 let ends = honest.iter().take(2).chain(honest.iter().rev().take(2));
                 ends.copied().collect()

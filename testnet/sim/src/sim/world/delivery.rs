@@ -11,7 +11,7 @@ use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND};
 use crate::sim::invariants::{Invariant, order};
-use crate::sim::scenario::Scenario;
+use crate::sim::scenario::{Mode, Scenario, Siege};
 
 const DELIVERY_MAX: Micros = 30 * SECOND;
 
@@ -137,7 +137,16 @@ impl World {
 
 /// Whether the links are good, and the interval and the quotas are those of a real node.
 const fn promises_delivery(scenario: &Scenario) -> bool {
-    scenario.links.broken == 0
+    // A dripping source keeps its turn for two minutes. Such a scenario states its own limit.
+    let drips = matches!(
+        scenario.siege,
+        Some(Siege {
+            mode: Mode::BesiegeAtRandom,
+            ..
+        })
+    );
+    !drips
+        && scenario.links.broken == 0
         && scenario.links.refused == 0
         && scenario.intake_bytes_per_day.is_none()
         && scenario.reconcile_every_s * 1_000 <= RECONCILE_EVERY_MS

@@ -67,7 +67,8 @@ impl World {
     }
 
     pub(super) fn maybe_change_peer_id(&mut self, node: NodeId) {
-        if self.cast.is_guest(node) && self.rngs.hostile.below(TICKS_PER_PEER_ID) == 0 {
+        let changes = self.cast.is_guest(node) || self.cast.is_besieger(node);
+        if changes && self.rngs.hostile.below(TICKS_PER_PEER_ID) == 0 {
             self.restart_with_new_peer_id(node);
         }
     }
