@@ -15,6 +15,7 @@ mod manifest;
 pub(crate) mod pictures;
 mod recent_manifests;
 mod retention;
+mod scrub;
 mod serving;
 mod session;
 mod stewardship;
@@ -24,11 +25,12 @@ pub(crate) use fetch::FileSelection;
 pub(crate) use handover::Uploads;
 pub(crate) use serving::FileServer;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
-use kreisnetz_blobs::BlobStore;
+use kreisnetz_blobs::{BlobStore, FileSet};
 use kreisnetz_identity::Digest;
 use kreisnetz_net::handle::NetworkHandle;
 use tokio::sync::Notify;
@@ -52,16 +54,20 @@ pub(crate) struct Assets {
     pub(crate) clock: Clock,
     pub(crate) timing: Timing,
     stewardship: Arc<Mutex<stewardship::Stewardship>>,
-    /// Notified when a failing steward is replaced.
-    substituted: Arc<Notify>,
+    /// Notified when a failing steward is replaced, a file is damaged, or an audit finds a new holder.
+    needs_round: Arc<Notify>,
     /// Set once it is decided which files are served.
     is_serving: tokio::sync::watch::Sender<bool>,
     /// Notified when files are found that must be deleted.
     erased: Arc<Notify>,
     /// The assets that [`Self::tidy`] has read.
     cache: Arc<Mutex<retention::AssetCache>>,
-    /// The copies that did not fit into `assets.total`.
-    refused: tokio::sync::watch::Sender<BTreeSet<Digest>>,
+    /// The copies that did not fit into `assets.total` or on the disk.
+    refused: tokio::sync::watch::Sender<BTreeMap<Digest, FileSet>>,
+    /// The file sets that were complete, and now lack something.
+    damaged: tokio::sync::watch::Sender<BTreeSet<Digest>>,
+    /// Number of file sets that were repaired since the start.
+    repairs: Arc<AtomicU64>,
     /// Whether the node serves web pages.
     serves_pages: tokio::sync::watch::Sender<bool>,
     /// The picture task's current error, if any. Reported by `status`.
@@ -92,10 +98,12 @@ impl Assets {
             clock,
             timing,
             stewardship: Arc::default(),
-            substituted: Arc::default(),
+            needs_round: Arc::default(),
             is_serving,
             erased: Arc::default(),
             cache: Arc::default(),
+            damaged: tokio::sync::watch::Sender::default(),
+            repairs: Arc::default(),
             refused: tokio::sync::watch::Sender::default(),
             serves_pages: tokio::sync::watch::Sender::default(),
             manifests: Arc::default(),
@@ -107,6 +115,15 @@ impl Assets {
 
     pub(crate) fn store(&self) -> &Arc<BlobStore> {
         &self.store
+    }
+
+    /// Returns the reference of a set's entry, for the log.
+    fn name(&self, set: &FileSet) -> String {
+        format!(
+            "{}/{}",
+            self.store_view.derived().slug_of(&set.publisher),
+            set.slug
+        )
     }
 
     fn stewardship(&self) -> MutexGuard<'_, stewardship::Stewardship> {
@@ -121,6 +138,7 @@ impl Assets {
 pub(crate) async fn run(assets: Assets, is_steward: bool, stop: CancellationToken) {
     tokio::select! {
         () = copies::run(assets.clone()) => {}
+        () = scrub::run(assets.clone()) => {}
         () = retention::hide_removed(assets.clone()) => {}
         () = housekeeping::run(assets, is_steward, stop) => {}
     }

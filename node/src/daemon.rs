@@ -5,6 +5,7 @@
 //! disconnect, drain the storage queue. A task that fails is either restarted or terminates the
 //! process; see `supervisor`.
 
+mod activity;
 mod admission;
 mod advertise;
 mod disk;
@@ -122,6 +123,8 @@ async fn serve(
     let started = Box::pin(startup.start(opened)).await?;
     let node = started.node;
 
+    node.supervisor
+        .spawn_until_stop("activity", activity::run(node.clone()));
     spawn_common_tasks(&node, started.tasks);
     spawn_service_tasks(&node, started.addresses, &log, &notifier);
     drop(starting);

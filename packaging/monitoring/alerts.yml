@@ -44,3 +44,29 @@ groups:
         annotations:
           summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} no longer signs: the county was recovered on another machine"
           description: "If nobody in the county did that, the recovery sheet is stolen. See: kreisnetz help moved"
+      - alert: KreisnetzFilesWithoutCopy
+        expr: kreisnetz_file_sets_no_copy > 0
+        for: 1h
+        labels: { severity: info }
+        annotations:
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} knows no intact copy of some files"
+          description: "See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} status"
+      - alert: KreisnetzDiskDamage
+        expr: increase(kreisnetz_repairs_total[1d]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} had to repair files; check its disk"
+          description: "See: journalctl -u kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} --grep files_damaged"
+      - alert: KreisnetzBans
+        expr: increase(kreisnetz_bans_total[1h]) > 0
+        labels: { severity: info }
+        annotations:
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} has banned a peer"
+          description: "See: journalctl -u kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} --grep peer_banned"
+      - alert: KreisnetzMostMembersSilent
+        expr: 2 * kreisnetz_silent_members > ignoring(admission) kreisnetz_publishers{admission="admitted"}
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "kreisnetz{{ with $labels.node }}@{{ . }}{{ end }} on {{ $labels.instance }} hears nothing of most members"
+          description: "See: kreisnetz{{ with $labels.node }} --home @{{ . }}{{ end }} peers"

@@ -2,7 +2,8 @@
 //!
 //! A backup contains the data that no other county has: the node's signed catalog with its
 //! files, identity, settings, charter, policy and proposals. It never contains keys, so `recover` must create new ones
-//! after a restore. Other counties' catalogs are fetched from the network again.
+//! after a restore. Other counties' catalogs are fetched from the network again. Of their files, it has
+//! the last copies, and adopted versions that are no longer on offer.
 //!
 //! `SHA256SUMS` is stored after the data files. It detects truncation and lets `sha256sum -c` check
 //! an unpacked backup. Only the catalog is signed, so a restore shows the settings and the policy
@@ -13,6 +14,7 @@ mod archive;
 mod clear_home;
 mod create;
 pub(crate) mod files;
+mod foreign;
 mod members;
 mod restore;
 mod verify;
@@ -20,7 +22,7 @@ mod verify;
 pub use access::access;
 pub use create::create;
 pub use kreisnetz_home::backup_files::{belongs_to, file_name, list};
-pub use restore::Restore;
+pub use restore::{Restore, restore_files};
 pub(crate) use verify::VerifiedBackup;
 pub use verify::verify;
 
@@ -51,4 +53,9 @@ struct Metadata {
     created: Moment,
     /// Version of the program that wrote the backup.
     version: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    foreign: Vec<foreign::ForeignSet>,
+    /// Slugs of the foreign sets that did not fit.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    left_out: Vec<String>,
 }

@@ -94,7 +94,19 @@ checks! {
     UpgradeNeeded "upgrade_needed" Notice;
     /// A newer head has been verified, but its catalog is not stored.
     Behind "behind" Notice;
-    /// The copies for other publishers have reached `assets.total`.
+    /// The same for ten minutes, and this county uses something of that publisher.
+    ProviderBehind "provider_behind" Warning;
+    /// Some members do not answer, or have missed their weekly renewal.
+    MembersSilent "members_silent" Notice;
+    /// Own, adopted or backed-up files are damaged, and not repaired yet.
+    FilesDamaged "files_damaged" Warning;
+    /// This node has the only confirmed copy of another publisher's files, and no backup of it.
+    LastCopy "last_copy" Warning;
+    /// No intact copy is known of files that this node should keep.
+    NoCopy "no_copy" Notice;
+    /// This node has no room for files that no other steward holds.
+    CopiesRefused "copies_refused" Warning;
+    /// The copies for other publishers have reached `assets.total`, or the disk's reserve.
     CopiesFull "copies_full" Notice;
     /// The catalogs have reached the total that a node holds.
     StoreFull "store_full" Warning;
@@ -135,6 +147,8 @@ impl CheckId {
                 | Self::Recalled
                 | Self::FilesToDelete
                 | Self::FewCopies
+                | Self::ProviderBehind
+                | Self::LastCopy
                 | Self::SupportEnding
                 | Self::EntriesOld
         )

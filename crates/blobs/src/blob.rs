@@ -77,6 +77,12 @@ impl Blob {
                 .all(|item| item.is_ok())
     }
 
+    /// Whether `source` can be read, and is this file.
+    pub fn matches(&self, source: impl std::io::Read) -> bool {
+        let mut hasher = blake3::Hasher::new();
+        hasher.update_reader(source).is_ok() && *hasher.finalize().as_bytes() == self.root
+    }
+
     /// Decodes the whole file from `slice`. Returns `None` if verification fails.
     pub fn decode(&self, slice: &[u8]) -> Option<Vec<u8>> {
         let ranges = chunk_ranges(&self.groups());

@@ -32,6 +32,7 @@
 mod accept;
 mod blob;
 mod export;
+mod gaps;
 mod hash;
 mod limits;
 mod list;
@@ -46,6 +47,7 @@ mod write_error;
 pub use accept::{InvalidManifest, ManifestSummary, accept_manifest};
 pub use blob::Blob;
 pub use export::{Export, ExportError};
+pub use gaps::Gaps;
 pub use limits::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
 pub use partial::{PartialFile, ReceiveError};
 pub use scan::{Progress, ScannedFile, list, open_beneath, scan};

@@ -51,6 +51,10 @@ impl Outboard for OutboardFile<'_> {
     }
 
     fn load(&self, node: TreeNode) -> io::Result<Option<(Hash, Hash)>> {
+        // bao-tree panics if a pair that the tree should have is `None`.
+        if self.file.is_none() && self.tree.outboard_size() > 0 {
+            return Err(io::ErrorKind::NotFound.into());
+        }
         let Some((file, offset)) = self.locate(node) else {
             return Ok(None);
         };

@@ -1,4 +1,4 @@
-//! Partial files, which grow from their start. Each group is verified before it is written.
+//! Partial files, which are being downloaded or repaired. Each group is verified before it is written.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read};
@@ -12,20 +12,21 @@ use bao_tree::io::{BaoContentItem, EncodeError, Leaf, Parent};
 use kreisnetz_entries::manifest::GROUP_BYTES;
 
 use crate::blob::{GROUP_CHUNKS, chunk_ranges};
+use crate::gaps::Gaps;
 use crate::outboard::OutboardFile;
 use crate::{Blob, WriteError};
 
 /// State shared by all open handles to a partial file.
 #[derive(Debug, Default)]
 pub(crate) struct SharedState {
-    /// Number of groups at the start that are on disk. `None` until the file has been scanned.
-    stored_groups: Mutex<Option<u64>>,
+    /// `None` until the file has been scanned.
+    gaps: Mutex<Option<Gaps>>,
 }
 
 impl SharedState {
-    pub(crate) fn complete(blob: &Blob) -> Self {
+    pub(crate) fn complete() -> Self {
         Self {
-            stored_groups: Mutex::new(Some(blob.groups().end)),
+            gaps: Mutex::new(Some(Gaps::default())),
         }
     }
 }
@@ -82,17 +83,19 @@ impl PartialFile {
             outboard,
             state,
         };
-        partial.scan_once()?;
+        partial.scan_once();
         Ok(partial)
     }
 
-    /// Returns the number of groups at the start that have been verified and written.
-    pub fn stored_groups(&self) -> u64 {
-        lock(&self.state.stored_groups).unwrap_or_default()
+    /// Returns the groups that have not been verified and written.
+    pub fn gaps(&self) -> Gaps {
+        lock(&self.state.gaps)
+            .clone()
+            .unwrap_or_else(|| Gaps::all(&self.blob))
     }
 
     /// Verifies the output of [`BlobStore::slice`](crate::BlobStore::slice), and writes it to the
-    /// file without syncing. Groups after a gap do not count as stored.
+    /// file without syncing.
     ///
     /// After a crash, the file is hashed again to find the valid groups.
     pub fn receive(&self, groups: &Range<u64>, slice: &[u8]) -> Result<(), ReceiveError> {
@@ -114,9 +117,8 @@ impl PartialFile {
                         .write_all_at(&data, offset)
                         .map_err(|error| WriteError::at(&self.path, error))?;
                     let group = offset / GROUP_BYTES;
-                    let mut stored_groups = lock(&self.state.stored_groups);
-                    if *stored_groups == Some(group) {
-                        *stored_groups = Some(group + 1);
+                    if let Some(gaps) = &mut *lock(&self.state.gaps) {
+                        gaps.fill(&(group..group + 1));
                     }
                 }
             }
@@ -134,8 +136,8 @@ impl PartialFile {
         };
 
         let tree = self.blob.tree();
-        let mut stored_groups = lock(&self.state.stored_groups);
-        *stored_groups = Some(0);
+        let mut gaps = lock(&self.state.gaps);
+        *gaps = Some(Gaps::all(&self.blob));
         let root = bao_tree::io::sync::outboard(
             &mut tee,
             tree,
@@ -157,7 +159,7 @@ impl PartialFile {
             .map_err(|error| WriteError::at(&self.path, error))?;
         let is_match = surplus == 0 && root == self.blob.hash();
         if is_match {
-            *stored_groups = Some(self.blob.groups().end);
+            *gaps = Some(Gaps::default());
         }
         Ok(is_match)
     }
@@ -175,31 +177,34 @@ impl PartialFile {
     }
 
     /// Scans the file for valid chunk groups. Only the first call has an effect.
-    fn scan_once(&self) -> Result<(), WriteError> {
-        let mut stored_groups = lock(&self.state.stored_groups);
-        if stored_groups.is_none() {
-            *stored_groups = Some(
-                valid_groups(&self.blob, &self.data, self.outboard.as_ref())
-                    .map_err(|error| WriteError::at(&self.path, error))?,
-            );
-        }
-        Ok(())
+    fn scan_once(&self) {
+        lock(&self.state.gaps)
+            .get_or_insert_with(|| find_gaps(&self.blob, &self.data, self.outboard.as_ref()));
     }
 }
 
-/// Returns the number of groups at the start of `data` that match the blob's hash.
-fn valid_groups(blob: &Blob, data: &File, outboard: Option<&File>) -> io::Result<u64> {
-    if blob.groups().is_empty() {
-        return Ok(0);
+/// Returns the groups of `data` that cannot be read, or do not match the blob's hash.
+pub(crate) fn find_gaps(blob: &Blob, data: &File, outboard: Option<&File>) -> Gaps {
+    let mut gaps = Gaps::default();
+    let end = blob.groups().end;
+    let mut group = 0;
+    while group < end {
+        let ranges = chunk_ranges(&(group..group + 1));
+        let checked =
+            encode_ranges_validated(data, OutboardFile::new(blob, outboard), &ranges, io::sink());
+        let next = match &checked {
+            // Nothing below that node can be verified, so a new file is scanned in one step.
+            Err(EncodeError::ParentHashMismatch(node)) => {
+                (node.chunk_range().end.0 / GROUP_CHUNKS).clamp(group + 1, end)
+            }
+            _ => group + 1,
+        };
+        if checked.is_err() {
+            gaps.push(group..next);
+        }
+        group = next;
     }
-    let outboard = OutboardFile::new(blob, outboard);
-    let ranges = chunk_ranges(&blob.groups());
-    match encode_ranges_validated(data, outboard, &ranges, io::sink()) {
-        Ok(()) => Ok(blob.groups().end),
-        Err(EncodeError::LeafHashMismatch(chunk)) => Ok(chunk.0 / GROUP_CHUNKS),
-        Err(EncodeError::ParentHashMismatch(node)) => Ok(node.chunk_range().start.0 / GROUP_CHUNKS),
-        Err(error) => Err(error.into()),
-    }
+    gaps
 }
 
 /// Returns the path of the hash tree for the file at `path`.
@@ -207,9 +212,9 @@ pub(crate) fn outboard_path(path: &Path) -> PathBuf {
     path.with_extension("tree")
 }
 
-fn lock(stored_groups: &Mutex<Option<u64>>) -> MutexGuard<'_, Option<u64>> {
-    // Updates are single steps, so the count is consistent even after a panic.
-    stored_groups.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(gaps: &Mutex<Option<Gaps>>) -> MutexGuard<'_, Option<Gaps>> {
+    // Updates are single steps, so the set is consistent even after a panic.
+    gaps.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// A reader that copies everything it reads to `target`.

@@ -1,4 +1,4 @@
-//! The blob store: one folder with complete files and with partial ones that grow.
+//! The blob store: one folder with complete files and with partial ones.
 //!
 //! ```text
 //! files/<root>-<size>    and .tree    complete: durable, renamed here last
@@ -8,6 +8,7 @@
 
 mod checksum;
 mod record;
+mod repair;
 mod retention;
 
 pub use checksum::ReadError;
@@ -29,6 +30,7 @@ use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_identity::Digest;
 
 use crate::blob::chunk_ranges;
+use crate::gaps::Gaps;
 use crate::outboard::OutboardFile;
 use crate::partial::{SharedState, outboard_path};
 use crate::{Blob, PartialFile, WriteError};
@@ -45,6 +47,7 @@ pub struct BlobStore {
     /// State of the partial files opened since startup.
     partials: Mutex<BTreeMap<Blob, Arc<SharedState>>>,
     checksums: checksum::Cache,
+    lost: Mutex<repair::LostRecords>,
     /// Lock that prevents opening a file while it is being renamed.
     rename_lock: Mutex<()>,
 }
@@ -55,7 +58,7 @@ pub enum SliceError {
     /// The file is incomplete, or the groups lie beyond its end.
     #[error("requested groups are not stored")]
     NotStored,
-    /// The file is corrupt on disk, and has been marked as incomplete. Its intact start is kept.
+    /// The file is corrupt on disk, and has been marked as incomplete. Its intact groups are kept.
     #[error("file is corrupt on disk")]
     Corrupt,
     #[error("failed to read file: {0}")]
@@ -94,16 +97,18 @@ impl BlobStore {
     ///
     /// # Errors
     ///
-    /// Fails on I/O errors, or if a retention record is unreadable.
+    /// Fails on I/O errors. A damaged record is skipped: see [`Self::lost_records`].
     pub fn open(folder: &Path, limits: Limits) -> Result<Self, WriteError> {
         for part in ["files", "partial", "kept"] {
             let path = folder.join(part);
             fs::create_dir_all(&path).map_err(|error| WriteError::at(&path, error))?;
         }
+        let kept = record::read_all(folder)?;
         Ok(Self {
             folder: folder.to_owned(),
             limits,
-            kept: Mutex::new(record::read_all(folder)?),
+            lost: Mutex::new(repair::LostRecords::find(folder, &kept)?),
+            kept: Mutex::new(kept),
             partials: Mutex::default(),
             checksums: checksum::Cache::default(),
             rename_lock: Mutex::default(),
@@ -116,16 +121,15 @@ impl BlobStore {
             .is_ok_and(|metadata| metadata.is_file() && metadata.len() == blob.size())
     }
 
-    /// Returns the number of groups at the start of a file that are on disk. If the file is
-    /// incomplete, the first call hashes it to find out.
-    pub fn stored_groups(&self, blob: &Blob) -> Result<u64, WriteError> {
+    /// Returns the groups of a file that are not on disk. If the file is incomplete, the first call
+    /// hashes it to find out.
+    pub fn gaps(&self, blob: &Blob) -> Result<Gaps, WriteError> {
         if self.is_complete(blob) {
-            return Ok(blob.groups().end);
-        }
-        if !self.partial_path(blob).exists() {
-            Ok(0)
+            Ok(Gaps::default())
+        } else if self.partial_path(blob).exists() || self.complete_path(blob).exists() {
+            Ok(self.partial(blob)?.gaps())
         } else {
-            Ok(self.partial(blob)?.stored_groups())
+            Ok(Gaps::all(blob))
         }
     }
 
@@ -137,8 +141,13 @@ impl BlobStore {
             return PartialFile::open(
                 &self.folder.join("files"),
                 *blob,
-                Arc::new(SharedState::complete(blob)),
+                Arc::new(SharedState::complete()),
             );
+        }
+        // A file of the wrong length may still have intact groups.
+        if self.complete_path(blob).exists() {
+            rename(&self.complete_path(blob), &self.partial_path(blob))?;
+            lock(&self.partials).remove(blob);
         }
         let state = Arc::clone(lock(&self.partials).entry(*blob).or_default());
 
@@ -160,7 +169,7 @@ impl BlobStore {
         for blob in blobs.iter().filter(|blob| !self.is_complete(blob)) {
             let partial = self.partial(blob)?;
             // Checked before the sync, because a download may still be writing.
-            if partial.stored_groups() == blob.groups().end {
+            if partial.gaps().is_empty() {
                 finished.push(*blob);
             }
             if syncs_individually {
@@ -185,7 +194,7 @@ impl BlobStore {
         }
     }
 
-    /// Reads and verifies groups of a complete file, and encodes them with their hashes.
+    /// Reads and verifies groups of a file, complete or not, and encodes them with their hashes.
     ///
     /// # Errors
     ///
@@ -194,12 +203,25 @@ impl BlobStore {
         if groups.end > blob.groups().end {
             return Err(SliceError::NotStored);
         }
-        let (data, outboard) = self.open_complete(blob)?.ok_or(SliceError::NotStored)?;
+        let Some((data, outboard)) = self.open_complete(blob)? else {
+            // Two damaged copies can repair each other.
+            let (data, outboard) =
+                open_with_outboard(&self.partial_path(blob), blob)?.ok_or(SliceError::NotStored)?;
+            return encode(blob, groups, &data, outboard.as_ref())
+                .map_err(|_| SliceError::NotStored);
+        };
+
         let encoded = encode(blob, groups, &data, outboard.as_ref());
-        if matches!(encoded, Err(SliceError::Corrupt)) {
-            self.demote(blob)?;
+        if encoded.is_ok() {
+            return encoded;
         }
-        encoded
+        if !self.check(blob)? {
+            return Err(SliceError::Corrupt);
+        }
+
+        // Only the outboard was damaged.
+        let (data, outboard) = self.open_complete(blob)?.ok_or(SliceError::NotStored)?;
+        encode(blob, groups, &data, outboard.as_ref())
     }
 
     /// Copies a file into the store unless it is already there. Call [`finish`](Self::finish) to
@@ -262,26 +284,14 @@ impl BlobStore {
             return Ok(());
         }
         lock(&self.partials).remove(blob);
-        if OutboardFile::size(blob) > 0 {
+        if outboard_path(&from).exists() {
             fs::rename(outboard_path(&from), outboard_path(&to))?;
         }
         fs::rename(from, to)
     }
 
     fn open_complete(&self, blob: &Blob) -> io::Result<Option<(File, Option<File>)>> {
-        let path = self.complete_path(blob);
-        let data = match File::open(&path) {
-            Ok(data) if data.metadata()?.len() == blob.size() => data,
-            Ok(_) => return Ok(None),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(error),
-        };
-        let outboard = if OutboardFile::size(blob) > 0 {
-            Some(File::open(outboard_path(&path))?)
-        } else {
-            None
-        };
-        Ok(Some((data, outboard)))
+        open_with_outboard(&self.complete_path(blob), blob)
     }
 
     fn complete_path(&self, blob: &Blob) -> PathBuf {
@@ -290,6 +300,20 @@ impl BlobStore {
 
     fn partial_path(&self, blob: &Blob) -> PathBuf {
         self.folder.join("partial").join(blob.file_name())
+    }
+}
+
+/// Opens the file at `path` if it has the size of `blob`, and its outboard if there is one.
+fn open_with_outboard(path: &Path, blob: &Blob) -> io::Result<Option<(File, Option<File>)>> {
+    let open = |path: &Path| match File::open(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        opened => opened.map(Some),
+    };
+    match open(path)? {
+        Some(data) if data.metadata()?.len() == blob.size() => {
+            Ok(Some((data, open(&outboard_path(path))?)))
+        }
+        _ => Ok(None),
     }
 }
 

@@ -13,7 +13,8 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest, TrustRequest, Warning,
+    AdoptionsRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
+    TrustRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, stored_path};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
@@ -136,7 +137,12 @@ impl HiddenCopy {
         if !is_gone && refusal.code() != ErrorCode::NotFound {
             return None;
         }
-        let name = refusal.context().get("ref").map_or(name, String::as_str);
+        // If only the version is gone, the refusal names its digest.
+        let resolved = refusal
+            .context()
+            .get("ref")
+            .filter(|name| name.contains('/'));
+        let name = resolved.map_or(name, String::as_str);
         let reference: Reference = name.parse().ok()?;
         let county = reference.publisher()?.to_owned();
         let publisher = client
@@ -146,16 +152,34 @@ impl HiddenCopy {
             .data
             .publisher;
 
+        // A backup has the files of a superseded version, but not its entry.
+        let entry = format!("{}/{}", publisher.slug, reference.slug());
+        let adoptions = client
+            .call(&AdoptionsRequest {
+                newer: false,
+                stage: None,
+            })
+            .await
+            .ok()?
+            .data
+            .items;
+        let is_in_use = adoptions.iter().any(|item| {
+            item.reference == entry
+                && item.version.as_ref().is_some_and(|version| {
+                    Some(version.as_untrusted()) == reference.pin().map(|pin| pin.version())
+                })
+        });
+
         let folder = Home::new(session.home()).blobs();
         let mut records = read_all(&folder).ok()?.into_iter();
         let (id, _) = records.find(|(_, kept)| {
             kept.retention.purpose == Purpose::Adopted
-                && (is_gone || kept.retention.is_erased)
+                && (is_gone || is_in_use || kept.retention.is_erased)
                 && kept.set.publisher.to_string() == publisher.id
                 && kept.set.slug == *reference.slug()
         })?;
         Some(Self {
-            reference: format!("{}/{}", publisher.slug, reference.slug()),
+            reference: entry,
             manifest: read_manifest(&folder, &id).ok()??,
         })
     }

@@ -142,7 +142,7 @@ pub struct NetworkStatus {
     /// program.
     pub left_out: usize,
     /// The catalogs of which a newer head is verified, and has not been stored for a while.
-    pub behind: Option<Behind>,
+    pub behind: Behind,
     /// The members whose connected nodes follow another charter.
     pub on_other_charter: BTreeSet<PublisherId>,
     /// Whether guests are refused for lack of memory.

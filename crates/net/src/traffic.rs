@@ -1,4 +1,4 @@
-//! Payload byte counters for streams and gossip. Informational only.
+//! Counters for payload bytes, pulls, rejections and bans. Informational only.
 //!
 //! Excludes packet headers, encryption overhead, keep-alives, identify and gossip control messages.
 
@@ -16,6 +16,9 @@ struct Counters {
     stream_out: AtomicU64,
     gossip_in: AtomicU64,
     gossip_out: AtomicU64,
+    pulls: AtomicU64,
+    rejections: AtomicU64,
+    bans: AtomicU64,
 }
 
 /// Traffic since start-up.
@@ -31,6 +34,11 @@ pub struct TrafficStats {
     pub gossip_in: u64,
     /// Bytes of gossip messages published, counting each message once.
     pub gossip_out: u64,
+    /// Number of catalogs that were stored.
+    pub pulls: u64,
+    /// Number of offences, other than timeouts.
+    pub rejections: u64,
+    pub bans: u64,
 }
 
 impl Traffic {
@@ -54,6 +62,18 @@ impl Traffic {
         self.0.gossip_out.fetch_add(bytes as u64, Ordering::Relaxed);
     }
 
+    pub(super) fn pulled(&self) {
+        self.0.pulls.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(super) fn rejected(&self) {
+        self.0.rejections.fetch_add(1, Ordering::Relaxed);
+    }
+
+    pub(super) fn banned(&self) {
+        self.0.bans.fetch_add(1, Ordering::Relaxed);
+    }
+
     /// Returns a snapshot of the counters.
     pub fn figures(&self) -> TrafficStats {
         let of = |counter: &AtomicU64| counter.load(Ordering::Relaxed);
@@ -63,6 +83,9 @@ impl Traffic {
             stream_out: of(&self.0.stream_out),
             gossip_in: of(&self.0.gossip_in),
             gossip_out: of(&self.0.gossip_out),
+            pulls: of(&self.0.pulls),
+            rejections: of(&self.0.rejections),
+            bans: of(&self.0.bans),
         }
     }
 }

@@ -18,6 +18,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Class, PublisherId};
 
 use super::{Context, HomeView, Query, QueryView};
+use crate::running_node::Connectivity;
 use kreisnetz_home::policy;
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
@@ -141,7 +142,11 @@ impl QueryView {
     }
 
     /// Returns the membership section of the `status` response.
-    pub(super) fn members(&self, own: Option<&KnownPublisher>) -> Members {
+    pub(super) fn members(
+        &self,
+        own: Option<&KnownPublisher>,
+        network: Option<&Connectivity>,
+    ) -> Members {
         let membership = &self.membership;
         let admission = &membership.admission;
         let known = || self.derived.publishers.iter();
@@ -168,6 +173,7 @@ impl QueryView {
                 .filter(|(id, known)| known.is_disputed && is_first_of_ags(id))
                 .count() as u64,
             lapsed: membership.publishers(&self.derived, lapsed.map(|(id, _)| *id)),
+            silent: self.silent_members(network),
             vouches: admission.vouchers(&membership.own).len() as u64,
             vouches_advised: advised.then_some(VOUCHES_RECOMMENDED as u64),
             sole_supports: if is_vouched {

@@ -15,9 +15,9 @@ use kreisnetz_replica::derived::{Subject, in_use};
 
 /// Grace period before warning that an asset has too few copies. It gives other nodes time to fetch
 /// a new asset.
-const LOW_COPIES_GRACE_SECONDS: u64 = 120;
+pub(super) const LOW_COPIES_GRACE_SECONDS: u64 = 120;
 /// Maximum number of entries listed in the warning.
-const LISTED_MAX: usize = 5;
+pub(super) const LISTED_MAX: usize = 5;
 
 impl QueryView {
     /// Returns the number of recently confirmed copies of an entry's files.
@@ -100,19 +100,23 @@ impl QueryView {
         };
         // Members that this node cannot ask may have fetched the files from another holder.
         let own = self.membership.own;
-        let has_other_holder = audit.holders.iter().any(|id| *id != own);
-        let copies = if has_other_holder {
+
+        let copies = if audit.has_holder_besides(&own) {
             audit.copies_at_most(&self.derived, &self.membership)
         } else {
             confirmed
         };
 
+        let is_past_grace = |since| self.now.since(since) >= LOW_COPIES_GRACE_SECONDS;
+        audit.low_since.is_none_or(is_past_grace) && copies < self.possible_copies()
+    }
+
+    /// Returns how many copies are enough. A small network cannot have [`COPIES_MIN`].
+    pub(super) fn possible_copies(&self) -> usize {
         let live = self
             .searched()
             .filter(|(_, known)| !known.is_silent(self.now));
         let voices: BTreeSet<_> = live.map(|(_, known)| known.voice()).collect();
-        let possible = voices.len().clamp(1, COPIES_MIN);
-        let is_past_grace = |since| self.now.since(since) >= LOW_COPIES_GRACE_SECONDS;
-        audit.low_since.is_none_or(is_past_grace) && copies < possible
+        voices.len().clamp(1, COPIES_MIN)
     }
 }

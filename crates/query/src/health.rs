@@ -7,11 +7,13 @@ use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
-use kreisnetz_api::{Check, KeysStatus, moment_of};
+use kreisnetz_api::{KeysStatus, SilentMember, moment_of};
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_identity::{Class, PublisherId};
+use kreisnetz_protocol::Behind;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
 use kreisnetz_system::clock::ClockComparison;
@@ -36,11 +38,13 @@ const NAMES_MAX: usize = 5;
 const NO_PEERS_AFTER: Duration = Duration::from_mins(2);
 /// How long a node may go without comparing its catalogs with a peer before it warns.
 const LAG_MAX: Duration = Duration::from_hours(24);
+/// How long a node may lack the newest catalog of a publisher whose work it uses before it warns.
+const BEHIND_MAX: Duration = Duration::from_mins(10);
 /// Age of the newest backup above which a node warns.
 const BACKUP_AGE_MAX: Duration = Duration::from_hours(7 * 24);
 
 impl QueryView {
-    /// Runs the health checks. For a stopped node, returns only the failed checks.
+    /// Runs the health checks, except for those on files.
     pub(super) fn checks(
         &self,
         own: Option<&KnownPublisher>,
@@ -49,7 +53,7 @@ impl QueryView {
         keys: &KeysStatus,
         home: &Home,
         damaged_proposals: &[PathBuf],
-    ) -> Vec<Check> {
+    ) -> Checks {
         let mut checks = Checks::new(context.language);
         match context.node {
             Some(node) => {
@@ -82,10 +86,6 @@ impl QueryView {
         self.check_load(&mut checks, context.node);
         check_disk(&mut checks, disk, context.disk_free_min);
 
-        let mut checks = checks.finish(context.node.is_some());
-        if own.is_none() {
-            checks.retain(|check| !needs_identity(check));
-        }
         checks
     }
 
@@ -144,6 +144,15 @@ impl QueryView {
             );
         }
 
+        let silent = self.silent_members(Some(network));
+        let is_lasting = |member: &&SilentMember| {
+            member.last_heard.is_some_and(|at| {
+                at.unix().abs_diff(moment_of(self.now).unix()) >= NO_PEERS_AFTER.as_secs()
+            })
+        };
+        if let count @ 1.. = silent.iter().filter(is_lasting).count() {
+            checks.report(CheckId::MembersSilent, &args!["count" => count]);
+        }
         if !node.stale_addresses.is_empty() {
             checks.report(
                 CheckId::AddressStale,
@@ -235,46 +244,58 @@ impl QueryView {
         if network.is_short_of_memory {
             checks.report(CheckId::MemoryShort, &catalogs());
         }
-        if let Some(behind) = &network.behind {
-            let arguments = args![
-                "count" => behind.publishers.len() as u64,
-                "since" => instant(language, moment_of(behind.since), moment_of(self.now)),
-                "names" => self.names(&behind.publishers),
-            ];
-            checks.report(CheckId::Behind, &arguments);
-        }
-
-        if files.is_full {
-            let sizes = files
-                .copies
+        self.check_behind(checks, &network.behind);
+        if !files.refused.is_empty() {
+            let mut sizes: BTreeMap<PublisherId, u64> = BTreeMap::new();
+            for kept in files
+                .kept
+                .values()
+                .filter(|kept| kept.retention.purpose.is_copy())
+            {
+                *sizes.entry(kept.set.publisher).or_default() += kept.size();
+            }
+            let sizes = sizes
                 .iter()
                 .filter_map(|(id, bytes)| Some((self.derived.publisher(id)?, *bytes)));
-            checks.report(
-                CheckId::CopiesFull,
-                &args!["names" => self.largest(sizes, language)],
-            );
+            checks.report(CheckId::CopiesFull, &args!["count" => files.refused.len(), "kept" => sizes.clone().count(), "names" => self.largest(sizes, language)]);
         }
+    }
 
-        let names: Vec<_> = files
-            .to_delete
-            .iter()
-            .map(|(id, slug)| self.qualified_name(id, slug))
+    fn check_behind(&self, checks: &mut Checks, behind: &Behind) {
+        let Some(first) = behind.values().min() else {
+            return;
+        };
+        let since = instant(checks.language(), moment_of(*first), moment_of(self.now));
+        let names = self.names(&behind.keys().copied().collect());
+        checks.report(
+            CheckId::Behind,
+            &args!["count" => behind.len(), "since" => since, "names" => names],
+        );
+
+        let adoptions = self
+            .derived
+            .adoptions_by(self.membership.own)
+            .filter(|(_, adoption)| adoption.stage != Stage::Ended);
+        let is_overdue = |id: &PublisherId| {
+            behind
+                .get(id)
+                .is_some_and(|since| self.now.since(*since) >= BEHIND_MAX.as_secs())
+        };
+        let overdue: BTreeSet<_> = adoptions
+            .map(|((publisher, _), _)| *publisher)
+            .filter(is_overdue)
             .collect();
-        if let Some(first) = names.first() {
+        if !overdue.is_empty() {
             checks.report(
-                CheckId::FilesToDelete,
-                &args!["first" => first, "names" => names.join(", ")],
+                CheckId::ProviderBehind,
+                &args!["names" => self.names(&overdue)],
             );
         }
     }
 
     /// Lists the slugs of the first few publishers.
     pub fn names(&self, publishers: &BTreeSet<PublisherId>) -> String {
-        let slug = |id: &PublisherId| {
-            self.derived
-                .publisher(id)
-                .map_or_else(|| id.to_string(), KnownPublisher::slug)
-        };
+        let slug = |id| self.derived.slug_of(id);
         let mut names: Vec<String> = publishers.iter().take(NAMES_MAX).map(slug).collect();
         if publishers.len() > NAMES_MAX {
             names.push("…".to_owned());
@@ -318,12 +339,6 @@ impl QueryView {
             checks.report(CheckId::Recalled, &args);
         }
     }
-}
-
-/// Whether `check` applies only to a home that has an identity.
-fn needs_identity(check: &Check) -> bool {
-    let mut ids = CheckId::ALL.iter();
-    ids.any(|id| id.needs_identity() && id.as_str() == check.id)
 }
 
 /// Checks that the configured settings are in effect. `changed` is `None` if they were refused.

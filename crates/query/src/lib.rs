@@ -29,6 +29,7 @@ mod invitation;
 mod item;
 mod joining;
 mod json;
+mod kept_files;
 mod known;
 mod mirrors;
 mod notices;

@@ -9,12 +9,12 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{File, PeerItem, TrafficStatus};
+use kreisnetz_blobs::{FileSet, Kept};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
 use kreisnetz_home::SpaceLevel;
-use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_protocol::{Behind, ClockDifference};
-use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::NamedAsset;
 
 /// Data that only a running node has.
@@ -84,7 +84,11 @@ pub struct Connectivity {
     pub known: usize,
     /// Number of catalogs and charters that need a newer version of the program.
     pub left_out: usize,
-    pub behind: Option<Behind>,
+    pub behind: Behind,
+    /// The members with a connected node.
+    pub connected_members: BTreeSet<PublisherId>,
+    /// The members with a node that did not answer its last dial.
+    pub unreached_members: BTreeSet<PublisherId>,
     /// The members whose connected nodes follow another charter.
     pub on_other_charter: BTreeSet<PublisherId>,
     pub is_short_of_memory: bool,
@@ -111,12 +115,14 @@ pub struct FailedDial {
 /// What the store of files reports.
 #[derive(Clone, Debug, Default, Eq, PartialEq)]
 pub struct FilesStatus {
-    /// Whether a copy that this node should keep does not fit into `assets.total`.
-    pub is_full: bool,
-    /// The bytes kept for each publisher, if `is_full` is set.
-    pub copies: BTreeMap<PublisherId, u64>,
-    /// The adopted entries whose files are hidden, because the entry was erased or blocked.
-    pub to_delete: BTreeSet<Subject>,
+    /// The file sets, by id.
+    pub kept: BTreeMap<Digest, Kept>,
+    /// The copies that this node should keep, and has no room for.
+    pub refused: Vec<FileSet>,
+    /// The sets that were complete, and now lack something.
+    pub damaged: BTreeSet<Digest>,
+    /// Number of sets that were repaired since the start.
+    pub repairs: u64,
 }
 
 /// Settings whose value on disk differs from the one in use.

@@ -3,8 +3,9 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountySize, FileCounts, Link, ShowData, ShowRequest, SigningHead,
-    UntrustedText, VersionInfo, Warning, moment_of,
+    TrustChain, UntrustedText, VersionInfo, Warning, moment_of,
 };
+use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
@@ -71,6 +72,7 @@ impl QueryView {
             update: None,
             versions: Vec::new(),
             signed: None,
+            trust: None,
         };
 
         if let Some(solution) = self.solution_of(found) {
@@ -116,6 +118,7 @@ impl QueryView {
         data.recalls = self.recalls(found, request.lang.as_deref().unwrap_or(lang))?;
         data.versions = versions(found);
         data.signed = Some(signing_head(found));
+        data.trust = Some(trust_chain(self, found));
 
         if found.entry.kind() == Some(Kind::County) {
             data.similar_list = self.similar(found.known);
@@ -256,6 +259,27 @@ fn signing_head(found: &ResolvedEntry<'_>) -> SigningHead {
         prev: head.prev.map(|digest| digest.to_string()),
         root: head.root.to_string(),
         issued: moment_of(head.issued),
+    }
+}
+
+fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
+    let publisher = found.head.publisher;
+    let membership = &view.membership;
+    let basis = match membership.admission.membership(&publisher) {
+        Membership::Founding if membership.charter.trustee(&publisher).is_some() => "trustee",
+        Membership::Founding => "charter",
+        Membership::Admitted => "vouches",
+        Membership::Allowed => "policy",
+        Membership::Pending | Membership::Blocked => "none",
+    };
+    let vouchers = membership.admission.vouchers(&publisher).iter().copied();
+    TrustChain {
+        signing_key: hex::encode(found.head.delegation.claims().signer.as_bytes()),
+        check_digits: publisher.check_digits().to_string(),
+        basis: basis.to_owned(),
+        vouchers: membership.publishers(&view.derived, vouchers),
+        charter_version: membership.charter.number(),
+        charter_check_digits: membership.charter.check_digits().to_string(),
     }
 }
 

@@ -3,10 +3,10 @@
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::health::overall_state;
+use kreisnetz_api::health::{CheckId, overall_state};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, ApiResult, BackupStatus, CatalogStatus, ForeignHead, ForeignHeads, Inbox,
+    ApiResponse, ApiResult, BackupStatus, CatalogStatus, Check, ForeignHead, ForeignHeads, Inbox,
     KeysStatus, Network, PeerCounts, ReaderStatus, Replica, StatusData, StatusRequest, StoreStatus,
     moment_of,
 };
@@ -46,9 +46,16 @@ impl QueryView {
         let keys = known.map(|known| self.keys(known, &home));
         let keys = keys.transpose()?.unwrap_or_default();
         let proposals = proposals::list(home.root());
-        let checks = self.checks(known, context, disk, &keys, &home, &proposals.damaged);
-
         let node = context.node;
+        let files = self.survey_files(node.map(|node| &node.files), &home);
+
+        let mut checks = self.checks(known, context, disk, &keys, &home, &proposals.damaged);
+        files.report(&mut checks);
+        let mut checks = checks.finish(node.is_some());
+        if known.is_none() {
+            checks.retain(|check| !needs_identity(check));
+        }
+
         let data = StatusData {
             state: overall_state(&checks),
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -72,7 +79,8 @@ impl QueryView {
                 .transpose()?
                 .unwrap_or_default(),
             replica: self.replica(node, &home)?,
-            members: self.members(known),
+            members: self.members(known, node.map(|node| &node.network)),
+            files: files.figures,
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
@@ -263,4 +271,10 @@ impl Withdrawals {
         }
         Ok(found)
     }
+}
+
+/// Whether `check` applies only to a home that has an identity.
+fn needs_identity(check: &Check) -> bool {
+    let mut ids = CheckId::ALL.iter();
+    ids.any(|id| id.needs_identity() && id.as_str() == check.id)
 }

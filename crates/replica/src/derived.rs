@@ -13,6 +13,7 @@ pub mod copies;
 mod entry_map;
 pub mod erasure;
 mod known_publisher;
+pub mod last_contact;
 mod membership;
 mod naming;
 mod postdated;

@@ -198,10 +198,10 @@ impl Assets {
         let list = move || {
             let file = |file: &ManifestFile| {
                 let blob = Blob::from(file);
-                let held = store
-                    .held_groups(&id, &blob)
+                let gaps = store
+                    .missing_groups(&id, &blob)
                     .map_err(|error| write_failure(&error))?;
-                Ok(describe_file(file, blob.offset(held)))
+                Ok(describe_file(file, blob.size() - gaps.bytes(&blob)))
             };
             manifest.files().iter().map(file).collect()
         };

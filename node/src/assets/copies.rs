@@ -138,7 +138,7 @@ impl Auditor {
         let mut due = self.schedule.plan(&watched, Instant::now());
         self.has_substitutes = assets.replace_stewards(&self.schedule, &watched, &live);
         if self.has_substitutes {
-            assets.substituted.notify_one();
+            assets.needs_round.notify_one();
         }
 
         let membership = assets.store_view.membership();
@@ -194,6 +194,13 @@ impl Auditor {
             let mut unknown = self.schedule.unknown(&due.key);
             unknown.extend(due.members.iter().filter(|id| !results.contains_key(*id)));
 
+            // The files that this node lacks may just have come within reach.
+            let own = assets.store_view.membership().own;
+            if !holders.contains(&own)
+                && previous.is_some_and(|previous| !holders.is_subset(&previous.holders))
+            {
+                assets.needs_round.notify_one();
+            }
             let mut audit = Audit::new(previous, holders, assets.clock.now());
             audit.unknown = unknown;
             // A retry must not make the earlier confirmations look fresh.
@@ -222,7 +229,7 @@ impl Auditor {
 }
 
 impl Assets {
-    pub(super) async fn connected_members(&self) -> Members {
+    pub(crate) async fn connected_members(&self) -> Members {
         let reports = self.net.peers().await.unwrap_or_default();
         let connected: BTreeSet<_> = reports
             .into_iter()

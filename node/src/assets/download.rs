@@ -1,6 +1,6 @@
 //! Streams the missing parts of files from one holder at a time.
 //!
-//! Each file grows from its start, so the next holder continues where the previous one stopped.
+//! Only the gaps are requested, so the next holder continues where the previous one stopped.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -10,7 +10,7 @@ use std::time::Duration;
 use futures::{AsyncRead, AsyncWrite};
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::{Blob, BlobStore, WriteError};
+use kreisnetz_blobs::{Blob, BlobStore, Gaps, WriteError};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::files::room_failure;
 use kreisnetz_replica::files::write_failure;
@@ -30,22 +30,23 @@ const TURN_MAX: Duration = Duration::from_secs(60);
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
 const SYNC_FILES: usize = 64;
 
-/// A file of which only the first `stored` groups are on disk.
-#[derive(Clone, Copy, Debug)]
+/// A file that is not complete.
+#[derive(Clone, Debug)]
 pub(super) struct Missing {
     pub(super) blob: Blob,
-    pub(super) stored: u64,
+    pub(super) gaps: Gaps,
 }
 
 impl Missing {
     pub(super) fn bytes(&self) -> u64 {
-        self.blob.size() - self.blob.offset(self.stored)
+        self.gaps.bytes(&self.blob)
     }
 
-    fn requests(self) -> impl Iterator<Item = Range<u64>> {
-        let end = self.blob.groups().end;
-        let starts = (self.stored..end).step_by(REQUEST_GROUPS as usize);
-        starts.map(move |start| start..end.min(start + REQUEST_GROUPS))
+    fn requests(&self, groups_max: u64) -> impl Iterator<Item = Range<u64>> {
+        self.gaps.ranges().iter().flat_map(move |gap| {
+            let starts = gap.clone().step_by(groups_max as usize);
+            starts.map(move |start| start..gap.end.min(start + groups_max))
+        })
     }
 }
 
@@ -57,10 +58,10 @@ struct Pipeline {
 }
 
 impl Pipeline {
-    fn new(files: &[Missing]) -> Self {
+    fn new(files: &[Missing], groups_max: u64) -> Self {
         let mut queued = VecDeque::new();
         for (index, file) in files.iter().enumerate() {
-            queued.extend(file.requests().map(|groups| (index, groups)));
+            queued.extend(file.requests(groups_max).map(|groups| (index, groups)));
         }
         Self {
             queued,
@@ -103,6 +104,9 @@ pub(super) struct Download<'a> {
     unsynced_bytes: u64,
     /// At most one sync, which runs while more data arrives.
     syncing: JoinSet<Result<(), WriteError>>,
+    /// Whether the last round yielded nothing. Groups are then requested one by one, because each
+    /// holder may lack a different one.
+    pub(super) is_stalled: bool,
     idle_timeout: Duration,
 }
 
@@ -122,6 +126,7 @@ impl<'a> Download<'a> {
             received_files: Vec::new(),
             unsynced_bytes: 0,
             syncing: JoinSet::new(),
+            is_stalled: false,
             idle_timeout: session::IDLE_TIMEOUT,
         }
     }
@@ -136,7 +141,8 @@ impl<'a> Download<'a> {
         &mut self,
         stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
     ) -> Result<Result<(), PeerError>, Failure> {
-        let mut pipeline = Pipeline::new(&self.files);
+        let groups_max = if self.is_stalled { 1 } else { REQUEST_GROUPS };
+        let mut pipeline = Pipeline::new(&self.files, groups_max);
         let started = Instant::now();
         let mut last_progress = Instant::now();
         while started.elapsed() < TURN_MAX && last_progress.elapsed() < session::IDLE_TIMEOUT {
@@ -147,17 +153,17 @@ impl<'a> Download<'a> {
                 break;
             };
 
-            let Missing { blob, stored } = self.files[index];
+            let blob = self.files[index].blob;
             match session::read_slice(stream, &blob, &groups, self.idle_timeout).await {
-                Ok(Some(slice)) if groups.start == stored => {
+                Ok(Some(slice)) => {
                     let is_valid = self.store_slice(index, groups, slice).await?;
                     if !is_valid {
                         return Ok(Err(PeerError::Corrupt));
                     }
                     last_progress = Instant::now();
                 }
-                // The holder lacks this file, or lacked it when we asked for an earlier part.
-                Ok(_) => pipeline.skip_file(index),
+                // Another holder must fill this gap first.
+                Ok(None) => pipeline.skip_file(index),
                 Err(error) => return Ok(Err(error)),
             }
         }
@@ -173,8 +179,8 @@ impl<'a> Download<'a> {
     ) -> Result<bool, Failure> {
         let store = Arc::clone(&self.store);
         let blob = self.files[index].blob;
-        let end = groups.end;
-        let bytes = blob.offset(end) - blob.offset(groups.start);
+        let received = groups.clone();
+        let bytes = blob.offset(groups.end) - blob.offset(groups.start);
         let set = self.set;
         let written = spawn_blocking(move || {
             let is_valid = store.receive(&set, &blob, &groups, &slice);
@@ -184,8 +190,8 @@ impl<'a> Download<'a> {
             return Ok(false);
         }
 
-        self.files[index].stored = end;
-        if end == blob.groups().end {
+        self.files[index].gaps.fill(&received);
+        if self.files[index].gaps.is_empty() {
             self.received_files.push(blob);
         }
         self.progress.send_modify(|progress| progress.done += bytes);
@@ -342,7 +348,12 @@ mod tests {
         });
         source.finish(&blobs).unwrap();
         let progress = watch::Sender::default();
-        let files = blobs.map(|blob| Missing { blob, stored: 0 }).to_vec();
+        let files = blobs
+            .map(|blob| Missing {
+                blob,
+                gaps: Gaps::all(&blob),
+            })
+            .to_vec();
         let mut download = Download::new(Arc::clone(&target), Digest::of(b"set"), files, &progress);
         // The holders below answer at once or never.
         download.idle_timeout = Duration::from_millis(10);
@@ -408,7 +419,8 @@ mod tests {
             0 => absent(),
             _ => follows(slice),
         });
-        assert_eq!(late.await, (Ok(()), 100));
+        let in_flight = (IN_FLIGHT_MAX as u64 - 1) * REQUEST_BYTES;
+        assert_eq!(late.await, (Ok(()), in_flight + 100));
     }
 
     #[tokio::test]

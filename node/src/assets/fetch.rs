@@ -20,7 +20,7 @@ use super::download::{Download, Missing};
 use super::holders::first_answer;
 use super::session::PeerError;
 use super::{Assets, session};
-use kreisnetz_replica::derived::KnownPublisher;
+use kreisnetz_replica::derived::{KnownPublisher, copies};
 use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
@@ -148,8 +148,11 @@ impl Assets {
             let has_no_holder = result
                 .as_ref()
                 .is_err_and(|failure| failure.code() == ErrorCode::NoHolder);
-            if !has_no_holder || Instant::now() >= deadline {
+            if !has_no_holder {
                 return result;
+            }
+            if Instant::now() >= deadline {
+                return result.map_err(|failure| self.explain_no_holder(asset, failure));
             }
             // Without a connection, there is no steward to wait for.
             if self.connected_nodes().await.is_empty() {
@@ -160,6 +163,17 @@ impl Assets {
             tracing::info!(event = "files_awaited", %slug, "no steward has the new files yet; will ask again");
             sleep(pause).await;
             pause = RETRY_INTERVAL_MAX.min(pause * 2);
+        }
+    }
+
+    /// Replaces the advice to wait if the last audit found no copy either.
+    fn explain_no_holder(&self, asset: &AssetFiles, failure: Failure) -> Failure {
+        let (publisher, digest) = asset.key();
+        let audit = copies::read(&self.store_view.reader, &publisher).remove(&digest);
+        if audit.is_some_and(|audit| audit.holders.is_empty()) {
+            failure.hint("no_copy")
+        } else {
+            failure
         }
     }
 
@@ -251,7 +265,7 @@ impl Assets {
         if store.get(&id).is_none() {
             store
                 .make_room(purpose, 0)
-                .map_err(|error| self.no_room(id, &error))?;
+                .map_err(|error| self.no_room(set, &error))?;
         }
         store.keep(set, manifest, purpose).map_err(failed)?;
         let missing = missing(store, &id, manifest, selection).map_err(failed)?;
@@ -271,7 +285,7 @@ impl Assets {
         if bytes > 0 {
             store
                 .check_room(purpose, bytes)
-                .map_err(|error| self.no_room(id, &error))?;
+                .map_err(|error| self.no_room(set, &error))?;
         }
         Ok((missing, bytes))
     }
@@ -285,12 +299,16 @@ impl Assets {
         self.store
             .admit_copy(publisher, &asset.summary, purpose, quota)
             .and_then(|()| self.store.check_room(purpose, asset.summary.bytes))
-            .map_err(|error| self.no_room(asset.id(), &error))
+            .map_err(|error| self.no_room(&asset.set(), &error))
     }
 
-    fn no_room(&self, id: Digest, error: &RoomError) -> Failure {
-        if matches!(error, RoomError::Total { .. }) {
-            self.refused.send_if_modified(|refused| refused.insert(id));
+    fn no_room(&self, set: &FileSet, error: &RoomError) -> Failure {
+        if matches!(
+            error,
+            RoomError::Total { .. } | RoomError::Write(WriteError::DiskFull)
+        ) {
+            self.refused
+                .send_if_modified(|refused| refused.insert(set.id(), set.clone()).is_none());
         }
         room_failure(error)
     }
@@ -313,6 +331,7 @@ impl Assets {
             let before = missing;
             self.download_round(asset, download, &mut senders).await?;
             missing = download.missing_bytes();
+            download.is_stalled = missing == before;
             if missing < before {
                 last_progress = Instant::now();
                 stalled_rounds = 0;
@@ -359,14 +378,12 @@ impl Assets {
             if have.bytes < asset.summary.bytes {
                 senders.reported_bytes = senders.reported_bytes.max(have.bytes);
             }
-            if have.files == 0 {
-                continue;
-            }
 
             let peer = holder.contact.peer();
             let error = download.receive_from(&mut stream).await?.err();
             if error == Some(PeerError::Corrupt) {
-                tracing::warn!(%peer, "holder sent a corrupt chunk group");
+                let county = self.store_view.derived().slug_of(&holder.publisher);
+                tracing::warn!(event = "files_rejected", %county, %peer, "holder sent a corrupt chunk group");
                 senders.corrupt.insert(peer);
             }
             if let Some(offence) = error.and_then(PeerError::offence) {
@@ -428,8 +445,8 @@ fn missing(
         .map(Blob::from)
         .filter(|blob| seen.insert(*blob) && !store.holds(id, blob))
         .map(|blob| {
-            let stored = store.held_groups(id, &blob)?;
-            Ok(Missing { blob, stored })
+            let gaps = store.missing_groups(id, &blob)?;
+            Ok(Missing { blob, gaps })
         })
         .collect()
 }

@@ -103,7 +103,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
             if assets.fetch_all(due, &mut turns, &callers).await {
                 tokio::select! {
                     () = inbound_connection(&mut events), if !missing.is_empty() => {}
-                    () = assets.substituted.notified() => {}
+                    () = assets.needs_round.notified() => {}
                     Ok(()) = changes.changed() => {}
                     Ok(()) = fork_changes.changed() => {}
                     () = sleep(ROUND_INTERVAL_MAX) => retries.is_idle = true,
@@ -285,19 +285,22 @@ impl Assets {
     async fn fetch_each(&self, assets: impl Iterator<Item = &(AssetFiles, Purpose)>) {
         for (asset, purpose) in assets {
             let (progress, _) = watch::channel(FetchProgress::default());
-            let slug = &asset.subject.1;
+            let entry = self.name(&asset.set());
             match self
                 .fetch(asset, &FileSelection::All, *purpose, &progress)
                 .await
             {
+                Ok(_) if self.damaged.borrow().contains(&asset.id()) => {
+                    self.needs_round.notify_one()
+                }
                 Ok(fetched) => {
-                    tracing::info!(event = "files_kept", %slug, ?purpose, bytes = fetched.fetched, "fetched files to retain")
+                    tracing::info!(event = "files_kept", %entry, ?purpose, bytes = fetched.fetched, "fetched files to retain")
                 }
                 Err(failure) if failure.code() == ErrorCode::NoHolder => {
-                    tracing::debug!(%slug, "no holder yet")
+                    tracing::debug!(%entry, "no holder yet")
                 }
                 Err(failure) => {
-                    tracing::info!(event = "files_not_kept", %slug, ?purpose, %failure, "failed to fetch files; will retry")
+                    tracing::info!(event = "files_not_kept", %entry, ?purpose, %failure, "failed to fetch files; will retry")
                 }
             }
         }

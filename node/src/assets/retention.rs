@@ -13,6 +13,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::PoisonError;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
@@ -26,7 +27,7 @@ use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
-use kreisnetz_replica::derived::{Derived, Subject};
+use kreisnetz_replica::derived::{Derived, Subject, copies};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
 use tokio::time::{Instant, sleep};
@@ -168,20 +169,14 @@ impl Assets {
             .map_err(Failure::internal)?
     }
 
-    /// Returns the data for the checks `copies_full` and `files_to_delete`.
+    /// Returns the data for the checks on files.
     pub(crate) fn status(&self) -> FilesStatus {
-        let mut status = FilesStatus::default();
-        let is_full = !self.refused.borrow().is_empty();
-        for kept in self.store.kept().into_values() {
-            let size = kept.size();
-            let Kept { set, retention, .. } = kept;
-            if retention.purpose == Purpose::Adopted && retention.is_erased {
-                status.to_delete.insert((set.publisher, set.slug));
-            } else if retention.purpose.is_copy() && is_full {
-                *status.copies.entry(set.publisher).or_default() += size;
-            }
+        FilesStatus {
+            kept: self.store.kept(),
+            refused: self.refused.borrow().values().cloned().collect(),
+            damaged: self.damaged.borrow().clone(),
+            repairs: self.repairs.load(Ordering::Relaxed),
         }
-        FilesStatus { is_full, ..status }
     }
 
     fn hide(&self) {
@@ -215,8 +210,18 @@ impl Assets {
 
         for (id, kept) in &kept {
             let next = self.decide(id, kept, &facts);
-            is_gc_due |= next.is_none();
+            if next.is_none() {
+                is_gc_due = true;
+                // The name of an erased entry may be the reason for its erasure.
+                let county = self.store_view.derived().slug_of(&kept.set.publisher);
+                tracing::info!(event = "files_dropped", %county, set = %id, "dropped files that are no longer needed");
+            }
             self.set_retention(id, kept.retention, next);
+        }
+        for id in self.store.lost_records() {
+            if !facts.live.contains_key(&id) && !facts.adoptions.sets.contains_key(&id) {
+                self.store.abandon_record(&id);
+            }
         }
         self.is_serving.send_replace(true);
 
@@ -228,30 +233,78 @@ impl Assets {
             tracing::debug!(%error, "failed to make room");
         }
 
+        self.update_damaged();
         let missing = self.missing_assets(known, &facts);
         let ids: BTreeSet<Digest> = missing.iter().map(|(asset, _)| asset.id()).collect();
         self.refused
-            .send_modify(|refused| refused.retain(|id| ids.contains(id)));
+            .send_modify(|refused| refused.retain(|id, _| ids.contains(id)));
         Ok(missing)
+    }
+
+    /// Finds the sets that were complete and now lack something, and logs what has changed.
+    fn update_damaged(&self) {
+        let before = self.damaged.borrow().clone();
+        let mut damaged = self.store.lost_records();
+        for id in damaged.difference(&before) {
+            tracing::warn!(event = "record_damaged", set = %id, "the record of some files is unreadable; will rebuild it");
+        }
+
+        for (id, kept) in self.store.kept() {
+            let was_complete = kept.valid == Some(true) || kept.retention.purpose == Purpose::Own;
+            if !was_complete || kept.retention.is_erased {
+                continue;
+            }
+            let entry = self.name(&kept.set);
+            if !self.is_stored(&id) {
+                damaged.insert(id);
+                if !before.contains(&id) {
+                    tracing::warn!(event = "files_damaged", %entry, "files are damaged or missing on this disk");
+                }
+            } else if before.contains(&id) {
+                tracing::info!(event = "files_repaired", %entry, "replaced the damaged pieces");
+                self.repairs.fetch_add(1, Ordering::Relaxed);
+            }
+        }
+        self.damaged.send_replace(damaged);
     }
 
     /// Returns the live assets that this node should keep but does not have in full.
     fn missing_assets(&self, known: &AssetCache, facts: &Facts) -> Vec<(AssetFiles, Purpose)> {
-        let is_missing = |id: &Digest, purpose| match self.store.is_valid(id) {
-            Some(false) => false,
-            None if purpose != Purpose::Own => true,
-            _ => !self.is_stored(id),
-        };
-        let mut missing = Vec::new();
-        for asset in known.values().flat_map(|(_, assets)| assets) {
-            let id = asset.id();
-            if let Some(&Some(purpose)) = facts.live.get(&id)
-                && is_missing(&id, purpose)
-            {
-                missing.push((asset.clone(), purpose));
+        let damaged = self.damaged.borrow().clone();
+        let purpose = |id: &Digest| {
+            let wanted = facts.live.get(id).copied().flatten();
+            let Some(kept) = self.store.get(id) else {
+                let lost = if facts.adoptions.sets.contains_key(id) {
+                    Purpose::Adopted
+                } else {
+                    EXTRA_COPY
+                };
+                return if damaged.contains(id) {
+                    wanted.or(Some(lost))
+                } else {
+                    wanted
+                };
+            };
+            match kept.retention.purpose {
+                purpose if damaged.contains(id) => Some(purpose),
+                _ if kept.valid.is_some() => None,
+                Purpose::Own => None,
+                Purpose::Adopted => Some(Purpose::Adopted),
+                _ => wanted,
             }
-        }
-        missing
+        };
+
+        let assets = known.values().flat_map(|(_, assets)| assets);
+        assets
+            .filter_map(|asset| Some((asset.clone(), purpose(&asset.id())?)))
+            .collect()
+    }
+
+    /// Whether the last audit found no copy at any other member.
+    fn is_last_copy(&self, set: &FileSet) -> bool {
+        let own = self.store_view.membership().own;
+        let audit = copies::read(&self.store_view.reader, &set.publisher).remove(&set.manifest);
+        audit.is_some_and(|audit| !audit.has_holder_besides(&own))
     }
 
     fn facts(
@@ -427,11 +480,12 @@ impl Assets {
             return None;
         }
         if let Some(since) = standing.requested_since {
-            return if age(since, standing.now) < REQUESTED_SECONDS {
-                Some(Purpose::Requested { since: Some(since) })
-            } else {
-                standing.wanted
-            };
+            if age(since, standing.now) < REQUESTED_SECONDS {
+                return Some(Purpose::Requested { since: Some(since) });
+            }
+            if kept.valid != Some(true) || !self.is_last_copy(&kept.set) {
+                return standing.wanted;
+            }
         }
         if standing.wanted.is_some() {
             return standing.wanted;
@@ -456,7 +510,7 @@ impl Assets {
     pub(super) fn collect_garbage(&self) {
         match self.store.collect_garbage() {
             Ok(0) => {}
-            Ok(files) => tracing::info!(
+            Ok(files) => tracing::debug!(
                 event = "files_collected",
                 files,
                 "deleted unreferenced files"

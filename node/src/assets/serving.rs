@@ -325,7 +325,7 @@ fn read_groups(
     blob: &Blob,
     groups: &Range<u64>,
 ) -> Result<Option<Vec<u8>>, String> {
-    if !store.holds(set, blob) {
+    if !store.get(set).is_some_and(|kept| kept.holds(blob)) {
         return Ok(None);
     }
     match store.slice(blob, groups) {

@@ -107,12 +107,12 @@ fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {
         Verbosity::Verbose => "debug",
         Verbosity::VeryVerbose => "trace",
     };
-    // Dependencies log only warnings and errors, except at the highest verbosity. Gossipsub is
-    // limited to errors because it warns about every duplicate message.
+    // Dependencies log only warnings and errors, except at the highest verbosity. Gossipsub warns
+    // about every duplicate message, and yamux about every peer that hangs up, so only their errors show.
     let directives = if verbosity == Verbosity::VeryVerbose || level == "error" {
         level.to_owned()
     } else {
-        format!("warn,libp2p_gossipsub=error,kreisnetz={level}")
+        format!("warn,libp2p_gossipsub=error,yamux=error,kreisnetz={level}")
     };
     EnvFilter::try_new(directives).map_err(|error| {
         Failure::new(ErrorCode::ConfigInvalid)

@@ -15,6 +15,7 @@ use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Check, Level, NodeState, StatusData, StatusRequest};
 use prometheus_client::encoding::text::encode;
+use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
 use prometheus_client::metrics::info::Info;
@@ -146,9 +147,9 @@ const fn is_serving(state: NodeState) -> bool {
 
 /// Encodes a status as OpenMetrics text.
 fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
-    let mut gauges = Gauges(Registry::with_prefix("kreisnetz"));
+    let mut scrape = Scrape(Registry::with_prefix("kreisnetz"));
     let revision = data.revision.clone().unwrap_or_default();
-    gauges.0.register(
+    scrape.0.register(
         "build",
         "What runs here",
         Info::new(vec![
@@ -156,7 +157,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
             ("revision", revision),
         ]),
     );
-    gauges.add(
+    scrape.add(
         "ready",
         "Whether the node serves",
         i64::from(is_serving(data.state)),
@@ -171,14 +172,14 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
         .checks
         .iter()
         .map(|check| (check.id.clone(), level(&check.level)));
-    gauges.add_family(
+    scrape.add_family(
         "check",
         "Outcome of a check: 0 is fine, 1 a warning, 2 an error",
         "id",
         checks,
     );
 
-    gauges.add(
+    scrape.add(
         "peers",
         "Peers that are connected",
         saturating_i64(data.peers.connected),
@@ -191,42 +192,114 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
     ];
     let standings =
         standings.map(|(admission, count)| (admission.to_owned(), saturating_i64(count)));
-    gauges.add_family(
+    scrape.add_family(
         "publishers",
         "Publishers that are known",
         "admission",
         standings,
     );
 
-    gauges.add(
+    scrape.add(
         "entries",
         "Entries held",
         saturating_i64(data.replica.entries),
     );
-    gauges.add_optional(
+    scrape.add_optional(
         "reconcile_lag_seconds",
         "Time since the catalogs were last compared with a peer's",
         data.replica.lag_s.map(saturating_i64),
     );
-    gauges.add(
+    scrape.add(
         "store_bytes",
         "Size of the store",
         saturating_i64(data.store.bytes),
     );
-    gauges.add_optional(
+    scrape.add_optional(
         "inbox_unread",
         "Messages that nobody has read",
         data.inbox.unread.map(saturating_i64),
     );
-    gauges.add_optional(
+    scrape.add_optional(
         "backup_age_seconds",
         "Time since the last backup",
         data.backup.age_s.map(saturating_i64),
     );
 
+    add_members(&mut scrape, data);
+    add_files(&mut scrape, data);
+    add_traffic(&mut scrape, data);
+
     let mut text = String::new();
-    encode(&mut text, &gauges.0).map_err(Failure::internal)?;
+    encode(&mut text, &scrape.0).map_err(Failure::internal)?;
     Ok(text)
+}
+
+fn add_members(scrape: &mut Scrape, data: &StatusData) {
+    let silent = &data.members.silent;
+    scrape.add(
+        "silent_members",
+        "Members that do not answer, or have missed their renewal",
+        saturating_i64(silent.len() as u64),
+    );
+    let times = silent
+        .iter()
+        .filter_map(|member| Some((member.publisher.slug.clone(), member.last_heard?.unix())));
+    scrape.add_family(
+        "silent_member_last_heard_timestamp_seconds",
+        "When a silent member was last heard of",
+        "county",
+        times,
+    );
+}
+
+fn add_files(scrape: &mut Scrape, data: &StatusData) {
+    let files = &data.files;
+    for (name, help, count) in [
+        ("file_sets", "File sets that are kept", files.sets),
+        (
+            "file_sets_few_copies",
+            "Kept file sets with too few confirmed copies",
+            files.few_copies,
+        ),
+        (
+            "file_sets_no_copy",
+            "Kept file sets without a confirmed copy",
+            files.no_copy,
+        ),
+        (
+            "file_sets_damaged",
+            "File sets that are damaged on this disk",
+            files.damaged,
+        ),
+    ] {
+        scrape.add(name, help, saturating_i64(count));
+    }
+    scrape.add_counter("repairs", "File sets that were repaired", files.repairs);
+}
+
+fn add_traffic(scrape: &mut Scrape, data: &StatusData) {
+    let traffic = data.traffic.unwrap_or_default();
+    scrape.add_counter(
+        "sent_bytes",
+        "Payload sent to peers",
+        traffic.stream_sent_bytes + traffic.gossip_sent_bytes,
+    );
+    scrape.add_counter(
+        "received_bytes",
+        "Payload received from peers",
+        traffic.stream_received_bytes + traffic.gossip_received_bytes,
+    );
+    scrape.add_counter(
+        "pulls",
+        "Catalogs that were fetched and stored",
+        traffic.pulls,
+    );
+    scrape.add_counter(
+        "rejections",
+        "Messages that were rejected as invalid",
+        traffic.rejections,
+    );
+    scrape.add_counter("bans", "Peers that were banned", traffic.bans);
 }
 
 fn saturating_i64(count: u64) -> i64 {
@@ -234,11 +307,16 @@ fn saturating_i64(count: u64) -> i64 {
 }
 
 /// Metrics registry for a single scrape.
-struct Gauges(Registry);
+struct Scrape(Registry);
 
-impl Gauges {
+impl Scrape {
     fn add(&mut self, name: &str, help: &str, value: i64) {
         self.0.register(name, help, ConstGauge::new(value));
+    }
+
+    /// The encoder appends `_total` to `name`.
+    fn add_counter(&mut self, name: &str, help: &str, value: u64) {
+        self.0.register(name, help, ConstCounter::new(value));
     }
 
     fn add_optional(&mut self, name: &str, help: &str, value: Option<i64>) {

@@ -31,11 +31,14 @@ const HITS_PER_VOICE: usize = 3;
 /// Seconds for which a health check's result must stay the same to count as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
-const TRANSIENT: [CheckId; 7] = [
+const TRANSIENT: [CheckId; 10] = [
     CheckId::IndexRebuilding,
     CheckId::ReloadNeeded,
     CheckId::RestartNeeded,
     CheckId::FewCopies,
+    CheckId::FilesDamaged,
+    CheckId::LastCopy,
+    CheckId::CopiesRefused,
     CheckId::Silent,
     CheckId::Lag,
     CheckId::Mail,

@@ -10,7 +10,9 @@ use kreisnetz_api::health::Component;
 use kreisnetz_api::{PeerItem, Publisher, TrafficStatus};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::NetworkStatus;
+use kreisnetz_net::dial_failure::DialFailure;
+use kreisnetz_net::handle::{Link, NetworkStatus, PeerReport};
+use kreisnetz_protocol::NodeOwners;
 use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::NamedAsset;
@@ -23,6 +25,10 @@ use super::{NodeState, peers, stopping};
 impl RunningNode for NodeState {
     fn status(&self) -> Result<RuntimeStatus, Failure> {
         let network = Handle::current().block_on(self.net.status());
+        let peers = Handle::current()
+            .block_on(self.net.peers())
+            .map_err(stopping)?;
+        let owners = self.book.owners(&self.store_view.membership());
         let settings = self.settings();
         let mut failed = self.supervisor.failed();
         if !settings.loaded.control_socket().exists() {
@@ -35,7 +41,7 @@ impl RunningNode for NodeState {
 
         Ok(RuntimeStatus {
             uptime_seconds: self.started.elapsed().as_secs(),
-            network: connectivity(network.map_err(stopping)?),
+            network: connectivity(network.map_err(stopping)?, &peers, &owners),
             held_by: Some(self.authoring.holder_count() as u64),
             failed,
             lost_files: self.lost_files(),
@@ -93,7 +99,29 @@ impl NodeState {
     }
 }
 
-fn connectivity(network: NetworkStatus) -> Connectivity {
+/// Whether the last dial of `peer` has failed. A peer that cannot be dialled may be well.
+fn is_unreached(peer: &PeerReport) -> bool {
+    peer.unreached.as_ref().is_some_and(|unreached| {
+        !matches!(
+            unreached.failure,
+            DialFailure::NoAddress | DialFailure::NotAllowed
+        )
+    })
+}
+
+fn connectivity(
+    network: NetworkStatus,
+    peers: &[PeerReport],
+    owners: &NodeOwners<PeerId>,
+) -> Connectivity {
+    let members = |is_selected: fn(&PeerReport) -> bool| {
+        peers
+            .iter()
+            .filter(|peer| is_selected(peer))
+            .flat_map(|peer| owners.of(&peer.peer))
+            .copied()
+            .collect()
+    };
     let failed_dials = network.unreached.iter().map(|peer| FailedDial {
         address: peer.address.as_ref().map(display_address),
         cause: peer.failure.as_str(),
@@ -103,6 +131,8 @@ fn connectivity(network: NetworkStatus) -> Connectivity {
         known: network.known,
         left_out: network.left_out,
         behind: network.behind,
+        connected_members: members(|peer| matches!(peer.link, Link::Connected { .. })),
+        unreached_members: members(is_unreached),
         on_other_charter: network.on_other_charter,
         is_short_of_memory: network.is_short_of_memory,
         clock: network.clock,
@@ -113,6 +143,9 @@ fn connectivity(network: NetworkStatus) -> Connectivity {
             stream_received_bytes: network.traffic.stream_in,
             gossip_sent_bytes: network.traffic.gossip_out,
             gossip_received_bytes: network.traffic.gossip_in,
+            pulls: network.traffic.pulls,
+            rejections: network.traffic.rejections,
+            bans: network.traffic.bans,
         },
         alone_for: network.alone_for,
         failed_dials: failed_dials.collect(),

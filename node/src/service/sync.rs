@@ -243,13 +243,16 @@ impl Node {
         recorded.map_err(Failure::internal)??;
 
         let mut response = self.respond(self.sync_data().await?);
-        if !tally.missing.is_empty() {
-            let names = self
-                .read(move |view| Ok(view.names(&tally.missing)))
-                .await?;
+        // A verified head also counts if no peer offers its catalog any more.
+        let network = self.net.status().await.map_err(stopping)?;
+        let mut missing = tally.missing;
+        missing.extend(network.behind.keys());
+        response.data.missing = missing.len() as u64;
+        if !missing.is_empty() {
+            let names = self.read(move |view| Ok(view.names(&missing))).await?;
             response = response.warn("sync_undelivered", Some(names));
         }
-        if self.net.status().await.map_err(stopping)?.left_out > 0 {
+        if network.left_out > 0 {
             response = response.warn("sync_left_out", None);
         }
         Ok(response)

@@ -1,6 +1,6 @@
 //! Handles gossiped heads and announces this node's heads.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use kreisnetz_catalog::{Head, Ranked};
 use kreisnetz_identity::{Digest, PublisherId, Timestamp, Verified};
@@ -23,27 +23,19 @@ pub(super) struct Awaited {
     pub(super) relayed_at: Option<u64>,
 }
 
-/// The catalogs of which a node has verified a newer head, and has not stored it for a while.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Behind {
-    pub publishers: BTreeSet<PublisherId>,
-    /// When the node learnt of the first of these heads.
-    pub since: Timestamp,
-}
+/// The publishers of which a node has verified a newer head, and has not stored its catalog for a
+/// while. The value is when it learnt of the head.
+pub type Behind = BTreeMap<PublisherId, Timestamp>;
 
 impl<P: Clone + Ord> Engine<P> {
     /// Returns the catalogs that this node is known to be behind on. A peer's mere claim does not
     /// count.
-    pub fn behind(&self) -> Option<Behind> {
-        let overdue = || {
-            let awaited = self.awaited.values();
-            awaited.filter(|awaited| awaited.since.millis + BEHIND_AFTER_MS <= self.now.millis)
-        };
-        let first = overdue().min_by_key(|awaited| awaited.since.millis)?;
-        Some(Behind {
-            publishers: overdue().map(|awaited| awaited.head.publisher).collect(),
-            since: first.since.wall,
-        })
+    pub fn behind(&self) -> Behind {
+        self.awaited
+            .values()
+            .filter(|awaited| awaited.since.millis + BEHIND_AFTER_MS <= self.now.millis)
+            .map(|awaited| (awaited.head.publisher, awaited.since.wall))
+            .collect()
     }
 
     /// Validates a gossip message and fetches the catalog that it announces.

@@ -241,17 +241,15 @@ fn node_is_behind_only_on_verified_heads() {
     let mut engine = uelzen();
     list(&mut engine, COESFELD, &[item(1)]);
     gossip(&mut engine, LOERRACH, head.bytes());
-    assert_eq!(engine.behind(), None, "a pull takes a moment");
+    assert_eq!(engine.behind(), [].into(), "a pull takes a moment");
 
     outputs_at(
         &mut engine,
         BEHIND_AFTER_MS,
         Input::Disconnected { peer: LOERRACH },
     );
-    let behind = engine.behind().unwrap();
-    assert_eq!(behind.publishers, [head.publisher].into());
-    assert_eq!(behind.since, START);
+    assert_eq!(engine.behind(), [(head.publisher, START)].into());
 
     store(&mut engine, &head);
-    assert_eq!(engine.behind(), None);
+    assert_eq!(engine.behind(), [].into());
 }

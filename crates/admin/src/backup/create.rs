@@ -6,22 +6,27 @@ use std::io::{BufWriter, Seek, Write};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{BackupData, Moment};
-use kreisnetz_home::Home;
+use kreisnetz_api::{BackupData, KeptFiles, Moment};
 use kreisnetz_home::identity_file;
+use kreisnetz_home::{Home, backup_files};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::files::AssetFiles;
 
 use super::access::access;
 use super::archive::Writer;
-use super::files;
+use super::foreign::{ForeignSet, Room, select};
 use super::members::{Member, list_members};
 use super::{CATALOG, METADATA, Metadata, SCHEMA};
+use super::{MEMBERS_MAX, files};
 use crate::backup::verify::VerifiedBackup;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{AtomicFile, SECRET_MODE, io_failure, open_file};
 
-/// Writes a backup of the home to `target`. `catalog` is the county's own catalog as a bundle.
+/// The metadata, the catalog and the checksums.
+const FIXED_MEMBERS: usize = 3;
+
+/// Writes a backup of the home to `target`. `catalog` is the county's own catalog as a bundle, and
+/// `kept` names the other publishers' file sets to take.
 ///
 /// # Errors
 ///
@@ -30,16 +35,10 @@ pub fn create(
     loaded: &LoadedConfig,
     slug: &str,
     mut catalog: File,
+    kept: &KeptFiles,
     target: &Path,
     now: Moment,
 ) -> Result<BackupData, Failure> {
-    let metadata = Metadata {
-        schema: SCHEMA.to_owned(),
-        slug: slug.to_owned(),
-        created: now,
-        version: env!("CARGO_PKG_VERSION").to_owned(),
-    };
-    let metadata = serde_json::to_vec_pretty(&metadata).map_err(Failure::internal)?;
     let members = list_members(loaded)?;
 
     let home = Home::new(loaded.home());
@@ -48,12 +47,41 @@ pub fn create(
         .rewind()
         .map_err(|error| io_failure(target, &error))?;
     let assets = declared_assets(&catalog, own)?;
+
+    // `catalog` is on the disk of `target`.
+    let disk = rustix::fs::fstatvfs(&catalog).map_err(|error| io_failure(target, &error.into()))?;
+    let own_bytes: u64 = assets.iter().map(|asset| asset.summary.bytes).sum();
+    let own_members: u64 = assets.iter().map(|asset| asset.summary.files + 1).sum();
+    let room = Room {
+        bytes: (disk.f_bavail * disk.f_frsize)
+            .saturating_sub(own_bytes + loaded.config.assets.free_min.bytes()),
+        members: (MEMBERS_MAX.saturating_sub(members.files.len() + FIXED_MEMBERS) as u64)
+            .saturating_sub(own_members),
+    };
+    let (foreign, left_out) = select(&home.blobs(), kept, room)?;
+    let saved = foreign
+        .iter()
+        .filter(|set| set.with_files)
+        .filter_map(ForeignSet::set)
+        .map(|set| set.id())
+        .collect();
+
+    let sets = files::saved_sets(&assets, &foreign);
+    let metadata = Metadata {
+        schema: SCHEMA.to_owned(),
+        slug: slug.to_owned(),
+        created: now,
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        foreign,
+        left_out,
+    };
+    let metadata = serde_json::to_vec_pretty(&metadata).map_err(Failure::internal)?;
     let contents = Contents {
         metadata,
         catalog,
         members: members.files,
         blobs: home.blobs(),
-        assets,
+        sets,
     };
 
     let mut output = access(loaded, target, || AtomicFile::create(target, SECRET_MODE))?;
@@ -63,18 +91,21 @@ pub fn create(
     let written = contents.write(file, target, now);
 
     // On failure, `output` must be dropped with the rights that can delete it.
-    access(loaded, target, move || {
-        let lacking_files = written?;
+    let data = access(loaded, target, move || {
+        written?;
         // Read the file back to detect corruption now, rather than during a restore.
-        let verified = VerifiedBackup::open(output.path())?.data;
+        let verified = VerifiedBackup::open(output.path())?;
+        let lacking_files = verified.lacking_files(&assets)?;
         output.commit(target)?;
-        Ok(BackupData {
+        Ok::<_, Failure>(BackupData {
             file: target.display().to_string(),
             outside: members.outside,
             lacking_files,
-            ..verified
+            ..verified.data
         })
-    })
+    })?;
+    backup_files::record_saved_sets(&home, &saved)?;
+    Ok(data)
 }
 
 /// Returns the files that the entries of `own` in the bundle `catalog` declare.
@@ -93,20 +124,14 @@ struct Contents {
     metadata: Vec<u8>,
     catalog: File,
     members: Vec<Member>,
-    /// The folder of the blob store, which has the files of `assets`.
+    /// The folder of the blob store, which has the files of `sets`.
     blobs: PathBuf,
-    assets: Vec<AssetFiles>,
+    sets: Vec<files::SavedSet>,
 }
 
 impl Contents {
-    /// Writes the archive to `file`, which will become `target`. Returns the slugs of the assets
-    /// that lack files.
-    fn write(
-        mut self,
-        file: &mut File,
-        target: &Path,
-        now: Moment,
-    ) -> Result<Vec<String>, Failure> {
+    /// Writes the archive to `file`, which will become `target`.
+    fn write(mut self, file: &mut File, target: &Path, now: Moment) -> Result<(), Failure> {
         let failed = |error: std::io::Error| io_failure(target, &error);
         let mtime = u64::try_from(now.unix()).unwrap_or_default();
         let mut writer = Writer::new(BufWriter::new(file), mtime);
@@ -122,10 +147,10 @@ impl Contents {
         for member in &self.members {
             append_file(&mut writer, member).map_err(|error| io_failure(&member.path, &error))?;
         }
-        let lacking = files::append(&mut writer, &self.blobs, &self.assets, target)?;
+        files::append(&mut writer, &self.blobs, &self.sets, target)?;
 
         writer.finish().map_err(failed)?.flush().map_err(failed)?;
-        Ok(lacking)
+        Ok(())
     }
 }
 

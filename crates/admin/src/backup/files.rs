@@ -4,20 +4,21 @@
 //! member has the same content.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{self, Write};
+use std::io::{self, Seek, Write};
 use std::path::Path;
-use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::{Blob, BlobStore, Purpose, Retention, read_manifest, stored_path};
+use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, read_manifest, stored_path};
+use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_home::{io_failure, open_file};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_replica::files::{AssetFiles, OwnFiles, write_failure};
+use kreisnetz_replica::files::{AssetFiles, write_failure};
 
 use super::FILES_PREFIX;
 use super::archive::{Writer, parse_sums, read_bytes};
+use super::foreign::ForeignSet;
 use super::verify::{VerifiedBackup, WalkError};
 
 /// Returns the files that the encoded `entries` of `own` declare.
@@ -29,120 +30,162 @@ pub(crate) fn assets<'a>(
     files.collect()
 }
 
-fn manifest_name(asset: &AssetFiles) -> String {
-    format!("{FILES_PREFIX}{}.manifest", asset.summary.digest)
+/// A file set that belongs in a backup.
+pub(super) struct SavedSet {
+    set: FileSet,
+    /// The purpose that a restore gives it.
+    purpose: Purpose,
+    with_files: bool,
 }
 
-/// Appends the files of `assets` from the blob store in `blobs`. Returns the slugs of those that lack some.
+pub(super) fn saved_sets(own: &[AssetFiles], foreign: &[ForeignSet]) -> Vec<SavedSet> {
+    let own = own.iter().map(|asset| SavedSet {
+        set: asset.set(),
+        purpose: Purpose::Own,
+        with_files: true,
+    });
+    let foreign = foreign.iter().filter_map(|foreign| {
+        // A copy would be dropped before its catalog has come back from the network.
+        let purpose = if foreign.adopted {
+            Purpose::Adopted
+        } else {
+            Purpose::REQUESTED
+        };
+        Some(SavedSet {
+            set: foreign.set()?,
+            purpose,
+            with_files: foreign.with_files,
+        })
+    });
+    own.chain(foreign).collect()
+}
+
+fn manifest_name(saved: &SavedSet) -> String {
+    format!("{FILES_PREFIX}{}.manifest", saved.set.manifest)
+}
+
+/// Appends what the blob store in `blobs` has intact of `sets`.
 pub(super) fn append(
     writer: &mut Writer<impl Write>,
     blobs: &Path,
-    assets: &[AssetFiles],
+    sets: &[SavedSet],
     target: &Path,
-) -> Result<Vec<String>, Failure> {
+) -> Result<(), Failure> {
     let failed = |error| io_failure(target, &error);
     let mut present: BTreeSet<_> = parse_sums(writer.sums())
         .map(|(_, sum)| sum.to_owned())
         .collect();
-    let mut lacking = BTreeSet::new();
-
-    for asset in assets {
-        let (_, slug) = &asset.subject;
-        let slug = slug.to_string();
-        let manifest = read_manifest(blobs, &asset.id()).map_err(|error| write_failure(&error))?;
-        let Some(manifest) = manifest else {
-            lacking.insert(slug);
+    for saved in sets {
+        let Some(manifest) =
+            read_manifest(blobs, &saved.set.id()).map_err(|error| write_failure(&error))?
+        else {
             continue;
         };
-
-        let name = manifest_name(asset);
+        let name = manifest_name(saved);
         let bytes = manifest.encode();
         if present.insert(name.clone()) {
             writer
                 .append_member(&name, bytes.len() as u64, &bytes[..])
                 .map_err(failed)?;
         }
-
-        let is_complete = append_blobs(writer, blobs, &manifest, &mut present).map_err(failed)?;
-        if !is_complete {
-            lacking.insert(slug);
+        if saved.with_files {
+            append_blobs(writer, blobs, &manifest, &mut present).map_err(failed)?;
         }
     }
-
-    Ok(lacking.into_iter().collect())
+    Ok(())
 }
 
-/// Appends the files of `manifest` whose checksums are not yet `present`. Returns `false` if the
-/// blob store lacks one.
+/// Appends the intact files of `manifest` whose checksums are not yet `present`.
 fn append_blobs(
     writer: &mut Writer<impl Write>,
     blobs: &Path,
     manifest: &Manifest,
     present: &mut BTreeSet<String>,
-) -> io::Result<bool> {
-    let mut is_complete = true;
+) -> io::Result<()> {
     for file in manifest.files() {
         let sum = hex::encode(file.sha256());
-        if present.contains(&sum) {
-            continue;
+        if !present.contains(&sum)
+            && let Ok(mut source) = open_file(&stored_path(blobs, file))
+            && Blob::from(file).matches(&source)
+        {
+            source.rewind()?;
+            writer.append_member(&format!("{FILES_PREFIX}{sum}"), file.size(), source)?;
+            present.insert(sum);
         }
-        let Ok(source) = open_file(&stored_path(blobs, file)) else {
-            is_complete = false;
-            continue;
-        };
-        writer.append_member(&format!("{FILES_PREFIX}{sum}"), file.size(), source)?;
-        present.insert(sum);
     }
-    Ok(is_complete)
-}
-
-/// Marks imported files as those of a signed entry. Files that still await their signature would
-/// outlast an erasure that followed the backup.
-fn mark_signed(store: &BlobStore, id: &Digest) -> Result<(), Failure> {
-    let Some(kept) = store.get(id) else {
-        return Ok(());
-    };
-    let signed = Retention {
-        purpose: Purpose::Own,
-        ..kept.retention
-    };
-    store
-        .set_retention(id, kept.retention, Some(signed))
-        .map_err(|error| write_failure(&error))
+    Ok(())
 }
 
 impl VerifiedBackup {
-    /// Copies the files of `assets` into the store of a stopped node, as far as the backup has them.
-    pub(crate) fn import_files(
-        &self,
-        store: &Arc<BlobStore>,
-        assets: &[AssetFiles],
-    ) -> Result<(), Failure> {
-        let manifests = self.read_manifests(assets)?;
-        self.import_blobs(store, &manifests)?;
+    /// Returns the files that the backup's `catalog` declares.
+    pub(super) fn assets(&self, catalog: &VerifiedUpdate) -> Vec<AssetFiles> {
+        assets(self.identity.publisher(), catalog.entries().values())
+    }
 
-        for asset in assets {
-            let Some(manifest) = manifests.get(&asset.summary.digest) else {
+    /// Names the files of `assets`, and of the foreign sets, that the backup should have and lacks.
+    pub(super) fn lacking_files(&self, assets: &[AssetFiles]) -> Result<Vec<String>, Failure> {
+        let mut sets = saved_sets(assets, &self.foreign);
+        sets.retain(|saved| saved.with_files);
+        let manifests = self.read_manifests(&sets)?;
+        let present: BTreeSet<&str> = parse_sums(&self.sums).map(|(_, sum)| sum).collect();
+
+        let mut lacking = Vec::new();
+        for SavedSet { set, .. } in sets {
+            let Some(manifest) = manifests.get(&set.manifest) else {
+                lacking.push(set.slug.to_string());
                 continue;
             };
-            let is_complete = manifest
+            let absent = manifest
                 .files()
                 .iter()
-                .all(|file| store.is_complete(&file.into()));
-            if is_complete {
-                let (own, slug) = &asset.subject;
-                OwnFiles::new(Arc::clone(store)).import_with(*own, slug, manifest, |file| {
-                    store.read(file).map_err(Failure::internal)
-                })?;
-                mark_signed(store, &asset.id())?;
+                .filter(|file| !present.contains(hex::encode(file.sha256()).as_str()));
+            lacking.extend(absent.map(|file| format!("{}/{}", set.slug, file.path())));
+        }
+        Ok(lacking)
+    }
+
+    /// Copies the files of `assets`, and of the foreign sets, into the store of a stopped node, as far as
+    /// the backup has them. The node fetches the rest.
+    pub(crate) fn import_files(
+        &self,
+        store: &BlobStore,
+        assets: &[AssetFiles],
+    ) -> Result<(), Failure> {
+        let failed = |error| write_failure(&error);
+        let sets = saved_sets(assets, &self.foreign);
+        let manifests = self.read_manifests(&sets)?;
+        let imported = self.import_blobs(store, &manifests)?;
+
+        for SavedSet {
+            set,
+            purpose,
+            with_files,
+        } in sets
+        {
+            let Some(manifest) = manifests.get(&set.manifest) else {
+                continue;
+            };
+            let id = set.id();
+            if store.manifest(&id).map_err(failed)?.is_none() {
+                store.keep(&set, manifest, purpose).map_err(failed)?;
+            }
+            store.hold(&id, &imported).map_err(failed)?;
+            // Each member was chosen by its SHA-256, and verified by its BLAKE3.
+            if with_files
+                && manifest
+                    .files()
+                    .iter()
+                    .all(|file| store.holds(&id, &file.into()))
+            {
+                store.set_valid(&id, true).map_err(failed)?;
             }
         }
         Ok(())
     }
 
-    /// Reads those manifests of `assets` that the backup has.
-    fn read_manifests(&self, assets: &[AssetFiles]) -> Result<BTreeMap<Digest, Manifest>, Failure> {
-        let wanted: BTreeSet<_> = assets.iter().map(manifest_name).collect();
+    /// Reads those manifests of `sets` that the backup has.
+    fn read_manifests(&self, sets: &[SavedSet]) -> Result<BTreeMap<Digest, Manifest>, Failure> {
+        let wanted: BTreeSet<_> = sets.iter().map(manifest_name).collect();
         let mut manifests = BTreeMap::new();
         self.walk(|name, size, member| {
             if wanted.contains(name) {
@@ -159,9 +202,9 @@ impl VerifiedBackup {
     /// Copies the members whose content one of the `manifests` lists into `store`.
     fn import_blobs(
         &self,
-        store: &Arc<BlobStore>,
+        store: &BlobStore,
         manifests: &BTreeMap<Digest, Manifest>,
-    ) -> Result<(), Failure> {
+    ) -> Result<Vec<Blob>, Failure> {
         let files = manifests.values().flat_map(Manifest::files);
         let mut blobs: BTreeMap<_, _> = files
             .map(|file| (hex::encode(file.sha256()), Blob::from(file)))
@@ -173,6 +216,8 @@ impl VerifiedBackup {
                 let failed = |error| {
                     WalkError::Failed(Failure::new(ErrorCode::StoreDamaged).with("why", error))
                 };
+                // Otherwise a damaged file would count as stored already.
+                store.check(&blob).map_err(Failure::internal)?;
                 store.import(&blob, member).map_err(failed)?;
                 imported.push(blob);
             }
@@ -181,6 +226,6 @@ impl VerifiedBackup {
         store
             .finish(&imported)
             .map_err(|error| write_failure(&error))?;
-        Ok(())
+        Ok(imported)
     }
 }

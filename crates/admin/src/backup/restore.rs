@@ -4,15 +4,15 @@
 
 use std::io::{self, Read};
 use std::path::Path;
-use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{BackupData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
+use kreisnetz_home::HomeLock;
 use kreisnetz_replica::files::write_failure;
 
+use super::FILES_PREFIX;
 use super::{CATALOG, METADATA};
-use super::{FILES_PREFIX, files};
 use crate::backup::clear_home;
 use crate::backup::verify::{VerifiedBackup, absent_slugs};
 use kreisnetz_home::{
@@ -39,11 +39,12 @@ impl Restore {
     /// Those of [`super::verify`], and `already_initialised` if the home is not empty.
     pub fn plan(home: Home, file: &Path, replace: bool) -> Result<Self, Failure> {
         let backup = home.as_user(file, || VerifiedBackup::open(file))?;
-        let (_, charter) = backup.read_complete()?;
+        let (catalog, charter) = backup.read_complete()?;
         clear_home::conflicting_paths(&home, replace)?;
 
         let preview = BackupData {
             dry_run: true,
+            lacking_files: backup.lacking_files(&backup.assets(&catalog))?,
             home: Some(home.root().display().to_string()),
             settings: backup.text("config.toml")?,
             policy: backup.text(kreisnetz_home::policy::FILE_NAME)?,
@@ -90,14 +91,7 @@ impl Restore {
         blocked.map_err(|error| store::storage_failure(&error))?;
         store.put(&catalog).map_err(Failure::internal)?;
 
-        let limits = Limits {
-            free_min: 0,
-            ..Limits::default()
-        };
-        let blobs =
-            BlobStore::open(&home.blobs(), limits).map_err(|error| write_failure(&error))?;
-        let assets = files::assets(own, catalog.entries().values());
-        backup.import_files(&Arc::new(blobs), &assets)?;
+        backup.import_files(&open_blobs(home)?, &backup.assets(&catalog))?;
 
         Ok(BackupData {
             dry_run: false,
@@ -106,6 +100,35 @@ impl Restore {
             ..self.preview
         })
     }
+}
+
+/// Copies only the files of entries from the backup `file` into `home`, which replaces damaged ones.
+///
+/// # Errors
+///
+/// Those of [`super::verify`], and `home_in_use` if the node is running.
+pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupData, Failure> {
+    kreisnetz_home::identity_file::read(&home.identity())?;
+    let _lock = HomeLock::acquire(home)?;
+    let backup = home.as_user(file, || VerifiedBackup::open(file))?;
+    let (catalog, _) = backup.read()?;
+    let assets = backup.assets(&catalog);
+    if !dry_run {
+        backup.import_files(&open_blobs(home)?, &assets)?;
+    }
+    Ok(BackupData {
+        dry_run,
+        lacking_files: backup.lacking_files(&assets)?,
+        ..backup.data
+    })
+}
+
+fn open_blobs(home: &Home) -> Result<BlobStore, Failure> {
+    let limits = Limits {
+        free_min: 0,
+        ..Limits::default()
+    };
+    BlobStore::open(&home.blobs(), limits).map_err(|error| write_failure(&error))
 }
 
 fn write_member(home: &Home, name: &str, source: &mut dyn Read) -> Result<(), Failure> {

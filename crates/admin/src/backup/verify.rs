@@ -13,6 +13,7 @@ use kreisnetz_identity::Identity;
 
 use super::FILES_PREFIX;
 use super::archive::{ArchiveError, read_bytes, read_string, walk};
+use super::foreign::ForeignSet;
 use super::members::is_restorable;
 use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
 use kreisnetz_home::{charter_file, decode, io_failure, open_file};
@@ -61,6 +62,7 @@ pub(crate) struct VerifiedBackup {
     pub identity: Identity,
     file: File,
     pub(super) sums: String,
+    pub(super) foreign: Vec<ForeignSet>,
 }
 
 impl VerifiedBackup {
@@ -93,6 +95,7 @@ impl VerifiedBackup {
             publisher: own.identity.publisher().to_string(),
             check_digits: own.identity.publisher().check_digits().to_string(),
             slug: metadata.slug,
+            left_out: metadata.left_out,
             created: Some(metadata.created),
             epoch: own.head.epoch,
             seq: own.head.seq,
@@ -105,6 +108,7 @@ impl VerifiedBackup {
             identity: own.identity.clone(),
             file,
             sums: contents.sums,
+            foreign: metadata.foreign,
         })
     }
 
@@ -201,8 +205,12 @@ pub(super) fn absent_slugs(catalog: &VerifiedUpdate) -> impl Iterator<Item = &Sl
 /// modified; `hash_mismatch` if the catalog fails verification or lacks an entry.
 pub fn verify(path: &Path) -> Result<BackupData, Failure> {
     let backup = VerifiedBackup::open(path)?;
-    backup.read_complete()?;
-    Ok(backup.data)
+    let (catalog, _) = backup.read_complete()?;
+    let lacking_files = backup.lacking_files(&backup.assets(&catalog))?;
+    Ok(BackupData {
+        lacking_files,
+        ..backup.data
+    })
 }
 
 /// What the first pass over an archive finds.

@@ -140,7 +140,15 @@ impl County {
         .unwrap();
         drop(reader);
         let now = moment_of(clock().now());
-        crate::backup::create(&self.loaded(), "uelzen", catalog, &target, now).unwrap();
+        crate::backup::create(
+            &self.loaded(),
+            "uelzen",
+            catalog,
+            &Default::default(),
+            &target,
+            now,
+        )
+        .unwrap();
         target
     }
 
@@ -300,7 +308,15 @@ fn incomplete_backup_needs_confirmation_to_restore() {
 
     let catalog = fs::File::open(&path).unwrap();
     let now = moment_of(clock().now());
-    crate::backup::create(&county.loaded(), "uelzen", catalog, &backup, now).unwrap();
+    crate::backup::create(
+        &county.loaded(),
+        "uelzen",
+        catalog,
+        &Default::default(),
+        &backup,
+        now,
+    )
+    .unwrap();
     let failure = crate::backup::verify(&backup).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::HashMismatch);
 

@@ -8,6 +8,7 @@ backup-done =
         [one] 1 Datei
        *[other] { $members } Dateien
     }
+backup-files-restored = Die Dateien der Sicherung vom { $day } sind zurückgespielt. Starten Sie den Knoten wieder.
 backup-go-on = Diese Sicherung zurückspielen? [j/N]
 backup-holds =
     { $file } ist vollständig: { $county }, { $day }, Katalog Nr. { $seq } mit { $records ->
@@ -17,7 +18,9 @@ backup-holds =
         [one] 1 Datei
        *[other] { $members } Dateien
     }
-backup-lacking-files = Die Dateien dieser Einträge liegen dem Knoten nicht vor und fehlen deshalb in der Sicherung: { $slugs }
+backup-incomplete = { $file } lässt sich zurückspielen, ist aber unvollständig: { $county }, { $day }, Katalog Nr. { $seq }
+backup-lacking-files = Diese Dateien waren auf dem Knoten beschädigt oder fehlten, daher fehlen sie in der Sicherung: { $names }. Siehe kreisnetz help files_damaged
+backup-left-out = Für diese Dateien anderer Kreise, die das Netz nicht ersetzen kann, fehlte der Platz: { $names }. Nehmen Sie eine größere Platte oder speichern Sie sie mit kreisnetz download.
 backup-next = Weiter: in ein anderes Gebäude kopieren · kreisnetz backup verify { $file }
 backup-none = Keine Sicherung vorhanden.
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }

@@ -18,8 +18,17 @@ check-charter_rival = { $names } folgt einer anderen Satzung, vermutlich der kon
 check-charter_rival-hint = fragen Sie einen Treuhänder, welche Satzung gilt; wer der falschen folgt, führt aus: kreisnetz verbinden EINLADUNG
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
-check-copies_full = der Platz für die Dateien anderer ist belegt, vor allem durch { $names }
-check-copies_full-hint = andere Kreise springen ein; wenn Sie mehr verwahren möchten, erhöhen Sie assets.total
+check-copies_full =
+    kein Platz für { $count ->
+        [one] 1 Kopie
+       *[other] { $count } Kopien
+    } fremder Dateien{ $kept ->
+        [0] {""}
+       *[other] ; am meisten belegen { $names }
+    }
+check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total
+check-copies_refused = kein Platz für Dateien, die allenfalls ihr Herausgeber hat: { $names }
+check-copies_refused-hint = erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen
 check-disk_full-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
 check-disk_low = auf dem Datenträger sind nur noch { $free } frei, { $wanted } sind vorgesehen
@@ -36,6 +45,8 @@ check-erasure_overdue = gesperrte oder zu löschende Einträge konnten noch nich
 check-erasure_overdue-hint = so viel Platz schaffen, wie store.redb belegt; der Knoten arbeitet dann von selbst weiter
 check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
 check-few_copies-hint = diesen Knoten laufen lassen und sichern; kreisnetz doctor zeigt, ob er andere erreicht, kreisnetz zeige { $first } die Kopien
+check-files_damaged = Dateien auf dieser Platte sind beschädigt, und noch kein anderer Knoten hat Ersatz geliefert: { $names }
+check-files_damaged-hint = prüfen Sie die Platte; bleibt es dabei, halten Sie den Knoten an und führen Sie kreisnetz backup restore DATEI --files-only aus
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-files_to_delete = nachgenutzte Dateien sind ausgeblendet, weil diese Version des Eintrags gelöscht oder gesperrt wurde: { $names }
@@ -60,6 +71,8 @@ check-lag =
        *[other] die Kataloge wurden zuletzt { $ago } mit einem anderen Knoten abgeglichen
     }
 check-lag-hint = kreisnetz peers
+check-last_copy = dieser Knoten hat die letzte bekannte Kopie der Dateien von { $names }
+check-last_copy-hint = führen Sie kreisnetz backup create aus und lassen Sie den Knoten laufen, damit andere sie holen können
 check-mail =
     { $cause ->
         [unreachable] der Mailserver ist nicht erreichbar ({ $detail })
@@ -100,10 +113,18 @@ check-mail-hint =
         [refused] mail.to, mail.admins und mail.from prüfen oder den Betreiber des Mailservers fragen: kreisnetz hilfe mail
        *[storage] den freien Platz und die Rechte im Datenordner prüfen
     }
+check-members_silent =
+    von { $count ->
+        [one] 1 Mitglied
+       *[other] { $count } Mitgliedern
+    } fehlt ein Lebenszeichen
+check-members_silent-hint = kreisnetz peers zeigt jeweils den letzten Kontakt
 check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }
 check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: kreisnetz trust KREIS --block
 check-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
+check-no_copy = von den Dateien von { $names } ist keine unversehrte Kopie bekannt
+check-no_copy-hint = benachrichtigen Sie den Herausgeber oder einen Kreis, der sie nutzt: kreisnetz show { $first }
 check-no_peers =
     kein anderes Mitglied ist verbunden{ $tried ->
         [0] {""}
@@ -142,6 +163,8 @@ check-pictures = Logos und Bildschirmfotos lassen sich nicht speichern oder lös
 check-pictures-hint = freien Platz, Eigentümer und Rechte des Ordners blobs/pictures prüfen; der Knoten versucht es von selbst erneut
 check-proposal_damaged = diese Vorschläge sind nicht lesbar und fehlen in den Listen: { $files }
 check-proposal_damaged-hint = Eigentümer und Rechte prüfen; sonst die Datei aus einer Sicherung wiederherstellen oder samt dem gleichnamigen Ordner löschen
+check-provider_behind = Sie nutzen Lösungen von { $names }; der neueste Katalog fehlt seit über zehn Minuten und könnte einen Rückruf enthalten
+check-provider_behind-hint = führen Sie kreisnetz sync aus; hilft das nicht, bitten Sie dort um eine Datei aus kreisnetz export und lesen Sie diese ein
 check-recalled = vom Herausgeber zurückgerufen und bei Ihnen im Einsatz oder vorgesehen: { $names }
 check-recalled-hint = kreisnetz zeige { $first }
 check-reload_needed = diese geänderten Einstellungen hat der Knoten noch nicht gelesen: { $keys }

@@ -167,6 +167,7 @@ hint-network_mismatch-invitation =
     für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: kreisnetz verbinden EINLADUNG
     um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
+hint-no_holder-no_copy = es ist keine Kopie bekannt, Warten hilft also womöglich nicht; bitten Sie den Herausgeber oder einen Kreis, der die Lösung nutzt, seinen Knoten zu starten oder die Dateien aus einer Sicherung zurückzuspielen
 hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Eintrags laden: { $url }
 hint-node_busy = in einigen Sekunden wiederholen
 

@@ -525,6 +525,11 @@ standing-replaced = kein Mitglied mehr; eine andere Identität ist an seine Stel
 standing-unknown = eine Bürgschaft liegt vor; die Identität wird noch abgerufen
 
 starter-programme = Entstanden im Rahmen von „{ $programme }“.
+sync-behind =
+    { $missing ->
+        [one] 1 neuerer Katalog fehlt
+       *[other] { $missing } neuere Kataloge fehlen
+    } noch, { $updated } aktualisiert; Sie haben { $counts }
 sync-done =
     { $updated ->
         [0] Keine Änderungen

@@ -1,6 +1,7 @@
 show-also-county = „{ $name }“ ist auch ein Herausgeber: kreisnetz zeige { $county }/
 show-also-entry = „{ $name }“ ist auch ein Eintrag: kreisnetz zeige { $ref }
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
+show-charter-value = Fassung { $version }, Prüfziffern { $digits }
 show-command = kreisnetz zeige { $ref }
 show-copies =
     { $count ->
@@ -23,7 +24,19 @@ show-files-known =
        *[other] { $count } Dateien
     }, { $size }
 show-files-not-listed = Die Dateiliste liegt hier nicht vor. Ein laufender Knoten ruft sie ab, wenn er einen Knoten mit einer Kopie erreicht.
+show-key = Schlüssel
+show-key-value = { $key }…, beglaubigt von der Identität mit den Prüfziffern { $digits }
 show-link = Verweis
+show-member = Mitglied
+show-member-value =
+    { $basis ->
+        [trustee] laut Satzung Treuhänder
+        [charter] in der Satzung genannt
+        [vouches] genügend Mitglieder bürgen
+        [policy] nur hier, auf eigene Entscheidung
+       *[none] nicht aufgenommen
+    }
+show-no-copy = Von den Dateien ist keine Kopie bekannt: Am { $day } hatte sie keiner der erreichbaren Kreise.
 show-no-files = Dieser Eintrag hat keine Dateien.
 show-recalled = Vom Herausgeber ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Herausgeber nach.
 show-signature = { $name }, Katalog Nr. { $seq } vom { $day }
@@ -32,4 +45,5 @@ show-silent = Herausgeber inaktiv seit { $day }: Seitdem hat er seinen Katalog n
 show-version-current = aktuell
 show-version-ours = bei Ihnen im Einsatz
 show-versions-note = Weitere frühere Versionen verzeichnet der Katalog nicht.
+show-vouchers = Bürgen
 show-withdrawn = vom Herausgeber zurückgezogen

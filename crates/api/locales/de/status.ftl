@@ -18,6 +18,12 @@ status-current-on =
        *[other] an { $count } andere Knoten
     }
 status-explained = Erläuterung: { $commands }
+status-files = Dateien
+status-files-count =
+    { $sets ->
+        [one] 1 Satz
+       *[other] { $sets } Sätze
+    } aufbewahrt, { $few } mit zu wenigen Kopien, { $none } ohne Kopie
 status-fine =
     { $count ->
         [one] 1 Prüfung ist in Ordnung
@@ -68,6 +74,13 @@ status-replica-reconciled =
        *[other] { $publishers } Herausgebern
     }, abgeglichen { $ago }
 status-serverless = kreisnetz { $version }, ohne Server
+status-silent = Ohne Kontakt
+status-silent-names =
+    { $count ->
+        [one] 1 Mitglied
+       *[other] { $count } Mitglieder
+    }, zuletzt: { $names }
+status-silent-never = nie
 status-sole-trustee = Aufnahme
 status-sole-trustee-decides = { $name } kann allein Mitglieder aufnehmen und diejenigen ausschließen, für die sonst niemand bürgt
 status-state = Status

@@ -8,6 +8,7 @@ backup-done =
         [one] 1 file
        *[other] { $members } files
     }
+backup-files-restored = The files of the backup of { $day } are in place. Start the node again.
 backup-go-on = Restore this backup? [y/N]
 backup-holds =
     { $file } is whole: { $county }, { $day }, catalog no. { $seq } with { $records ->
@@ -17,7 +18,9 @@ backup-holds =
         [one] 1 file
        *[other] { $members } files
     }
-backup-lacking-files = The node does not have the files of these entries, so the backup lacks them: { $slugs }
+backup-incomplete = { $file } can be restored, but is not complete: { $county }, { $day }, catalog no. { $seq }
+backup-lacking-files = These files were damaged or missing at the node, so the backup lacks them: { $names }. See kreisnetz help files_damaged
+backup-left-out = There was no room for these files of other counties, which the network cannot replace: { $names }. Use a larger disk, or save them with kreisnetz download.
 backup-next = Next: copy it to another building · kreisnetz backup verify { $file }
 backup-none = There are no backups.
 backup-outside = Outside the home, and not in it: { $paths }

@@ -18,8 +18,17 @@ check-charter_rival = { $names } follows another charter, probably the competing
 check-charter_rival-hint = ask a trustee which charter is right; whoever follows the wrong one runs: kreisnetz connect INVITATION
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
 check-clock_off-hint = sync the clock with a time server: sudo timedatectl set-ntp true
-check-copies_full = the space for other publishers' files is full; most is taken by { $names }
-check-copies_full-hint = other counties step in; to keep more, raise assets.total
+check-copies_full =
+    no room for { $count ->
+        [one] 1 copy
+       *[other] { $count } copies
+    } of other publishers' files{ $kept ->
+        [0] {""}
+       *[other] ; most is taken by { $names }
+    }
+check-copies_full-hint = to keep more, raise assets.total
+check-copies_refused = no room for files that at most their publisher has: { $names }
+check-copies_refused-hint = raise assets.total, or free space on the disk
 check-disk_full = the disk is full; nothing can be published or withdrawn
 check-disk_full-hint = free some disk space; the node resumes automatically
 check-disk_low = only { $free } are free on the disk, { $wanted } are wanted
@@ -36,6 +45,8 @@ check-erasure_overdue = blocked or erased entries could not be removed from the 
 check-erasure_overdue-hint = free as much space as store.redb takes; the node then continues by itself
 check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in total: { $count })
 check-few_copies-hint = keep this node running and back it up; kreisnetz doctor shows whether it reaches others, kreisnetz show { $first } the copies
+check-files_damaged = files are damaged on this disk, and no other node has supplied them yet: { $names }
+check-files_damaged-hint = check the disk; if this lasts, stop the node and run kreisnetz backup restore FILE --files-only
 check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
 check-files_to_delete = adopted files are hidden, because their version of the entry was erased or blocked: { $names }
@@ -60,6 +71,8 @@ check-lag =
        *[other] the catalogs were last compared with another node's { $ago }
     }
 check-lag-hint = kreisnetz peers
+check-last_copy = this node has the last known copy of the files of { $names }
+check-last_copy-hint = run kreisnetz backup create, and keep the node running so that others can fetch them
 check-mail =
     { $cause ->
         [unreachable] the mail server is unreachable ({ $detail })
@@ -100,10 +113,18 @@ check-mail-hint =
         [refused] check mail.to, mail.admins and mail.from, or ask the operator of the mail server: kreisnetz help mail
        *[storage] check the free space and the permissions in the data folder
     }
+check-members_silent =
+    { $count ->
+        [one] 1 member is
+       *[other] { $count } members are
+    } silent
+check-members_silent-hint = kreisnetz peers shows when each was last heard of
 check-memory_short = memory is short, so guests are refused; the largest catalogs are { $names }
 check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: kreisnetz trust COUNTY --block
 check-moved = the county has moved to another machine; this one signs nothing
 check-moved-hint = shut this node down; to move the county back here, stop the node and run: kreisnetz recover
+check-no_copy = no intact copy is known of the files of { $names }
+check-no_copy-hint = tell the publisher or a county that uses them: kreisnetz show { $first }
 check-no_peers =
     no other member is connected{ $tried ->
         [0] {""}
@@ -142,6 +163,8 @@ check-pictures = logos and screenshots cannot be stored or deleted: { $why }
 check-pictures-hint = check the free space, owner and permissions of the folder blobs/pictures; the node tries again by itself
 check-proposal_damaged = these proposals cannot be read and are missing from the lists: { $files }
 check-proposal_damaged-hint = check owner and permissions; otherwise restore the file from a backup, or delete it together with the folder of the same name
+check-provider_behind = you use work of { $names }, whose newest catalog has not arrived for over ten minutes; it may hold a recall
+check-provider_behind-hint = run kreisnetz sync; if that fails, ask them for a file from kreisnetz export, and import it
 check-recalled = recalled by their publishers, and in use or planned here: { $names }
 check-recalled-hint = kreisnetz show { $first }
 check-reload_needed = changed settings that the node has not read yet: { $keys }

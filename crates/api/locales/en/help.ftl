@@ -7,6 +7,7 @@ help-check-behind = These publishers have provably signed a newer catalog, which
 help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first, and takes nothing from the other. Agree with the trustees on the right one, by its check digits. Each county that follows the other runs kreisnetz connect with an invitation from a county that follows the right one. The warning ends when no connected member follows another charter.
 help-check-clock_off = The node keeps working, but what it publishes carries a wrong date, and others may show this county as silent.
 help-check-copies_full = The node should keep more copies for others than `assets.total` allows. It keeps those for which it is the first choice. Your own and adopted files are not affected.
+help-check-copies_refused = This node should keep a copy of these files, and no other member has confirmed one. If the publisher accepts no connections, nobody can get them.
 help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
 help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
@@ -14,17 +15,22 @@ help-check-entries_old = Some of your entries are more than a year old. They are
 help-check-entry_blocked = A majority of the trustees has blocked these entries, and the other nodes have deleted them. Your node and its backups keep them, hidden, and they return when the trustees lift the block. Ask a trustee for the reason. If the block is justified, withdraw the entries, which deletes them here too.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
+help-check-files_damaged = The node reads all its files once in four weeks, and fetches damaged pieces from other nodes. If nobody has them, they must come from a backup. Without one, publish a new version of your own entry, or update or end the adoption.
 help-check-files_lost = A running node still works with files that were deleted or replaced underneath it, but its next start would not find them. Put them back, then restart the node.
 help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry. Meanwhile, the administrator can save the adopted copy with `kreisnetz download REF`. When a block ends, only the current version returns; `kreisnetz adopt REF --update` changes to it.
 help-check-foreign_head = Another machine signed with this county's key: a restored snapshot, a clone, or a thief. The node merges both catalogs and saves losing entries under conflicts/. `kreisnetz status` lists the changes. After a theft run `kreisnetz recover`, otherwise `kreisnetz acknowledge`.
 help-check-index_rebuilding = The search index is built from the stored catalogs, and rebuilt when it is damaged or its format has changed. No data is lost.
 help-check-lag = The node compares its catalogs with those of its peers every few minutes. If that fails for a day, it may miss what others published.
+help-check-last_copy = Each day the node asks who else has the files that it keeps. Nobody could prove it for these. The warning ends when another member has them, or the latest backup does.
 help-check-mail = The node could not deliver a message. It stays in mail.json in the data folder, also across a restart, and the node keeps trying; after `sudo systemctl reload kreisnetz` it tries at once. `kreisnetz doctor` sends a test message. For Postfix or Exim on this machine, set mail.relay to localhost:25 and mail.tls to false. To discard waiting messages, stop the node and delete mail.json.
+help-check-members_silent = These members did not answer when they were last dialled, or have signed nothing for nine days. Their entries stay available. A member that accepts no connections shows only by the second sign.
 help-check-memory_short = The node uses more than 256 MiB, half of what its unit allows. Members can still connect. Blocking a publisher frees the memory that its catalog takes. A county is listed together with its municipalities.
+help-check-no_copy = The copy here is incomplete or damaged, and no other member could prove that it has one. The node keeps the intact pieces, and keeps asking for the rest.
 help-check-no_peers = For two minutes, the node has had no connection with another member's node; guests do not count. Reading works from its own disk; what it publishes reaches others later. See kreisnetz help reachability
 help-check-part_failed = The node restarts a failed part within a minute. You only need to act if the check keeps failing; the log gives the reason.
 help-check-pictures = For the web pages, the node keeps copies of logos and screenshots in the folder blobs/pictures. Writing or deleting has failed there. Invalid or unavailable pictures of other members do not fail this check.
 help-check-proposal_damaged = Each proposal from the browser is a file in the folder proposals. One of them is damaged, or the node may not read it. The other proposals are not affected.
+help-check-provider_behind = The publisher has signed a newer catalog, but no node has delivered it. `kreisnetz peers` shows who is connected.
 help-check-reload_needed = A running node reloads its settings on SIGHUP, which `systemctl reload` sends.
 help-check-restart_needed = Some settings can be changed while the node is running and others cannot; config/node.toml marks the former with (reload).
 help-check-settings_refused = The running node keeps its previous settings. Correct the file before the next start, which would fail with it.
@@ -91,6 +97,7 @@ help-command-backup =
       backup verify [FILE]     check it; default: the newest in backup.dir
       backup restore FILE      restore into an empty data folder; stop the node
           --replace            move an existing folder's contents aside
+          --files-only         only replace damaged or lost files of entries
 
     A restore shows the settings and the policy in the backup, and asks first.
     After a restore, run kreisnetz recover to create new keys.

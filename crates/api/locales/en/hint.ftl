@@ -167,6 +167,7 @@ hint-network_mismatch-invitation =
     to change to that network, ask one of its members for an invitation, then: kreisnetz connect INVITATION
     to read both networks, choose another folder with --home
 hint-no_holder = run it again when more nodes are online
+hint-no_holder-no_copy = no copy is known, so waiting may not help; ask the publisher, or a county that uses it, to start its node or to restore the files from a backup
 hint-no_holder-site = try again later, or get the files from the entry's page: { $url }
 hint-node_busy = try again in a few seconds
 

@@ -508,6 +508,11 @@ standing-replaced = no longer a member; another identity has taken its place
 standing-unknown = vouched for; its identity is being requested
 
 starter-programme = Developed as part of "{ $programme }".
+sync-behind =
+    { $missing ->
+        [one] 1 newer catalog has
+       *[other] { $missing } newer catalogs have
+    } not arrived, { $updated } updated; you have { $counts }
 sync-done =
     { $updated ->
         [0] Nothing new

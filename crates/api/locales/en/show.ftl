@@ -1,6 +1,7 @@
 show-also-county = "{ $name }" is also a publisher: kreisnetz show { $county }/
 show-also-entry = "{ $name }" is also an entry: kreisnetz show { $ref }
 show-altered = invisible characters were removed from its texts; --json has them
+show-charter-value = version { $version }, check digits { $digits }
 show-command = kreisnetz show { $ref }
 show-copies =
     { $count ->
@@ -23,7 +24,19 @@ show-files-known =
        *[other] { $count } files
     }, { $size }
 show-files-not-listed = The list of files is not available here. A running node fetches it once it reaches a node that has a copy.
+show-key = Signing key
+show-key-value = { $key }…, authorised by the identity with the check digits { $digits }
 show-link = Link
+show-member = Member
+show-member-value =
+    { $basis ->
+        [trustee] the charter names it as a trustee
+        [charter] the charter names it
+        [vouches] enough members vouch for it
+        [policy] only here, by this node's policy
+       *[none] not admitted
+    }
+show-no-copy = No copy of the files is known: on { $day }, no county that answered had them.
 show-no-files = This entry has no files.
 show-recalled = RECALLED by its publisher. This is the version that this county adopted. Ask its publisher before you continue.
 show-signature = { $name }, catalog no. { $seq } of { $day }
@@ -32,4 +45,5 @@ show-silent = publisher silent since { $day }: no sign of life has arrived since
 show-version-current = current
 show-version-ours = in use here
 show-versions-note = The catalog does not record other earlier versions.
+show-vouchers = Vouched for by
 show-withdrawn = withdrawn by its publisher

@@ -18,6 +18,12 @@ status-current-on =
        *[other] to { $count } other nodes
     }
 status-explained = Explanation: { $commands }
+status-files = Files
+status-files-count =
+    { $sets ->
+        [one] 1 set
+       *[other] { $sets } sets
+    } kept, { $few } with too few copies, { $none } with none
 status-fine =
     { $count ->
         [one] 1 check is fine
@@ -72,6 +78,13 @@ status-replica-reconciled =
        *[other] { $publishers } publishers
     }, reconciled { $ago }
 status-serverless = kreisnetz { $version }, without a server
+status-silent = Silent
+status-silent-names =
+    { $count ->
+        [one] 1 member
+       *[other] { $count } members
+    }, last heard of: { $names }
+status-silent-never = never
 status-sole-trustee = Admission
 status-sole-trustee-decides = { $name } alone can admit members, and expel those that only it vouches for
 status-state = State

@@ -28,8 +28,12 @@ pub struct BackupData {
     pub members: u64,
     /// Configured paths outside the home directory, which are not backed up.
     pub outside: Vec<String>,
-    /// Slugs of the entries whose files are missing, because the node does not have them.
+    /// The files that are missing, because the node did not have them intact: `slug/path`, or `slug` for
+    /// all files of an entry.
     pub lacking_files: Vec<String>,
+    /// Slugs of other publishers' entries whose files did not fit into the backup.
+    #[serde(default)]
+    pub left_out: Vec<String>,
     /// Older backups that were deleted because of the `backup.keep` setting.
     pub removed: Vec<String>,
     /// Text of the `config.toml` that a restore writes. Anybody with access to the backup may have

@@ -10,6 +10,8 @@ use crate::{Moment, Publisher};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct PeersData {
     pub items: Vec<PeerItem>,
+    #[serde(default)]
+    pub silent: Vec<crate::SilentMember>,
 }
 
 /// A peer and its connection state.

@@ -66,6 +66,9 @@ pub struct ShowData {
     pub versions: Vec<VersionInfo>,
     /// The signed head of the catalog that contains the entry; `null` for a product.
     pub signed: Option<SigningHead>,
+    /// Why the signature counts; `null` for a product.
+    #[serde(default)]
+    pub trust: Option<TrustChain>,
 }
 
 impl ShowData {
@@ -292,6 +295,20 @@ pub struct SigningHead {
     pub root: String,
     /// Signing time.
     pub issued: Moment,
+}
+
+/// The way from a catalog's signature to the charter.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct TrustChain {
+    /// The key that signed the catalog, 64 hex digits.
+    pub signing_key: String,
+    /// Check digits of the identity whose root key authorised that key.
+    pub check_digits: String,
+    /// Why the publisher is a member: `trustee`, `charter`, `vouches`, `policy`, or `none`.
+    pub basis: String,
+    pub vouchers: Vec<Publisher>,
+    pub charter_version: u64,
+    pub charter_check_digits: String,
 }
 
 impl Document for ShowData {

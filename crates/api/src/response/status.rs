@@ -28,6 +28,8 @@ pub struct StatusData {
     pub catalog: CatalogStatus,
     pub replica: Replica,
     pub members: Members,
+    #[serde(default)]
+    pub files: KeptFiles,
     pub inbox: Inbox,
     /// Number of proposals that wait for approval; `null` if their directory is unreadable.
     pub proposals: Option<u64>,
@@ -108,6 +110,15 @@ pub struct TrafficStatus {
     pub gossip_sent_bytes: u64,
     /// Bytes of gossip messages received, excluding duplicates.
     pub gossip_received_bytes: u64,
+    /// Number of catalogs that were fetched and stored.
+    #[serde(default)]
+    pub pulls: u64,
+    /// Number of messages that were rejected as invalid.
+    #[serde(default)]
+    pub rejections: u64,
+    /// Number of times that a peer was banned.
+    #[serde(default)]
+    pub bans: u64,
 }
 
 /// State of the local publisher's catalog.
@@ -156,6 +167,9 @@ pub struct Members {
     pub disputed: u64,
     /// Former members that no longer have enough vouches.
     pub lapsed: Vec<Publisher>,
+    /// Empty if the node is not running.
+    #[serde(default)]
+    pub silent: Vec<SilentMember>,
     /// Number of members that vouch for the local publisher.
     pub vouches: u64,
     /// Recommended number of vouches for the local publisher; `null` if more would not help.
@@ -163,6 +177,33 @@ pub struct Members {
     /// Members that the local publisher depends on. If any one of them left, the local publisher
     /// would lose its membership.
     pub sole_supports: Vec<Publisher>,
+}
+
+/// A member that is not connected, and has not answered or has missed its weekly renewal.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct SilentMember {
+    pub publisher: Publisher,
+    /// Its last connection or signature; `null` if there was none.
+    pub last_heard: Option<Moment>,
+}
+
+/// The file sets that this node keeps. A set is the files of one version of an entry.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct KeptFiles {
+    /// Number of sets, without retired and hidden ones.
+    pub sets: u64,
+    /// Number of sets with some confirmed copies, but fewer than three or than the network allows.
+    pub few_copies: u64,
+    /// Number of sets without a confirmed copy, here or elsewhere.
+    pub no_copy: u64,
+    /// Number of sets that are damaged on this disk.
+    pub damaged: u64,
+    /// Number of sets that were repaired since startup.
+    pub repairs: u64,
+    /// Ids of other publishers' sets that a backup takes: last copies, and superseded adopted versions.
+    pub irreplaceable: Vec<String>,
+    /// Ids of the adopted sets. A backup lists them, so that a restored node fetches them again.
+    pub adopted: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

@@ -106,7 +106,7 @@ pub struct Retention {
 }
 
 /// A file set that is kept, though perhaps without all of its files.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Kept {
     pub set: FileSet,
     pub retention: Retention,
@@ -160,7 +160,7 @@ pub(super) fn path(folder: &Path, id: &Digest) -> PathBuf {
     folder.join("kept").join(id.to_string())
 }
 
-/// Reads all records. Fails if one is unreadable, since garbage collection would delete its files.
+/// Reads all records, except for damaged ones.
 pub fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
     let records = folder.join("kept");
     let mut all = BTreeMap::new();
@@ -175,6 +175,7 @@ pub fn read_all(folder: &Path) -> Result<BTreeMap<Digest, Kept>, WriteError> {
     Ok(all)
 }
 
+/// Returns `None` if the record is missing or damaged.
 pub(super) fn read(folder: &Path, id: &Digest) -> Result<Option<(Kept, Manifest)>, WriteError> {
     let path = path(folder, id);
     let bytes = match fs::read(&path) {
@@ -182,9 +183,7 @@ pub(super) fn read(folder: &Path, id: &Digest) -> Result<Option<(Kept, Manifest)
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         Err(error) => return Err(WriteError::at(&path, error)),
     };
-    let found = decode(&bytes).filter(|(kept, _)| kept.set.id() == *id);
-    let damaged = || WriteError::at(&path, io::Error::from(io::ErrorKind::InvalidData));
-    found.map(Some).ok_or_else(damaged)
+    Ok(decode(&bytes).filter(|(kept, _)| kept.set.id() == *id))
 }
 
 fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
@@ -244,7 +243,8 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
 }
 
 impl Kept {
-    pub(super) fn holds(&self, blob: &Blob) -> bool {
+    /// Whether all bytes of `blob` were received for this set. They may have been damaged since.
+    pub fn holds(&self, blob: &Blob) -> bool {
         self.held.binary_search(&fingerprint(blob)).is_ok()
     }
 

@@ -18,6 +18,7 @@ use super::record::{
 };
 use super::{BlobStore, lock, sync_folder};
 use crate::ReceiveError;
+use crate::gaps::Gaps;
 use crate::{Blob, ManifestSummary, WriteError};
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -78,7 +79,7 @@ impl BlobStore {
     }
 
     /// Starts to keep a file set. The files that are held for other versions of the entry are held
-    /// for this one too. An existing record changes only for a user's request.
+    /// for this one too. An existing record changes only for a user's request, or if it is damaged.
     pub fn keep(
         &self,
         set: &FileSet,
@@ -86,14 +87,25 @@ impl BlobStore {
         purpose: Purpose,
     ) -> Result<(), WriteError> {
         let mut records = lock(&self.kept);
-        let mut kept = match records.get(&set.id()) {
-            Some(_) if purpose != Purpose::REQUESTED => return Ok(()),
+        let id = set.id();
+        let mut kept = match records.get(&id) {
+            Some(_)
+                if purpose != Purpose::REQUESTED && record::read(&self.folder, &id)?.is_some() =>
+            {
+                return Ok(());
+            }
             Some(kept) => kept.clone(),
             None => new_record(&records, set, manifest, purpose),
         };
-
         kept.retention.purpose = purpose;
-        self.save(&mut records, kept, manifest)
+        let mut lost = lock(&self.lost);
+        if lost.ids.contains(&id) {
+            kept.hold(manifest, |blob| lost.orphans.contains(blob));
+        }
+
+        self.save(&mut records, kept, manifest)?;
+        lost.ids.remove(&id);
+        Ok(())
     }
 
     /// Replaces the retention of a file set, or stops keeping it if `next` is `None`. Does nothing if
@@ -132,20 +144,21 @@ impl BlobStore {
         self.get(id).is_some_and(|kept| kept.holds(blob)) && self.is_complete(blob)
     }
 
-    /// Returns the number of groups at the start of a file that need not be fetched for a file set.
+    /// Returns the groups of a file that must be fetched for a file set.
     ///
     /// What was stored for another entry is fetched again. Otherwise naming a file would be enough
     /// to revive it, or to learn who has it.
-    pub fn held_groups(&self, id: &Digest, blob: &Blob) -> Result<u64, WriteError> {
+    pub fn missing_groups(&self, id: &Digest, blob: &Blob) -> Result<Gaps, WriteError> {
         if self.get(id).is_some_and(|kept| kept.holds(blob)) {
-            self.stored_groups(blob)
-        } else if self.is_complete(blob) {
-            Ok(0)
-        } else {
-            Ok(self
-                .stored_groups(blob)?
-                .min(blob.groups().end.saturating_sub(1)))
+            return self.gaps(blob);
         }
+        if self.is_complete(blob) {
+            return Ok(Gaps::all(blob));
+        }
+        let mut gaps = self.gaps(blob)?;
+        let end = blob.groups().end;
+        gaps.push(end.saturating_sub(1)..end);
+        Ok(gaps)
     }
 
     /// Records whether the SHA-256 sums in a manifest are correct. If not, the files are released,
@@ -240,7 +253,7 @@ impl BlobStore {
     ///
     /// # Errors
     ///
-    /// Nothing is deleted if a record is unreadable.
+    /// Nothing is deleted if reading a record fails.
     pub fn collect_garbage(&self) -> Result<usize, WriteError> {
         self.collect(&lock(&self.kept))
     }
@@ -262,13 +275,16 @@ impl BlobStore {
 
         held.sort_unstable();
         awaited.sort_unstable();
-        let is_held = |blob: &Blob| held.binary_search(&fingerprint(blob)).is_ok();
+        let lost = lock(&self.lost);
+        let is_held =
+            |blob: &Blob| held.binary_search(&fingerprint(blob)).is_ok() || lost.protects(blob);
         let is_listed = |blob: &Blob| is_held(blob) || awaited.binary_search(blob).is_ok();
         lock(&self.partials).retain(|blob, _| is_listed(blob));
 
         // A crash can leave a temporary record behind, which contains file names.
         sweep(&self.folder.join("kept"), |name| {
-            name.parse().is_ok_and(|id| records.contains_key(&id))
+            name.parse()
+                .is_ok_and(|id| records.contains_key(&id) || lost.ids.contains(&id))
         })?;
         let files = sweep(&self.folder.join("files"), |name| {
             Blob::from_file_name(name).as_ref().is_some_and(is_held)
@@ -320,7 +336,11 @@ impl BlobStore {
 
     fn forget(&self, records: &mut Records, id: &Digest) -> Result<(), WriteError> {
         let path = record::path(&self.folder, id);
-        fs::remove_file(&path).map_err(|error| WriteError::at(&path, error))?;
+        if let Err(error) = fs::remove_file(&path)
+            && error.kind() != std::io::ErrorKind::NotFound
+        {
+            return Err(WriteError::at(&path, error));
+        }
         records.remove(id);
         sync_folder(&self.folder.join("kept"))
     }

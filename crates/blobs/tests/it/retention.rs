@@ -61,7 +61,10 @@ fn naming_a_file_does_not_hold_it() {
     assert!(store.holds(&original, &file));
     for id in &named {
         assert!(!store.holds(id, &file));
-        assert_eq!(store.held_groups(id, &file).unwrap(), 0);
+        assert_eq!(
+            store.missing_groups(id, &file).unwrap().ranges(),
+            [file.groups()]
+        );
         assert!(!store.receive(id, &file, &(0..1), &[0; 100]).unwrap());
     }
     discard(store, &original);
@@ -216,9 +219,15 @@ fn damaged_record_deletes_nothing() {
         b"?",
     )
     .unwrap();
-    assert!(fixture.store.collect_garbage().is_err());
-    assert!(fixture.store.is_complete(&blob(&bytes)));
-    assert!(BlobStore::open(fixture.folder.path(), LIMITS).is_err());
+    assert_eq!(fixture.store.collect_garbage().unwrap(), 0);
+
+    let reopened = BlobStore::open(fixture.folder.path(), LIMITS).unwrap();
+    assert_eq!(reopened.lost_records(), [id].into());
+    assert_eq!(reopened.collect_garbage().unwrap(), 0);
+    assert!(reopened.is_complete(&blob(&bytes)));
+
+    reopened.abandon_record(&id);
+    assert_eq!(reopened.collect_garbage().unwrap(), 1);
 }
 
 #[test]

@@ -3,12 +3,20 @@
 use std::fs;
 use std::ops::Range;
 
-use kreisnetz_blobs::{Blob, ImportError, ReceiveError, SliceError, read_complete};
+use kreisnetz_blobs::{Blob, BlobStore, ImportError, ReceiveError, SliceError, read_complete};
 use kreisnetz_entries::manifest::GROUP_BYTES;
 
 use crate::support::{TestStore, blob, content, manifest_file};
 
 const GROUP: usize = GROUP_BYTES as usize;
+
+/// Returns the number of groups at the start of a file that are stored.
+fn first_gap(store: &BlobStore, blob: &Blob) -> u64 {
+    let gaps = store.gaps(blob).unwrap();
+    gaps.ranges()
+        .first()
+        .map_or(blob.groups().end, |gap| gap.start)
+}
 
 /// Copies `groups` from one store to another.
 fn transfer(
@@ -63,7 +71,7 @@ fn transfers_files_of_all_sizes() {
 }
 
 #[test]
-fn only_the_start_counts_and_only_complete_files_are_served() {
+fn groups_after_a_gap_are_kept_and_served() {
     let bytes = content(2, 10 * GROUP + 77);
     let blob = blob(&bytes);
     let from = TestStore::with_files(&[&bytes]);
@@ -72,9 +80,10 @@ fn only_the_start_counts_and_only_complete_files_are_served() {
         transfer(&from, &to, &blob, &part).unwrap();
     }
     to.store.finish(&[blob]).unwrap();
-    assert_eq!(to.store.stored_groups(&blob).unwrap(), 4);
+    assert_eq!(to.store.gaps(&blob).unwrap().ranges(), [4..7, 9..11]);
+    assert!(to.store.slice(&blob, &(7..9)).is_ok());
     assert!(matches!(
-        to.store.slice(&blob, &(0..1)),
+        to.store.slice(&blob, &(3..5)),
         Err(SliceError::NotStored)
     ));
 }
@@ -113,7 +122,7 @@ fn corrupt_data_is_never_written_to_disk() {
             matches!(error, ReceiveError::Invalid),
             "at {offset}: {error}"
         );
-        let held = to.store.stored_groups(&blob).unwrap();
+        let held = first_gap(&to.store, &blob);
         assert!(held < 7, "at {offset}");
         let written = fs::read(to.folder.path().join("partial").join(file_name(&blob))).unwrap();
         for group in 0..7 {
@@ -140,7 +149,7 @@ fn resumes_after_restart() {
     for part in [0..1, 1..5, 5..16, 16..32, 32..39, 39..40] {
         transfer(&from, &to, &blob, &part).unwrap();
         to = to.reopened();
-        assert_eq!(to.store.stored_groups(&blob).unwrap(), part.end);
+        assert_eq!(first_gap(&to.store, &blob), part.end);
     }
     to.store.finish(&[blob]).unwrap();
     assert_eq!(read_stored(&to, &blob), bytes);
@@ -158,12 +167,12 @@ fn detects_and_repairs_torn_writes() {
     torn[3 * GROUP..3 * GROUP + 4096].fill(0);
     fs::write(&path, torn).unwrap();
     let to = to.reopened();
-    assert_eq!(to.store.stored_groups(&blob).unwrap(), 3);
+    assert_eq!(first_gap(&to.store, &blob), 3);
 
     // Without the outboard, no group can be verified.
     fs::write(path.with_extension("tree"), []).unwrap();
     let to = to.reopened();
-    assert_eq!(to.store.stored_groups(&blob).unwrap(), 0);
+    assert_eq!(first_gap(&to.store, &blob), 0);
     transfer(&from, &to, &blob, &blob.groups()).unwrap();
     to.store.finish(&[blob]).unwrap();
     assert_eq!(read_stored(&to, &blob), bytes);
@@ -183,7 +192,7 @@ fn survives_crash_between_renames() {
     )
     .unwrap();
     let to = to.reopened();
-    assert_eq!(to.store.partial(&blob).unwrap().stored_groups(), 5);
+    assert_eq!(first_gap(&to.store, &blob), 5);
     to.store.finish(&[blob]).unwrap();
     assert!(to.store.is_complete(&blob));
 }
@@ -199,7 +208,7 @@ fn threads_can_complete_the_same_file_concurrently() {
     // Concurrent, uncoordinated fetches of the same asset.
     let fetch = || {
         for blob in &blobs {
-            if to.store.stored_groups(blob).unwrap() > 0 && to.store.is_complete(blob) {
+            if first_gap(&to.store, blob) > 0 && to.store.is_complete(blob) {
                 continue;
             }
             transfer(&from, &to, blob, &blob.groups()).unwrap();
@@ -235,7 +244,7 @@ fn groups_before_a_flipped_bit_are_kept() {
         Err(SliceError::Corrupt)
     ));
     assert!(!fixture.store.is_complete(&blob));
-    assert_eq!(fixture.store.stored_groups(&blob).unwrap(), 4);
+    assert_eq!(first_gap(&fixture.store, &blob), 4);
     let other = TestStore::with_files(&[&bytes]);
     transfer(&other, &fixture, &blob, &(4..9)).unwrap();
     fixture.store.finish(&[blob]).unwrap();
@@ -257,7 +266,7 @@ fn import_fails_if_the_source_has_changed() {
         ));
         fixture.store.finish(&[blob]).unwrap();
         assert!(!fixture.store.is_complete(&blob));
-        assert_eq!(fixture.store.stored_groups(&blob).unwrap(), 0);
+        assert_eq!(first_gap(&fixture.store, &blob), 0);
     }
     fixture.store.import(&blob, &bytes[..]).unwrap();
     fixture.store.finish(&[blob]).unwrap();
@@ -287,7 +296,7 @@ fn wrong_size_fails_verification() {
             .receive(&forged.groups(), &slice);
         assert!(result.is_err(), "{size}");
         assert!(
-            to.store.stored_groups(&forged).unwrap() < forged.groups().end,
+            first_gap(&to.store, &forged) < forged.groups().end,
             "{size}"
         );
     }

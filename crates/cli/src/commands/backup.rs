@@ -8,11 +8,12 @@ use kreisnetz_admin::backup::{self, Restore, belongs_to, file_name};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size, utc_day};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, BackupData, BackupListData, ExportRequest, PublisherRequest,
-    StatusRequest, terminal,
+    AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
+    PublisherRequest, StatusRequest, terminal,
 };
 use kreisnetz_home::config::load_lenient;
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
+use kreisnetz_present::wording::text::format_list;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 
@@ -22,6 +23,8 @@ use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
 
+/// Maximum number of missing files that the text names. JSON has them all.
+const NAMES_MAX: usize = 20;
 /// Alias for the local publisher.
 const SELF_ALIAS: &str = "self";
 
@@ -55,6 +58,8 @@ enum BackupAction {
         file: PathBuf,
         #[arg(long)]
         replace: bool,
+        #[arg(long, conflicts_with = "replace")]
+        files_only: bool,
     },
 }
 
@@ -76,7 +81,16 @@ async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure>
             let data = backup::access(session.loaded, &file, || backup::verify(&file))?;
             print(session, data, render_verified)
         }
-        Some(BackupAction::Restore { file, replace }) => restore(session, &file, replace),
+        Some(BackupAction::Restore {
+            file,
+            files_only: true,
+            ..
+        }) => {
+            let data =
+                backup::restore_files(&Home::new(session.home()), &file, session.global.dry_run)?;
+            print(session, data, render_files_restored)
+        }
+        Some(BackupAction::Restore { file, replace, .. }) => restore(session, &file, replace),
     }
 }
 
@@ -141,7 +155,8 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
 
     let slug = own.stable_slug();
     let now = session.output.now;
-    let mut data = backup::create(session.loaded, slug, catalog, &target, now)?;
+    let files = backend.call(&StatusRequest::default()).await?.data.files;
+    let mut data = backup::create(session.loaded, slug, catalog, &files, &target, now)?;
 
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
@@ -156,7 +171,9 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     if let Some(reason) = reason_to_keep_all {
         let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
         let response = response.warn(reason, None);
-        return session.print(&response, render_created).map(|()| 0);
+        return session
+            .print(&response, render_created)
+            .map(|()| exit_code(&response.data));
     }
 
     data.removed = prune(session, &folder, &data)?;
@@ -197,8 +214,8 @@ fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> 
     file.flush().map_err(Failure::internal)
 }
 
-/// Deletes all but the newest `backup.keep` backups of this county. Does nothing unless `folder` is
-/// the configured backup folder.
+/// Deletes all but the newest `backup.keep` backups of this county, and the last complete one. Does
+/// nothing unless `folder` is the configured backup folder.
 fn prune(
     session: &Session<'_>,
     folder: &Path,
@@ -220,11 +237,25 @@ fn prune(
     });
 
     let others_kept = usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX);
+    let others: Vec<_> = others.collect();
+    let is_complete = |other: &&BackupItem| {
+        backup::verify(Path::new(&other.file)).is_ok_and(|data| exit_code(&data) == 0)
+    };
+    let last_complete = if exit_code(created) == 0 {
+        None
+    } else {
+        others.iter().find(is_complete)
+    };
+
     let mut removed = Vec::new();
-    for backup_file in others.skip(others_kept) {
+    for backup_file in others
+        .iter()
+        .skip(others_kept)
+        .filter(|other| Some(*other) != last_complete)
+    {
         std::fs::remove_file(&backup_file.file)
             .map_err(|error| kreisnetz_home::io_failure(Path::new(&backup_file.file), &error))?;
-        removed.push(backup_file.file);
+        removed.push(backup_file.file.clone());
     }
     Ok(removed)
 }
@@ -280,7 +311,49 @@ fn print(
     text: fn(&ApiResponse<BackupData>, &Screen) -> String,
 ) -> Result<u8, Failure> {
     let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-    session.print(&response, text).map(|()| 0)
+    session
+        .print(&response, text)
+        .map(|()| exit_code(&response.data))
+}
+
+const fn exit_code(data: &BackupData) -> u8 {
+    if data.lacking_files.is_empty() && data.left_out.is_empty() {
+        0
+    } else {
+        ErrorCode::FilesIncomplete.exit()
+    }
+}
+
+/// Renders the message `key`, and the files that the backup lacks. Only a complete one gets a ✓.
+fn outcome(data: &BackupData, key: &str, screen: &Screen) -> String {
+    let mark = if exit_code(data) == 0 {
+        Mark::Success
+    } else {
+        Mark::Warning
+    };
+    let mut text = marked_line(screen, mark, key, &message_args(data, screen));
+    for (key, names) in [
+        ("backup-lacking-files", &data.lacking_files),
+        ("backup-left-out", &data.left_out),
+    ] {
+        if !names.is_empty() {
+            let names = format_list(
+                screen.language,
+                names.iter().map(|name| terminal::line(name)),
+                NAMES_MAX,
+            );
+            text += &marked_line(screen, Mark::Warning, key, &args!["names" => names]);
+        }
+    }
+    text
+}
+
+fn render_files_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    if response.data.dry_run {
+        return render_verified(response, screen)
+            + &message_line(screen, "nothing-written", &Args::default());
+    }
+    outcome(&response.data, "backup-files-restored", screen)
 }
 
 fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
@@ -290,12 +363,7 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
             + &message_line(screen, "nothing-written", &Args::default());
     }
 
-    let mut text = marked_line(
-        screen,
-        Mark::Success,
-        "backup-done",
-        &message_args(data, screen),
-    );
+    let mut text = outcome(data, "backup-done", screen);
     text.push_str(&message_line(screen, "backup-without", &Args::default()));
     if !data.outside.is_empty() {
         text.push_str(&marked_line(
@@ -304,10 +372,6 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
             "backup-outside",
             &args!["paths" => data.outside.join(", ")],
         ));
-    }
-    if !data.lacking_files.is_empty() {
-        let slugs = args!["slugs" => data.lacking_files.join(", ")];
-        text += &marked_line(screen, Mark::Warning, "backup-lacking-files", &slugs);
     }
     for file in &data.removed {
         text.push_str(&message_line(
@@ -323,12 +387,12 @@ fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String
 /// Renders the result of verifying a backup.
 fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let digits = Fact::new(screen, "backup-digits", &response.data.check_digits);
-    marked_line(
-        screen,
-        Mark::Success,
-        "backup-holds",
-        &message_args(&response.data, screen),
-    ) + &facts(screen, &[digits])
+    let key = if exit_code(&response.data) == 0 {
+        "backup-holds"
+    } else {
+        "backup-incomplete"
+    };
+    outcome(&response.data, key, screen) + &facts(screen, &[digits])
 }
 
 fn render_preview(data: &BackupData, screen: &Screen) -> String {
@@ -362,12 +426,8 @@ fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> Strin
         details.push(Fact::new(screen, "backup-replaced", replaced));
     }
 
-    marked_line(
-        screen,
-        Mark::Success,
-        "backup-restored",
-        &message_args(data, screen),
-    ) + &facts(screen, &details)
+    outcome(data, "backup-restored", screen)
+        + &facts(screen, &details)
         + &next_hint(screen, "backup-restored-next", &Args::default())
 }
 

@@ -6,8 +6,9 @@ use kreisnetz_api::{
     ApiResponse, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
 };
 
+use super::status::silent_members;
 use crate::connect::require_node;
-use crate::render::layout::message_line;
+use crate::render::layout::{Fact, facts, message_line};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
@@ -49,7 +50,20 @@ fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
     for item in &response.data.items {
         table.row(row(item, screen));
     }
-    table.render()
+
+    let mut text = table.render();
+    let silent = &response.data.silent;
+    if !silent.is_empty() && screen.layout() != Layout::Pipe {
+        text += &facts(
+            screen,
+            &[Fact::new(
+                screen,
+                "status-silent",
+                silent_members(silent, silent.len(), screen),
+            )],
+        );
+    }
+    text
 }
 
 fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {

@@ -330,6 +330,7 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     facts.extend(replica_facts(response, screen));
     facts.push(members(data, screen));
     facts.extend(membership(&data.members, screen));
+    facts.extend(kept_files(&data.files, screen));
     facts.extend(charter_facts(&data.network.charter, screen));
     facts.extend(waiting_facts(data, screen));
     facts
@@ -447,6 +448,39 @@ fn catalog(data: &StatusData, screen: &Screen) -> String {
     screen.language.text("status-head", &msg_args)
 }
 
+fn kept_files(files: &kreisnetz_api::KeptFiles, screen: &Screen) -> Option<Fact> {
+    if files.sets == 0 {
+        return None;
+    }
+    let counts = args!["sets" => files.sets, "few" => files.few_copies, "none" => files.no_copy];
+    Some(Fact::new(
+        screen,
+        "status-files",
+        screen.language.text("status-files-count", &counts),
+    ))
+}
+
+/// Counts the `silent` members, and says of the first `limit` when they were last heard of.
+pub(super) fn silent_members(
+    silent: &[kreisnetz_api::SilentMember],
+    limit: usize,
+    screen: &Screen,
+) -> String {
+    let language = screen.language;
+    let names = silent.iter().map(|member| {
+        let when = member.last_heard.map_or_else(
+            || language.say("status-silent-never"),
+            |at| ago(language, at, screen.now),
+        );
+        format!("{} ({when})", member.publisher.slug)
+    });
+    let names = kreisnetz_present::wording::text::format_list(language, names, limit);
+    language.text(
+        "status-silent-names",
+        &args!["count" => silent.len(), "names" => names],
+    )
+}
+
 /// Returns the status lines about network membership.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
@@ -470,6 +504,16 @@ fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
         let supports = &members.sole_supports;
         let text = listed("status-supports-names", supports, supports.len());
         rows.push(Fact::new(screen, "status-supports", text));
+    }
+    if !members.silent.is_empty() {
+        rows.push(
+            Fact::new(
+                screen,
+                "status-silent",
+                silent_members(&members.silent, 5, screen),
+            )
+            .with_hint("kreisnetz peers"),
+        );
     }
     if !members.lapsed.is_empty() {
         let text = listed("status-lapsed-names", &members.lapsed, 5);

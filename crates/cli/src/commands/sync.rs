@@ -101,6 +101,9 @@ pub(super) fn counts(screen: &Screen, catalogs: u64, entries: u64) -> String {
 fn render(response: &ApiResponse<SyncData>, screen: &Screen) -> String {
     let data = &response.data;
     let counts = counts(screen, data.catalogs, data.entries);
-    let values = args!["updated" => data.updated, "counts" => counts];
+    let values = args!["updated" => data.updated, "missing" => data.missing, "counts" => counts];
+    if data.missing > 0 {
+        return marked_line(screen, Mark::Warning, "sync-behind", &values);
+    }
     marked_line(screen, Mark::Success, "sync-done", &values)
 }

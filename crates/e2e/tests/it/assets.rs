@@ -24,7 +24,7 @@ fn asset_size() -> (usize, usize) {
 }
 
 /// Generates pseudorandom bytes, seeded with `index`.
-fn random_bytes(index: usize, bytes: usize) -> Vec<u8> {
+pub(crate) fn random_bytes(index: usize, bytes: usize) -> Vec<u8> {
     let mut state = index as u64 + 1;
     let mut random_bytes = Vec::with_capacity(bytes + 8);
     while random_bytes.len() < bytes {

@@ -30,6 +30,7 @@ mod disk;
 mod doctor;
 mod documents;
 mod drafting;
+mod durability;
 mod erasure;
 mod everyday;
 mod firewalls;

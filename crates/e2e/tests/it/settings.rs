@@ -43,7 +43,9 @@ fn settings_take_effect() {
 
     write_asset(uelzen, 4, 2_000_000);
     uelzen.publish();
-    wait_for("the notice", || node.failing_checks() == ["copies_full"]);
+    wait_for("the notice", || {
+        node.failing_checks() == ["copies_refused", "copies_full"]
+    });
 }
 
 #[test]

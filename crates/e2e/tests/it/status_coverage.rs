@@ -31,6 +31,17 @@ const UNCHANGED: &[&str] = &[
     "members.vouches",
     // Tested in `administration`.
     "peers.cut_off",
+    // Tested in `durability`.
+    "files.",
+    "members.silent",
+    "kreisnetz_file_sets",
+    "kreisnetz_repairs",
+    "kreisnetz_silent_member",
+    // Tested in `kreisnetz-net`.
+    "traffic.bans",
+    "traffic.rejections",
+    "kreisnetz_bans",
+    "kreisnetz_rejections",
     // Tested in `health`.
     "kreisnetz_check{",
     "kreisnetz_ready",

@@ -68,7 +68,7 @@ impl Driver {
             }
             SwarmEvent::Behaviour(Event::Ping(event)) => self.pinged(event),
             SwarmEvent::Behaviour(Event::Refused(refused)) => {
-                tracing::warn!(peer = %refused.peer, "peer banned for misbehaviour");
+                self.swarm.behaviour().traffic().banned();
                 self.emit(NetworkEvent::PeerRefused {
                     peer: refused.peer,
                     until: refused.until,

@@ -152,6 +152,9 @@ impl Driver {
         if offence.reason == Reason::Timeout && self.swarm.behaviour().limits.is_member(&peer) {
             return;
         }
+        if offence.reason != Reason::Timeout {
+            self.swarm.behaviour().traffic().rejected();
+        }
         tracing::info!(%peer, reason = offence.reason.code(), points = offence.points, "offence");
         self.swarm.behaviour_mut().penalise(peer, offence.points);
     }
@@ -251,6 +254,7 @@ impl Driver {
                 tracing::warn!(event = "conflict", %publisher, epoch = position.epoch, seq = position.seq, "publisher signed two heads with the same sequence number");
             }
             Notice::Replicated { publisher, seq } => {
+                self.swarm.behaviour().traffic().pulled();
                 self.emit(NetworkEvent::Replicated { publisher, seq });
             }
         }

@@ -297,6 +297,8 @@ async fn malformed_requests_lead_to_ban() {
         })
         .await;
     assert_eq!(refused, peer_of("Hostile"));
+    let counters = uelzen.handle.status().await.unwrap().traffic;
+    assert!(counters.bans == 1 && counters.rejections > 1);
     uelzen
         .until(|event| matches!(event, NetworkEvent::Disconnected { .. }).then_some(()))
         .await;

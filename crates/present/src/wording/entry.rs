@@ -69,6 +69,18 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     }
     warnings.extend(super::recalls::beside_entry(language, data).map(|(text, _)| text));
     warnings.extend(age_warnings(language, &data.entry));
+    if let Some(copies) = data.copies
+        && copies.confirmed == 0
+        && data
+            .entry
+            .files
+            .is_some_and(|files| files.held_bytes < files.bytes)
+    {
+        warnings.push(language.text(
+            "show-no-copy",
+            &args!["day" => utc_day(language, copies.checked)],
+        ));
+    }
     if is_altered(data) {
         warnings.push(language.say("show-altered"));
     }
@@ -237,6 +249,9 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     if let Some(signature) = signature_text(language, data) {
         facts.push(fact("show-signed", signature));
     }
+    if let Some(trust) = &data.trust {
+        facts.extend(trust_chain(language, trust));
+    }
 
     facts.retain(|fact| !fact.text.is_empty());
     facts
@@ -358,6 +373,27 @@ fn signature_text(language: Language, data: &ShowData) -> Option<String> {
         "day" => utc_day(language, head.issued),
     ];
     Some(language.text("show-signature", &args))
+}
+
+fn trust_chain(language: Language, trust: &kreisnetz_api::TrustChain) -> [Fact; 4] {
+    let key: String = trust.signing_key.chars().take(16).collect();
+    let key = language.text(
+        "show-key-value",
+        &args!["key" => key, "digits" => &trust.check_digits],
+    );
+    let basis = language.text("show-member-value", &args!["basis" => &trust.basis]);
+    let vouchers: Vec<String> = trust.vouchers.iter().map(labels::publisher).collect();
+    let charter = language.text(
+        "show-charter-value",
+        &args!["version" => trust.charter_version, "digits" => &trust.charter_check_digits],
+    );
+    [
+        ("show-key", key),
+        ("show-member", basis),
+        ("show-vouchers", vouchers.join(", ")),
+        ("status-charter", charter),
+    ]
+    .map(|(name, text)| Fact::new(language, name, text))
 }
 
 /// Whether sanitising changes any of the entry's texts.

@@ -5,11 +5,12 @@ use std::time::Duration;
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{AnswerSource, Level, NodeState, PeersRequest, SearchRequest, StatusRequest};
 use kreisnetz_catalog::admission::Policy;
+use kreisnetz_testworld::entries::adoption;
 
 use kreisnetz_home::config::Config;
 use kreisnetz_home::reader::record_sync;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RuntimeStatus, open_stopped};
 use kreisnetz_query::{QueryView, StoppedNode};
 use kreisnetz_replica::index::IndexView;
@@ -198,9 +199,11 @@ fn warns_of_sync_lag_and_inactivity() {
         (late.state, warnings(&late)),
         (NodeState::Degraded, vec!["lag"])
     );
+    let uelzen = world.id(UELZEN);
     let fresh = |days| {
         let mut node = running();
         node.network.reconciled_at = Some(START.plus(days * DAY));
+        node.network.connected_members.insert(uelzen);
         node
     };
     world.publish(COESFELD, Vec::new());
@@ -429,4 +432,23 @@ fn full_store_and_short_memory_name_the_largest_county() {
     assert_eq!(reports(30, &node), [("store_full".into(), Level::Warning)]);
     node.network.is_short_of_memory = true;
     assert_eq!(reports(1, &node), [("memory_short".into(), Level::Warning)]);
+}
+
+#[test]
+fn lacking_a_providers_catalog_warns_after_ten_minutes() {
+    let mut world = World::with_kuubu();
+    let behind_for = |world: &World, seconds: u64| {
+        let since = u64::try_from(at(0).unix()).unwrap() - seconds;
+        let mut node = running();
+        node.network
+            .behind
+            .insert(world.id(UELZEN), Timestamp::from_seconds(since));
+        status(world, &world.view(0), Some(&node)).state
+    };
+    assert_eq!(behind_for(&world, 600), NodeState::Ready);
+
+    let about = world.entry_ref(UELZEN, "kuubu");
+    world.publish(COESFELD, vec![adoption("kuubu", &about, "operation")]);
+    assert_eq!(behind_for(&world, 599), NodeState::Ready);
+    assert_eq!(behind_for(&world, 600), NodeState::Degraded);
 }

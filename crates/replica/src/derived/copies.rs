@@ -46,6 +46,10 @@ impl Audit {
         now.as_seconds().abs_diff(self.at.as_seconds())
     }
 
+    pub fn has_holder_besides(&self, member: &PublisherId) -> bool {
+        self.holders.iter().any(|holder| holder != member)
+    }
+
     /// Returns the number of confirmed copies, or `None` if the audit is too old. A county and its
     /// municipalities count once.
     pub fn copies(

@@ -57,6 +57,12 @@ impl Derived {
         self.publishers.get(id)?.head.as_ref()
     }
 
+    /// Returns a publisher's slug, or its id if it is unknown.
+    pub fn slug_of(&self, id: &PublisherId) -> String {
+        self.publisher(id)
+            .map_or_else(|| id.to_string(), KnownPublisher::slug)
+    }
+
     /// Returns the share of the node's total that each loaded catalog takes, as `(entries, bytes)`.
     pub fn catalog_sizes(&self) -> impl Iterator<Item = (&KnownPublisher, (u64, u64))> {
         let loaded = self

@@ -117,6 +117,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         diff: None,
         versions: Vec::new(),
         signed: Some(signed),
+        trust: None,
     })
 }
 

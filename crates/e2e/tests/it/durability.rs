@@ -1,0 +1,331 @@
+//! Files last: damage is found and repaired, and somebody is warned before a file is lost.
+
+mod years;
+
+use std::fs;
+use std::os::unix::fs::FileExt;
+use std::path::PathBuf;
+
+use serde_json::Value;
+
+use crate::assets::{DRAFT, random_bytes};
+use crate::compromised_keys::{publish_asset, wait_version};
+use crate::software::{assert_says, download};
+use crate::town::{COUNTIES, CommandOutput, Node, Town, wait_for};
+
+const ASSET: &str = "uelzen/kuubu";
+const GROUP_BYTES: usize = 16 * 1024;
+/// Size of the file in [`ASSET`].
+const BYTES: usize = 20 * GROUP_BYTES;
+
+/// Publishes an asset with one file. Tests tell their files apart by size.
+fn publish(node: &Node, slug: &str, bytes: usize) {
+    let folder = node.home.join("drafts").join(slug);
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("daten.bin"), random_bytes(bytes, bytes)).unwrap();
+    node.write_draft(slug, &DRAFT.replace("\"daten\"", "\"daten.bin\""));
+    node.publish();
+}
+
+fn blob_files(node: &Node, folder: &str) -> Vec<PathBuf> {
+    let files = fs::read_dir(node.home.join("blobs").join(folder)).unwrap();
+    files.map(|file| file.unwrap().path()).collect()
+}
+
+fn stored(node: &Node, bytes: usize) -> Option<PathBuf> {
+    let suffix = format!("-{bytes}");
+    blob_files(node, "files")
+        .into_iter()
+        .find(|path| path.to_str().unwrap().ends_with(&suffix))
+}
+
+fn is_intact(node: &Node, bytes: usize) -> bool {
+    stored(node, bytes).and_then(|path| fs::read(path).ok()) == Some(random_bytes(bytes, bytes))
+}
+
+fn damage(node: &Node, bytes: usize, group: usize) {
+    let file = fs::File::options()
+        .write(true)
+        .open(stored(node, bytes).unwrap());
+    file.unwrap()
+        .write_all_at(b"rot", (group * GROUP_BYTES) as u64)
+        .unwrap();
+}
+
+fn set(node: &Node, key: &str, value: &str) {
+    node.run(&["config", "set", key, value]).ok();
+}
+
+fn fails(node: &Node, check: &str) -> bool {
+    node.failing_checks().iter().any(|id| id == check)
+}
+
+#[track_caller]
+fn wait_check(node: &Node, check: &str) {
+    wait_for(&format!("{check} at {}", node.slug), || fails(node, check));
+}
+
+#[track_caller]
+fn wait_copies(node: &Node, count: usize) {
+    wait_for(&format!("{count} copies at {}", node.slug), || {
+        node.run(&["show", ASSET, "--json"]).json()["data"]["copies"]["confirmed"] == count
+    });
+}
+
+fn start(nodes: &mut [Node]) {
+    nodes.iter_mut().for_each(Node::start);
+    nodes.iter().for_each(Node::wait_responsive);
+}
+
+fn stop(nodes: &mut [Node]) {
+    for node in nodes {
+        node.stop();
+    }
+}
+
+/// Returns stopped nodes that all hold [`ASSET`].
+fn holders(count: usize) -> Town {
+    let mut town = Town::started(count);
+    publish(&town.nodes[0], "kuubu", BYTES);
+    for node in &town.nodes {
+        wait_copies(node, count);
+        set(node, "backup.dir", "backups");
+    }
+    stop(&mut town.nodes);
+    town
+}
+
+fn back_up(node: &Node) -> CommandOutput {
+    node.run(&["backup", "create", "--json"])
+}
+
+fn file_of(backup: &CommandOutput) -> String {
+    backup.json()["data"]["file"].as_str().unwrap().to_owned()
+}
+
+#[test]
+fn backup_names_a_damaged_file_and_keeps_the_last_complete_one() {
+    let mut town = holders(1);
+    set(&town.nodes[0], "backup.keep", "1");
+    let complete = file_of(&back_up(&town.nodes[0]).ok());
+    damage(&town.nodes[0], BYTES, 3);
+
+    for _ in 0..2 {
+        town.advance_days(1);
+        let created = back_up(&town.nodes[0]);
+        let verified = town.nodes[0].run(&["backup", "verify", &file_of(&created)]);
+        for output in [created, verified] {
+            assert_eq!(output.code, 3);
+            assert_says(&output, &["kuubu/daten.bin"]);
+        }
+    }
+    assert_eq!(
+        fs::read_dir(town.nodes[0].home.join("backups"))
+            .unwrap()
+            .count(),
+        2
+    );
+
+    town.advance_days(30);
+    start(&mut town.nodes);
+    wait_check(&town.nodes[0], "files_damaged");
+    stop(&mut town.nodes);
+    town.nodes[0]
+        .run(&["backup", "restore", &complete, "--files-only"])
+        .ok();
+    assert!(is_intact(&town.nodes[0], BYTES));
+    back_up(&town.nodes[0]).ok();
+}
+
+#[test]
+fn damaged_copies_repair_each_other() {
+    let mut town = holders(3);
+    // Each of the three groups is intact at only one node.
+    for (node, groups) in town.nodes.iter().zip([[1, 2], [2, 3], [1, 3]]) {
+        for group in groups {
+            damage(node, BYTES, group);
+        }
+    }
+
+    town.advance_days(30);
+    start(&mut town.nodes);
+
+    for node in &town.nodes {
+        wait_for("the repair", || node.status()["files"]["repairs"] == 1);
+        assert!(is_intact(node, BYTES));
+        assert!(node.log().contains("files_repaired"));
+    }
+}
+
+#[test]
+fn emptied_record_is_rebuilt() {
+    let mut town = holders(2);
+    let [record] = &blob_files(&town.nodes[1], "kept")[..] else {
+        panic!("one record")
+    };
+    fs::write(record, "").unwrap();
+
+    // The file outlasts the time in which nobody can supply its manifest.
+    start(&mut town.nodes[1..]);
+    wait_copies(&town.nodes[1], 0);
+    assert!(is_intact(&town.nodes[1], BYTES));
+
+    start(&mut town.nodes[..1]);
+    wait_copies(&town.nodes[1], 2);
+    assert!(fs::metadata(record).unwrap().len() > 0);
+}
+
+#[test]
+fn steward_warns_of_the_last_copy_until_it_is_backed_up() {
+    let mut town = holders(2);
+    start(&mut town.nodes[1..]);
+    wait_copies(&town.nodes[1], 1);
+    stop(&mut town.nodes[1..]);
+    town.advance_days(1);
+    start(&mut town.nodes[1..]);
+
+    let steward = &mut town.nodes[1];
+    wait_check(steward, "last_copy");
+    assert_eq!(steward.status()["files"]["few_copies"], 1);
+    steward.publish();
+    let backup = file_of(&back_up(steward).ok());
+    assert!(!fails(steward, "last_copy"));
+
+    steward.stop();
+    fs::remove_file(stored(steward, BYTES).unwrap()).unwrap();
+    steward.start();
+    wait_copies(steward, 0);
+    wait_check(steward, "files_damaged");
+    assert_eq!(steward.status()["files"]["no_copy"], 1);
+    assert_says(
+        &steward.run(&["show", ASSET]),
+        &["No copy of the files is known"],
+    );
+
+    steward.stop();
+    steward
+        .run(&["backup", "restore", &backup, "--files-only"])
+        .ok();
+    steward.start();
+    wait_copies(steward, 1);
+}
+
+#[test]
+fn adopted_files_are_fetched_again_and_backed_up_once_superseded() {
+    let mut town = Town::founded(2);
+    set(&town.nodes[1], "assets.steward", "false");
+    set(&town.nodes[1], "backup.dir", "backups");
+    start(&mut town.nodes);
+    let [publisher, adopter] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    publish(publisher, "kuubu", BYTES);
+    wait_version(adopter, ASSET, "2.1.0");
+    adopter.run(&["adopt", ASSET, "--yes"]).ok();
+
+    adopter.stop();
+    fs::remove_file(stored(adopter, BYTES).unwrap()).unwrap();
+    adopter.start();
+    wait_for("the adopted file", || is_intact(adopter, BYTES));
+
+    publish_asset(publisher, "kuubu", "3.0.0");
+    wait_version(adopter, ASSET, "3.0.0");
+    let backup = file_of(&back_up(adopter).ok());
+    adopter.stop();
+    adopter
+        .run(&["backup", "restore", &backup, "--replace", "--yes"])
+        .ok();
+    adopter.recover(&[]).ok();
+    adopter.start();
+    wait_version(adopter, ASSET, "3.0.0");
+
+    let saved = download(adopter, &format!("{ASSET}@2.1.0"));
+    let found = crate::software::sh(saved.path(), "find . -name daten.bin -size +300k");
+    assert!(found.contains("daten.bin"));
+}
+
+#[test]
+fn newcomer_gets_a_catalog_whose_blocked_entry_is_lost() {
+    let mut town = Town::started(3);
+    town.nodes[0].publish_service("rufbus", "Rufbus");
+    town.nodes[0].publish_service("dorfapp", "DorfApp");
+    for node in &town.nodes {
+        node.wait_title("uelzen/dorfapp", "DorfApp");
+    }
+    town.nodes[0].stop();
+
+    for (flag, version) in [("--block", 2), ("--unblock", 3)] {
+        let file = town.folder().join(format!("{version}.cbor"));
+        let file = file.to_str().unwrap();
+        town.nodes[1]
+            .run(&["charter", "propose", "-o", file, flag, "uelzen/rufbus"])
+            .ok();
+        for node in &town.nodes[1..] {
+            node.run(&["charter", "sign", file, "--sheet", &node.sheet(), "--yes"])
+                .ok();
+        }
+        town.nodes[1].run(&["charter", "take", file, "--yes"]).ok();
+        for node in &town.nodes[1..] {
+            wait_for("the deletion", || {
+                node.log().contains("entry_blocked")
+                    && node.status()["network"]["charter"]["version"] == version
+            });
+        }
+    }
+
+    let (ags, slug) = COUNTIES[3];
+    town.join(ags, slug);
+    town.nodes[3].wait_title("uelzen/dorfapp", "DorfApp");
+
+    town.nodes[0].start();
+    town.nodes[3].wait_title("uelzen/rufbus", "Rufbus");
+}
+
+#[test]
+fn full_node_warns_while_no_other_steward_has_the_files() {
+    let mut town = Town::founded(3);
+    set(&town.nodes[1], "assets.total", "100KiB");
+    start(&mut town.nodes[..2]);
+    publish(&town.nodes[0], "kuubu", BYTES);
+    wait_check(&town.nodes[1], "copies_refused");
+
+    start(&mut town.nodes[2..]);
+    wait_for("the other steward", || {
+        !fails(&town.nodes[1], "copies_refused")
+    });
+    assert!(fails(&town.nodes[1], "copies_full"));
+}
+
+#[test]
+fn log_status_and_peers_tell_who_came_and_went() {
+    let mut town = Town::started(2);
+    publish(&town.nodes[0], "kuubu", BYTES);
+    let wait_logged = |node: &Node, event: &str| {
+        wait_for(event, || {
+            node.log()
+                .lines()
+                .any(|line| line.contains(event) && line.contains("uelzen"))
+        })
+    };
+    wait_logged(&town.nodes[0], "catalog_signed");
+    for event in ["member_connected", "catalog_stored", "files_kept"] {
+        wait_logged(&town.nodes[1], event);
+    }
+    town.nodes[0].stop();
+
+    let node = &town.nodes[1];
+    wait_logged(node, "member_lost");
+    let is_uelzen = |silent: &Value| {
+        silent["publisher"]["slug"] == "uelzen" && silent["last_heard"].is_string()
+    };
+    wait_for("the silent member", || {
+        is_uelzen(&node.status()["members"]["silent"][0])
+    });
+    assert!(is_uelzen(
+        &node.run(&["peers", "--json"]).json()["data"]["silent"][0]
+    ));
+    assert_says(
+        &node.run(&["show", ASSET, "--all"]),
+        &["catalog no.", "Signing key", "as a trustee", "Charter"],
+    );
+}

@@ -1,0 +1,80 @@
+//! Reads all files once in four weeks, a share each day, so that damage is found while other copies
+//! are intact. An audit samples only one group.
+
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_blobs::Blob;
+use kreisnetz_replica::files::write_failure;
+use kreisnetz_replica::storage::throttle;
+use tokio::task::spawn_blocking;
+use tokio::time::sleep;
+
+use super::Assets;
+
+const CYCLE_DAYS: u64 = 28;
+const DAY_SECONDS: u64 = 24 * 60 * 60;
+/// The store key of the last day whose share was checked, in days since 1970.
+const STORE_KEY: &str = "scrubbed";
+
+/// Runs until the node stops, or the files cannot be listed.
+pub(super) async fn run(assets: Assets) {
+    let stored = assets
+        .store_view
+        .reader
+        .peer_state(STORE_KEY)
+        .ok()
+        .flatten();
+    let mut last_day = stored
+        .and_then(|bytes| serde_json::from_slice(&bytes).ok())
+        .unwrap_or(0);
+    sleep(assets.timing.audit_delay).await;
+
+    loop {
+        let today = assets.clock.now().as_seconds() / DAY_SECONDS;
+        if today != last_day {
+            // A node that was switched off catches up.
+            if let Err(failure) = assets.scrub(today, today.abs_diff(last_day)).await {
+                tracing::error!(event = "scrub_failed", %failure, "failed to check the stored files");
+                return;
+            }
+            last_day = today;
+            if let Err(failure) = assets
+                .storage
+                .put_record(STORE_KEY, today.to_string().into_bytes())
+                .await
+            {
+                tracing::debug!(%failure, "the files will be checked again after a restart");
+            }
+        }
+        sleep(assets.timing.poll_interval).await;
+    }
+}
+
+impl Assets {
+    /// Checks the files that were due in the `days` up to `today`.
+    async fn scrub(&self, today: u64, days: u64) -> Result<(), Failure> {
+        let is_due = move |blob: &Blob| (today + u64::from(blob.root()[0])) % CYCLE_DAYS < days;
+        let store = self.store.clone();
+        let due = spawn_blocking(move || store.complete_files(is_due))
+            .await
+            .map_err(Failure::internal)?;
+
+        for blob in due.map_err(|error| write_failure(&error))? {
+            let start = Instant::now();
+            let store = self.store.clone();
+            match spawn_blocking(move || store.check(&blob))
+                .await
+                .map_err(Failure::internal)?
+            {
+                Ok(true) => {}
+                Ok(false) => self.needs_round.notify_one(),
+                Err(error) => {
+                    tracing::error!(event = "scrub_failed", %error, "failed to check a stored file")
+                }
+            }
+            sleep(throttle::pause_after(start.elapsed(), Duration::ZERO)).await;
+        }
+        Ok(())
+    }
+}
