@@ -33,7 +33,7 @@ pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
         network.testnet.up_ms = millis(elapsed);
         network.testnet.converged_ms = millis(started.elapsed());
         network.folder.save(&network.testnet)?;
-        let elapsed = elapsed.as_secs_f64();
+        let elapsed = (elapsed + started.elapsed()).as_secs_f64();
         terminal.line(&format!(
             "{nodes} nodes on loopback, seed {seed}, up in {elapsed:.1} s"
         ));

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 /// Keys whose values may refer to other entries.
-const REFERENCE_KEYS: [&str; 3] = ["about", "successor", "uses"];
+const REFERENCE_KEYS: [&str; 4] = ["about", "funding", "successor", "uses"];
 
 #[derive(Clone, Debug)]
 pub struct Draft {

@@ -1,7 +1,7 @@
 //! Publisher, entry and file types shared by all responses.
 
 use kreisnetz_entries::schema;
-use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
+use kreisnetz_entries::vocabulary::{AssetType, Availability, Stage, State};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -194,6 +194,9 @@ pub struct Entry {
     pub tasks: Vec<String>,
     /// Number of counties that use the entry.
     pub adopters: AdoptionCounts,
+    /// What another county can do with it; `null` unless it is a solution.
+    #[serde(default)]
+    pub availability: Option<Availability>,
     /// Number of other counties and partners that have evaluated the entry.
     pub evaluations: u64,
     /// The files; `null` if there are none.
@@ -248,15 +251,13 @@ impl Entry {
         self.is_product() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
-    /// Whether this is a member's work that is not for sale, or a mirror with an open licence.
+    /// Whether another county can reuse or join it.
     pub fn is_reusable(&self) -> bool {
-        let licence = self.licence.as_ref().map(UntrustedText::as_untrusted);
-        if self.is_outside() {
-            return licence.is_some_and(|licence| {
-                schema::licence::family(licence) != schema::licence::Family::NotOpen
-            });
-        }
-        self.is_adoptable() && licence != Some(schema::licence::PROPRIETARY)
+        self.availability.is_some_and(Availability::is_shared)
+    }
+
+    pub fn is_joinable(&self) -> bool {
+        self.availability == Some(Availability::Joinable)
     }
 
     /// Whether this is a product or a mirror, and so not the work of `publisher`.

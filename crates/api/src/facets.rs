@@ -7,7 +7,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::Family;
 use kreisnetz_entries::schema::{self};
 use kreisnetz_entries::task;
-use kreisnetz_entries::vocabulary::{LEVEL, STATE, TOPIC, Term, Vocabulary};
+use kreisnetz_entries::vocabulary::{AVAILABILITY, LEVEL, REGION, STATE, TOPIC, Term, Vocabulary};
 use kreisnetz_entries::{lenient, text::slugify};
 
 use crate::choice;
@@ -70,6 +70,8 @@ pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
         ("land", Laender),
         ("publisher", Open),
         ("level", Terms(vec![&LEVEL])),
+        ("region", Terms(vec![&REGION])),
+        ("availability", Terms(vec![&AVAILABILITY])),
         ("state", Terms(vec![&STATE])),
         ("lang", Open),
         ("year", Open),

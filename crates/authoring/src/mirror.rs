@@ -201,6 +201,13 @@ fn convert<'a>(path: &'a str, text: &str) -> Result<(Software, Candidate<'a>), B
             &[("lacking", key)],
         ))
     };
+    // Readers join products by name and vendor, so the starter's spelling avoids a double.
+    let repository = fields.get("repository").and_then(|url| url.as_str());
+    let mut vendor = fields.get("copyright").cloned();
+    if let Some((name, maker)) = repository.and_then(crate::starter::name_of) {
+        fields.insert("title".into(), name.into());
+        vendor = (!maker.is_empty()).then(|| maker.into());
+    }
     let software = software(&fields).ok_or_else(|| {
         lacks(if fields.contains_key("title") {
             "url"
@@ -212,7 +219,7 @@ fn convert<'a>(path: &'a str, text: &str) -> Result<(Software, Candidate<'a>), B
         return Err(lacks("description"));
     }
 
-    if let Some(vendor) = fields.get("copyright").cloned() {
+    if let Some(vendor) = vendor {
         stamp(&mut fields, "vendor", vendor);
     }
     if !imported.used_by.is_empty() {

@@ -1,15 +1,21 @@
 //! `publish --starter`: mirrors the solutions and products that are built into the program.
 //!
-//! `data/SOURCE.md` describes the two tables. An entry does not depend on its publisher, so the copies of all
+//! `data/SOURCE.md` describes the tables. An entry does not depend on its publisher, so the copies of all
 //! counties are equal, and readers show them as one.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
+use jiff::civil::{Date, date};
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_catalog::CatalogLimits;
+use kreisnetz_entries::draft::Context;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_replica::derived::source_address;
 use serde::Deserialize;
 use toml::{Table, Value, toml};
 
@@ -17,12 +23,15 @@ use crate::planner::{Planner, stem};
 
 const SOLUTIONS: &str = include_str!("../data/solutions.tsv");
 /// The day of the newest copy with which `SOLUTIONS` was compared.
-const SOLUTIONS_AS_OF: &str = "2026-08-22";
+const SOLUTIONS_AS_OF: Date = date(2026, 8, 22);
+const MORE_SOLUTIONS: &str = include_str!("../data/more-solutions.tsv");
+/// The day on which `MORE_SOLUTIONS` was listed. Many of its pages are undated.
+const MORE_SOLUTIONS_AS_OF: Date = date(2026, 12, 31);
 const REPORTED_USES: &str = include_str!("../data/reported-uses.csv");
 /// The sources of the starter content and their licences.
 pub const NOTICE: &str = include_str!("../data/SOURCE.md");
 
-/// A row of `solutions.tsv`. An empty text means unknown.
+/// A row of `solutions.tsv` or `more-solutions.tsv`. An empty text means unknown.
 #[derive(Deserialize)]
 struct Solution {
     name: String,
@@ -43,6 +52,9 @@ struct Solution {
     source: String,
     /// All files and pages that the row rests on, separated by semicolons.
     evidence: String,
+    /// `None` for software.
+    #[serde(default, rename = "type")]
+    asset_type: Option<AssetType>,
 }
 
 /// A source's statement that a county uses a product.
@@ -61,7 +73,25 @@ struct ReportedUse {
 
 /// Adds a mirror for each solution and product. One that the county has withdrawn stays withdrawn.
 pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
-    for (name, fields) in mirrors().map_err(Failure::internal)? {
+    let mirrors = mirrors(planner.sources.clock.today()).map_err(Failure::internal)?;
+    let limit = CatalogLimits::of(planner.author().class())
+        .ordinary()
+        .entries;
+    if mirrors.len() > limit {
+        let args = [
+            ("actual", &*mirrors.len().to_string()),
+            ("limit", &*limit.to_string()),
+        ];
+        planner.report(
+            ProblemLevel::Warning,
+            "--starter",
+            "starter_too_large",
+            &args,
+        );
+        return Ok(());
+    }
+
+    for (name, fields) in mirrors {
         // The prefix keeps the solution's own name free for the county's use of it.
         let short_name = name.split('(').next().unwrap_or_default();
         let slug = stem(&format!("verzeichnis {short_name}"))
@@ -81,7 +111,7 @@ pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
 }
 
 /// Returns the fields of each mirror, by name.
-fn mirrors() -> Result<BTreeMap<String, Table>, csv::Error> {
+fn mirrors(today: Date) -> Result<BTreeMap<String, Table>, csv::Error> {
     let mut uses: BTreeMap<String, Vec<ReportedUse>> = BTreeMap::new();
     for row in csv::Reader::from_reader(REPORTED_USES.as_bytes()).deserialize() {
         let row: ReportedUse = row?;
@@ -89,30 +119,58 @@ fn mirrors() -> Result<BTreeMap<String, Table>, csv::Error> {
     }
 
     let mut mirrors = BTreeMap::new();
-    let mut solutions = csv::ReaderBuilder::new()
-        .delimiter(b'\t')
-        .quoting(false)
-        .from_reader(SOLUTIONS.as_bytes());
-    for row in solutions.deserialize() {
-        let solution: Solution = row?;
-        let reported = uses.remove(&solution.name).unwrap_or_default();
-        mirrors.insert(solution.name.clone(), solution.fields(&reported));
+    for (table, as_of) in [
+        (SOLUTIONS, SOLUTIONS_AS_OF),
+        (MORE_SOLUTIONS, MORE_SOLUTIONS_AS_OF),
+    ] {
+        for solution in rows(table) {
+            let solution = solution?;
+            let reported = uses.remove(&solution.name).unwrap_or_default();
+            mirrors.insert(
+                solution.name.clone(),
+                solution.fields(&reported, as_of.min(today)),
+            );
+        }
     }
-
     for (name, reported) in uses {
         mirrors.insert(name, product_fields(&reported));
     }
     Ok(mirrors)
 }
 
+fn rows(table: &str) -> impl Iterator<Item = csv::Result<Solution>> {
+    csv::ReaderBuilder::new()
+        .delimiter(b'\t')
+        .quoting(false)
+        .from_reader(table.as_bytes())
+        .into_deserialize()
+}
+
+/// Returns the name and the maker of the only solution whose source code is at `repository`.
+pub(crate) fn name_of(repository: &str) -> Option<(&'static str, &'static str)> {
+    static ROWS: LazyLock<Vec<(Option<String>, Solution)>> = LazyLock::new(|| {
+        rows(SOLUTIONS)
+            .chain(rows(MORE_SOLUTIONS))
+            .flatten()
+            .map(|row| (source_address(&row.repository), row))
+            .collect()
+    });
+    let wanted = Some(source_address(repository)?);
+    let mut found = ROWS.iter().filter(|(address, _)| *address == wanted);
+    match (found.next(), found.next()) {
+        (Some((_, row)), None) => Some((&row.name, &row.maker)),
+        _ => None,
+    }
+}
+
 impl Solution {
-    fn fields(&self, reported: &[ReportedUse]) -> Table {
+    fn fields(&self, reported: &[ReportedUse], as_of: Date) -> Table {
         let mut users: BTreeSet<String> = items(&self.used_by).map(str::to_owned).collect();
         users.extend(reported.iter().map(ReportedUse::user));
         let mut sources = vec![self.source.as_str()];
         sources.extend(reported.first().map(|row| row.source.as_str()));
         sources.dedup();
-        let mut mirror = mirror(&sources.join(", "), SOLUTIONS_AS_OF, &self.maker, users);
+        let mut mirror = mirror(&sources.join(", "), &as_of.to_string(), &self.maker, users);
         insert_known(&mut mirror, "last_activity", &self.last_activity);
 
         let tasks: Vec<&str> = items(&self.tasks).collect();
@@ -123,7 +181,7 @@ impl Solution {
             .collect();
         let mut fields = toml! {
             kind = (Kind::Asset.name())
-            type = "software"
+            type = (self.asset_type.unwrap_or(AssetType::Software).value())
             title = (self.name.as_str())
             summary = { de = (self.summary_de.as_str()), en = (self.summary_en.as_str()) }
             tasks = tasks
@@ -145,7 +203,9 @@ impl Solution {
         if !self.website.is_empty() {
             links.push(toml! { rel = "homepage" url = (self.website.as_str()) });
         }
-        for page in items(&self.evidence).filter(|item| item.starts_with("https://")) {
+        for page in items(&self.evidence)
+            .filter(|item| item.starts_with("https://") && *item != self.website)
+        {
             links.push(toml! { rel = "other" url = page label = { de = "Quelle", en = "source" } });
         }
         if !links.is_empty() {

@@ -157,6 +157,11 @@ impl County {
         self.row.population
     }
 
+    /// Whether the county was one of the seven model regions of Smarte.Land.Regionen.
+    pub fn is_model_region(&self) -> bool {
+        self.row.smarte_land_regionen == "modellregion"
+    }
+
     /// Returns the date on which the population was recorded, such as `2018-12-31`.
     pub fn population_date(&self) -> &str {
         &self.row.population_date

@@ -240,7 +240,15 @@ impl Entry {
         })
     }
 
-    /// Returns the costs that an asset or an adoption states.
+    /// Whether this is a service that is open to other counties.
+    pub fn is_joinable(&self) -> bool {
+        let joinable = self
+            .body_of(Kind::Service)
+            .and_then(|body| body.get("joinable")?.as_bool());
+        joinable == Some(true)
+    }
+
+    /// Returns the costs that an asset or an adoption states, or those of joining a service.
     pub fn costs(&self) -> Option<CostsView<'_>> {
         self.body()?.map("costs").map(CostsView)
     }

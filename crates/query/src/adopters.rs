@@ -1,7 +1,7 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Adopter, AdoptionCounts, Contract, moment_of};
+use kreisnetz_api::{Adopter, AdoptionCounts, Contract, Costs, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::AdoptionView;
@@ -91,12 +91,21 @@ impl QueryView {
             )
         });
 
-        let users = users.into_iter().map(|one| self.adopter(one, lang));
+        let speakers = costs::one_for_each_voice(&users);
+        let users = users
+            .into_iter()
+            .map(|one| self.adopter(one, &speakers, lang));
         users.filter_map(Result::transpose).collect()
     }
 
-    /// Returns `None` if the adoption or the service has just been withdrawn.
-    pub(super) fn adopter(&self, one: Use<'_>, lang: &str) -> Result<Option<Adopter>, Failure> {
+    /// Returns `None` if the adoption or the service has just been withdrawn. `speakers` are the
+    /// users whose amounts count.
+    pub(super) fn adopter(
+        &self,
+        one: Use<'_>,
+        speakers: &[Use<'_>],
+        lang: &str,
+    ) -> Result<Option<Adopter>, Failure> {
         let Some(found) = self.live_entry(&one.row.subject)? else {
             return Ok(None);
         };
@@ -124,7 +133,8 @@ impl QueryView {
             version: None,
             operating_model: None,
             contract: Contract::default(),
-            costs: costs::stated(&found.entry, lang).unwrap_or_default(),
+            costs: Costs::default(),
+            priced_by: None,
             effort_days: None,
             note: None,
             experience: None,
@@ -135,6 +145,15 @@ impl QueryView {
         let (Some(adoption), Some(view)) = (one.adoption(), found.entry.adoption()) else {
             return Ok(Some(adopter));
         };
+        adopter.costs = costs::stated(&found.entry, lang).unwrap_or_default();
+        let speaker = speakers
+            .iter()
+            .find(|speaker| speaker.known.voice() == known.voice());
+        if let Some(speaker) = speaker
+            && speaker.row.publisher() != one.row.publisher()
+        {
+            adopter.priced_by = Some(speaker.known.name().as_ref().into());
+        }
         adopter.since = adoption.since.map(Day::from);
         adopter.version = self.version_in_use(adoption)?;
         if let Some(adopted) = self.derived.adopted_by(one.row) {

@@ -14,6 +14,7 @@ use kreisnetz_identity::Timestamp;
 
 use super::QueryView;
 use super::resolve::{Product, Resolved, ResolvedEntry};
+use crate::availability;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, Solution};
 use kreisnetz_system::clock::day_of;
@@ -184,6 +185,11 @@ impl QueryView {
             tasks: entry.tasks().map(str::to_owned).collect(),
             adopters,
             evaluations: solution.evaluators() as u64,
+            availability: self
+                .derived
+                .model
+                .row(&found.subject())
+                .and_then(availability::of_row),
             format: format(entry),
             pages: entry.pages(),
             files: entry.manifest().map(|manifest| FileCounts {
@@ -243,6 +249,7 @@ impl QueryView {
             tasks: tasks.map(|task| task.id().to_owned()).collect(),
             adopters: self.adoption_counts(solution),
             evaluations: solution.evaluators() as u64,
+            availability: availability::of_solution(solution),
             files: None,
             format: None,
             pages: None,

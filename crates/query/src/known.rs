@@ -9,6 +9,7 @@ use kreisnetz_entries::product::{self, ProductKey};
 use kreisnetz_replica::derived::{Key, Solution, SolutionId, Subject};
 
 use super::tasks::suggest_task;
+use super::usage::operator_names;
 use super::{Context, Query, QueryView, well_known};
 
 /// Maximum number of solutions that are suggested for one product.
@@ -73,10 +74,10 @@ impl QueryView {
         lang: &str,
     ) -> Result<Vec<KnownSolution>, Failure> {
         let product = self.solutions().product(key);
-        let users = product.iter().flat_map(Solution::users);
-        let camp = users
-            .filter(|one| one.stage().is_in_use() && *one.row.publisher() != self.membership.own)
-            .count();
+        let mut users: Vec<_> = product.iter().flat_map(Solution::users).collect();
+        users.retain(|one| *one.row.publisher() != self.membership.own);
+        let camp = operator_names(&users).len();
+
         let mut solutions = self.known_solutions(candidates, lang)?;
         solutions.retain(|other| other.used_by.len() >= camp);
         Ok(solutions)

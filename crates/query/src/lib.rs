@@ -9,6 +9,7 @@ mod admission;
 mod adopters;
 mod adoptions;
 mod asset;
+mod availability;
 mod bytes;
 pub mod charter;
 mod compare;

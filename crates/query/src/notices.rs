@@ -8,13 +8,13 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of};
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::{Stage, State};
 use kreisnetz_replica::derived::Silence;
 
 use super::QueryView;
 use super::resolve::ResolvedEntry;
+use super::usage::maintained_until;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, in_use, successor_chain};
 use kreisnetz_system::clock::day_of;
@@ -39,11 +39,6 @@ struct SupportLoss {
     at: Moment,
     /// The day that the notice gives as its reason.
     day: Option<Date>,
-}
-
-/// Returns the last day of an asset's maintenance, if stated.
-pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
-    entry.asset()?.maintained_until()
 }
 
 impl QueryView {

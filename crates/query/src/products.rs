@@ -4,14 +4,15 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{KnownSolution, Statement};
+use kreisnetz_api::{KnownSolution, Statement, UntrustedText};
 use kreisnetz_entries::ProductKey;
-use kreisnetz_replica::derived::{KnownPublisher, Row, Solution, SolutionId, Subject};
+use kreisnetz_replica::derived::{Row, Solution, SolutionId, Subject};
 
 use super::QueryView;
 use super::fair_share::Shares;
 use super::item::best_text;
 use super::resolve::{Product, Resolved, ResolvedEntry};
+use super::usage::operator_names;
 
 /// Maximum number of solutions in a list beside an entry.
 const LISTED_MAX: usize = 12;
@@ -173,7 +174,7 @@ impl QueryView {
         let mut ranked: Vec<_> = distinct
             .values()
             .filter(|solution| solution.is_adoptable())
-            .map(|solution| (solution, one_user_per_county(solution)))
+            .map(|solution| (solution, operator_names(&solution.users())))
             .collect();
         ranked.sort_by_key(|(_, users)| Reverse(users.len()));
 
@@ -193,7 +194,7 @@ impl QueryView {
                 continue;
             }
             if let Some(found) = self.shown_for(solution, lead)? {
-                listed.push(self.known_solution(&found, &users, lang));
+                listed.push(self.known_solution(&found, users, lang));
             }
         }
         Ok(listed)
@@ -202,7 +203,7 @@ impl QueryView {
     fn known_solution(
         &self,
         found: &Resolved<'_>,
-        users: &[&KnownPublisher],
+        used_by: Vec<UntrustedText>,
         lang: &str,
     ) -> KnownSolution {
         let maker = match found {
@@ -217,20 +218,9 @@ impl QueryView {
             title: self.name(found, lang),
             maker,
             recalled: matches!(found, Resolved::Entry(found) if self.is_recalled(found)),
-            used_by: users
-                .iter()
-                .map(|known| known.name().as_ref().into())
-                .collect(),
+            used_by,
         }
     }
-}
-
-/// Returns one publisher for each county that has `solution` in use.
-fn one_user_per_county<'a>(solution: &Solution<'a>) -> Vec<&'a KnownPublisher> {
-    let mut users = solution.users();
-    users.retain(|one| one.stage().is_in_use());
-    users.dedup_by_key(|one| one.known.voice());
-    users.into_iter().map(|one| one.known).collect()
 }
 
 /// Returns the statement of `found` about its product, or `None` if it only names the product.

@@ -91,6 +91,7 @@ impl QueryView {
             kind: entry.kind_name().to_owned(),
             is_software: entry.asset().and_then(|asset| asset.asset_type())
                 == Some(AssetType::Software),
+            is_joinable: entry.is_joinable(),
             title: self.title(found, lang),
             summary: best_text(entry.summary(), lang),
             publisher: self.membership.publisher(found.known),

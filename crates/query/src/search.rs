@@ -27,11 +27,10 @@ use super::index::WordMatches;
 use super::resolve::Resolved;
 use super::tasks::suggest_task;
 use super::{Context, QueryView};
-use crate::task_page::Limits;
 
 const DEFAULT_LIMIT: u64 = 20;
 
-/// Maximum number of related entries that have the task of a search, and of those that do not.
+/// Maximum number of weak results.
 const RELATED_MAX: usize = 5;
 
 /// How the hits of a search are described.
@@ -75,15 +74,13 @@ impl QueryView {
         let mut hits = Vec::new();
         let mut related = Vec::new();
         if limit > 0 {
-            let ranked = Ranker::new(self, order, task).rank(&selection.hits);
+            let ranked = Ranker::new(self, order, words.is_some()).rank(&selection.hits);
             hits.extend(ranked.into_iter().skip(offset).take(limit));
         }
-        let is_first_page = offset == 0 && limit > 0;
-        if is_first_page {
-            // Without a hit, the task is too uncertain to outrank entries that have some words.
-            let task = if hits.is_empty() { None } else { task };
-            let ranker = Ranker::new(self, Order::Relevance, task);
-            related = best_related(ranker.rank(&selection.related));
+        let is_last_page = limit > 0 && (offset..=offset + limit).contains(&selection.hits.len());
+        if is_last_page {
+            related = Ranker::new(self, Order::Relevance, true).rank(&selection.related);
+            related.truncate(RELATED_MAX);
         }
 
         let style = Style {
@@ -91,12 +88,13 @@ impl QueryView {
             words: words.as_ref(),
             shows_own_words: !request.publisher.is_empty(),
         };
-        let lang = style.lang.unwrap_or("en");
+
         let signed = || self.searched().filter_map(|(_, known)| known.last_signed());
         let mut data = SearchData {
             query: request.q.clone(),
             filters: filters.echoed.clone(),
             total: selection.hits.len() as u64,
+            task: task.map(|task| task.id().to_owned()),
             hidden_expired: selection.expired,
             catalogs: signed().count() as u64,
             items: self.hits(&hits, request.offset + 1, style)?,
@@ -104,9 +102,6 @@ impl QueryView {
             facets: selection.facets.clone(),
             ..SearchData::default()
         };
-        if is_first_page && let Some(task) = task {
-            data.task = Some(self.task_page(task, self.own_county(), Limits::SELECTION, lang)?);
-        }
         if let Some(words) = &words {
             describe_words(&mut data, words);
         }
@@ -144,7 +139,7 @@ impl QueryView {
         lang: &str,
     ) -> Result<Vec<SearchHit>, Failure> {
         let candidates = self.grouped(rows);
-        let mut ranked = Ranker::new(self, Order::Relevance, None).rank(&candidates);
+        let mut ranked = Ranker::new(self, Order::Relevance, false).rank(&candidates);
         ranked.truncate(limit);
 
         let style = Style {
@@ -216,15 +211,6 @@ impl crate::Query for SearchRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<SearchData> {
         context.catalogs.search(self)
     }
-}
-
-/// Selects the related entries to show. Those of the task have their own limit, because the task is
-/// only a guess.
-fn best_related(ranked: Vec<Ranked<'_>>) -> Vec<Ranked<'_>> {
-    let (mut related, others): (Vec<_>, Vec<_>) = ranked.into_iter().partition(Ranked::has_task);
-    related.truncate(RELATED_MAX);
-    related.extend(others.into_iter().take(RELATED_MAX));
-    related
 }
 
 /// Adds to `data` how the words were understood.

@@ -73,6 +73,7 @@ impl QueryView {
             versions: Vec::new(),
             signed: None,
             trust: None,
+            used_by: super::usage::operator_names(&self.users(found)),
         };
 
         if let Some(solution) = self.solution_of(found) {

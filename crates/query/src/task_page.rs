@@ -5,28 +5,29 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Adopter, ApiResult, SearchHit, TaskCount, TaskData, TaskGroup, TaskGroupKind, TaskRequest,
-    TaskSolution, TasksData, TasksRequest, UntrustedText,
+    Adopter, ApiResult, PriceRange, SearchHit, TaskCount, TaskData, TaskRequest, TaskSection,
+    TaskSectionKind, TaskSolution, TasksData, TasksRequest, UntrustedText,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::{Stage, State};
+use kreisnetz_entries::vocabulary::{Availability, Stage, State};
 use kreisnetz_identity::{Ags, Voice};
-use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, SolutionId, Use};
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, Solutions, Use};
 
+use super::costs::one_for_each_voice;
 use super::fair_share::Shares;
 use super::resolve::Resolved;
 use super::similar::profile;
 use super::tasks::{is_in_use, is_own_work, is_plan};
-use super::usage::cost_summary;
-use crate::{Context, Query, QueryView};
+use super::usage::{cost_summary, operator_names};
+use crate::{Context, Query, QueryView, availability};
 
 /// The maximum lengths of the lists on the page of a task.
 #[derive(Clone, Copy)]
-pub(super) struct Limits {
-    /// The solutions in use.
+struct Limits {
+    /// The solutions in use, and the others that can be reused.
     solutions: usize,
     /// Those that only one county uses, for each county.
     lone: usize,
@@ -37,7 +38,7 @@ pub(super) struct Limits {
 }
 
 impl Limits {
-    pub(super) const SELECTION: Self = Self {
+    const SELECTION: Self = Self {
         solutions: 20,
         lone: 5,
         users: 10,
@@ -121,28 +122,54 @@ impl<'a> UsedSolution<'a> {
     }
 }
 
-/// The groups in the order of the page.
-const GROUPS: [TaskGroupKind; 7] = [
-    TaskGroupKind::Reusable,
-    TaskGroupKind::Services,
-    TaskGroupKind::Mirrors,
-    TaskGroupKind::Reports,
-    TaskGroupKind::Offers,
-    TaskGroupKind::Plans,
-    TaskGroupKind::Requests,
-];
+fn section_of_solution(solution: &Solution<'_>, is_used: bool) -> TaskSectionKind {
+    match availability::of_solution(solution) {
+        Some(Availability::Reusable | Availability::Joinable) => TaskSectionKind::Reusable,
+        Some(Availability::Local) => TaskSectionKind::Services,
+        _ if is_used => TaskSectionKind::Products,
+        _ => TaskSectionKind::UnusedProducts,
+    }
+}
 
-fn group_of(row: &Row) -> Option<TaskGroupKind> {
+/// Returns the section of a row whose solution nobody uses for the task.
+fn section_of_row<'a>(solutions: Solutions<'a>, row: &'a Row) -> Option<TaskSectionKind> {
     match row.kind? {
-        Kind::Asset if is_plan(row) => Some(TaskGroupKind::Plans),
-        Kind::Asset if row.mirror.is_some() => Some(TaskGroupKind::Mirrors),
-        Kind::Asset => Some(TaskGroupKind::Reusable),
-        Kind::Service => Some(TaskGroupKind::Services),
-        Kind::Report => Some(TaskGroupKind::Reports),
-        Kind::Offer => Some(TaskGroupKind::Offers),
-        Kind::Request if row.state == Some(State::Open) => Some(TaskGroupKind::Requests),
+        Kind::Asset if is_plan(row) => Some(TaskSectionKind::Plans),
+        Kind::Service if availability::host(solutions, row).is_some() => None,
+        Kind::Asset | Kind::Service => Some(section_of_solution(&solutions.of_row(row), false)),
+        Kind::Report => Some(TaskSectionKind::Reports),
+        Kind::Offer => Some(TaskSectionKind::Offers),
+        Kind::Request if row.state == Some(State::Open) => Some(TaskSectionKind::Requests),
         _ => None,
     }
+}
+
+/// Returns the range that spans the yearly prices of all `products`.
+fn yearly_range(products: &[TaskSolution]) -> Option<PriceRange> {
+    let ranges = || {
+        products
+            .iter()
+            .filter_map(|product| product.costs.year.as_ref()?.range())
+    };
+    Some(PriceRange {
+        lowest: ranges()
+            .map(|range| &range.lowest)
+            .min_by_key(|end| end.cents)?
+            .clone(),
+        highest: ranges()
+            .map(|range| &range.highest)
+            .max_by_key(|end| end.cents)?
+            .clone(),
+        counties: ranges().map(|range| range.counties).sum(),
+        most_similar: None,
+    })
+}
+
+/// Everything that belongs in one section.
+#[derive(Default)]
+struct Contents<'a> {
+    used: Vec<UsedSolution<'a>>,
+    rows: Vec<&'a Row>,
 }
 
 /// A county that another one is compared with.
@@ -204,83 +231,91 @@ impl QueryView {
             Limits::SELECTION
         };
 
-        self.task_page(task, county, limits, lang)
-    }
-
-    pub(super) fn task_page(
-        &self,
-        task: &Task,
-        county: Option<&'static County>,
-        limits: Limits,
-        lang: &str,
-    ) -> Result<TaskData, Failure> {
-        let (mut data, used) = self.solutions_in_use(task, county, limits, lang)?;
-        for what in GROUPS {
-            // In a new network, the directories are the only answer.
-            let max = if what == TaskGroupKind::Mirrors && data.used.is_empty() {
+        let mut sections = Vec::new();
+        for (what, contents) in self.contents_by_section(task, county) {
+            let unused: BTreeSet<_> = contents
+                .rows
+                .iter()
+                .map(|row| self.solutions().of_row(row).id)
+                .collect();
+            let max = if what == TaskSectionKind::Reusable {
                 limits.solutions
             } else {
                 limits.group
             };
+            let mut section = TaskSection {
+                what,
+                total: (contents.used.len() + unused.len()) as u64,
+                used: self.describe_used(contents.used, county, limits, lang)?,
+                items: self.best_of(contents.rows.into_iter(), max, lang)?,
+                yearly: None,
+            };
 
-            let solutions = self.solutions();
-            let rows = solutions.rows_with(&Key::Task(task.id())).filter(|row| {
-                group_of(row) == Some(what)
-                    && row.expires.is_none_or(|last| last >= self.today())
-                    && !used.contains(&solutions.of_row(row).id)
-            });
-            let mut items = self.best_of(rows, max + 1, lang)?;
-            if what == TaskGroupKind::Plans {
-                items.extend(self.interested(task, limits, lang)?);
+            if what == TaskSectionKind::Plans {
+                self.add_interested(&mut section, task, max, lang)?;
             }
-
-            let has_more = items.len() > max;
-            items.truncate(max);
-            if !items.is_empty() {
-                data.groups.push(TaskGroup {
-                    what,
-                    items,
-                    has_more,
-                });
+            // The products of a catch-all task cannot replace each other.
+            if what == TaskSectionKind::Products && !task.is_general() {
+                section.yearly = yearly_range(&section.used);
+            }
+            if section.total > 0 {
+                sections.push(section);
             }
         }
-        Ok(data)
+        Ok(TaskData {
+            id: task.id().to_owned(),
+            county: county.map(|county| county.full_name().into()),
+            sections,
+        })
     }
 
-    /// Returns the page of a task with only the solutions in use, and the ids of those.
-    fn solutions_in_use(
+    fn contents_by_section(
         &self,
         task: &Task,
         county: Option<&'static County>,
-        limits: Limits,
-        lang: &str,
-    ) -> Result<(TaskData, BTreeSet<SolutionId<'_>>), Failure> {
-        let mut ranked = self.used_solutions(task, county);
-        ranked.sort_by_key(|used| Reverse((used.similar, used.counties)));
-        let total = ranked.len();
-
-        let mut lone = Shares::new(limits.lone);
-        let mut ids = BTreeSet::new();
-        let mut shown = Vec::new();
-        for used in ranked {
-            if shown.len() == limits.solutions {
-                break;
-            }
-            if used.counties <= 1 && !lone.take(used.listed_by) {
-                continue;
-            }
-            ids.insert(used.solution.id.clone());
-            shown.extend(self.task_solution(used, county, limits, lang)?);
+    ) -> BTreeMap<TaskSectionKind, Contents<'_>> {
+        // Interest has no row here, so its section must exist in any case.
+        let mut sections = BTreeMap::from([(TaskSectionKind::Plans, Contents::default())]);
+        let mut used_ids = BTreeSet::new();
+        for used in self.used_solutions(task, county) {
+            used_ids.insert(used.solution.id.clone());
+            sections
+                .entry(section_of_solution(&used.solution, true))
+                .or_default()
+                .used
+                .push(used);
         }
 
-        let data = TaskData {
-            id: task.id().to_owned(),
-            county: county.map(|county| county.full_name().into()),
-            more_used: (total - shown.len()) as u64,
-            used: shown,
-            groups: Vec::new(),
-        };
-        Ok((data, ids))
+        let solutions = self.solutions();
+        for row in solutions.rows_with(&Key::Task(task.id())) {
+            let is_current =
+                !row.is_delisted() && row.expires.is_none_or(|last| last >= self.today());
+            if is_current
+                && !used_ids.contains(&solutions.of_row(row).id)
+                && let Some(what) = section_of_row(solutions, row)
+            {
+                sections.entry(what).or_default().rows.push(row);
+            }
+        }
+        sections
+    }
+
+    /// Describes the solutions that most counties like `county` use.
+    fn describe_used(
+        &self,
+        mut ranked: Vec<UsedSolution<'_>>,
+        county: Option<&'static County>,
+        limits: Limits,
+        lang: &str,
+    ) -> Result<Vec<TaskSolution>, Failure> {
+        ranked.sort_by_key(|used| Reverse((used.similar, used.counties)));
+        let mut lone = Shares::new(limits.lone);
+        ranked
+            .into_iter()
+            .filter(|used| used.counties > 1 || lone.take(used.listed_by))
+            .take(limits.solutions)
+            .filter_map(|used| self.task_solution(used, county, limits, lang).transpose())
+            .collect()
     }
 
     /// Returns the solutions that somebody has given `task`, and that somebody uses.
@@ -298,7 +333,8 @@ impl QueryView {
             if (is_offered || row.adoption.is_some())
                 && let Some(known) = self.derived.publisher(row.publisher())
             {
-                let solution = solutions.subject_of(row);
+                let solution =
+                    availability::host(solutions, row).unwrap_or_else(|| solutions.subject_of(row));
                 let id = solution.id.clone();
                 listed.entry(id).or_insert((solution, known.voice()));
             }
@@ -307,6 +343,9 @@ impl QueryView {
         let listed = listed.into_values();
         listed
             .filter(|(solution, _)| solution.is_adoptable() && !solution.is_document())
+            .filter(|(solution, _)| {
+                availability::of_solution(solution) != Some(Availability::Local)
+            })
             .filter_map(|(solution, voice)| UsedSolution::new(solution, voice, task, county))
             .collect()
     }
@@ -346,6 +385,7 @@ impl QueryView {
             reports,
             open_source: mirror.filter(kreisnetz_api::Entry::is_reusable),
             entry: self.summary(&found, Some(lang)),
+            used_by: operator_names(&used.solution.users()),
             costs: cost_summary(&found, &priced, county, lang),
             more_users: (used.all_users - users.len() - without_task.len()) as u64,
             users,
@@ -361,9 +401,10 @@ impl QueryView {
         lang: &str,
     ) -> Result<Vec<Adopter>, Failure> {
         users.sort_by(|a, b| remoteness(county, a.known).total_cmp(&remoteness(county, b.known)));
+        let speakers = one_for_each_voice(&users);
         let mut described = Vec::new();
         for one in users.into_iter().take(limits.users) {
-            if let Some(mut adopter) = self.adopter(one, lang)? {
+            if let Some(mut adopter) = self.adopter(one, &speakers, lang)? {
                 // The compared county need not be ours.
                 adopter.distance = distance_if_similar(county, one.known);
                 described.push(adopter);
@@ -372,30 +413,38 @@ impl QueryView {
         Ok(described)
     }
 
-    /// Returns one adoption for each county that is interested in a solution for `task`.
-    fn interested(
+    /// Adds one adoption for each county that is interested in a solution for `task`, up to `max` items.
+    fn add_interested(
         &self,
+        section: &mut TaskSection,
         task: &Task,
-        limits: Limits,
+        max: usize,
         lang: &str,
-    ) -> Result<Vec<SearchHit>, Failure> {
+    ) -> Result<(), Failure> {
         let mut shares = Shares::new(1);
-        let mut items = Vec::new();
         for row in self.solutions().rows_with(&Key::Task(task.id())) {
-            if items.len() > limits.group {
-                break;
+            let is_interest = row
+                .adoption
+                .as_ref()
+                .is_some_and(|adoption| adoption.stage == Stage::Interest);
+            if !is_interest
+                || !self
+                    .derived
+                    .publisher(row.publisher())
+                    .is_some_and(|known| shares.take(known.voice()))
+            {
+                continue;
             }
-            if let Some(adoption) = &row.adoption
-                && adoption.stage == Stage::Interest
-                && let Some(known) = self.derived.publisher(row.publisher())
-                && shares.take(known.voice())
+
+            section.total += 1;
+            if section.items.len() < max
                 && let Some(found) = self.valid_entry(&row.subject)?
             {
                 let found = Resolved::from(found);
-                items.push(SearchHit {
+                section.items.push(SearchHit {
                     entry: self.summary(&found, Some(lang)),
                     usage: self.usage(&found, lang)?,
-                    rank: items.len() as u64 + 1,
+                    rank: section.items.len() as u64 + 1,
                     score: 0.0,
                     snippet: None,
                     in_document: Vec::new(),
@@ -403,7 +452,7 @@ impl QueryView {
                 });
             }
         }
-        Ok(items)
+        Ok(())
     }
 
     /// Counts who lists something for each task.
@@ -435,6 +484,13 @@ impl QueryView {
                     .rows_with(&Key::Task(task.id()))
                     .next()
                     .is_some(),
+                has_reusable: self
+                    .solutions()
+                    .rows_with(&Key::Task(task.id()))
+                    .any(|row| {
+                        !is_plan(row)
+                            && availability::of_row(row).is_some_and(Availability::is_shared)
+                    }),
                 peers: among_peers.map(name).collect(),
                 is_listed: county.is_some_and(|county| counties.contains(&county.ags())),
             }

@@ -85,7 +85,12 @@ impl QueryView {
 
             if is_plan(row) && row.state != Some(State::Discontinued) {
                 planners.extend(self.derived.publisher(row.publisher()).map(name));
-            } else if is_in_use(row) || (is_own_work(row) && row.is_ready() && !builds_on_shown()) {
+            } else if is_in_use(row)
+                || (is_own_work(row)
+                    && row.is_ready()
+                    && !builds_on_shown()
+                    && crate::availability::host(solutions, row).is_none())
+            {
                 alternatives.push(other);
             }
         }

@@ -1,16 +1,16 @@
 //! Summarises an entry's usage: its costs, its users and its contact.
 
+use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{CostSummary, UntrustedText, Usage};
 use kreisnetz_entries::county::County;
-use kreisnetz_entries::entry::AssetView;
+use kreisnetz_entries::entry::{AssetView, Entry};
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
 use kreisnetz_replica::derived::{KnownPublisher, Use};
 
 use super::QueryView;
 use super::costs::{price, stated};
-use super::notices::maintained_until;
 use super::resolve::Resolved;
 
 impl QueryView {
@@ -50,6 +50,11 @@ pub(super) fn cost_summary(
         is_free: false,
     };
     if let Resolved::Entry(found) = found
+        && found.entry.is_joinable()
+    {
+        costs.publisher = stated(&found.entry, lang);
+    }
+    if let Resolved::Entry(found) = found
         && let Some(asset) = found.entry.asset()
     {
         costs.publisher = stated(&found.entry, lang);
@@ -63,11 +68,15 @@ fn is_free_to_use(asset: AssetView<'_>) -> bool {
     let is_open = asset
         .licence()
         .is_some_and(|expression| licence::family(expression) != Family::NotOpen);
-    is_open && asset.asset_type() != Some(AssetType::Software)
+    is_open
+        && !matches!(
+            asset.asset_type(),
+            Some(AssetType::Software | AssetType::Service)
+        )
 }
 
 /// Returns the sorted names of the users in operation, one for each county.
-fn operator_names(users: &[Use<'_>]) -> Vec<UntrustedText> {
+pub(super) fn operator_names(users: &[Use<'_>]) -> Vec<UntrustedText> {
     let mut operators: Vec<&KnownPublisher> = users
         .iter()
         .filter(|one| one.stage() == Stage::Operation)
@@ -81,4 +90,9 @@ fn operator_names(users: &[Use<'_>]) -> Vec<UntrustedText> {
         .collect();
     names.sort();
     names
+}
+
+/// Returns the last day of an asset's maintenance, if stated.
+pub(super) fn maintained_until(entry: &Entry) -> Option<Date> {
+    entry.asset()?.maintained_until()
 }

@@ -50,6 +50,7 @@ pub(crate) fn search(
 
     Ok(SearchResults {
         matches: corpus.snapshot.by_id(&matches.by_document)?,
+        rare_word_score: corpus.rare_word_score(),
         words: matches.words,
         corrections: matches.corrections,
         terms: matches.terms,

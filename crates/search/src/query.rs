@@ -22,6 +22,8 @@ pub struct Query {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SearchResults {
     pub matches: HashMap<DocumentId, Match>,
+    /// The weight of a word that only one document has. Scores grow with it as the index grows.
+    pub rare_word_score: f32,
     /// The query words as typed, and their synonyms that some entry has.
     pub words: Vec<String>,
     /// The words that were searched in place of misspelled ones. They are normalized; see

@@ -30,6 +30,11 @@ impl<'a> Corpus<'a> {
         }
     }
 
+    /// Returns BM25's inverse document frequency of a term that one document has.
+    pub(crate) fn rare_word_score(&self) -> Score {
+        ((self.documents.max(1) as Score - 0.5) / 1.5).ln_1p()
+    }
+
     /// Returns the admitted documents that match `query`, with their scores.
     pub(crate) fn matches(&self, query: &dyn Query) -> tantivy::Result<Vec<(usize, Score)>> {
         self.collect(query, true)

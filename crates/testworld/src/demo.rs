@@ -59,8 +59,7 @@ pub fn world_with(others: &[&'static str]) -> World {
 fn drafts(ags: &str) -> Vec<(&str, Draft)> {
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testnet/content");
     let slug = county::find(ags).unwrap().slug();
-    let folders = [content.join(slug), content.join("programme").join(slug)];
-    let files = folders.iter().flat_map(std::fs::read_dir).flatten();
+    let files = std::fs::read_dir(content.join(slug)).unwrap();
     let paths: BTreeSet<_> = files
         .map(|file| file.unwrap().path())
         .filter(|path| path.is_file())

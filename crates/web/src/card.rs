@@ -1,17 +1,21 @@
 //! The card by which a page shows something that can be reused.
 
 use kreisnetz_api::{CostSummary, Entry, ReportInfo, SearchHit, UntrustedText};
-use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::Availability;
 use kreisnetz_present::wording::text::{capitalize, format_list, line};
 use kreisnetz_present::wording::{adopters, costs, labels, notices};
 
-use crate::geometry::{self, Shape};
-use crate::icons;
 use crate::pictures::Image;
 use crate::ui::Ui;
 
 /// Maximum number of users that a card names. More are counted.
 const NAMES_MAX: usize = 2;
+
+/// The values of the facet `availability` that get a card.
+pub(crate) const SHARED: [&str; 2] = [
+    Availability::Reusable.value(),
+    Availability::Joinable.value(),
+];
 
 /// A word on a coloured ground.
 pub(crate) struct Tag {
@@ -45,23 +49,8 @@ impl Tag {
     }
 }
 
-pub(crate) enum Cover {
-    Picture(Image),
-    /// The county of the author.
-    Outline(&'static Shape),
-    /// The path of the icon of a field of work.
-    Icon(&'static str),
-}
-
-impl Cover {
-    fn icon(entry: &Entry) -> Self {
-        let task = entry.tasks.iter().find_map(|id| task::by_id(id));
-        Self::Icon(icons::of_topic(task.map_or("", |task| task.topic)))
-    }
-}
-
 pub(crate) struct Card {
-    pub(crate) cover: Cover,
+    pub(crate) cover: Option<Image>,
     pub(crate) tags: Vec<Tag>,
     pub(crate) origin: String,
     pub(crate) href: String,
@@ -78,12 +67,9 @@ impl Card {
         card.warning(notices::unsupported_badge(ui.language, hit))
     }
 
-    /// Returns the card for the page of its publisher, which names and draws the county already.
+    /// Returns the card for the page of its publisher, which names the county already.
     pub(crate) fn without_author(ui: &Ui<'_>, hit: &SearchHit) -> Self {
         let mut card = Self::of_hit(ui, hit);
-        if matches!(card.cover, Cover::Outline(_)) {
-            card.cover = Cover::icon(&hit.entry);
-        }
         if hit.entry.author().is_some() {
             card.origin.clear();
         }
@@ -98,13 +84,7 @@ impl Card {
         used_by: &[UntrustedText],
     ) -> Self {
         let language = ui.language;
-        let cover = if let Some(image) = Image::cover(ui, entry) {
-            Cover::Picture(image)
-        } else if let Some(shape) = entry.author().and_then(geometry::outline) {
-            Cover::Outline(shape)
-        } else {
-            Cover::icon(entry)
-        };
+        let cover = Image::cover(ui, entry);
         let origin = match entry.author() {
             Some(author) => ui.fill("web-card-from", &author.name),
             None => ui.say("web-card-mirror"),
@@ -121,12 +101,11 @@ impl Card {
             .licence
             .as_ref()
             .map(|licence| labels::licence(language, licence.as_untrusted()));
+        let price = costs::headline(language, prices)
+            .or_else(|| costs::expected(language, prices, entry.publisher_name()));
         let facts = [
             ("web-card-use", usage),
-            (
-                "web-costs",
-                costs::headline(language, prices).unwrap_or_default(),
-            ),
+            ("web-costs", price.unwrap_or_default()),
             ("label-licence", licence.unwrap_or_default()),
         ];
         let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());
@@ -155,11 +134,4 @@ impl Card {
         }
         self
     }
-}
-
-/// Whether `cards` need covers. Outlines and icons only fill the gaps beside real pictures.
-pub(crate) fn has_picture(cards: &[Card]) -> bool {
-    cards
-        .iter()
-        .any(|card| matches!(card.cover, Cover::Picture(_)))
 }

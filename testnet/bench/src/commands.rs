@@ -72,7 +72,7 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     let indexed = begun.elapsed();
 
     let [narrow, wide] = entries::extreme_tasks();
-    let used = &node.call(&["show", narrow.id()])?["used"];
+    let used = &node.call(&["show", narrow.id()])?["sections"][1]["used"];
     let reference = |place: usize| used[place]["entry"]["ref"].as_str().context("two products");
     let (one, other) = (reference(0)?, reference(1)?);
     let name = entries::title_words(1, 1, 0);

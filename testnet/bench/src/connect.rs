@@ -55,7 +55,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
         let (search_seconds, _) = timed(reader.command(&["search", &query]))?;
         let (second_search_seconds, _) = timed(reader.command(&["search", &query]))?;
 
-        let used = &reader.call(&["show", task.id()])?["used"];
+        let used = &reader.call(&["show", task.id()])?["sections"][1]["used"];
         ensure!(used[0]["entry"]["kind"] == "product", "found {used}");
         let found = reader.call(&["search", &query])?;
         ensure!(found["items"][0]["kind"] == "product", "found {found}");

@@ -46,7 +46,7 @@ fn folders_match_demo_counties() {
             .collect()
     };
     let mut folders = named(&folder());
-    for step in ["programme", "carry", "inventories"] {
+    for step in ["carry", "inventories"] {
         assert!(folders.remove(step), "missing folder of demo step {step}");
         assert!(named(&folder().join(step)).is_subset(&slugs), "{step}");
     }
@@ -178,9 +178,12 @@ fn detects_drafts_that_refer_to_other_counties() {
         waiting,
         [
             "coesfeld/evaluation-heidehelfer",
+            "loerrach/mitnutzung-raumkauz",
             "bernkastel-wittlich/nachnutzung-raumkauz",
             "bernkastel-wittlich/raumkauz",
+            "bernkastel-wittlich/tourenspatz-erprobung",
             "vorpommern-greifswald/heidehelfer",
+            "vorpommern-greifswald/heidehelfer-erprobung",
             "vorpommern-greifswald/nachnutzung-heidehelfer",
         ]
     );

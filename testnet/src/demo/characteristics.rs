@@ -1,8 +1,5 @@
 //! Demonstrates each of the ten characteristics of the Smarte.Land.Regionen programme with one
 //! command.
-//!
-//! The drafts in `testnet/content/programme` are published last because they refer to the other
-//! content.
 
 use serde_json::Value;
 
@@ -10,17 +7,6 @@ use super::cast::READER;
 use super::checks::{expect_eq, expect_hit, pluck_strings};
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
-
-/// Directory of the drafts, relative to the content directory. Has a subdirectory per county.
-const FOLDER: &str = "programme";
-/// The counties, in the order in which they must publish. Later entries refer to earlier ones.
-const AUTHORS: [&str; 5] = [
-    "uelzen",
-    "coesfeld",
-    "bernkastel-wittlich",
-    "vorpommern-greifswald",
-    "luechow-dannenberg",
-];
 
 /// A goal of the funding programme, with the command that demonstrates it.
 struct Characteristic {
@@ -32,8 +18,14 @@ struct Characteristic {
 const CHARACTERISTICS: [Characteristic; 10] = [
     Characteristic {
         name: "1 counties",
-        command: &["show", "uelzen/county"],
-        check: |output| expect_non_empty(output, "similar_list"),
+        command: &[
+            "search",
+            "--where",
+            "region=model-region",
+            "--kind",
+            "county",
+        ],
+        check: |output| expect_hit(output, "uelzen/county"),
     },
     Characteristic {
         name: "2 people",
@@ -67,14 +59,8 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
     Characteristic {
         name: "6 platform",
-        command: &[
-            "search",
-            "--where",
-            "task=rufbus",
-            "--kind",
-            "service,asset",
-        ],
-        check: |output| expect_hit(output, "bernkastel-wittlich/tourenspatz"),
+        command: &["show", "coesfeld/dienstedeck"],
+        check: |output| expect_listed(&output["related_list"], "coesfeld/raumkauz"),
     },
     Characteristic {
         name: "7 transfer",
@@ -83,7 +69,7 @@ const CHARACTERISTICS: [Characteristic; 10] = [
     },
     Characteristic {
         name: "8 support",
-        command: &["show", "luechow-dannenberg/suche-tourenspatz"],
+        command: &["show", "bernkastel-wittlich/hospitation-buergerbus"],
         check: |output| {
             expect_listed(
                 &output["tasks_list"][0]["solutions"],
@@ -110,20 +96,6 @@ const CHARACTERISTICS: [Characteristic; 10] = [
 
 /// Demonstrates each of the ten characteristics of the Smarte.Land.Regionen funding programme.
 pub(super) fn show(story: &mut Story) -> Result<String, StepError> {
-    for county in AUTHORS {
-        story.copy_drafts(&format!("{FOLDER}/{county}"), county)?;
-        if county != AUTHORS[0] {
-            // Reports refer to the entry of their funding programme, so wait until that entry
-            // has arrived.
-            story.node(county)?.poll_until(
-                &["show", "uelzen/slr-modellregion"],
-                STALL_MAX,
-                |_| Ok(()),
-            )?;
-        }
-        story.node(county)?.publish(STALL_MAX)?;
-    }
-
     for characteristic in &CHARACTERISTICS {
         story
             .node(READER)?
@@ -188,35 +160,4 @@ fn check_funding(output: &Value) -> Result<(), String> {
         &row("amount").to_string().into(),
         "[100000000,20000000,60000000]",
     )
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use super::*;
-    use crate::content;
-
-    #[test]
-    fn demo_drafts_include_every_required_entry_kind() {
-        let mut kinds: Vec<String> = Vec::new();
-        for county in AUTHORS {
-            let drafts = content::load_drafts(&format!("{FOLDER}/{county}")).unwrap();
-            assert!(!drafts.is_empty(), "{county}");
-            kinds.extend(
-                drafts
-                    .iter()
-                    .map(|draft| draft.get_str("kind").unwrap().to_owned()),
-            );
-        }
-        for kind in [
-            "asset",
-            "service",
-            "report",
-            "offer",
-            "request",
-            "programme",
-        ] {
-            assert!(kinds.iter().any(|known| known == kind), "{kind}");
-        }
-    }
 }

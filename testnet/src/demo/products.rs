@@ -28,7 +28,13 @@ fn ask(story: &mut Story) -> Result<String, StepError> {
     story.show(READER, &[story.text("search", "suche"), "E-Akte"])?;
 
     let task = story.node(READER)?.json(&["show", "e-akte"], STALL_MAX)?;
-    let used = task["used"].as_array().into_iter().flatten();
+    let used = task["sections"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter(|section| section["what"] == "products")
+        .filter_map(|section| section["used"].as_array())
+        .flatten();
     let mut titles: Vec<&str> = used
         .filter_map(|product| product["entry"]["title"].as_str())
         .collect();

@@ -21,6 +21,7 @@ column-product = Produkt
 column-publisher = Herausgeber
 column-reason = Grund
 column-reconciled = Abgeglichen
+column-records = Datensätze
 column-seq = Nr.
 column-since = Seit
 column-stage = Status

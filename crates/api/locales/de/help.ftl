@@ -318,7 +318,7 @@ help-command-publish =
       --replace KURZNAME   der Eintrag, dessen neue Fassung das ist
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
       --allow-older        eine ältere Version als die aktuelle veröffentlichen
-      --starter            auch die 165 mitgelieferten Lösungen veröffentlichen
+      --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            alle Einträge und Nutzungen jährlich bestätigen

@@ -3,6 +3,7 @@ list-column-distance = km
 list-column-land = Land
 list-column-name = Name
 list-column-topic = Handlungsfeld
+list-counties-note = Einträge aus öffentlichen Listen zählen bei keinem Kreis, Produkte bei jedem Nutzer.
 list-more = { $count } weitere
 list-most-used = Am häufigsten genutzt
 list-neighbours = { $county }: nächstgelegene Mitglieder, von Mitte zu Mitte

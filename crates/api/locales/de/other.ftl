@@ -45,6 +45,7 @@ ago-months =
        *[other] vor { $count } Monaten
     }
 ago-seconds = vor { $count } s
+ago-today = heute
 ago-weeks =
     { $count ->
         [one] vor { $count } Woche
@@ -56,6 +57,7 @@ ago-years =
        *[other] vor { $count } Jahren
     }
 
+ago-yesterday = gestern
 ask-adopter = { $name } (nutzt es): { $office }
 ask-closest = { $name } (uns am ähnlichsten): { $office }
 ask-maker = der Hersteller, über { $url }
@@ -385,6 +387,7 @@ next-compare = kreisnetz vergleiche { $ref } { $other }
 next-diff = kreisnetz zeige { $ref } --diff
 next-files = kreisnetz zeige { $ref } --files
 next-heading = Weiter:
+next-join = mitnutzen: kreisnetz nachnutzen { $ref }
 next-subject = kreisnetz zeige { $other }
 
 no = nein
@@ -394,6 +397,7 @@ nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-r
 origin-by = { $kind } von { $name }
 origin-default = eingebaut
 origin-listed = { $kind }, eingetragen von { $name }
+origin-listed-on = aufgenommen am { $day }
 origin-updated = aktualisiert am { $day }
 
 other-users = Weitere Nachnutzer: { $mailboxes }

@@ -242,6 +242,7 @@ problem-slug_reserved = Dieser Kurzname ist für die Art { TERM($expected, of: "
 problem-software_type_unknown = Unbekannter Typ „{ $value }“; offen gelassen
 problem-spdx_case = „{ $actual }“ schreibt man „{ $nearest }“
 problem-standard_too_long = „{ $value }“ hat mehr als { $limit } Zeichen und wurde weggelassen
+problem-starter_too_large = ausgelassen: Der Startbestand hat { $actual } Einträge, eine Gemeinde darf { $limit } veröffentlichen. Sie sehen ihn, sobald ein Kreis ihn veröffentlicht
 problem-state_unknown = Der Zustand „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "state") }“
 problem-text_character = Das Zeichen { $character } ist nicht erlaubt: keine Steuer-, unsichtbaren oder privaten Zeichen
 problem-text_cut = { $length } Zeichen; bei { $limit } gekürzt

@@ -11,7 +11,6 @@ search-found-words =
 search-hidden = { $found }. { $count } abgelaufene: --all
 search-hidden-only = Abgelaufene Einträge sind ausgeblendet ({ $count }); anzeigen mit --all
 search-in-document = im Dokument: { $words }
-search-inexact = Kein genauer Treffer für „{ $words }“. Verwandt ist:
 search-more = { $shown } von { $total } angezeigt; weiter mit --offset { $offset }
 search-narrow = Eingrenzen, in Klammern die Treffer:
 search-next = Weiter: kreisnetz zeige { $ref }
@@ -19,6 +18,7 @@ search-next-none = Weiter: einen Filter weglassen, oder --all für abgelaufene E
 search-next-request =
     So fragen Sie alle Kreise:
       kreisnetz neu Frage --title "{ $words }"
+search-only-weak = Kein eindeutiger Treffer für „{ $words }“.
 search-past-end = --offset überspringt alle Treffer. Wählen Sie eine kleinere Zahl oder lassen Sie es weg.
-search-related = Vielleicht verwandt:
+search-related = --- Passt vielleicht weniger gut ---
 search-word = „{ $word }“

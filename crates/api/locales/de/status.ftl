@@ -32,8 +32,8 @@ status-fine =
 status-foreign = Anderswo signierte Stände
 status-head =
     Nr. { $seq }, { $entries ->
-        [one] 1 Eintrag
-       *[other] { $entries } Einträge
+        [one] 1 eigener Eintrag
+       *[other] { $entries } eigene Einträge
     }, signiert am { $issued }
 status-head-none = noch nichts veröffentlicht
 status-health = Prüfungen

@@ -3,15 +3,8 @@ task-closest = Der Größe nach am nächsten
 task-closest-text = { $name } hat { $inhabitants } Einwohner und zahlt für { $product } { $amount } im Jahr, das sind { $share } je Einwohner.
 task-column-counties = Kreise
 task-everything = Alle Einträge zu dieser Aufgabe
-task-for-sale = Angebotene Produkte
 task-inhabitants = { $count } Einwohner
 task-made-by = aus { $name }
-task-mirrors = In Verzeichnissen genannt, ungeprüft
-task-more-used =
-    { $count ->
-        [one] Eine weitere Lösung ist im Einsatz.
-       *[other] { $count } weitere Lösungen sind im Einsatz.
-    }
 task-more-users =
     { $count ->
         [one] Eine weitere Verwaltung nutzt es für diese oder eine andere Aufgabe.
@@ -22,7 +15,6 @@ task-named-none = ohne Angabe einer Aufgabe
 task-next-all = kreisnetz liste { $id }
 task-next-ask = kreisnetz neu Frage --task { $id } --title "…"
 task-next-list = kreisnetz liste aufgaben --all
-task-offered = Zur Aufgabe eingetragen, zum Beispiel: { $names }.
 task-offers = Hilfsangebote
 task-plans = Wer es plant
 task-plot = Preis im Jahr nach Größe des Kreises
@@ -38,9 +30,9 @@ task-products = Produkte im Einsatz
 task-products-lead = Kreise, die uns ähnlich sind, stehen jeweils oben.
 task-reports = Berichte
 task-requests = Offene Fragen
-task-reusable = Lösungen und Material zur Nachnutzung
+task-reusable = Zum Nachnutzen und Mitnutzen
 task-selection = Diese Seite und ihre Zahlen umfassen nur eine Auswahl.
-task-services = Dienste
+task-services = Eigene Dienste einzelner Kreise
 task-similar = ähnlicher Kreis
 task-step-ask-button = Frage stellen
 task-step-ask-text = Ihre Frage erscheint bei allen Kreisen im Netz.
@@ -53,10 +45,6 @@ task-step-use-text = Name und Aufgabe genügen. Preis und Erfahrung sind freiwil
 task-step-use-title = Sie setzen schon etwas ein?
 task-steps = Wie es weitergeht
 task-unused = Bisher hat kein Kreis eingetragen, was er dafür einsetzt.
+task-unused-products = Produkte ohne gemeldeten Einsatz
 task-used = Dafür setzen Kreise ein
-task-used-by-more =
-    { $count ->
-        [one] genutzt von { $names } und einer weiteren Verwaltung
-       *[other] genutzt von { $names } und { $count } weiteren Verwaltungen
-    }
 task-without-task = Im Einsatz ohne Angabe einer Aufgabe:

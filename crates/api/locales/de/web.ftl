@@ -12,6 +12,7 @@ web-action-files = Dateien
 web-action-follow = Unsere Nutzung auf den Nachfolger übertragen
 web-action-recall = Vor einem Fehler warnen (Rückruf)
 web-action-release = Neue Version veröffentlichen
+web-action-take-part = Interesse an Mitnutzung melden
 web-action-update = Unsere Nutzung ändern oder beenden
 web-action-use = Interesse oder Nutzung melden
 web-action-withdraw = Aus dem Katalog zurückziehen
@@ -91,7 +92,7 @@ web-entries = Einträge
 web-error-meant = Vielleicht suchen Sie
 web-error-text-address = Die Adresse enthält eine unbekannte Angabe. Bitte suchen Sie noch einmal.
 web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz.
-web-error-text-compare = Bitte wählen Sie zwei bis vier Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
+web-error-text-compare = Bitte wählen Sie zwei bis sechs Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
 web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
 web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
 web-error-text-products = Sie stammen von verschiedenen Herstellern.
@@ -111,11 +112,13 @@ web-example-data = Kein Kreis hat dies veröffentlicht. Lösungen mit Preisen od
 web-exported = Auszug vom { $value }. Spätere Änderungen und Rückrufe sind nicht enthalten.
 
 web-facet-audience = Zielgruppe
+web-facet-availability = Für andere Kreise
 web-facet-kind = Art des Eintrags
 web-facet-land = Land
 web-facet-model = Betrieb
 web-facet-proven = Nutzung
 web-facet-publisher = Kreis
+web-facet-region = Smarte.Land.Regionen
 web-facet-task = Aufgabe
 web-facet-topic = Handlungsfeld
 
@@ -261,8 +264,11 @@ web-info-text-accessibility =
     # Barrieren melden
     Bitte teilen Sie uns mit, was Sie nicht nutzen können. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schwerbehindertenvertretung oder an die Schlichtungsstelle des Landes wenden.
 web-info-text-contribute =
-    Hat unser Kreis etwas entwickelt, das anderen nützt? Nutzen wir die Lösung eines anderen Kreises, oder suchen wir Hilfe?
-    Bitte schreiben Sie der Stelle, die kreisnetz bei uns betreut. Nennen Sie in wenigen Sätzen das Thema, die Kosten und eine Stelle für Rückfragen. Daraus wird dann ein Eintrag erstellt.
+    Um hier selbst eine Unterlage bereitzustellen, eine Nutzung zu melden oder eine Frage zu stellen, benötigen Sie einen Zugang zum Bearbeiten.
+    # Wenn Sie die Einträge betreuen
+    Bitten Sie Ihre IT um den Zugang. Sie erzeugt mit „kreisnetz web --edit“ einen Link für Sie oder richtet Ihnen eine Anmeldung ein (Handbuch, „Bearbeiten im Browser“).
+    # Wenn Sie nur etwas vorschlagen möchten
+    Schreiben Sie der Stelle, die kreisnetz bei uns betreut. Nennen Sie das Thema, die Kosten und eine Stelle für Rückfragen.
 web-info-text-easy =
     Diese Seite heißt kreisnetz.
     Viele Land-Kreise haben gute Ideen.
@@ -338,6 +344,8 @@ web-map-caption = Die nächstgelegenen Kreise stehen oben
 web-map-ended = Beendet
 web-map-germany = Ganz Deutschland
 web-map-member = Im Netz
+web-map-model-regions = Modellregionen
+web-map-model-regions-title = Modellregionen von Smarte.Land.Regionen, die mitmachen
 web-map-nobody = In diesem Gebiet nimmt noch kein Kreis teil.
 web-map-other-topic = Anderes Handlungsfeld wählen
 web-map-own = Unser Kreis
@@ -413,7 +421,7 @@ web-news-text-new_version = { $name } hat eine neue Version dieser Lösung verö
 web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
 web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.
 web-news-text-report = { $name } berichtet über „{ $about }“: { $title }
-web-news-text-request = { $name } fragt „{ $title }“. Wir haben zu dieser Aufgabe „{ $about }“ eingetragen.
+web-news-text-request = { $name } fragt: { $title } – Wir haben zu dieser Aufgabe „{ $about }“ eingetragen.
 web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutzen. Die Versionsnummer ist unverändert.
 web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
 web-news-tidy = Nachrichten als erledigt markieren
@@ -427,6 +435,7 @@ web-nothing = Die Suche nach „{ $value }“ ergab keinen Treffer
 web-nothing-ask = Andere Kreise fragen
 web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
 web-nothing-draft = Frage stellen
+web-nothing-fits = Nichts Passendes dabei?
 web-nothing-funded = Zu diesem Programm hat noch kein Kreis ein Ergebnis eingetragen.
 web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
 
@@ -455,14 +464,15 @@ web-pictures-skipped = Nicht als Bild angezeigt: { $value }. Bitte verwenden Sie
 web-pin-operating = in Betrieb
 web-pin-preparing = in Vorbereitung
 web-previous = Vorherige Seite
+web-price-on-request = Kosten auf Anfrage
 web-print-how = Mit Strg+P drucken Sie diese Seite oder speichern sie als PDF.
 web-products = Produkte
+web-programmes-compare = Förderprogramme nebeneinander anzeigen
 web-proven-by =
     Von mindestens { $value ->
         [one] einem Kreis
        *[other] { $value } Kreisen
-    } nachgenutzt
-
+    } genutzt
 web-public-data = Jede Suche gibt es auch als JSON und als Feed:
 web-public-feed = Neue Einträge
 web-public-files = Sie erhalten die Dateien so, wie sie veröffentlicht wurden, ohne Virenprüfung.
@@ -527,10 +537,10 @@ web-refused-request = Die Adresse ist ungültig oder veraltet. Bitte gehen Sie i
 web-refused-title = Diese Seite kann nicht angezeigt werden
 web-refused-unavailable = kreisnetz ist ausgelastet oder gestört. Bitte versuchen Sie es in einer Minute noch einmal.
 
-web-related = Vielleicht verwandt
+web-related = Passt vielleicht weniger gut
 web-remove = entfernen
 web-reusable = Zum Nachnutzen
-web-reusable-lead = Von Kreisen erarbeitet oder quelloffen.
+web-reusable-lead = Von Kreisen erarbeitet, quelloffen oder öffentlich angeboten.
 web-reused = nachgenutzt
 web-runs-on = Kosten und Dateien finden Sie bei der Lösung, mit der dieser Dienst betrieben wird:
 web-screenshot = Bildschirmfoto { $number } zu { $title }
@@ -551,7 +561,10 @@ web-search-placeholder = Aufgabe oder Produkt
 web-search-profile = { $value } im Profil
 
 web-shelf-evaluation = Evaluationen
+web-shelf-joinable = Dienste zum Mitnutzen
+web-shelf-model-region = Aus den Modellregionen
 web-shelf-offer = Hilfsangebote und Antworten
+web-shelf-participation = Beteiligung
 web-shelf-programme = Förderprogramme und ihre Ergebnisse
 web-shelf-strategy = Strategien
 web-shelf-training-material = Kurse und Lernmaterial
@@ -623,6 +636,8 @@ web-step-join = Mitmachen
 web-step-join-text = Kreise im Netz erfahren von neuen Versionen und Rückrufen.
 web-step-report = Nutzung melden
 web-step-report-text = Dann erfahren Sie von Neuigkeiten dazu, und andere Kreise finden Sie.
+web-step-take-part = Interesse melden
+web-step-take-part-text = Der betreibende Kreis wird benachrichtigt. Die Meldung ist öffentlich und verpflichtet Sie zu nichts.
 web-step-talk = Nachfragen
 
 web-step-try = Prüfen und erproben
@@ -632,8 +647,9 @@ web-step-update-text = Unser Kreis ist bereits eingetragen. Bitte melden Sie, we
 web-step-visit = Ansehen und prüfen
 web-step-visit-text = Näheres steht auf einer Seite außerhalb von kreisnetz.
 web-steps = So übernehmen Sie es
+web-steps-take-part = So nutzen Sie den Dienst mit
 web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
-web-task-more = Alle Lösungen, Preise und Kontakte zu dieser Aufgabe
+web-task-all = Alles zur Aufgabe „{ $value }“
 web-task-named = Aufgabe: { $value }
 web-tasks = Aufgaben und weitere Lösungen
 web-use-source = Zur Meldung

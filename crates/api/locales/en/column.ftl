@@ -21,6 +21,7 @@ column-product = Product
 column-publisher = Publisher
 column-reason = Reason
 column-reconciled = Reconciled
+column-records = Records
 column-seq = No.
 column-since = Since
 column-stage = Stage

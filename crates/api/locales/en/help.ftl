@@ -311,7 +311,7 @@ help-command-publish =
       --replace SLUG       the entry that this is a new version of
       --allow-secret PATH  publish this file or folder despite suspected secrets
       --allow-older        publish a version that is older than the current one
-      --starter            also publish the built-in list of 165 solutions
+      --starter            also publish the built-in list of 264 solutions
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm once a year that all entries and uses hold

@@ -3,6 +3,7 @@ list-column-distance = km
 list-column-land = Land
 list-column-name = Name
 list-column-topic = Topic
+list-counties-note = Entries from public lists count for no county; a product counts for each user.
 list-more = { $count } more
 list-most-used = Most used
 list-neighbours = Members nearest to { $county }, from centre to centre

@@ -45,6 +45,7 @@ ago-months =
        *[other] { $count } months ago
     }
 ago-seconds = { $count } s ago
+ago-today = today
 ago-weeks =
     { $count ->
         [one] { $count } week ago
@@ -56,6 +57,7 @@ ago-years =
        *[other] { $count } years ago
     }
 
+ago-yesterday = yesterday
 ask-adopter = { $name } (user): { $office }
 ask-closest = { $name } (adopter most like us): { $office }
 ask-maker = its maker, through { $url }
@@ -368,6 +370,7 @@ next-compare = kreisnetz compare { $ref } { $other }
 next-diff = kreisnetz show { $ref } --diff
 next-files = kreisnetz show { $ref } --files
 next-heading = Next:
+next-join = to join: kreisnetz adopt { $ref }
 next-subject = kreisnetz show { $other }
 
 no = no
@@ -377,6 +380,7 @@ nothing-written = Nothing was written. To do it, run the command without --dry-r
 origin-by = { $kind } by { $name }
 origin-default = built in
 origin-listed = { $kind }, listed by { $name }
+origin-listed-on = listed on { $day }
 origin-updated = as of { $day }
 
 other-users = Other users: { $mailboxes }

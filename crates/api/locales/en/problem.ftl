@@ -236,6 +236,7 @@ problem-slug_reserved = this slug belongs to the kind { $expected }
 problem-software_type_unknown = unknown type "{ $value }"; left open
 problem-spdx_case = "{ $actual }" is written "{ $nearest }"
 problem-standard_too_long = "{ $value }" has more than { $limit } characters and was left out
+problem-starter_too_large = left out: the starter content has { $actual } entries, and a municipality may publish { $limit }. You see it as soon as any county publishes it
 problem-state_unknown = unknown state "{ $value }"; { $used } was taken
 problem-text_character = the character { $character } is not allowed: no control, invisible or private one
 problem-text_cut = { $length } characters; cut at { $limit }

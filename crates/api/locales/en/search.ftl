@@ -17,7 +17,6 @@ search-found-words =
 search-hidden = { $found }. { $count } expired hidden: --all
 search-hidden-only = { $count } expired hidden: --all
 search-in-document = in the document: { $words }
-search-inexact = No exact hit for "{ $words }". Related:
 search-more = { $shown } of { $total } are listed; to go on: --offset { $offset }
 search-narrow = To narrow, hits in brackets:
 search-next = Next: kreisnetz show { $ref }
@@ -25,6 +24,7 @@ search-next-none = Next: leave out a filter, or add --all for expired entries
 search-next-request =
     To ask all counties:
       kreisnetz new request --title "{ $words }"
+search-only-weak = No close hit for “{ $words }”.
 search-past-end = --offset skips all hits. Choose a smaller number or leave it out.
-search-related = Perhaps related:
+search-related = --- These may fit less well ---
 search-word = "{ $word }"

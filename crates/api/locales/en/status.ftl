@@ -32,8 +32,8 @@ status-fine =
 status-foreign = Heads signed elsewhere
 status-head =
     no. { $seq }, { $entries ->
-        [one] 1 entry
-       *[other] { $entries } entries
+        [one] 1 own entry
+       *[other] { $entries } own entries
     }, signed on { $issued }
 status-head-none = nothing published yet
 status-health = Health

@@ -3,15 +3,8 @@ task-closest = Closest in size
 task-closest-text = { $name } has { $inhabitants } inhabitants and pays { $amount } a year for { $product }, which is { $share } per inhabitant.
 task-column-counties = Counties
 task-everything = All entries for this task
-task-for-sale = Products on offer
 task-inhabitants = { $count } inhabitants
 task-made-by = from { $name }
-task-mirrors = Named in directories, unverified
-task-more-used =
-    { $count ->
-        [one] One more solution is in use.
-       *[other] { $count } more solutions are in use.
-    }
 task-more-users =
     { $count ->
         [one] One more administration uses it, for this or another task.
@@ -22,7 +15,6 @@ task-named-none = names no task
 task-next-all = kreisnetz list { $id }
 task-next-ask = kreisnetz new request --task { $id } --title "…"
 task-next-list = kreisnetz list tasks --all
-task-offered = Listed for the task, for example: { $names }.
 task-offers = Offers of help
 task-plans = Who plans it
 task-plot = Yearly price by size of county
@@ -38,9 +30,9 @@ task-products = Products in use
 task-products-lead = Counties that resemble ours come first.
 task-reports = Reports
 task-requests = Open questions
-task-reusable = Solutions and material to reuse
+task-reusable = To reuse or join
 task-selection = This page and its figures cover only a selection.
-task-services = Services
+task-services = Services of single counties
 task-similar = similar county
 task-step-ask-button = Ask a question
 task-step-ask-text = All counties in the network see your question.
@@ -53,6 +45,6 @@ task-step-use-text = Name and task are enough. Price and experience are optional
 task-step-use-title = Do you use something already?
 task-steps = What next
 task-unused = No county has listed what it uses for this yet.
+task-unused-products = Products that no member reports using
 task-used = What counties use for it
-task-used-by-more = used by { $names } and { $count } more
 task-without-task = In use, with no task stated:

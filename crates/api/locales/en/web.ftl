@@ -12,6 +12,7 @@ web-action-files = Files
 web-action-follow = Move our use to the successor
 web-action-recall = Warn of a defect (recall)
 web-action-release = Release a version
+web-action-take-part = Report interest in joining
 web-action-update = Update or end our use
 web-action-use = Report interest or use
 web-action-withdraw = Withdraw from the catalog
@@ -91,7 +92,7 @@ web-entries = Entries
 web-error-meant = You may be looking for
 web-error-text-address = The address contains an unknown value. Please search again.
 web-error-text-blocked = The search may find a replacement.
-web-error-text-compare = Please select two to four entries of the same kind. Your selection is kept when you search again.
+web-error-text-compare = Please select two to six entries of the same kind. Your selection is kept when you search again.
 web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
 web-error-text-missing = The address may be incomplete or out of date. Try a search.
 web-error-text-products = They come from different vendors.
@@ -111,11 +112,13 @@ web-example-data = Example data: no county has published this. Solutions with pr
 web-exported = This copy was made on { $value }. Later changes and recalls are not included.
 
 web-facet-audience = Audience
+web-facet-availability = For other counties
 web-facet-kind = Kind of entry
 web-facet-land = Land
 web-facet-model = Operation
 web-facet-proven = Use
 web-facet-publisher = County
+web-facet-region = Smarte.Land.Regionen
 web-facet-task = Task
 web-facet-topic = Field of work
 
@@ -265,8 +268,11 @@ web-info-text-accessibility =
     # Reporting barriers
     Please tell us what you cannot use. If the answer does not satisfy you, you can turn to the representative of disabled staff or to the arbitration body of the Land.
 web-info-text-contribute =
-    Has our county made something that is useful to others? Do we use another county's solution, or do we need help?
-    Write in a few sentences what it is, what it costs and which office answers questions. The office that looks after kreisnetz here will make an entry of it.
+    To share a document, report a use or ask a question here yourself, you need access to editing.
+    # If you look after the entries
+    Ask your IT department for access. It runs “kreisnetz web --edit” and gives you the link, or sets up a login for you (manual, “Editing in the browser”).
+    # If you only have a suggestion
+    Write to the office that looks after kreisnetz here: what it is, what it costs and who answers questions.
 web-info-text-easy =
     This site is called kreisnetz.
     Many counties have good ideas.
@@ -342,6 +348,8 @@ web-map-caption = The nearest counties come first
 web-map-ended = Ended
 web-map-germany = All of Germany
 web-map-member = In the network
+web-map-model-regions = Model regions
+web-map-model-regions-title = Model regions of Smarte.Land.Regionen that take part
 web-map-nobody = No county here takes part yet.
 web-map-other-topic = Choose another field of work
 web-map-own = Our county
@@ -417,7 +425,7 @@ web-news-text-new_version = { $name } offers a new version of something that we 
 web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
 web-news-text-refused = This entry of ours has errors, so searches do not find it.
 web-news-text-report = { $name } reports on “{ $about }”: { $title }
-web-news-text-request = { $name } asks “{ $title }”. We have “{ $about }” for that task.
+web-news-text-request = { $name } asks: { $title } – We have “{ $about }” for that task.
 web-news-text-revised = { $name } has changed an entry that we adopted. Its version number is the same.
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-tidy = Mark messages as done
@@ -431,6 +439,7 @@ web-nothing = The search for “{ $value }” found nothing
 web-nothing-ask = Ask other counties
 web-nothing-chosen = There are no hits for this selection
 web-nothing-draft = Draft a request
+web-nothing-fits = Nothing suitable?
 web-nothing-funded = No county has listed a result of this programme yet.
 web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
 
@@ -459,14 +468,15 @@ web-pictures-skipped = Not shown as a picture: { $value }. Please use PNG or JPE
 web-pin-operating = in operation
 web-pin-preparing = in preparation
 web-previous = Previous page
+web-price-on-request = Ask for the costs
 web-print-how = Press Ctrl+P to print this page or to save it as a PDF.
 web-products = Products
+web-programmes-compare = Show the funding programmes side by side
 web-proven-by =
-    Adopted by at least { $value ->
+    Used by at least { $value ->
         [one] one county
        *[other] { $value } counties
     }
-
 web-public-data = Every search is also available as JSON and as a feed:
 web-public-feed = New entries
 web-public-files = The files arrive as they were published; they are not scanned for viruses.
@@ -531,10 +541,10 @@ web-refused-request = The address is invalid or out of date. Please go back in y
 web-refused-title = This page cannot be shown
 web-refused-unavailable = The service is busy or has a fault. Please try again in a minute.
 
-web-related = Perhaps related
+web-related = These may fit less well
 web-remove = remove
 web-reusable = To reuse
-web-reusable-lead = Made by counties, or open source.
+web-reusable-lead = Made by counties, open source, or offered by public bodies.
 web-reused = reused
 web-runs-on = Costs and files for adopting it are with the asset that this service runs on:
 web-screenshot = Screenshot { $number } of { $title }
@@ -555,7 +565,10 @@ web-search-placeholder = Task or product
 web-search-profile = Profile of { $value }
 
 web-shelf-evaluation = Evaluations
+web-shelf-joinable = Services to join
+web-shelf-model-region = From the model regions
 web-shelf-offer = Offers of help and answers
+web-shelf-participation = Participation
 web-shelf-programme = Funding programmes and their results
 web-shelf-strategy = Strategies
 web-shelf-training-material = Courses and training material
@@ -627,6 +640,8 @@ web-step-join = Take part
 web-step-join-text = Counties in the network hear of new versions and recalls.
 web-step-report = Report your use
 web-step-report-text = You then hear news about it, and other counties find you.
+web-step-take-part = Report your interest
+web-step-take-part-text = The operating county is notified. This is public, and commits you to nothing.
 web-step-talk = Ask
 
 web-step-try = Check and try
@@ -636,8 +651,9 @@ web-step-update-text = Our county is already listed. Please report when somethin
 web-step-visit = Look and check
 web-step-visit-text = A page outside kreisnetz has the details.
 web-steps = How to adopt it
+web-steps-take-part = How to join this service
 web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
-web-task-more = All solutions, prices and contacts for this task
+web-task-all = Everything for the task “{ $value }”
 web-task-named = Task: { $value }
 web-tasks = Tasks and other solutions
 web-use-source = The signed entry

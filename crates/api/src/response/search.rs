@@ -31,24 +31,12 @@ pub struct SearchData {
     pub took_ms: u64,
     /// Number of hits for each value of each facet.
     pub facets: BTreeMap<String, Vec<FacetValue>>,
-    /// The task that the words name, even if nothing is listed for it. Its hits come first.
-    pub task: Option<crate::TaskData>,
-    /// The requested page of hits, best first. A hit has all the words.
+    /// Id of the task that the words name, even if nothing is listed for it. It raises the score.
+    pub task: Option<String>,
+    /// The requested page of hits. Those with all the words outside their files come first.
     pub items: Vec<SearchHit>,
-    /// Up to five other entries of `task`, and up to five that have only some words, a part of a
-    /// word, a loose synonym or a label. They are not counted. Only the first page has these and `task`.
+    /// Up to five weak results, on the last page. They are not counted.
     pub related: Vec<SearchHit>,
-}
-
-impl SearchData {
-    /// Whether there is no hit, but a related entry or a solution for the named task.
-    pub fn has_only_related(&self) -> bool {
-        let has_solution = self
-            .task
-            .as_ref()
-            .is_some_and(crate::TaskData::has_solution);
-        self.total == 0 && (has_solution || !self.related.is_empty())
-    }
 }
 
 /// A value of a facet, with its number of hits.

@@ -31,6 +31,9 @@ pub struct ShowData {
     pub copies: Option<crate::Copies>,
     /// The counties and municipalities that use the entry, counties first.
     pub adopters_list: Vec<Adopter>,
+    /// Sorted names of the counties that have it in operation.
+    #[serde(default)]
+    pub used_by: Vec<UntrustedText>,
     /// The counties that stopped using the entry.
     #[serde(default)]
     pub ended_list: Vec<Adopter>,
@@ -196,6 +199,9 @@ pub struct Adopter {
     #[serde(flatten)]
     pub contract: Contract,
     pub costs: Costs,
+    /// The publisher whose amounts count for this county instead, if that is another one.
+    #[serde(default)]
+    pub priced_by: Option<UntrustedText>,
     /// Effort in person-days.
     pub effort_days: Option<u64>,
     /// The description of the adoption, in Markdown.

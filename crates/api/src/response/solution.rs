@@ -15,7 +15,7 @@ pub struct KnownSolution {
     pub title: UntrustedText,
     /// The vendor of a product, or the publisher of an entry.
     pub maker: Option<UntrustedText>,
-    /// Names of the counties that introduce or operate the solution.
+    /// Names of the counties that use the solution.
     pub used_by: Vec<UntrustedText>,
     /// Whether its publisher has recalled the current version.
     #[serde(default)]

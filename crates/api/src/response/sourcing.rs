@@ -28,6 +28,9 @@ pub struct Related {
     /// Whether it is software, which then builds on the shown entry.
     #[serde(default)]
     pub is_software: bool,
+    /// Whether it is a service that other counties can join.
+    #[serde(default)]
+    pub is_joinable: bool,
     pub title: UntrustedText,
     pub summary: Option<UntrustedText>,
     pub publisher: Publisher,

@@ -128,7 +128,7 @@ pub struct CatalogStatus {
     pub epoch: u64,
     /// Sequence number of the newest catalog version; 0 before the first publication.
     pub seq: u64,
-    /// Number of the network's entries that this catalog describes.
+    /// Number of the network's entries that this catalog describes, without mirrors.
     pub entries: u64,
     /// Number of signed records. See [`Replica::records`].
     pub records: u64,

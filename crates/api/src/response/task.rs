@@ -11,12 +11,8 @@ pub struct TaskData {
     pub id: String,
     /// Name of the county that the users are compared with.
     pub county: Option<UntrustedText>,
-    /// What counties introduce or operate for the task. Those of similar counties come first.
-    pub used: Vec<TaskSolution>,
-    /// Number of further solutions in use.
-    pub more_used: u64,
-    /// The other entries. No group is empty.
-    pub groups: Vec<TaskGroup>,
+    /// In the order in which they are shown. No section is empty.
+    pub sections: Vec<TaskSection>,
 }
 
 /// A product, an asset or a service that is used for a task.
@@ -25,6 +21,8 @@ pub struct TaskSolution {
     pub entry: Entry,
     /// The price among all who use it for this task or named none.
     pub costs: CostSummary,
+    /// Sorted names of the counties that use it, for any task.
+    pub used_by: Vec<UntrustedText>,
     /// Up to ten users for this task: the compared county, and then the most similar ones. Their
     /// `distance` refers to that county.
     pub users: Vec<Adopter>,
@@ -41,20 +39,44 @@ pub struct TaskSolution {
 
 /// The entries of one sort that name a task.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct TaskGroup {
-    pub what: TaskGroupKind,
+pub struct TaskSection {
+    pub what: TaskSectionKind,
+    /// Number of entries, including those that are not listed.
+    pub total: u64,
+    /// The solutions that counties introduce or operate. Those of similar counties come first.
+    pub used: Vec<TaskSolution>,
+    /// The other entries.
     pub items: Vec<SearchHit>,
-    /// Whether there are more such entries.
-    pub has_more: bool,
+    /// The range of the yearly prices in `used`, if these are products that can replace each other.
+    pub yearly: Option<crate::PriceRange>,
 }
 
-#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+impl TaskSection {
+    /// Returns the entries that are listed, in order.
+    pub fn entries(&self) -> impl Iterator<Item = &Entry> {
+        let used = self.used.iter().map(|solution| &solution.entry);
+        used.chain(self.items.iter().map(|hit| &hit.entry))
+    }
+
+    pub fn has_more(&self) -> bool {
+        self.total > self.entries().count() as u64
+    }
+}
+
+/// The sections of a task, in their order.
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+)]
 #[serde(rename_all = "snake_case")]
-pub enum TaskGroupKind {
+pub enum TaskSectionKind {
+    /// What can be reused or joined.
     Reusable,
+    /// What counties have bought.
+    Products,
+    /// Products that are offered or listed, and that no member uses.
+    UnusedProducts,
+    /// Services that others cannot join, and that run on no listed solution.
     Services,
-    /// Software that a directory lists.
-    Mirrors,
     Reports,
     Offers,
     Plans,
@@ -85,23 +107,21 @@ pub struct TaskCount {
     pub is_listed: bool,
     /// Whether any entry names the task, also a mirror or a question.
     pub has_entries: bool,
+    /// Whether anything can be reused or joined for the task.
+    pub has_reusable: bool,
 }
 
 impl TaskData {
     /// Whether anything is used or offered for the task.
     pub fn has_solution(&self) -> bool {
-        !self.used.is_empty() || self.offered().next().is_some()
+        self.sections
+            .iter()
+            .any(|section| section.what <= TaskSectionKind::Services)
     }
 
-    /// Returns the solutions and services that are offered for the task, but not in `used`.
-    pub fn offered(&self) -> impl Iterator<Item = &Entry> {
-        let groups = self.groups.iter().filter(|group| {
-            matches!(
-                group.what,
-                TaskGroupKind::Reusable | TaskGroupKind::Services | TaskGroupKind::Mirrors
-            )
-        });
-        groups.flat_map(|group| &group.items).map(|hit| &hit.entry)
+    /// Returns the solutions in use of all sections.
+    pub fn used(&self) -> impl Iterator<Item = &TaskSolution> {
+        self.sections.iter().flat_map(|section| &section.used)
     }
 }
 

@@ -124,3 +124,14 @@ fn ignores_symlinks_in_folder() {
     }
     assert_eq!(collection::read(folder.path()).unwrap().len(), 1);
 }
+
+#[test]
+fn program_of_the_starter_keeps_its_name_and_maker() {
+    let text = "publiccodeYmlVersion: '0.4'\nname: L2 Frontend\nurl: https://gitlab.opencode.de/DEUTSCHLAND.DIGITAL/l2/frontend.git\ndescription:\n  de:\n    shortDescription: Lernen\n";
+    let (_, candidate) = super::convert("publiccode.yml", text).unwrap();
+    assert_eq!(candidate.fields["title"].as_str(), Some("kuubu"));
+    assert_eq!(
+        candidate.fields["mirror"]["vendor"].as_str(),
+        Some("Fraunhofer IESE")
+    );
+}

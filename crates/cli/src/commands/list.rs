@@ -7,7 +7,7 @@ pub(super) mod tasks;
 
 use kreisnetz_api::facets::{Facet, PRODUCTS, names_products};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, Language, ago, args, integer};
+use kreisnetz_api::i18n::{Args, Language, args, integer};
 use kreisnetz_api::{
     ApiResponse, Document, FacetValue, PublisherData, SearchData, SearchHit, SearchRequest,
 };
@@ -383,7 +383,7 @@ fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String 
             Cell::literal(number.to_string()),
             Cell::literal(&entry.reference),
             Cell::literal(labels::kind(language, &entry.kind)),
-            Cell::literal(ago(language, entry.updated, screen.now)),
+            Cell::literal(labels::age(language, entry, screen.now)),
         ];
         let disputed = entry
             .is_disputed()

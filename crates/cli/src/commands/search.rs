@@ -2,15 +2,13 @@
 
 mod facets;
 
-use kreisnetz_api::TaskData;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, ago, args};
+use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{
     ApiResponse, Entry, Freshness, SearchData, SearchHit, SearchRequest, UntrustedText,
     quoted_words, terminal,
 };
 use kreisnetz_present::wording::costs;
-use kreisnetz_present::wording::task;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{adopters, labels, notices, solution};
 
@@ -24,9 +22,6 @@ use crate::session::Session;
 
 /// Minimum terminal height for showing facets below the hits.
 const FACET_HEIGHT_MIN: usize = 36;
-
-/// Number of solutions that are shown for a task.
-const BRIEF_MAX: usize = 3;
 
 /// Minimum number of hits listed, regardless of terminal height.
 const HITS_MIN: usize = 3;
@@ -150,9 +145,8 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
         Layout::Pipe => table(&data.items, screen),
         _ if data.items.is_empty() => render_empty(data, screen),
         Layout::Accessible => {
-            render_task(data, screen)
-                + &table(&data.items, screen)
-                + &render_related(data, screen)
+            table(&data.items, screen)
+                + &render_related(data, screen).concat()
                 + "\n"
                 + &footer(data, data.items.len(), screen)
         }
@@ -160,58 +154,51 @@ pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
     }
 }
 
-/// Renders as many hits as fit on the terminal. Related entries only follow if all hits are shown.
+/// Renders as many results as fit on the terminal.
 fn render_fitting(data: &SearchData, screen: &Screen) -> String {
-    let task = render_task(data, screen);
-    let related = render_related(data, screen);
-    let hits: Vec<String> = (1..)
+    let mut results: Vec<String> = (1..)
         .zip(&data.items)
         .map(|(number, hit)| render_hit(number, hit, screen))
         .collect();
+    results.extend(render_related(data, screen));
     let page = |shown: usize| {
-        let mut text = task.clone() + &hits[..shown].concat();
-        if shown == hits.len() {
-            text += &related;
-        }
-        text + "\n" + &footer(data, shown, screen)
+        results[..shown].concat() + "\n" + &footer(data, shown.min(data.items.len()), screen)
     };
-
-    (HITS_MIN..=hits.len())
+    (HITS_MIN..=results.len())
         .rev()
         .map(page)
         .find(|text| screen.fits(text))
-        .unwrap_or_else(|| page(hits.len().min(HITS_MIN)))
+        .unwrap_or_else(|| page(results.len().min(HITS_MIN)))
 }
 
+/// Points to the page of the task that the search names.
 fn render_task(data: &SearchData, screen: &Screen) -> String {
-    data.task
-        .iter()
-        .map(|task| task_brief(task, screen) + "\n")
-        .collect()
-}
-
-/// Renders the related entries that follow the hits.
-fn render_related(data: &SearchData, screen: &Screen) -> String {
-    if data.related.is_empty() {
+    let Some(task) = &data.task else {
         return String::new();
-    }
-    let heading = screen.language.say("search-related");
-    format!("\n{heading}\n{}", related_lines(data, screen))
+    };
+    let heading = screen.language.text(
+        "task-named",
+        &args!["task" => labels::task(screen.language, task)],
+    );
+    hanging(
+        screen,
+        "",
+        0,
+        &heading,
+        Some(&format!("kreisnetz show {task}")),
+    )
 }
 
-/// Renders one line for each related entry, numbered after the hits.
-fn related_lines(data: &SearchData, screen: &Screen) -> String {
-    let mut text = String::new();
-    for (number, hit) in (data.items.len() + 1..).zip(&data.related) {
-        let prefix = if screen.layout() == Layout::Terminal {
-            format!("{number:<3} ")
-        } else {
-            "  - ".to_owned()
-        };
-        let name = format!("{} · {}", line(&hit.entry.title), hit.entry.reference);
-        text += &hanging(screen, &prefix, 4, &name, None);
+/// Renders the weak results, numbered after the hits. The first one begins with the line.
+fn render_related(data: &SearchData, screen: &Screen) -> Vec<String> {
+    let mut related: Vec<String> = (data.items.len() + 1..)
+        .zip(&data.related)
+        .map(|(number, hit)| render_hit(number, hit, screen))
+        .collect();
+    if let Some(first) = related.first_mut() {
+        first.insert_str(0, &message_line(screen, "search-related", &Args::default()));
     }
-    text
+    related
 }
 
 /// Returns the notes to print on stderr when the results are piped.
@@ -222,7 +209,6 @@ pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
             render_task(data, screen)
                 + &more_hits_note(data, data.items.len(), screen)
                 + &hidden_note(data, screen)
-                + &render_related(data, screen)
         }
         Layout::Terminal | Layout::Accessible => String::new(),
     }
@@ -230,10 +216,10 @@ pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
 
 /// Renders a result without hits: what is related, and how to ask the other counties.
 fn render_empty(data: &SearchData, screen: &Screen) -> String {
-    let mut text = if data.has_only_related() {
+    let mut text = if data.total == 0 && !data.related.is_empty() {
         let words = args!["words" => terminal::line(&data.query)];
-        message_line(screen, "search-inexact", &words)
-            + &related_lines(data, screen)
+        message_line(screen, "search-only-weak", &words)
+            + &render_related(data, screen).concat()
             + &hidden_note(data, screen)
     } else {
         summary(data, screen)
@@ -242,19 +228,19 @@ fn render_empty(data: &SearchData, screen: &Screen) -> String {
         return text + &message_line(screen, "search-past-end", &Args::default());
     }
 
-    if let Some(task) = &data.task {
-        text.push('\n');
-        text += &task_brief(task, screen);
-    }
+    text += &render_task(data, screen);
     if !data.filters.is_empty() || data.hidden_expired > 0 {
         text += &message_line(screen, "search-next-none", &Args::default());
     }
+    text + &how_to_ask(data, screen)
+}
+
+fn how_to_ask(data: &SearchData, screen: &Screen) -> String {
     let words = shell_safe(&data.query);
-    if !words.is_empty() {
-        text += "\n";
-        text += &command(screen, "search-next-request", &args![ "words" => &words]);
+    if words.is_empty() {
+        return String::new();
     }
-    text
+    command(screen, "search-next-request", &args!["words" => &words])
 }
 
 /// Removes shell metacharacters from `text`.
@@ -267,13 +253,13 @@ pub(super) fn shell_safe(text: &str) -> String {
     )
 }
 
-fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
+pub(super) fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
     let entry = &hit.entry;
     let language = screen.language;
 
     let mut facts = vec![
         terminal::line(&entry.reference),
-        labels::kind(language, &entry.kind),
+        labels::sort(language, entry),
         solution::extent(language, entry),
     ];
     if entry.is_disputed() {
@@ -322,7 +308,9 @@ fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
     } else {
         &first.entry.reference
     };
-    text + &next_hint(screen, "search-next", &args!["ref" => entry])
+    text + &render_task(data, screen)
+        + &how_to_ask(data, screen)
+        + &next_hint(screen, "search-next", &args!["ref" => entry])
 }
 
 /// Returns a note if more hits follow. `listed` is the number of hits shown.
@@ -368,7 +356,7 @@ pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
 fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let entry = &hit.entry;
     let language = screen.language;
-    let in_use = entry.adopters.confirmed;
+    let in_use = entry.adopters.running();
     vec![
         Cell::literal(&entry.reference),
         Cell::new(labels::kind(language, &entry.kind), &entry.kind),
@@ -377,7 +365,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
             in_use.to_string(),
         ),
         Cell::new(
-            ago(language, entry.updated, screen.now),
+            labels::age(language, entry, screen.now),
             entry.updated.to_string(),
         ),
         standing_cell(entry, screen),
@@ -447,39 +435,4 @@ fn summary(data: &SearchData, screen: &Screen) -> String {
             &args!["found" => found, "count" => count],
         ),
     }
-}
-
-/// Renders the task that a search names, with what can be reused first.
-fn task_brief(data: &TaskData, screen: &Screen) -> String {
-    let language = screen.language;
-    let heading = language.text(
-        "task-named",
-        &args!["task" => labels::task(language, &data.id)],
-    );
-    let mut text = hanging(
-        screen,
-        "",
-        0,
-        &heading,
-        Some(&format!("kreisnetz show {}", data.id)),
-    );
-
-    if let Some(offered) = task::offered(language, data, BRIEF_MAX) {
-        text += &hanging(screen, "    ", 4, &offered, None);
-    }
-
-    let mut used: Vec<_> = data.used.iter().collect();
-    used.sort_by_key(|solution| solution.entry.is_outside());
-    for solution in used.into_iter().take(BRIEF_MAX) {
-        let parts = [
-            line(&solution.entry.title),
-            task::used_by(language, solution),
-            task::price(language, solution),
-        ];
-        text += &hanging(screen, "  - ", 4, &join_nonempty(parts, " · "), None);
-    }
-    if data.used.len() > BRIEF_MAX {
-        text += "    …\n";
-    }
-    text
 }

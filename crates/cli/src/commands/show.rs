@@ -550,7 +550,11 @@ fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
     }
 
     if is_offered && ours.is_none() {
-        keys.push("next-adopt");
+        keys.push(if entry.is_joinable() {
+            "next-join"
+        } else {
+            "next-adopt"
+        });
     }
     if ours.is_some_and(|ours| ours.version != entry.version) {
         keys.push("next-diff");

@@ -97,8 +97,7 @@ fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {
     }
 }
 
-const PROGRAMME: &str =
-    include_str!("../../../../testnet/content/programme/uelzen/heimat-2-0.toml");
+const PROGRAMME: &str = include_str!("../../../../testnet/content/uelzen/heimat-2-0.toml");
 
 #[test]
 fn flags_affect_the_output() {

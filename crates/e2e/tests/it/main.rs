@@ -69,6 +69,7 @@ mod recovery;
 mod release;
 mod replication;
 mod retention;
+mod services;
 mod sessions;
 mod settings;
 mod sheets;

@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::host::list_files;
 use crate::town::{Node, Town, wait_for};
 
-const ENTRIES: usize = 165;
+const ENTRIES: usize = 264;
 
 fn publish_starter(node: &Node) -> Value {
     let arguments = ["publish", "--starter", "--yes", "--json"];
@@ -205,4 +205,16 @@ fn county_can_adopt_from_its_own_starter_content() {
         shown.contains("Apache-2.0") && shown.contains("openCode"),
         "{shown}"
     );
+}
+
+#[test]
+fn municipality_publishes_the_rest_without_the_starter() {
+    let mut town = Town::founded(1);
+    town.join("03360025", "stadt");
+    let node = &town.nodes[1];
+    node.write_draft("rufbus", &crate::town::service("Rufbus"));
+
+    let output = node.publish_with(&["--starter", "--yes"]).ok();
+    assert!((output.stdout + &output.stderr).contains("225"));
+    assert_eq!(node.title("rufbus").as_deref(), Some("Rufbus"));
 }

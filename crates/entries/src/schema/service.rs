@@ -1,6 +1,6 @@
-//! `service`: what a county offers its citizens, courses included.
+//! `service`: what a county offers its citizens, courses included. Other counties may be able to join it.
 
-use super::envelope::{FILES, MANIFEST};
+use super::envelope::{COSTS, FILES, MANIFEST};
 use super::{Facet, Field, Kind, Label, Listing, Schema, Shape, Targets, WITH_AGS};
 use crate::vocabulary::{AUDIENCE, SOLUTION_STATE};
 
@@ -12,7 +12,8 @@ pub(super) const SERVICE: Schema = Schema {
     adoptable: true,
     listing: Listing::Start,
     facets: &[Facet::field("audience")],
-    overview: &["url", "audience", "uses"],
+    shown_elsewhere: &["joinable", "costs"],
+    overview: &["conditions", "url", "audience", "uses"],
     body: &[
         Field::optional("state", Shape::Term(&SOLUTION_STATE), "Status", "state"),
         Field::optional("url", Shape::Url, "Adresse", "address"),
@@ -31,6 +32,19 @@ pub(super) const SERVICE: Schema = Schema {
             "verwendete Lösungen",
             "solutions used",
         ),
+        Field::optional(
+            "joinable",
+            Shape::Bool,
+            "andere Kreise können den Dienst mitnutzen",
+            "other counties can join the service",
+        ),
+        Field::optional(
+            "conditions",
+            Shape::LangText { max: 1000 },
+            "Bedingungen, für die Mitnutzung",
+            "conditions, for joining",
+        ),
+        COSTS,
         FILES,
         MANIFEST,
     ],

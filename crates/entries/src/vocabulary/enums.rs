@@ -107,13 +107,18 @@ term_enum! {
         DataProtection = "data-protection", "Datenschutzunterlage", "data protection document";
         FundingApplication = "funding-application", "Förderantrag", "funding application";
         Document = "document", "Dokument", "document";
+        Service = "service", "Dienst zur Mitnutzung", "shared service";
+        Project = "project", "Praxisbeispiel", "example project";
     }
 }
 
 impl AssetType {
     /// Whether it is read and adapted, so that a county neither introduces nor operates it.
     pub const fn is_document(self) -> bool {
-        !matches!(self, Self::Software | Self::Dataset | Self::Configuration)
+        !matches!(
+            self,
+            Self::Software | Self::Dataset | Self::Configuration | Self::Service
+        )
     }
 }
 
@@ -123,5 +128,22 @@ term_enum! {
         Evaluation = "evaluation", "Evaluation", "evaluation";
         Participation = "participation", "Beteiligung", "participation";
         Feedback = "feedback", "Rückmeldung", "feedback";
+    }
+}
+
+term_enum! {
+    /// What another county can do with a solution. It is derived, and never signed.
+    Availability, AVAILABILITY = "availability" {
+        Reusable = "reusable", "zum Nachnutzen", "can be reused";
+        Joinable = "joinable", "zum Mitnutzen", "can be joined";
+        Product = "product", "Produkt eines Anbieters", "a vendor's product";
+        Local = "local", "Dienst nur für den eigenen Kreis", "service for one county only";
+    }
+}
+
+impl Availability {
+    /// Whether a county can reuse or join the solution.
+    pub const fn is_shared(self) -> bool {
+        matches!(self, Self::Reusable | Self::Joinable)
     }
 }

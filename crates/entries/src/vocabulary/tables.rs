@@ -123,6 +123,15 @@ pub const LEVEL: Vocabulary = Vocabulary {
     ],
 };
 
+/// The value of [`REGION`] for the seven model regions.
+pub const MODEL_REGION: &str = "model-region";
+
+/// A county's part in the programme Smarte.Land.Regionen.
+pub const REGION: Vocabulary = Vocabulary {
+    name: "region",
+    terms: &[term(MODEL_REGION, "Modellregionen", "model regions")],
+};
+
 /// Purposes of an entry's files.
 pub const FILE_ROLE: Vocabulary = Vocabulary {
     name: "file-role",

@@ -252,25 +252,16 @@ pub fn rows_of_entry(language: Language, data: &ShowData) -> Vec<Row<'_>> {
 /// As in a price, a county and its municipalities have one voice, so only one of their rows has
 /// amounts.
 pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
-    let users = || users.iter().filter(|user| user.stage.is_in_use());
-    let speaker = |voice: &str| {
-        users()
-            .filter(|user| user.publisher.voice() == voice && user.costs.has_amount())
-            .map(|user| &user.publisher)
-            .min_by_key(|&publisher| (&publisher.ags, &publisher.id))
-    };
-
     let mut rows = Vec::new();
-    for user in users() {
+    for user in users.iter().filter(|user| user.stage.is_in_use()) {
         let mut row = row(language, user);
-        if let Some(speaker) = speaker(user.publisher.voice())
-            && speaker.id != user.publisher.id
+        if let Some(speaker) = &user.priced_by
             && user.costs.has_amount()
         {
             row.year.clear();
             row.per_inhabitant.clear();
             row.once.clear();
-            row.note = language.text("cost-counted-once", &args!["name" => &speaker.name]);
+            row.note = language.text("cost-counted-once", &args!["name" => speaker]);
         }
         rows.push(row);
     }

@@ -55,6 +55,13 @@ pub fn labelled(
         || resolve(language, kind, parent).is_some_and(|(_, shape)| is_reference(&shape));
     match (parent, last) {
         ("manifest", _) | ("", "words") => return None,
+        // The path of an added or removed file says enough.
+        (_, "role")
+            if parent.starts_with("files")
+                && (change.before.is_none() || change.after.is_none()) =>
+        {
+            return None;
+        }
         _ if REFERENCE_INTERNALS.contains(&last) && is_in_reference() => return None,
         _ => {}
     }

@@ -2,15 +2,12 @@
 
 use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::REPORT_TYPE;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, STAGE, STATE};
 
 use super::text::{format_list, join_nonempty, line, quoted};
 use super::{Fact, adopters, costs, fields, findings, labels, related, solution, sourcing};
 use kreisnetz_api::i18n::{Language, args, size, utc_day};
-use kreisnetz_api::{
-    AdoptionCounts, ContactInfo, Freshness, Publisher, ShowData, UntrustedText, terminal,
-};
+use kreisnetz_api::{AdoptionCounts, ContactInfo, Freshness, Publisher, ShowData, terminal};
 
 /// Returns the byline, such as "Lösung (Software) von Uelzen, in Betrieb, Stand 18.12.2026".
 pub fn byline(language: Language, data: &ShowData) -> String {
@@ -33,9 +30,10 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     };
     let parts = [
         Some(origin),
+        entry.is_joinable().then(|| language.say("label-joinable")),
         Some(solution::extent(language, entry)),
         state(language, entry),
-        Some(labels::updated(language, entry.updated.day())),
+        Some(labels::date_of(language, entry)),
     ];
     join_nonempty(parts, ", ")
 }
@@ -132,16 +130,12 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
     let names = schema::by_name(kind).map_or(&[][..], |schema| schema.overview);
     let mut facts = solution::statements(language, data, items);
     facts.extend(fields::selected(language, kind, &fields::body(data), names));
-    if data.entry.mirror.is_some() {
-        // No county can be asked for the terms.
-        let terms = ["licence"];
-        facts.extend(fields::selected(
-            language,
-            kind,
-            &fields::body(data),
-            &terms,
-        ));
-    }
+    facts.extend(fields::selected(
+        language,
+        kind,
+        &fields::body(data),
+        &["licence"],
+    ));
     facts.extend(fields::fields_of_use(language, &data.body));
 
     facts.extend(usage_and_costs(language, data));
@@ -270,8 +264,7 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
         return Vec::new();
     }
 
-    let operators = operator_names(data);
-    let usage = adopters::usage_summary(language, data.entry.adopters, &operators);
+    let usage = adopters::usage_summary(language, data.entry.adopters, &data.used_by);
     let mut facts = vec![Fact::new(language, "heading-use", usage)];
     for text in cost_lines(language, data) {
         facts.push(Fact::new(language, "heading-costs", text));
@@ -279,23 +272,11 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
     facts
 }
 
-/// Returns the names of those who operate the entry, one for each county.
-fn operator_names(data: &ShowData) -> Vec<UntrustedText> {
-    let mut counties = std::collections::BTreeSet::new();
-    let mut names = Vec::new();
-    for adopter in &data.adopters_list {
-        if adopter.stage == Stage::Operation && counties.insert(adopter.publisher.voice()) {
-            names.push(adopter.publisher.name.clone());
-        }
-    }
-    names
-}
-
 /// Returns the costs with their basis, or says why there are no figures.
 fn cost_lines(language: Language, data: &ShowData) -> Vec<String> {
     let mut lines = costs::summary(language, &data.costs, data.entry.publisher_name());
     if lines.is_empty() {
-        let key = if data.body.contains_key("uses") {
+        let key = if data.body.contains_key("uses") && !data.entry.is_joinable() {
             "cost-see-asset"
         } else {
             "cost-unknown"

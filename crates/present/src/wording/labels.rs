@@ -1,8 +1,8 @@
 //! Localised labels for vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
+use kreisnetz_api::i18n::{Args, Language, ago, args, day, integer, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Mirror, Operation, Publisher,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Mirror, Moment, Operation, Publisher,
     PublisherKind, UntrustedText, terminal,
 };
 use kreisnetz_entries::county::{self, County};
@@ -178,6 +178,27 @@ pub fn updated(language: Language, date: Day) -> String {
     language.text("origin-updated", &args!["day" => day(language, date)])
 }
 
+/// Formats the day of an entry's last change. Of a mirror, only the day of its listing is known.
+pub fn date_of(language: Language, entry: &Entry) -> String {
+    match entry.mirror {
+        Some(_) => language.text(
+            "origin-listed-on",
+            &args!["day" => day(language, entry.updated.day())],
+        ),
+        None => updated(language, entry.updated.day()),
+    }
+}
+
+/// Formats how long ago an entry changed, in days at least: often only the day is known.
+pub fn age(language: Language, entry: &Entry, now: Moment) -> String {
+    const DAY_SECONDS: i64 = 24 * 60 * 60;
+    match now.unix().div_euclid(DAY_SECONDS) - entry.updated.unix().div_euclid(DAY_SECONDS) {
+        ..=0 => language.say("ago-today"),
+        1 => language.say("ago-yesterday"),
+        _ => ago(language, entry.updated, now),
+    }
+}
+
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
 pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> String {
     let key = match (from, until) {
@@ -235,6 +256,7 @@ pub fn sort(language: Language, entry: &Entry) -> String {
         Some("answer") => language.say("label-answer"),
         Some(value) if entry.is_adoptable() => term(&ASSET_TYPE, language, value),
         Some(value) => term(&REPORT_TYPE, language, value),
+        None if entry.is_joinable() => language.say("label-joinable-service"),
         None => kind(language, &entry.kind),
     }
 }

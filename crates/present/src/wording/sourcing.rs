@@ -103,6 +103,7 @@ pub fn related_details(language: Language, item: &Related) -> String {
         .map(|role| Some(labels::term(&FILE_ROLE, language, role)));
     let details = [
         Some(line(&item.publisher.name)),
+        item.is_joinable.then(|| language.say("label-joinable")),
         item.form
             .as_ref()
             .map(|form| labels::term(&SUPPORT_FORM, language, form)),

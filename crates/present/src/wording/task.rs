@@ -1,44 +1,25 @@
 //! Text on what counties use for a task.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Adopter, Entry, TaskData, TaskGroupKind, TaskSolution, TasksData, args};
-use kreisnetz_entries::vocabulary::{STATE, Stage, State};
+use kreisnetz_api::{Adopter, TaskSection, TaskSectionKind, TaskSolution, TasksData, args};
+use kreisnetz_entries::vocabulary::Stage;
 
 use super::text::{format_list, join_nonempty, line};
 use super::{costs, labels, notices, solution};
 
-/// Maximum number of counties named in a sentence.
-const NAMES_MAX: usize = 3;
-
-pub fn group_heading(language: Language, group: TaskGroupKind) -> String {
-    language.say(match group {
-        TaskGroupKind::Reusable => "task-reusable",
-        TaskGroupKind::Services => "task-services",
-        TaskGroupKind::Mirrors => "task-mirrors",
-        TaskGroupKind::Reports => "task-reports",
-        TaskGroupKind::Offers => "task-offers",
-        TaskGroupKind::Plans => "task-plans",
-        TaskGroupKind::Requests => "task-requests",
-    })
-}
-
-/// Names up to `max` solutions that are offered for the task, if there are any.
-pub fn offered(language: Language, data: &TaskData, max: usize) -> Option<String> {
-    let describe = |entry: &Entry| {
-        let state = entry.state.filter(|state| *state != State::Operation);
-        let notes = [
-            entry.maker().map(line),
-            state.map(|state| labels::inline(&STATE, language, state.value())),
-        ];
-        match join_nonempty(notes, ", ") {
-            notes if notes.is_empty() => line(&entry.title),
-            notes => format!("{} ({notes})", line(&entry.title)),
-        }
-    };
-    // The groups are cut off, so the rest cannot be counted.
-    let examples = data.offered().take(max);
-    let names = format_list(language, examples.map(describe), max);
-    (!names.is_empty()).then(|| language.text("task-offered", &args!["names" => names]))
+/// Returns the heading of a section, with the number of its entries.
+pub fn section_heading(language: Language, section: &TaskSection) -> String {
+    let name = language.say(match section.what {
+        TaskSectionKind::Reusable => "task-reusable",
+        TaskSectionKind::Products => "task-products",
+        TaskSectionKind::UnusedProducts => "task-unused-products",
+        TaskSectionKind::Services => "task-services",
+        TaskSectionKind::Reports => "task-reports",
+        TaskSectionKind::Offers => "task-offers",
+        TaskSectionKind::Plans => "task-plans",
+        TaskSectionKind::Requests => "task-requests",
+    });
+    format!("{name} ({})", section.total)
 }
 
 /// Formats the vendor of a product or the publisher of an entry, and any warning about it.
@@ -68,32 +49,6 @@ pub fn open_licence(language: Language, solution: &TaskSolution) -> Option<Strin
 /// Formats the price of a solution, or returns an empty string.
 pub fn price(language: Language, solution: &TaskSolution) -> String {
     costs::summary(language, &solution.costs, solution.entry.publisher_name()).join("; ")
-}
-
-/// Names the first users, as in "genutzt von Uelzen und Coesfeld".
-pub fn used_by(language: Language, solution: &TaskSolution) -> String {
-    let users = || solution.users.iter().chain(&solution.without_task);
-    let first = users().take(NAMES_MAX);
-    let names: Vec<String> = first.map(|user| name_with_stage(language, user)).collect();
-    let more = (users().count() - names.len()) as u64 + solution.more_users;
-    match more {
-        0 => language.text(
-            "solution-used-by",
-            &args!["names" => format_list(language, names, NAMES_MAX)],
-        ),
-        _ => language.text(
-            "task-used-by-more",
-            &args!["names" => names.join(", "), "count" => more],
-        ),
-    }
-}
-
-fn name_with_stage(language: Language, user: &Adopter) -> String {
-    let name = line(&user.publisher.name);
-    match user.stage {
-        Stage::Operation => name,
-        stage => format!("{name} ({})", labels::stage(language, stage)),
-    }
 }
 
 /// Says whether a user is similar, and whether it is still introducing the solution.

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
-use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_entries::vocabulary::{AssetType, Stage};
 use kreisnetz_replica::derived::{AdoptionClass, Key, Row, Solution, SolutionId, Solutions, Use};
 use kreisnetz_search::{Match, SearchResults, Tier};
 
@@ -22,6 +22,11 @@ const DEPTH_MAX: usize = 3;
 /// Score multiplier for a match that a solution inherits from another entry than its lead.
 const INHERITED_FACTOR: f32 = 0.9;
 
+/// The score below which a result with only some of the words is weak, in rare words. That is 10 in a
+/// catalog of 330 entries. The task of the search is worth as much.
+const LINE_RARE_WORDS: f32 = 1.85;
+/// Score multiplier for what is unfinished, discontinued or ended.
+pub(super) const UNFINISHED_FACTOR: f32 = 0.8;
 /// The match of every entry in a list.
 const LISTED: Match = Match {
     tier: Tier::Hit,
@@ -40,6 +45,8 @@ pub(super) struct Candidate<'a> {
     /// The descriptions by which the solution may be shown.
     pub(super) rows: Vec<&'a Row>,
     pub(super) found: Match,
+    /// Whether it stands below the line, and so is no hit.
+    pub(super) is_weak: bool,
     /// The solution that is shown instead of this one, if both pass the filters.
     pub(super) folded_into: Option<SolutionId<'a>>,
     counties: OnceCell<Vec<Use<'a>>>,
@@ -52,6 +59,7 @@ impl<'a> Candidate<'a> {
             rows: rows.collect(),
             solution,
             found,
+            is_weak: false,
             folded_into: None,
             counties: OnceCell::new(),
         }
@@ -72,12 +80,33 @@ impl<'a> Candidate<'a> {
         self.counties.get_or_init(|| self.solution.counties(today))
     }
 
+    /// Counts the counties that use the solution, as its entry shows them.
+    pub(super) fn user_count(&self, today: Date) -> usize {
+        self.counties(today)
+            .iter()
+            .filter(|one| one.stage() == Stage::Operation)
+            .count()
+    }
+
     /// Returns the counties that have confirmed their use. The maker's own use proves nothing.
     pub(super) fn confirmed(&self, today: Date) -> impl Iterator<Item = &Use<'a>> {
         let counties = self.counties(today).iter();
         counties.filter(move |one| {
             one.class(today) == AdoptionClass::Confirmed && !self.solution.is_made_by(one.known)
         })
+    }
+
+    /// Raises the score if a description names `task`, and compares it with the `line`.
+    fn weigh(&mut self, task: Option<&Task>, line: f32) {
+        if task.is_some_and(|task| self.rows.iter().any(|row| row.has_task(task))) {
+            self.found.score += line;
+        }
+        let factor = if self.rows.iter().any(|row| row.is_ready()) {
+            1.0
+        } else {
+            UNFINISHED_FACTOR
+        };
+        self.is_weak = self.found.tier == Tier::Related && self.found.score * factor < line;
     }
 
     /// Raises the match to that of the best description that has the words.
@@ -195,6 +224,7 @@ impl QueryView {
             candidates.entry(id).or_insert_with(|| {
                 let mut candidate = self.candidate(row, SAME_TASK);
                 candidate.add_own_matches(results);
+                candidate.weigh(task, results.rare_word_score * LINE_RARE_WORDS);
                 candidate
             });
         }
@@ -230,18 +260,25 @@ impl QueryView {
             let Some(root) = lineage.root_of(row) else {
                 continue;
             };
-            // A report, and an entry that the search names, stay hits of their own.
-            if row.kind != Some(Kind::Report) && candidate.found.tier != Tier::Named {
+            // A report, a service to join, and an entry that the search names stay hits of their own.
+            if row.kind != Some(Kind::Report)
+                && !row.is_joinable
+                && candidate.found.tier != Tier::Named
+            {
                 candidate.folded_into = Some(root.id.clone());
             }
-            inheritance.push((root, inherited(candidate.found)));
+            inheritance.push((root, inherited(candidate.found), candidate.is_weak));
         }
 
-        for (root, found) in inheritance {
+        for (root, found, is_weak) in inheritance {
             let root = candidates
                 .entry(root.id.clone())
-                .or_insert_with(|| Candidate::new(root, found));
+                .or_insert_with(|| Candidate {
+                    is_weak,
+                    ..Candidate::new(root, found)
+                });
             root.found = better(root.found, found);
+            root.is_weak &= is_weak;
         }
     }
 }

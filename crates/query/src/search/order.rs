@@ -1,21 +1,20 @@
-//! Ranks hits by relevance, boosted by use, evaluation and recency. Those that have the task of the
-//! search come first, and unfinished, discontinued and ended ones last.
+//! Ranks hits by relevance, boosted by use, evaluation and recency. A search begins with those that
+//! have all the words outside their files, and a list with what can be reused or joined.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_entries::task::Task;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{Availability, Stage, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Voice};
 use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Row, Solution};
 use kreisnetz_search::Tier;
 
-use super::candidates::Candidate;
+use super::candidates::{Candidate, UNFINISHED_FACTOR};
 use super::share;
-use crate::QueryView;
 use crate::filters::require_one_of;
+use crate::{QueryView, availability};
 
 /// Score boost for each doubling of the number of confirmed users. With this value, a keyword
 /// match with two users outranks a title match without users.
@@ -78,10 +77,12 @@ struct SortKey {
     similarity: u64,
     /// The value of the requested sort field, or 0 when sorting by relevance.
     sort_value: u64,
-    tier: Tier,
-    is_ready: bool,
-    has_task: bool,
+    is_named: bool,
+    /// Whether a search or a list begins with this sort of hit.
+    leads: bool,
     score: u64,
+    /// Orders the mirrors that nothing else tells apart.
+    named_users: usize,
 }
 
 /// A solution with the row by which it is shown.
@@ -93,6 +94,7 @@ pub(super) struct Ranked<'a> {
     /// with several users does not displace the entries of any one of them.
     authors: BTreeSet<Voice>,
     key: SortKey,
+    tier: Tier,
 }
 
 impl Ranked<'_> {
@@ -101,26 +103,21 @@ impl Ranked<'_> {
     }
 
     pub(super) fn is_mention(&self) -> bool {
-        self.key.tier == Tier::Mentioned
-    }
-
-    pub(super) const fn has_task(&self) -> bool {
-        self.key.has_task
+        self.tier == Tier::Mentioned
     }
 }
 
 pub(super) struct Ranker<'a> {
     view: &'a QueryView,
     order: Order,
-    /// The task that the words of the search name.
-    task: Option<&'static Task>,
+    has_words: bool,
     /// The weight of each similar county. Empty unless the order is [`Order::Similar`].
     weights: BTreeMap<PublisherId, f64>,
     today: Date,
 }
 
 impl<'a> Ranker<'a> {
-    pub(super) fn new(view: &'a QueryView, order: Order, task: Option<&'static Task>) -> Self {
+    pub(super) fn new(view: &'a QueryView, order: Order, has_words: bool) -> Self {
         let weights = match order {
             Order::Similar => view.similarity_weights(),
             _ => BTreeMap::new(),
@@ -128,7 +125,7 @@ impl<'a> Ranker<'a> {
         Self {
             view,
             order,
-            task,
+            has_words,
             weights,
             today: view.today(),
         }
@@ -150,17 +147,17 @@ impl<'a> Ranker<'a> {
             (Reverse(one.key), &slugs[publisher], slug)
         });
 
-        // No county's share lifts a mere mention above an entry on the subject.
-        let first_mention = ranked
+        // No county's share lifts another hit above those that lead.
+        let first_other = ranked
             .iter()
-            .rposition(|one| !one.is_mention())
+            .rposition(|one| one.key.leads)
             .map_or(0, |last| last + 1);
-        let mentions = ranked.split_off(first_mention);
+        let others = ranked.split_off(first_other);
         let authors = |one: &Ranked<'_>| {
             let is_by_relevance = one.key.similarity == 0 && one.key.sort_value == 0;
             is_by_relevance.then(|| one.authors.clone())
         };
-        [ranked, mentions]
+        [ranked, others]
             .into_iter()
             .flat_map(|hits| share::deal(hits, authors))
             .collect()
@@ -180,15 +177,27 @@ impl<'a> Ranker<'a> {
             .confirmed(self.today)
             .filter_map(|one| self.weights.get(one.row.publisher()))
             .sum();
-        let boost = self.merits(candidate, row, known, updated).boost();
+        let mut boost = self.merits(candidate, row, known, updated).boost();
         let stage = row.adoption.as_ref().map(|adoption| adoption.stage);
 
+        if !row.is_ready() || stage == Some(Stage::Ended) {
+            boost *= f64::from(UNFINISHED_FACTOR);
+        }
+        let tier = candidate.found.tier;
+        let is_shared = |row: &&Row| {
+            row.state != Some(State::Discontinued)
+                && availability::of_row(row).is_some_and(Availability::is_shared)
+        };
         let key = SortKey {
             similarity: (similarity * SIMILARITY_STEPS) as u64,
             sort_value,
-            tier: candidate.found.tier,
-            is_ready: row.is_ready() && stage != Some(Stage::Ended),
-            has_task: self.task.is_some_and(|task| self.has_task(candidate, task)),
+            is_named: tier == Tier::Named,
+            leads: if self.has_words {
+                tier >= Tier::Hit
+            } else {
+                candidate.rows.iter().any(is_shared)
+            },
+            named_users: row.mirror.as_ref().map_or(0, |mirror| mirror.named_users),
             score: (f64::from(candidate.found.score) * boost * SCORE_STEPS).round() as u64,
         };
         Some(Ranked {
@@ -196,6 +205,7 @@ impl<'a> Ranker<'a> {
             row,
             known,
             authors: self.authors(candidate),
+            tier,
             key,
         })
     }
@@ -205,13 +215,6 @@ impl<'a> Ranker<'a> {
         rows.filter_map(|row| self.view.derived.publisher(row.publisher()))
             .map(KnownPublisher::voice)
             .collect()
-    }
-
-    /// Whether the solution's description or one of its users names `task`.
-    fn has_task(&self, candidate: &Candidate<'_>, task: &Task) -> bool {
-        let users = candidate.counties(self.today).iter().map(|one| one.row);
-        let mut rows = candidate.rows.iter().copied().chain(users);
-        rows.any(|row| row.has_task(task))
     }
 
     fn merits(

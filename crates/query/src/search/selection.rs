@@ -12,17 +12,17 @@ use kreisnetz_api::FacetValue;
 use kreisnetz_api::facets::MIN_ADOPTERS;
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_entries::county::CountyType;
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{MODEL_REGION, Stage};
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_replica::derived::{Amounts, KnownPublisher, Row};
-use kreisnetz_search::Tier;
 use kreisnetz_system::clock::day_of;
 
 use super::candidates::Candidate;
-use crate::QueryView;
 use crate::filters::{Filters, Has, LICENCE, MIN_ADOPTERS_MAX};
+use crate::{QueryView, availability};
 
 const KIND: &str = "kind";
+const AVAILABILITY: &str = "availability";
 
 /// The values of the facet [`MIN_ADOPTERS`], starting at 1.
 static THRESHOLDS: LazyLock<Vec<String>> = LazyLock::new(|| {
@@ -67,6 +67,7 @@ struct Origin {
     slug: String,
     land: Option<String>,
     level: &'static str,
+    is_model_region: bool,
 }
 
 impl Origin {
@@ -80,16 +81,21 @@ impl Origin {
         };
         Self {
             slug: known.stable_slug(),
+            is_model_region: known
+                .county()
+                .is_some_and(|county| county.is_model_region()),
             land: known.identity.ags().map(|ags| ags.land().to_owned()),
             level,
         }
     }
 
     fn facets(&self) -> impl Iterator<Item = (&str, &str)> {
+        let region = self.is_model_region.then_some(("region", MODEL_REGION));
         let land = self.land.as_deref().map(|land| ("land", land));
         [("publisher", self.slug.as_str()), ("level", self.level)]
             .into_iter()
             .chain(land)
+            .chain(region)
     }
 }
 
@@ -209,7 +215,8 @@ impl<'a> Selector<'a> {
         };
         match facet {
             KIND => row.kinds().any(|kind| is_wanted((KIND, kind))),
-            "publisher" | "land" | "level" => self.origin_facets(row).any(is_wanted),
+            AVAILABILITY => availability_facet(row).is_some_and(is_wanted),
+            "publisher" | "land" | "level" | "region" => self.origin_facets(row).any(is_wanted),
             _ => row.facets().any(is_wanted),
         }
     }
@@ -237,7 +244,7 @@ impl<'a> Selector<'a> {
         }
 
         let wanted = filters.min_adopters;
-        if wanted > 0 && candidate.confirmed(self.today).count() < wanted {
+        if wanted > 0 && candidate.user_count(self.today) < wanted {
             return Verdict::FailsOnly(MIN_ADOPTERS);
         }
         Verdict::Passes
@@ -290,22 +297,29 @@ impl<'a> Selector<'a> {
             if verdict == Verdict::Fails {
                 continue;
             }
-            let facets = row.facets().chain(self.origin_facets(row));
+            let facets = row
+                .facets()
+                .chain(self.origin_facets(row))
+                .chain(availability_facet(row));
             values.extend(facets.filter(|(facet, _)| verdict.counts_for(facet)));
             counts_for_users |= verdict.counts_for(MIN_ADOPTERS);
         }
 
         if counts_for_users {
-            let confirmed = candidate.confirmed(self.today).count();
-            let reached = THRESHOLDS.iter().take(confirmed);
+            let users = candidate.user_count(self.today);
+            let reached = THRESHOLDS.iter().take(users);
             values.extend(reached.map(|number| (MIN_ADOPTERS, number.as_str())));
         }
         values
     }
 }
 
+fn availability_facet<'a>(row: &Row) -> Option<(&'a str, &'a str)> {
+    Some((AVAILABILITY, availability::of_row(row)?.value()))
+}
+
 fn is_hit(candidate: &Candidate<'_>) -> bool {
-    candidate.found.tier > Tier::Related
+    !candidate.is_weak
 }
 
 /// Removes the candidates that are folded into one of the others.

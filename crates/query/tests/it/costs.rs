@@ -109,7 +109,14 @@ fn most_similar_county_is_never_the_compared_one() {
         like: Some("Coesfeld".to_owned()),
         lang: None,
     };
-    let solution = world.view(9).task(&like_coesfeld).unwrap().used.remove(0);
+    let solution = world
+        .view(9)
+        .task(&like_coesfeld)
+        .unwrap()
+        .used()
+        .next()
+        .unwrap()
+        .clone();
     let range = solution.costs.year.unwrap().range().cloned().unwrap();
     assert_eq!(range.most_similar.unwrap().cents, 400);
 }

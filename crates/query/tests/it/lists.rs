@@ -52,7 +52,7 @@ fn hits_with_the_task_come_first_and_its_other_entries_follow() {
     );
 
     let found = find(&world.view(9), "Pflege", |_| {});
-    assert_eq!(found.task.unwrap().id, "pflege");
+    assert_eq!(found.task.unwrap(), "pflege");
     assert_eq!(
         references(&found.items),
         ["coesfeld/beratung", "uelzen/gruen"]

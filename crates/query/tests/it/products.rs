@@ -99,8 +99,8 @@ fn description_is_shown_with_its_authors() {
 fn product_is_found_by_its_task_and_names_its_rivals() {
     let mut world = with_products();
     world.publish(CELLE, vec![used("m", "meldoo", "Leanact", "maengelmelder")]);
-    let task = find(&world, "Mängelmelder", |_| {}).task.unwrap();
-    assert_eq!(task.used[0].entry.reference, "product/leanact/meldoo");
+    let found = find(&world, "Mängelmelder", |_| {});
+    assert_eq!(found.items[0].entry.reference, "product/leanact/meldoo");
     assert!(
         page_in("de", &world, 9, "/product/somacos/session").contains("/product/ccegov/allris")
     );

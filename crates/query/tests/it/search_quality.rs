@@ -182,7 +182,7 @@ fn search_ranks_the_expected_entry_first() {
         assert_eq!(shown(&search(&catalogs, words))[0], first, "{words}");
     }
     let task = search(&catalogs, "Ehrenamtsbörse").data.task.unwrap();
-    assert_eq!(task.used[0].entry.reference, "uelzen/heidehelfer");
+    assert_eq!(task, "ehrenamt");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use kreisnetz_api::{
     Adopter, PubliccodeRequest, SearchRequest, ShowRequest, TaskData, TaskRequest,
 };
 use kreisnetz_catalog::Change;
-use kreisnetz_present::wording::task::used_by;
+use kreisnetz_present::wording::task::user_note;
 use kreisnetz_replica::derived::rows_touched;
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{
@@ -40,6 +40,10 @@ fn task(world: &World, id: &str) -> TaskData {
     world.view(9).task(&request).unwrap()
 }
 
+fn in_use(world: &World, id: &str) -> Vec<kreisnetz_api::TaskSolution> {
+    task(world, id).used().cloned().collect()
+}
+
 fn slugs(users: &[Adopter]) -> Vec<&str> {
     let mut slugs: Vec<_> = users.iter().map(|user| &*user.publisher.slug).collect();
     slugs.sort_unstable();
@@ -58,7 +62,7 @@ fn with_portal(state: &str) -> World {
 #[test]
 fn service_in_operation_answers_its_task() {
     let world = with_portal("operation");
-    let used = task(&world, "ehrenamt").used;
+    let used = in_use(&world, "ehrenamt");
     let answers: Vec<_> = used
         .iter()
         .map(|solution| (&*solution.entry.reference, slugs(&solution.users)))
@@ -79,7 +83,7 @@ fn service_in_operation_answers_its_task() {
 fn planned_or_discontinued_service_is_no_use() {
     for state in ["planned", "discontinued"] {
         let world = with_portal(state);
-        assert_eq!(task(&world, "ehrenamt").used, []);
+        assert_eq!(in_use(&world, "ehrenamt"), []);
         assert_eq!(show(&world, "uelzen/kuubu").adopters_list, []);
     }
 }
@@ -144,7 +148,7 @@ fn user_without_a_task_is_shown_apart() {
     world.publish(COESFELD, vec![booking("Terminus"), used("Aufruf")]);
     world.publish(CELLE, vec![used("Aufruf")]);
 
-    let used = task(&world, "terminvergabe").used;
+    let used = in_use(&world, "terminvergabe");
     let rows: Vec<_> = used
         .iter()
         .map(|one| {
@@ -175,7 +179,7 @@ fn product_stands_under_each_task_that_a_county_gave_it() {
     world.publish(UELZEN, vec![for_task(used("Terminus"), "terminvergabe")]);
     world.publish(COESFELD, vec![for_task(used("Terminus"), "terminvergabe")]);
     world.publish(CELLE, vec![for_task(used("Terminus"), "rufbus")]);
-    assert_eq!(slugs(&task(&world, "rufbus").used[0].users), ["celle"]);
+    assert_eq!(slugs(&in_use(&world, "rufbus")[0].users), ["celle"]);
 }
 
 #[test]
@@ -197,7 +201,7 @@ fn county_that_still_introduces_a_product_is_marked() {
     let introduced = with_field(used("Terminus"), "stage", "introduction".into());
     world.publish(CELLE, vec![for_task(introduced, "rufbus")]);
 
-    let text = used_by(Language::German, &task(&world, "rufbus").used[0]);
+    let text = user_note(Language::German, &in_use(&world, "rufbus")[0].users[0]);
     assert!(text.ends_with("Einführung)"), "{text}");
 }
 
@@ -207,7 +211,7 @@ fn adoption_cannot_make_any_entry_a_solution() {
     world.publish(UELZEN, vec![county(90_000)]);
     let forged = adoption("a", &world.entry_ref(UELZEN, "county"), "operation");
     world.publish(CELLE, vec![for_task(forged, "rufbus")]);
-    assert_eq!(task(&world, "rufbus").used, []);
+    assert_eq!(in_use(&world, "rufbus"), []);
 }
 
 #[test]

@@ -47,7 +47,7 @@ fn task(world: &World, like: Option<&str>) -> Vec<String> {
         like: like.map(Into::into),
         lang: None,
     };
-    let used = world.view(9).task(&request).unwrap().used;
+    let used = world.view(9).task(&request).unwrap();
     let first_user = |solution: &kreisnetz_api::TaskSolution| {
         format!(
             "{} {}",
@@ -55,7 +55,7 @@ fn task(world: &World, like: Option<&str>) -> Vec<String> {
             solution.users[0].publisher.slug
         )
     };
-    used.iter().map(first_user).collect()
+    used.used().map(first_user).collect()
 }
 
 #[test]
@@ -98,7 +98,14 @@ fn user_for_another_task_is_only_counted() {
         task: TASK.into(),
         ..TaskRequest::default()
     };
-    let terminus = world.view(9).task(&request).unwrap().used.remove(0);
+    let terminus = world
+        .view(9)
+        .task(&request)
+        .unwrap()
+        .used()
+        .next()
+        .unwrap()
+        .clone();
     assert_eq!((terminus.users.len(), terminus.more_users), (2, 1));
 }
 
@@ -138,19 +145,12 @@ fn one_county_cannot_fill_the_page() {
 }
 
 #[test]
-fn named_task_stands_above_the_hits() {
+fn entries_of_the_named_task_are_hits() {
     let world = world();
-    let words = "Wartemarken";
-    let found = search(&world.view(9), words).data;
-    assert_eq!((found.total, found.task.unwrap().used.len()), (0, 2));
-    assert!(
-        search(&world.view(9), "Rufbus")
-            .data
-            .task
-            .unwrap()
-            .used
-            .is_empty()
-    );
+    let found = search(&world.view(9), "Wartemarken").data;
+    assert_eq!((found.total, found.task.as_deref()), (3, Some(TASK)));
+    let found = search(&world.view(9), "Rufbus").data;
+    assert_eq!((found.total, found.task.as_deref()), (0, Some("rufbus")));
 }
 
 #[test]

@@ -40,6 +40,9 @@ pub struct Row {
     pub expires: Option<Date>,
     pub has_files: bool,
     pub has_costs: bool,
+    pub is_joinable: bool,
+    pub has_open_licence: bool,
+    pub is_proprietary: bool,
     /// The tasks that this version knows.
     pub tasks: Box<[&'static Task]>,
     /// The entries that this one adopts, runs on or is about, as it names them.
@@ -72,6 +75,8 @@ pub struct Mirrored {
     /// The day on which the copy was last compared with the directory.
     pub as_of: Option<Date>,
     pub is_delisted: bool,
+    /// Number of users that the directory names.
+    pub named_users: usize,
 }
 
 /// A value by which rows are looked up.
@@ -112,10 +117,12 @@ impl Row {
             spelling: BuildHasherDefault::<DefaultHasher>::new()
                 .hash_one((product.name, product.vendor)),
         });
+        let terms = entry.asset().and_then(|asset| asset.licence());
         let mirror = entry.mirror().map(|mirror| Mirrored {
             content: entry.mirrored_content(),
             as_of: mirror.as_of(),
             is_delisted: mirror.is_delisted(),
+            named_users: mirror.used_by().len(),
         });
 
         Self {
@@ -130,6 +137,10 @@ impl Row {
             expires: entry.expiry_date(),
             has_files: entry.manifest().is_some() && entry.schema().is_some_and(Schema::has_files),
             has_costs: entry.costs().is_some(),
+            is_joinable: entry.is_joinable(),
+            has_open_licence: terms
+                .is_some_and(|terms| licence::family(terms) != licence::Family::NotOpen),
+            is_proprietary: terms == Some(licence::PROPRIETARY),
             tasks: entry.tasks().filter_map(task::by_id).collect(),
             about: about.into(),
             product,

@@ -300,19 +300,11 @@ impl<'a> Solution<'a> {
 
     /// Returns every statement of use by a county or a municipality, sorted by AGS.
     ///
-    /// A service in operation is a use of itself and of what it runs on. The maker cannot adopt its
+    /// A service in operation is a use of what it runs on. The maker cannot adopt its
     /// own work, and a later adoption of an entry replaces an earlier one.
     pub fn uses(&self) -> Vec<Use<'a>> {
-        let own = match self.id {
-            SolutionId::Entry(_) => self.descriptions().next(),
-            SolutionId::Product(_) => None,
-        };
-        let own = own.filter(|row| row.is_running_service());
-        let own = own.and_then(|row| Some((self.all.author(row)?, row)));
-
         let mut uses: Vec<Use<'a>> = self
             .statements(|row| row.adoption.is_some() || row.is_running_service())
-            .chain(own)
             .filter(|(known, row)| {
                 known.identity.ags().is_some() && !self.is_self_adoption(known, row)
             })

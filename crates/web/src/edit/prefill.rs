@@ -82,7 +82,7 @@ fn own_solutions(ui: &Ui<'_>, reference: &str) -> Option<String> {
         let Ok(response) = ui.source.task(&request) else {
             continue;
         };
-        for solution in response.data.used {
+        for solution in response.data.used() {
             let is_ours = solution
                 .users
                 .iter()

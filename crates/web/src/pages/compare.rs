@@ -13,7 +13,7 @@ use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
 
-const COLUMNS_MAX: usize = 4;
+pub(super) const COLUMNS_MAX: usize = 6;
 
 /// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
 /// last group.

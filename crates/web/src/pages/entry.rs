@@ -219,7 +219,7 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
     }
     if !entry.is_product() {
-        meta.push(labels::updated(language, entry.updated.day()));
+        meta.push(labels::date_of(language, entry));
     }
     if let Some(source) = warnings.iter().find(|warning| warning.slug == "mirrored") {
         meta.push(source.text(language));
@@ -307,6 +307,10 @@ fn new_version_notice(ui: &Ui<'_>, entry: &Entry) -> Option<Notice> {
 
 /// Points to the first asset that the entry uses.
 fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
+    // Its own price is what counts for joining it.
+    if data.entry.is_joinable() {
+        return None;
+    }
     let uses = data.body.get("uses")?;
     let asset = ui.entry_link(uses[0]["ref"].as_str()?)?;
     Some(Notice::new("plain", ui.say("web-runs-on")).link(Some(asset)))
@@ -430,6 +434,8 @@ fn steps(
     if let Some(button) = actions::report_use(ui, data) {
         let name = if actions::is_used_by_us(data) {
             "update"
+        } else if data.entry.is_joinable() {
+            "take-part"
         } else {
             "report"
         };
@@ -447,6 +453,7 @@ fn contact_step(ui: &Ui<'_>, data: &ShowData) -> Option<Step> {
     let (key, publisher, contact) = match data.closest_adopter() {
         Some(user)
             if ui.has_county()
+                && !data.entry.is_joinable()
                 && let Some(contact) = &user.contact =>
         {
             let key = if user.distance.is_some() {

@@ -7,8 +7,8 @@ use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Admission, FacetValue, Publisher, SearchRequest};
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::TOPIC;
+use kreisnetz_entries::vocabulary::{MODEL_REGION, Stage};
 use kreisnetz_present::wording::text::line;
 use kreisnetz_present::wording::{adopters, labels};
 
@@ -195,6 +195,7 @@ impl View {
             tabs: vec![
                 tab("web-map-all", "publishers"),
                 tab("web-by-topic", "topic"),
+                tab("web-map-model-regions", MODEL_REGION),
             ],
             topics: Vec::new(),
             entry: None,
@@ -203,6 +204,13 @@ impl View {
 
         match (show, subject) {
             ("publishers", _) => view.add_members(ui, None)?,
+            (MODEL_REGION, _) => {
+                view.title = ui.say("web-map-model-regions-title");
+                view.add_members(ui, None)?;
+                view.places.retain(|place| {
+                    county_of(&place.publisher).is_some_and(|county| county.is_model_region())
+                });
+            }
             ("topic", topic) => view.add_topic(ui, topic)?,
             ("adopters", Some(reference)) => view.add_adopters(ui, reference)?,
             _ => return Err(Failure::new(ErrorCode::Usage)),

@@ -9,11 +9,11 @@ use kreisnetz_api::{
     SoftwareOrigin, UsedSoftware,
 };
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::vocabulary::TOPIC;
+use kreisnetz_entries::vocabulary::{Availability, TOPIC};
 use kreisnetz_present::wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_present::wording::{heads, labels, related};
 
-use crate::card::Card;
+use crate::card::{Card, SHARED};
 use crate::exchange::Response;
 use crate::geometry::{self, Geometry, Shape};
 use crate::icons;
@@ -84,12 +84,24 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
 
     let profile = ui.profile(publisher);
     let profile = profile.as_ref();
-    let offered = offered_by(ui, publisher)?.items.into_iter();
-    let (shared, others): (Vec<_>, Vec<_>) = offered.partition(|hit| hit.entry.is_reusable());
+    let shared = offered_by(ui, publisher, |schema| schema.adoptable, &SHARED)?;
+    let mut others = offered_by(
+        ui,
+        publisher,
+        |schema| schema.adoptable,
+        &[Availability::Product.value(), Availability::Local.value()],
+    )?
+    .items;
+    others.extend(offered_by(ui, publisher, |schema| !schema.adoptable, &[])?.items);
     let software = ui
         .source
         .used_software(&publisher.id, SOFTWARE_MAX, ui.language)?;
 
+    // As in the register, which lists no services.
+    let applications = software
+        .iter()
+        .filter(|used| used.origin != SoftwareOrigin::OwnService)
+        .count();
     let summary = profile.and_then(|profile| {
         let text = profile.entry.summary.as_ref()?;
         Some((profile.entry.lang.as_str(), line(text)))
@@ -110,12 +122,13 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         name: full_name(publisher),
         summary,
         warning: conflict_notice(ui, &data),
-        figures: figures(ui, shared.len(), software.len()),
+        figures: figures(ui, shared.total, applications),
         short_name: line(&publisher.name),
         meta: meta(ui, &data, profile),
         shapes: geometry::outline(publisher).zip(geometry::place(publisher)),
         germany: geometry::germany(),
         cards: shared
+            .items
             .iter()
             .map(|hit| Card::without_author(ui, hit))
             .collect(),
@@ -136,7 +149,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     })
 }
 
-fn figures(ui: &Ui<'_>, shared: usize, used: usize) -> Vec<Figure> {
+fn figures(ui: &Ui<'_>, shared: u64, used: usize) -> Vec<Figure> {
     let mut figures = Vec::new();
     if shared > 0 {
         figures.push(Figure::new(
@@ -212,11 +225,21 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut software: Vec<UsedSoftware>)
     fields.filter(|field| !field.tiles.is_empty()).collect()
 }
 
-fn offered_by(ui: &Ui<'_>, publisher: &Publisher) -> Result<SearchData, Failure> {
-    let kinds = schema::names(|schema| schema.listing >= Listing::Publisher).into_iter();
+fn offered_by(
+    ui: &Ui<'_>,
+    publisher: &Publisher,
+    is_wanted: fn(&schema::Schema) -> bool,
+    availability: &[&str],
+) -> Result<SearchData, Failure> {
+    let kinds = schema::names(|schema| schema.listing >= Listing::Publisher && is_wanted(schema))
+        .into_iter();
     let request = SearchRequest {
         publisher: vec![publisher.id.clone()],
         kind: kinds.chain([OTHER_KINDS]).map(str::to_owned).collect(),
+        facet: availability
+            .iter()
+            .map(|value| format!("availability={value}"))
+            .collect(),
         sort: Some("adopters".to_owned()),
         without_facets: true,
         ..ui.search_request(ENTRIES_MAX)

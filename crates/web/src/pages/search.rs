@@ -3,15 +3,15 @@
 mod facets;
 
 use askama::Template;
-use kreisnetz_api::TaskData;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResponse, SearchData, SearchHit, SearchRequest, args, quoted_words};
+use kreisnetz_api::{ApiResponse, SearchData, SearchRequest, args, quoted_words};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::{county, schema};
 use kreisnetz_present::wording::labels;
-use kreisnetz_present::wording::task as task_text;
-use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_present::wording::text::join_nonempty;
 
+use super::compare::COLUMNS_MAX;
 use crate::exchange::Response;
 use crate::links::Link;
 use crate::teaser::Teaser;
@@ -21,9 +21,6 @@ pub(crate) use facets::SOLUTIONS;
 
 const PAGE_SIZE: u64 = 20;
 const PAGES_MAX: u64 = 500;
-
-/// Number of solutions that are shown for a task.
-const TASK_SOLUTIONS_MAX: usize = 3;
 
 #[derive(Template)]
 #[template(path = "search.html")]
@@ -43,11 +40,12 @@ struct Page<'a> {
     /// included.
     more: Vec<Link>,
     facets: Vec<facets::Group>,
-    task: Option<&'a TaskData>,
+    task: Option<Link>,
     related: Vec<Teaser>,
     /// The line that introduces what is related, if that is all that was found.
     inexact: Option<String>,
     request_href: String,
+    side_by_side: Option<Link>,
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -65,7 +63,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     }
 
     let request_href = if ui.can_edit() {
-        let task = data.task.as_ref().map_or("", |task| &task.id);
+        let task = data.task.as_deref().unwrap_or_default();
         ui.href("/edit/new/request", [("title", words), ("task", task)])
     } else {
         ui.to("/contribute")
@@ -84,11 +82,16 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         hits: Teaser::list(ui, &data.items),
         more: pagination_links(ui, data),
         facets: facets::groups(ui, data),
-        task: data.task.as_ref(),
-        related: Teaser::list(ui, &related_hits(data)),
-        inexact: data
-            .has_only_related()
-            .then(|| ui.text("search-inexact", &args!["words" => words])),
+        task: data.task.as_ref().map(|id| {
+            Link::new(
+                ui.fill("web-task-all", labels::task(ui.language, id)),
+                ui.entry_href(id),
+            )
+        }),
+        side_by_side: side_by_side(ui, data),
+        related: Teaser::list(ui, &data.related),
+        inexact: (!data.related.is_empty())
+            .then(|| ui.text("search-only-weak", &args!["words" => words])),
         request_href,
     })
 }
@@ -106,15 +109,22 @@ fn notes(ui: &Ui<'_>, response: &ApiResponse<SearchData>) -> Vec<String> {
     notes
 }
 
-/// Returns the related hits, except those that are already shown with the task.
-fn related_hits(data: &SearchData) -> Vec<SearchHit> {
-    let mut related = data.related.clone();
-    if let Some(task) = &data.task {
-        for solution in task.used.iter().take(TASK_SOLUTIONS_MAX) {
-            related.retain(|hit| hit.entry.reference != solution.entry.reference);
-        }
-    }
-    related
+/// Links to the comparison of the funding programmes, if the hits are those.
+fn side_by_side(ui: &Ui<'_>, data: &SearchData) -> Option<Link> {
+    let programmes = data
+        .items
+        .iter()
+        .filter(|hit| hit.entry.kind == Kind::Programme.name());
+    let references: Vec<_> = programmes
+        .map(|hit| ("ref", hit.entry.reference.as_str()))
+        .take(COLUMNS_MAX)
+        .collect();
+    (references.len() > 1 && !ui.is_static()).then(|| {
+        Link::new(
+            ui.say("web-programmes-compare"),
+            ui.href("/compare", references),
+        )
+    })
 }
 
 fn orders(ui: &Ui<'_>) -> Vec<Link> {

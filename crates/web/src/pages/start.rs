@@ -15,7 +15,7 @@ use kreisnetz_present::wording::text::{join_nonempty, line};
 
 use super::news::Message;
 use super::tasks::{self, FieldOfWork};
-use crate::card::{Card, Tag};
+use crate::card::{Card, SHARED, Tag};
 use crate::exchange::Response;
 use crate::geometry::{self, Geometry, Shape};
 use crate::links::Link;
@@ -30,13 +30,16 @@ const LISTED_MAX: usize = 3;
 /// Maximum number of members that are drawn with their outlines. Dots take a tenth of the bytes.
 const OUTLINES_MAX: usize = 60;
 /// The entries that nobody would find by guessing a word, as facets with their values.
-const SHELVES: [(&str, &str); 6] = [
+const SHELVES: [(&str, &str); 9] = [
+    ("availability", "joinable"),
+    ("type", "participation"),
     ("type", "training-material"),
     ("type", "trial"),
     ("type", "evaluation"),
     ("type", "strategy"),
     ("kind", "programme"),
     ("kind", "offer"),
+    ("region", "model-region"),
 ];
 
 #[derive(Template)]
@@ -52,7 +55,7 @@ struct Page<'a> {
     share_href: String,
     use_href: String,
     cards: Vec<Card>,
-    /// The URL of the list of all assets and services.
+    /// The URL of the list of all that can be reused or joined.
     all_reusable: String,
     fields: Vec<FieldOfWork<'a>>,
     /// Number of tasks for which only similar counties list something.
@@ -99,7 +102,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
             .iter()
             .map(|hit| Card::of_hit(ui, hit))
             .collect(),
-        all_reusable: ui.href("/entries", [("kind", "asset"), ("kind", "service")]),
+        all_reusable: ui.href("/entries", SHARED.map(|value| ("availability", value))),
         fields,
         others: tasks.of_others().len(),
         shelves: shelves(ui)?,
@@ -118,7 +121,8 @@ fn reusable(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
     // Only a member's own work has a level.
     let by_members = LEVEL.values().map(|level| format!("level={level}"));
     let mut hits: Vec<SearchHit> = Vec::new();
-    for facet in [by_members.collect(), Vec::new()] {
+    for mut facet in [by_members.collect(), Vec::new()] {
+        facet.extend(SHARED.map(|value| format!("availability={value}")));
         let request = SearchRequest {
             kind: vec![Kind::Asset.to_string(), Kind::Service.to_string()],
             facet,
@@ -136,7 +140,6 @@ fn reusable(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
                 .iter()
                 .all(|other| other.entry.reference != hit.entry.reference);
             if is_new
-                && hit.entry.is_reusable()
                 && !hit.entry.recalled
                 && notices::unsupported_badge(ui.language, &hit).is_none()
             {
@@ -165,9 +168,9 @@ fn busiest_fields<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldOfWork<'a>> 
     fields
 }
 
-/// Returns a word that staff would type for the most common task of `field`.
+/// Returns a word that staff would type for the most common task of `field` with something to reuse.
 fn example(ui: &Ui<'_>, field: &FieldOfWork<'_>) -> Option<Link> {
-    let task = task::by_id(&field.tasks.first()?.id)?;
+    let task = task::by_id(&field.tasks.iter().find(|task| task.has_reusable)?.id)?;
     let word = match ui.language.tag() {
         "de" => task.words().next()?,
         tag => task.term.label(tag),
@@ -190,10 +193,7 @@ fn shelves(ui: &Ui<'_>) -> Result<Vec<Link>, Failure> {
         };
         match facet {
             "kind" => request.kind = vec![value.to_owned()],
-            _ => {
-                request.kind = vec![Kind::Asset.to_string(), Kind::Report.to_string()];
-                request.facet = vec![format!("{facet}={value}")];
-            }
+            _ => request.facet = vec![format!("{facet}={value}")],
         }
 
         let count = ui.source.search(&request)?.data.total;

@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{PriceRange, TaskData, TaskGroupKind, TaskRequest, TaskSolution, args};
+use kreisnetz_api::{
+    PriceRange, TaskData, TaskRequest, TaskSection, TaskSectionKind, TaskSolution, args,
+};
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line};
 use kreisnetz_present::wording::{costs, labels, task as wording};
 
@@ -32,6 +33,8 @@ struct Page<'a> {
     field_of_work: String,
     figures: Vec<Figure>,
     is_unused: bool,
+    reusable_heading: String,
+    products_heading: String,
     cards: Vec<Card>,
     /// Who uses the solutions on the cards. On paper, nobody can follow a card to find that out.
     reused: Vec<Product>,
@@ -80,22 +83,31 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     let data = &ui.source.task(&request)?.data;
     let task = task::by_id(&data.id).ok_or(ErrorCode::NotFound)?;
 
-    let (cards, lists) = cards_and_lists(ui, data);
-    let (reused, bought): (Vec<_>, Vec<_>) = data
-        .used
+    let section = |what| data.sections.iter().find(|section| section.what == what);
+    let reusable = section(TaskSectionKind::Reusable);
+    let bought = section(TaskSectionKind::Products);
+    let heading = |section| wording::section_heading(ui.language, section);
+    let table = |section: Option<&TaskSection>| -> Vec<Product> {
+        section
+            .iter()
+            .flat_map(|section| &section.used)
+            .map(|solution| product(ui, solution))
+            .collect()
+    };
+    let reused = table(reusable);
+    let mut products = table(bought);
+    let others = data
+        .sections
         .iter()
-        .partition(|solution| solution.entry.is_reusable());
-    let reused: Vec<_> = reused
-        .iter()
-        .map(|solution| product(ui, solution))
-        .collect();
-    let mut products: Vec<_> = bought
-        .iter()
-        .map(|solution| product(ui, solution))
+        .filter(|section| section.what > TaskSectionKind::Products);
+    let lists = others
+        .map(|section| (heading(section), Teaser::list(ui, &section.items)))
         .collect();
 
-    // The products of a catch-all task cannot replace each other.
-    let comparable = if task.is_general() { &[] } else { &bought[..] };
+    let comparable = match bought {
+        Some(section) if section.yearly.is_some() => &section.used[..],
+        _ => &[],
+    };
     let prices = prices(ui, comparable);
     let compared = match &request.like {
         Some(name) => county::find_by_prefix(name).ok(),
@@ -104,13 +116,13 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     let own_size = compared.map(|county| county.population());
     let plot = plot(&prices, &mut products, own_size);
 
-    let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
+    let has_more = data.sections.iter().any(TaskSection::has_more);
     let everything = has_more.then(|| {
         let href = ui.href("/entries", [("task", task.id())]);
         Link::new(ui.say("task-everything"), href)
     });
-    let comparison = (data.used.len() > 1 && !ui.is_static()).then(|| {
-        let compared = data.used.iter().take(COMPARED_MAX);
+    let comparison = (data.used().count() > 1 && !ui.is_static()).then(|| {
+        let compared = data.used().take(COMPARED_MAX);
         ui.href(
             "/compare",
             compared.map(|solution| ("ref", solution.entry.reference.as_str())),
@@ -125,11 +137,15 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
             task.heading()
                 .map_or("", |term| term.label(ui.language.tag())),
         ),
-        figures: figures(ui, cards.len(), products.len(), comparable),
+        figures: figures(ui, reusable, bought),
+        reusable_heading: reusable.map(heading).unwrap_or_default(),
+        products_heading: bought.map(heading).unwrap_or_default(),
         is_unused: !data.has_solution(),
         columns: Columns::of(products.iter().flat_map(|product| &product.rows)),
         closest: compared.and_then(|county| closest(ui, &prices, &products, county)),
-        cards,
+        cards: reusable
+            .map(|section| cards(ui, section))
+            .unwrap_or_default(),
         reused_columns: Columns::of(reused.iter().flat_map(|product| &product.rows)),
         reused,
         products,
@@ -141,47 +157,25 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     })
 }
 
-/// Returns what can be reused, and the other entries that are not in use.
-fn cards_and_lists(ui: &Ui<'_>, data: &TaskData) -> (Vec<Card>, Vec<(String, Vec<Teaser>)>) {
-    let mut cards: Vec<_> = data
-        .used
-        .iter()
-        .filter_map(|solution| card(ui, solution))
-        .collect();
-    let mut lists = Vec::new();
-    for group in &data.groups {
-        let hits = group.items.iter().cloned();
-        let (reusable, others): (Vec<_>, Vec<_>) =
-            hits.partition(|hit| hit.entry.is_reusable() && group.what != TaskGroupKind::Plans);
-        cards.extend(reusable.iter().map(|hit| Card::of_hit(ui, hit)));
-
-        let heading = match group.what {
-            TaskGroupKind::Reusable => ui.say("task-for-sale"),
-            what => wording::group_heading(ui.language, what),
-        };
-        lists.push((heading, Teaser::list(ui, &others)));
-    }
-    (cards, lists)
+/// Returns the cards of what can be reused, those in use first.
+fn cards(ui: &Ui<'_>, section: &TaskSection) -> Vec<Card> {
+    let used = section.used.iter().map(|solution| card(ui, solution));
+    used.chain(section.items.iter().map(|hit| Card::of_hit(ui, hit)))
+        .collect()
 }
 
-/// Returns the card of a solution in use, if it can be reused.
-fn card(ui: &Ui<'_>, solution: &TaskSolution) -> Option<Card> {
+/// Returns the card of a solution in use.
+fn card(ui: &Ui<'_>, solution: &TaskSolution) -> Card {
     let entry = solution.open_source.as_ref().unwrap_or(&solution.entry);
-    if !entry.is_reusable() {
-        return None;
-    }
-    let operators = solution
-        .users
+    let against = solution
+        .reports
         .iter()
-        .filter(|user| user.stage == Stage::Operation);
-    let names: Vec<_> = operators.map(|user| user.publisher.name.clone()).collect();
-    let mut reports = solution.reports.iter();
-    let against = reports.find(|report| report.recommendation.as_deref() == Some("stop"));
-
-    let card = Card::new(ui, entry, &solution.costs, &names);
-    Some(
-        card.warning(against.map(|report| ui.fill("task-advised-against", &report.publisher.name))),
-    )
+        .find(|report| report.recommendation.as_deref() == Some("stop"));
+    let card = Card {
+        href: ui.entry_href(&solution.entry.reference),
+        ..Card::new(ui, entry, &solution.costs, &solution.used_by)
+    };
+    card.warning(against.map(|report| ui.fill("task-advised-against", &report.publisher.name)))
 }
 
 fn product(ui: &Ui<'_>, solution: &TaskSolution) -> Product {
@@ -208,7 +202,7 @@ fn product(ui: &Ui<'_>, solution: &TaskSolution) -> Product {
     }
 }
 
-fn prices<'a>(ui: &Ui<'_>, bought: &[&'a TaskSolution]) -> Vec<Paid<'a>> {
+fn prices<'a>(ui: &Ui<'_>, bought: &'a [TaskSolution]) -> Vec<Paid<'a>> {
     let mut prices = Vec::new();
     for (product, solution) in bought.iter().enumerate() {
         for users in [&solution.users, &solution.without_task] {
@@ -269,52 +263,38 @@ fn closest(
 
 fn figures(
     ui: &Ui<'_>,
-    reusable: usize,
-    products: usize,
-    comparable: &[&TaskSolution],
+    reusable: Option<&TaskSection>,
+    bought: Option<&TaskSection>,
 ) -> Vec<Figure> {
     let mut figures = Vec::new();
-    if reusable > 0 {
+    if let Some(section) = reusable {
         figures.push(Figure::new(
-            ui.fill("web-figure-solutions", reusable),
+            ui.fill("web-figure-solutions", section.total),
             ui.say("web-figure-reusable"),
             "#reusable",
         ));
     }
-    if products > 0 {
+    if let Some(section) = bought {
         figures.push(Figure::new(
-            ui.fill("web-figure-products", products),
+            ui.fill("web-figure-products", section.total),
             ui.say("web-figure-reported"),
             "#used",
         ));
+        figures.extend(section.yearly.as_ref().map(|range| yearly_range(ui, range)));
     }
-
-    figures.extend(yearly_range(ui, comparable));
     figures
 }
 
-/// Returns the range that spans those of all `products`, which include the users without a row.
-fn yearly_range(ui: &Ui<'_>, products: &[&TaskSolution]) -> Option<Figure> {
-    let ranges: Vec<&PriceRange> = products
-        .iter()
-        .filter_map(|product| product.costs.year.as_ref()?.range())
-        .collect();
-    let lowest = ranges
-        .iter()
-        .map(|range| &range.lowest)
-        .min_by_key(|end| end.cents)?;
-    let highest = ranges.iter().map(|range| range.highest.cents).max()?;
-
-    let count: u64 = ranges.iter().map(|range| range.counties).sum();
-    let source = match count {
-        1 => line(&lowest.name),
-        _ => ui.fill("web-figure-prices", count),
+fn yearly_range(ui: &Ui<'_>, range: &PriceRange) -> Figure {
+    let source = match range.counties {
+        1 => line(&range.lowest.name),
+        count => ui.fill("web-figure-prices", count),
     };
-    Some(Figure::new(
-        costs::range(ui.language, lowest.cents, highest),
+    Figure::new(
+        costs::range(ui.language, range.lowest.cents, range.highest.cents),
         ui.fill("web-figure-yearly-product", source),
         "#used",
-    ))
+    )
 }
 
 fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {

@@ -45,7 +45,11 @@ pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, F
     let (mut response, _) = members(session, &query, "counties").await?;
     response.data.items = select_rows(response.data.items, &query);
     session.print(&response, |response, screen| {
-        render(&response.data.items, screen)
+        let mut text = render(&response.data.items, screen);
+        if screen.layout() != Layout::Pipe {
+            text += &message_line(screen, "list-counties-note", &args![]);
+        }
+        text
     })?;
     Ok(0)
 }

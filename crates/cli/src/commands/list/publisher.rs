@@ -101,7 +101,7 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     let columns = vec![
         Column::number(screen, "column-seq"),
         Column::reference(screen, "column-issued"),
-        Column::number(screen, "column-entries"),
+        Column::number(screen, "column-records"),
         Column::reference(screen, "column-link"),
     ];
 

@@ -3,15 +3,14 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, integer};
 use kreisnetz_api::{
-    Entry, TaskCount, TaskData, TaskGroup, TaskGroupKind, TaskRequest, TaskSolution, TasksData,
-    TasksRequest, args,
+    TaskCount, TaskData, TaskRequest, TaskSection, TaskSolution, TasksData, TasksRequest, args,
 };
 use kreisnetz_entries::task::by_id;
 use kreisnetz_present::wording::text::{format_list, join_nonempty, line};
 use kreisnetz_present::wording::{costs, labels, task};
 
-use super::{render_hits, select_rows};
-use crate::commands::search::Query;
+use super::select_rows;
+use crate::commands::search::{Query, render_hit};
 use crate::connect::{Backend, open};
 use crate::render::layout::{hanging, message_line, next_hints};
 use crate::render::screen::{Layout, Screen};
@@ -36,8 +35,7 @@ pub(crate) async fn show(
     let response = backend.call(&request).await?;
 
     let data = &response.data;
-    let sections = sections(data);
-    let entries = sections.iter().flat_map(Section::entries);
+    let entries = data.sections.iter().flat_map(TaskSection::entries);
     session.remember_rows(
         &format!("show {}", data.id),
         entries.map(|entry| entry.reference.clone()),
@@ -50,65 +48,17 @@ pub(crate) async fn show(
     Ok(0)
 }
 
-/// A part of the page of a task.
-struct Section<'a> {
-    /// `None` for the outside products that counties use.
-    what: Option<TaskGroupKind>,
-    used: Vec<&'a TaskSolution>,
-    group: Option<&'a TaskGroup>,
-}
-
-impl Section<'_> {
-    fn entries(&self) -> impl Iterator<Item = &Entry> {
-        let listed = self.group.iter().flat_map(|group| &group.items);
-        let used = self.used.iter().map(|solution| &solution.entry);
-        used.chain(listed.map(|hit| &hit.entry))
-    }
-}
-
-/// Orders the page: what can be reused, what counties have bought, and then the rest.
-fn sections(data: &TaskData) -> Vec<Section<'_>> {
-    use TaskGroupKind::{Reusable, Services};
-    let (bought, reusable): (Vec<_>, Vec<_>) = data
-        .used
-        .iter()
-        .partition(|solution| solution.entry.is_outside() && solution.open_source.is_none());
-    let section = |what, used| Section {
-        what,
-        used,
-        group: data.groups.iter().find(|group| Some(group.what) == what),
-    };
-
-    let mut sections = vec![
-        section(Some(Reusable), reusable),
-        section(Some(Services), Vec::new()),
-        section(None, bought),
-    ];
-    for group in &data.groups {
-        if !matches!(group.what, Reusable | Services) {
-            sections.push(section(Some(group.what), Vec::new()));
-        }
-    }
-    sections.retain(|section| section.entries().next().is_some());
-    sections
-}
-
-fn render_section(section: &Section<'_>, first_row: usize, screen: &Screen) -> String {
-    let heading = match section.what {
-        Some(what) => task::group_heading(screen.language, what),
-        None => screen.language.say("task-used"),
-    };
+fn render_section(section: &TaskSection, first_row: usize, screen: &Screen) -> String {
+    let heading = task::section_heading(screen.language, section);
     let mut parts: Vec<String> = (first_row..)
         .zip(&section.used)
         .map(|(number, solution)| render_solution(number, solution, screen))
         .collect();
-    if let Some(group) = section.group {
-        let first_hit = first_row + section.used.len();
-        let mut hits = render_hits(&group.items, first_hit, &screen.amid_text());
-        if group.has_more {
-            hits += "…\n";
-        }
-        parts.push(hits);
+    for (number, hit) in (first_row + section.used.len()..).zip(&section.items) {
+        parts.push(render_hit(number, hit, screen));
+    }
+    if section.has_more() {
+        parts.push("…\n".to_owned());
     }
     format!("\n{}\n{}", screen.bold(&heading), parts.join("\n"))
 }
@@ -120,16 +70,11 @@ fn render(data: &TaskData, screen: &Screen) -> String {
     }
 
     let mut first_row = 1;
-    for section in sections(data) {
-        text += &render_section(&section, first_row, screen);
+    for section in &data.sections {
+        text += &render_section(section, first_row, screen);
         first_row += section.entries().count();
     }
-    if data.more_used > 0 {
-        text.push('\n');
-        text += &message_line(screen, "task-more-used", &args!["count" => data.more_used]);
-    }
-
-    let has_more = data.more_used > 0 || data.groups.iter().any(|group| group.has_more);
+    let has_more = data.sections.iter().any(TaskSection::has_more);
     let mut steps = Vec::new();
 
     if has_more {
@@ -316,6 +261,9 @@ fn hints(items: &[TaskCount], more: Option<&str>, screen: &Screen) -> String {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use kreisnetz_api::i18n::Language;
+    use kreisnetz_home::config::Config;
+    use kreisnetz_query::{Context, HomeView};
+    use kreisnetz_testworld::demo;
     use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope, with_field};
     use kreisnetz_testworld::scenarios::products::{mirror, used};
     use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, at};
@@ -343,26 +291,119 @@ mod tests {
         world.publish(COESFELD, vec![used("a", "Helfer", "Heide-IT", "ehrenamt")]);
 
         let text = rendered(&world, "ehrenamt");
-        assert!(text.contains("zur Nachnutzung\n1   Helfer"), "{text}");
+        assert!(text.contains("Mitnutzen (1)\n1   Helfer"), "{text}");
         assert!(text.contains("Lizenz EUPL"), "{text}");
     }
 
-    fn rendered(world: &World, task: &str) -> String {
-        let request = TaskRequest {
+    /// Asserts that `text` has the `parts` in this order, whatever its white space.
+    #[track_caller]
+    fn assert_in_order(text: &str, parts: &[String]) {
+        let squeezed = |text: &str| text.split_whitespace().collect::<String>();
+        let all = squeezed(text);
+        let mut rest = all.as_str();
+        for part in parts {
+            let found = rest.split_once(&squeezed(part));
+            (_, rest) = found.unwrap_or_else(|| panic!("no {part:?} of {parts:?} in {text}"));
+        }
+    }
+
+    /// Returns the headings with their counts, the titles and the prices that the JSON of a task has.
+    fn outline(data: &TaskData) -> Vec<String> {
+        let mut parts = Vec::new();
+        for section in &data.sections {
+            assert_eq!(section.total, section.entries().count() as u64);
+            parts.push(task::section_heading(Language::German, section));
+            let used = section.used.iter().map(|one| (&one.entry, &one.costs));
+            let others = section
+                .items
+                .iter()
+                .map(|hit| (&hit.entry, &hit.usage.costs));
+            for (entry, prices) in used.chain(others) {
+                parts.push(line(&entry.title));
+                parts.extend(
+                    prices
+                        .year
+                        .iter()
+                        .map(|price| costs::figure(Language::German, price).0),
+                );
+            }
+        }
+        parts
+    }
+
+    #[test]
+    fn terminal_json_and_page_agree_on_every_task() {
+        let mut world = demo::world();
+        let for_task = |change| with_envelope(change, "tasks", tree(&json!(["ehrenamt"])));
+        let for_sale = with_field(
+            for_task(asset("kauf", "Kaufhelfer", "1")),
+            "licence",
+            tree(&json!(kreisnetz_entries::schema::licence::PROPRIETARY)),
+        );
+        let bought = for_task(product_use("b", "Terminus", "Uhrwerk GmbH", Some(3_900)));
+        world.publish(
+            UELZEN,
+            vec![mirror("helfer", "Freihelfer"), for_sale, bought],
+        );
+        let view = world.view(demo::DAYS);
+        let context = Context {
+            catalogs: &view,
+            home: &HomeView::new(&world.home(), &Config::default()),
+            node: None,
+        };
+
+        let mut sections = std::collections::BTreeMap::new();
+        for task in kreisnetz_entries::task::all() {
+            let json = serde_json::to_value(view.task(&request(task.id())).unwrap()).unwrap();
+            let data: TaskData = serde_json::from_value(json).unwrap();
+            let address = kreisnetz_web::Request {
+                path: format!("/tasks/{}", task.id()),
+                query: String::new(),
+                accept_language: "de".to_owned(),
+            };
+            let page = kreisnetz_web::respond(&context, &Default::default(), &address).unwrap();
+
+            assert_in_order(&render(&data, &screen(300)), &outline(&data));
+            assert_in_order(str::from_utf8(&page.body).unwrap(), &outline(&data));
+            for section in &data.sections {
+                sections.extend(
+                    section
+                        .entries()
+                        .map(|entry| (entry.reference.clone(), section.what)),
+                );
+            }
+        }
+
+        use kreisnetz_api::TaskSectionKind::{Products, Reusable, UnusedProducts};
+        assert_eq!(sections["uelzen/helfer"], Reusable);
+        assert_eq!(sections["coesfeld/raumkauz"], Reusable);
+        assert_eq!(sections["uelzen/kauf"], UnusedProducts);
+        assert_eq!(sections["product/uhrwerk/terminus"], Products);
+        assert!(!sections.contains_key("uelzen/heidehelfer-portal"));
+    }
+
+    fn request(task: &str) -> TaskRequest {
+        TaskRequest {
             task: task.to_owned(),
             all: false,
             like: None,
             lang: Some("de".to_owned()),
-        };
-        let screen = Screen {
+        }
+    }
+
+    fn screen(width: usize) -> Screen {
+        Screen {
             language: Language::German,
-            width: 80,
+            width,
             height: None,
             is_terminal: true,
             color: false,
             accessible: false,
             now: at(9),
-        };
-        render(&world.view(9).task(&request).unwrap(), &screen)
+        }
+    }
+
+    fn rendered(world: &World, task: &str) -> String {
+        render(&world.view(9).task(&request(task)).unwrap(), &screen(80))
     }
 }

@@ -69,8 +69,14 @@ fn format_counts(name: &str, values: &[FacetValue], screen: &Screen) -> String {
         let label =
             Facet::by_name(name).and_then(|facet| facet.label(screen.language.tag(), value));
         let word = label.map_or_else(|| terminal::line(value), str::to_owned);
-        if word.contains(' ') {
-            format!("\"{word}\" ({count})")
+        let word = if word.contains(' ') {
+            format!("\"{word}\"")
+        } else {
+            word
+        };
+        // One hit can stand for several kinds, so these counts would not add up.
+        if name == "kind" {
+            word
         } else {
             format!("{word} ({count})")
         }

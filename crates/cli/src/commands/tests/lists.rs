@@ -118,6 +118,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         versions: Vec::new(),
         signed: Some(signed),
         trust: None,
+        used_by: Vec::new(),
     })
 }
 

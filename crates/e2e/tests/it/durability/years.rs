@@ -41,7 +41,13 @@ fn damage_copies(nodes: &[Node], bytes: usize, random: &mut u64) -> usize {
 }
 
 fn admit(town: &mut Town, ags: &str, slug: &'static str) {
-    town.join(ags, slug);
+    town.join_with(ags, slug, |node| {
+        super::set(
+            node,
+            "network.external",
+            &format!("/ip4/127.0.0.1/tcp/{}", node.port),
+        )
+    });
     let (newcomer, members) = town.nodes.split_last().unwrap();
     let status = newcomer.status();
     let id = status["publisher"]["id"].as_str().unwrap();

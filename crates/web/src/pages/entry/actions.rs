@@ -35,6 +35,8 @@ pub(super) fn report_use(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
         "web-action-update"
     } else if entry.is_offered() && entry.is_document() {
         "edit-title-reuse"
+    } else if entry.is_offered() && entry.is_joinable() {
+        "web-action-take-part"
     } else if entry.is_offered() {
         "web-action-use"
     } else {

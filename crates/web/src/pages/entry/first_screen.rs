@@ -4,7 +4,7 @@ use kreisnetz_api::i18n::day;
 use kreisnetz_api::{Day, Freshness, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
-use kreisnetz_present::wording::text::{join_nonempty, line};
+use kreisnetz_present::wording::text::{capitalize, join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs, labels};
 
 use crate::card::Tag;
@@ -60,7 +60,9 @@ impl FirstScreen {
 }
 
 pub(super) fn steps_title(ui: &Ui<'_>, data: &ShowData) -> String {
-    ui.say(if data.entry.is_reusable() && !data.entry.recalled {
+    ui.say(if data.entry.is_joinable() && !data.entry.recalled {
+        "web-steps-take-part"
+    } else if data.entry.is_reusable() && !data.entry.recalled {
         "web-steps"
     } else {
         "task-steps"
@@ -69,6 +71,9 @@ pub(super) fn steps_title(ui: &Ui<'_>, data: &ShowData) -> String {
 
 fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     let mut figures = Vec::new();
+    if data.entry.is_joinable() {
+        figures.push(joining_figure(ui, data));
+    }
     let counts = data.entry.adopters;
     if let Some(first) = data
         .all_adopters()
@@ -122,6 +127,15 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         ));
     }
     figures
+}
+
+fn joining_figure(ui: &Ui<'_>, data: &ShowData) -> Figure {
+    let price = costs::expected(ui.language, &data.costs, data.entry.publisher_name());
+    Figure::new(
+        capitalize(&ui.say("label-joinable")),
+        price.unwrap_or_else(|| ui.say("web-price-on-request")),
+        "",
+    )
 }
 
 fn deadline(data: &ShowData) -> Option<Day> {

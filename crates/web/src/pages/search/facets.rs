@@ -21,13 +21,15 @@ const PROVEN_PARAMETER: &str = "proven";
 pub(crate) const SOLUTIONS: &str = "solution";
 
 /// Maps URL parameters to index facets.
-const FACETS: [(&str, &str); 8] = [
+const FACETS: [(&str, &str); 10] = [
+    ("availability", "availability"),
     ("task", "task"),
     ("topic", "topic"),
     ("type", "type"),
     (PROVEN_PARAMETER, MIN_ADOPTERS),
     ("publisher", "publisher"),
     ("land", "land"),
+    ("region", "region"),
     ("model", "operating_model"),
     ("audience", "audience"),
 ];
