@@ -17,7 +17,7 @@ use kreisnetz_api::{
 use kreisnetz_catalog::{Approval, Chain};
 use kreisnetz_identity::PublisherId;
 
-use super::{Context, Query, QueryView, RuntimeStatus};
+use crate::{Context, Query, QueryView, RuntimeStatus};
 use kreisnetz_home::charter_file::{self, Update};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
@@ -90,7 +90,7 @@ impl QueryView {
     }
 
     /// Returns the network addresses that a member has published.
-    pub(super) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
+    pub(crate) fn published_addresses(&self, id: &PublisherId) -> Result<Vec<String>, Failure> {
         Ok(proposal::addresses(&self.published_contacts(id)?))
     }
 
@@ -273,7 +273,7 @@ impl QueryView {
         }
     }
 
-    pub(super) fn check_charter(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
+    pub(crate) fn check_charter(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
         if let Some(rival) = self.membership.charter.rival()
             && let Some(node) = node
             && !node.network.on_other_charter.is_empty()

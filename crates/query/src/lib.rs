@@ -5,78 +5,33 @@
 //! one view per query. For a stopped node, the CLI opens one with [`open_stopped`]. Queries never
 //! write, sign or contact a peer.
 
-mod admission;
-mod adopters;
-mod adoptions;
-mod asset;
-mod availability;
-mod bytes;
 pub mod charter;
-mod compare;
-mod contact;
-mod context;
-mod copies;
-mod costs;
-mod dcat_export;
-mod difference;
-mod export;
-mod fair_share;
-mod filters;
-mod health;
-mod home_view;
-mod inbox;
-mod index;
-mod invitation;
-mod item;
-mod joining;
-mod json;
-mod kept_files;
-mod known;
-mod mirrors;
-mod notices;
-mod overview;
-mod own_entries;
+mod entries;
+mod exports;
+mod monitoring;
+mod network;
+mod news;
 pub mod page_source;
-mod peers;
-mod pictures;
-mod products;
-mod public;
-mod publiccode;
-mod publisher;
-mod recalls;
-mod related;
-mod releases;
-mod reports;
 mod resolve;
-mod running_node;
 mod search;
-mod show;
-mod similar;
-mod site_record;
-mod status;
-mod stopped;
-mod stopped_node;
-mod task_page;
-mod tasks;
-mod usage;
-mod used_software;
-mod well_known;
+mod solutions;
+mod sources;
 
-pub use admission::vouch_items;
-pub use context::{Context, Query};
-pub use home_view::HomeView;
-pub use inbox::READ_IDS_KEY;
-pub use pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
-pub use public::{Offer, PublicView, PublicViews};
+pub use entries::pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
+pub use exports::public::{Offer, PublicView, PublicViews};
+pub use monitoring::status::{StatusContext, foreign_heads};
+pub use network::admission::vouch_items;
+pub use news::inbox::READ_IDS_KEY;
 pub use resolve::naming_failure;
-pub use running_node::{
+pub use solutions::tasks::suggest_task;
+pub use sources::context::{Context, Query};
+pub use sources::home_view::HomeView;
+pub use sources::running_node::{
     ChangedSettings, Connectivity, FailedDial, FilesStatus, MailError, MailProblem, RunningNode,
     RuntimeStatus, describe_file,
 };
-pub use status::{StatusContext, foreign_heads};
-pub use stopped::open_stopped;
-pub use stopped_node::StoppedNode;
-pub use tasks::suggest_task;
+pub use sources::stopped::open_stopped;
+pub use sources::stopped_node::StoppedNode;
 
 use std::path::Path;
 use std::sync::Arc;

@@ -11,7 +11,7 @@ use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_api::{KnownData, KnownRequest};
 use kreisnetz_entries::ProductKey;
 
-use super::{Context, Gallery, Query, QueryView};
+use crate::{Context, Gallery, Query, QueryView};
 
 /// The data source for rendering one page. It reads from a single snapshot and returns the same
 /// errors as the control API.
@@ -168,7 +168,7 @@ impl PageSource for Context<'_> {
 
 impl QueryView {
     /// Returns the title of the entry with the exact reference `county/slug`.
-    pub(super) fn title_by_reference(
+    pub(crate) fn title_by_reference(
         &self,
         reference: &str,
         language: Language,

@@ -11,7 +11,7 @@ use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::{Slug, county};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
-use super::QueryView;
+use crate::QueryView;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{
     KnownPublisher, NamingError, Row, Solution, Subject, Suggester, in_use, is_erasure, recalled,
@@ -35,19 +35,19 @@ impl<'a> From<ResolvedEntry<'a>> for Resolved<'a> {
 }
 
 impl<'a> Resolved<'a> {
-    pub(super) fn reference(&self) -> String {
+    pub(crate) fn reference(&self) -> String {
         match self {
             Self::Entry(found) => found.reference(),
             Self::Product(product) => product.key.to_string(),
         }
     }
 
-    pub(super) fn kind_name(&self) -> &str {
+    pub(crate) fn kind_name(&self) -> &str {
         self.as_entry()
             .map_or(PRODUCTS, |found| found.entry.kind_name())
     }
 
-    pub(super) fn as_entry(&self) -> Option<&ResolvedEntry<'a>> {
+    pub(crate) fn as_entry(&self) -> Option<&ResolvedEntry<'a>> {
         match self {
             Self::Entry(found) => Some(found),
             Self::Product(_) => None,
@@ -57,23 +57,23 @@ impl<'a> Resolved<'a> {
 
 /// An outside product. No entry speaks for it.
 pub struct Product<'a> {
-    pub(super) solution: Solution<'a>,
-    pub(super) key: ProductKey,
+    pub(crate) solution: Solution<'a>,
+    pub(crate) key: ProductKey,
     /// The name in the spelling that most counties use.
-    pub(super) name: UntrustedText,
-    pub(super) vendor: Option<UntrustedText>,
+    pub(crate) name: UntrustedText,
+    pub(crate) vendor: Option<UntrustedText>,
     /// When the description with that spelling last changed.
-    pub(super) updated: Timestamp,
+    pub(crate) updated: Timestamp,
 }
 
 /// A live entry with its publisher.
 pub struct ResolvedEntry<'a> {
-    pub(super) known: &'a KnownPublisher,
-    pub(super) head: &'a Verified<Head>,
-    pub(super) leaf: Leaf,
+    pub(crate) known: &'a KnownPublisher,
+    pub(crate) head: &'a Verified<Head>,
+    pub(crate) leaf: Leaf,
     /// The entry with unknown and invalid fields removed.
-    pub(super) entry: Entry,
-    pub(super) status: Status,
+    pub(crate) entry: Entry,
+    pub(crate) status: Status,
 }
 
 impl<'a> ResolvedEntry<'a> {
@@ -88,20 +88,20 @@ impl<'a> ResolvedEntry<'a> {
         }
     }
 
-    pub(super) fn reference(&self) -> String {
+    pub(crate) fn reference(&self) -> String {
         format!("{}/{}", self.known.slug(), self.leaf.slug())
     }
 
-    pub(super) fn is_adoption(&self) -> bool {
+    pub(crate) fn is_adoption(&self) -> bool {
         self.entry.kind() == Some(Kind::Adoption)
     }
 
     /// Whether the publisher withdrew the entry with a recall.
-    pub(super) fn is_recalled(&self) -> bool {
+    pub(crate) fn is_recalled(&self) -> bool {
         self.leaf.entry().is_none()
     }
 
-    pub(super) fn subject(&self) -> Subject {
+    pub(crate) fn subject(&self) -> Subject {
         (self.known.identity.publisher(), self.leaf.slug().clone())
     }
 }
@@ -110,7 +110,7 @@ impl QueryView {
     /// Resolves a publisher by slug, slug prefix, AGS, name or id.
     ///
     /// Non-members can only be resolved by id.
-    pub(super) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
+    pub(crate) fn publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         let known = self.any_publisher(name)?;
         let id = known.identity.publisher();
         if self.membership.is_member_or_own(&id) || name.parse() == Ok(id) {
@@ -120,7 +120,7 @@ impl QueryView {
     }
 
     /// Resolves the name of any publisher, including non-members.
-    pub(super) fn any_publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
+    pub(crate) fn any_publisher(&self, name: &str) -> Result<&KnownPublisher, Failure> {
         if name == SELF {
             return self.own();
         }
@@ -139,13 +139,13 @@ impl QueryView {
             .map_err(|error| naming_failure(name, error))
     }
 
-    pub(super) fn own(&self) -> Result<&KnownPublisher, Failure> {
+    pub(crate) fn own(&self) -> Result<&KnownPublisher, Failure> {
         self.derived
             .publisher(&self.membership.own)
             .ok_or_else(kreisnetz_home::store::needs_identity)
     }
 
-    pub(super) fn parse_reference(
+    pub(crate) fn parse_reference(
         &self,
         text: &str,
     ) -> Result<(&KnownPublisher, Reference), Failure> {
@@ -190,7 +190,7 @@ impl QueryView {
 
     /// Parses a reference, following the entry if it has moved to another publisher. A reference
     /// that names a version is not redirected.
-    pub(super) fn current_reference(
+    pub(crate) fn current_reference(
         &self,
         text: &str,
     ) -> Result<(&KnownPublisher, Reference), Failure> {
@@ -206,7 +206,7 @@ impl QueryView {
     }
 
     /// Resolves a reference from a signed entry and formats it as `county/slug`.
-    pub(super) fn target_name(&self, reference: &EntryRef) -> String {
+    pub(crate) fn target_name(&self, reference: &EntryRef) -> String {
         let (publisher, slug) = self.derived.resolve(reference);
         self.qualified_name(&publisher, &slug)
     }
@@ -224,7 +224,7 @@ impl QueryView {
     /// exist.
     ///
     /// Fails if `text` is a bare slug that exists only in other counties' catalogs.
-    pub(super) fn subject(&self, text: &str) -> Result<Subject, Failure> {
+    pub(crate) fn subject(&self, text: &str) -> Result<Subject, Failure> {
         let (known, reference) = self.parse_reference(text)?;
         let subject = (known.identity.publisher(), reference.slug().clone());
         if reference.publisher().is_none()
@@ -310,7 +310,7 @@ impl QueryView {
     /// Adds the publisher to a bare slug that only one other catalog has.
     ///
     /// Anybody can publish under any slug, so nothing that is signed may be named in this way.
-    pub(super) fn qualify(&self, text: &str) -> String {
+    pub(crate) fn qualify(&self, text: &str) -> String {
         self.only_entry_named(text)
             .unwrap_or_else(|| text.to_owned())
     }
@@ -341,7 +341,7 @@ impl QueryView {
     /// If the entry is recalled but this county still uses it, returns the adopted version. If the
     /// entry has moved to another publisher, the reference is redirected unless it specifies a
     /// version.
-    pub(super) fn find_entry(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
+    pub(crate) fn find_entry(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let (known, reference) = self.current_reference(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
         let found = self
@@ -414,7 +414,7 @@ impl QueryView {
     }
 
     /// Looks up a member's entry. Returns `None` if it is missing, withdrawn or blocked.
-    pub(super) fn live_entry(
+    pub(crate) fn live_entry(
         &self,
         subject: &Subject,
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
@@ -428,7 +428,7 @@ impl QueryView {
     }
 
     /// Looks up a stored entry, even if its publisher is no longer a member.
-    pub(super) fn stored_entry<'a>(
+    pub(crate) fn stored_entry<'a>(
         &'a self,
         known: &'a KnownPublisher,
         slug: &Slug,
@@ -448,7 +448,7 @@ impl QueryView {
     }
 
     /// Looks up an entry that may be exported: published, valid and not recalled.
-    pub(super) fn exportable_entry<'a>(
+    pub(crate) fn exportable_entry<'a>(
         &'a self,
         known: &'a KnownPublisher,
         slug: &Slug,
@@ -457,7 +457,7 @@ impl QueryView {
     }
 
     /// Looks up an entry that is valid and not withdrawn.
-    pub(super) fn valid_entry(
+    pub(crate) fn valid_entry(
         &self,
         subject: &Subject,
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
@@ -466,7 +466,7 @@ impl QueryView {
     }
 
     /// Formats an entry's name as `county/slug`.
-    pub(super) fn qualified_name(&self, publisher: &PublisherId, slug: &Slug) -> String {
+    pub(crate) fn qualified_name(&self, publisher: &PublisherId, slug: &Slug) -> String {
         match self.derived.publisher(publisher) {
             Some(known) => format!("{}/{slug}", known.slug()),
             None => format!("{publisher}/{slug}"),

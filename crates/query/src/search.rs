@@ -5,6 +5,8 @@
 //! rows of the read model. Only the words are looked up in the index.
 
 mod candidates;
+pub(crate) mod filters;
+pub(crate) mod index;
 mod order;
 mod selection;
 mod share;
@@ -22,11 +24,11 @@ use kreisnetz_search::original_spelling;
 
 use self::order::{Order, Ranked, Ranker};
 use self::selection::Selector;
-use super::filters::{Filters, bounded};
-use super::index::WordMatches;
-use super::resolve::Resolved;
-use super::tasks::suggest_task;
-use super::{Context, QueryView};
+use crate::resolve::Resolved;
+use crate::search::filters::{Filters, bounded};
+use crate::search::index::WordMatches;
+use crate::solutions::tasks::suggest_task;
+use crate::{Context, QueryView};
 
 const DEFAULT_LIMIT: u64 = 20;
 
@@ -123,7 +125,7 @@ impl QueryView {
     }
 
     /// Counts those of the [listed entries](Self::listed_entries) that a wanted row describes.
-    pub(super) fn count_listed(&self, is_wanted: impl Fn(&Row) -> bool) -> Result<u64, Failure> {
+    pub(crate) fn count_listed(&self, is_wanted: impl Fn(&Row) -> bool) -> Result<u64, Failure> {
         let filters = Filters::default();
         let recalled = self.recalled_rows()?;
         let selector = Selector::new(self, &filters, false, false);
@@ -132,7 +134,7 @@ impl QueryView {
     }
 
     /// Describes the first `limit` solutions of `rows`, in the order of a list.
-    pub(super) fn best_of<'a>(
+    pub(crate) fn best_of<'a>(
         &'a self,
         rows: impl Iterator<Item = &'a Row>,
         limit: usize,
@@ -150,7 +152,7 @@ impl QueryView {
     }
 
     /// Returns the publishers whose catalogs are searched: all members and our own publisher.
-    pub(super) fn searched(&self) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {
+    pub(crate) fn searched(&self) -> impl Iterator<Item = (&PublisherId, &KnownPublisher)> {
         self.derived
             .publishers
             .iter()

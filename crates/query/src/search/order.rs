@@ -13,8 +13,9 @@ use kreisnetz_search::Tier;
 
 use super::candidates::{Candidate, UNFINISHED_FACTOR};
 use super::share;
-use crate::filters::require_one_of;
-use crate::{QueryView, availability};
+use crate::QueryView;
+use crate::search::filters::require_one_of;
+use crate::solutions::availability;
 
 /// Score boost for each doubling of the number of confirmed users. With this value, a keyword
 /// match with two users outranks a title match without users.

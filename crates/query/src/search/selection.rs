@@ -18,8 +18,9 @@ use kreisnetz_replica::derived::{Amounts, KnownPublisher, Row};
 use kreisnetz_system::clock::day_of;
 
 use super::candidates::Candidate;
-use crate::filters::{Filters, Has, LICENCE, MIN_ADOPTERS_MAX};
-use crate::{QueryView, availability};
+use crate::QueryView;
+use crate::search::filters::{Filters, Has, LICENCE, MIN_ADOPTERS_MAX};
+use crate::solutions::availability;
 
 const KIND: &str = "kind";
 const AVAILABILITY: &str = "availability";

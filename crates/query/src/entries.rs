@@ -1,0 +1,12 @@
+//! One entry in full, with its files, releases and recalls, and our own entries.
+
+pub(crate) mod adoptions;
+pub(crate) mod asset;
+pub(crate) mod bytes;
+pub(crate) mod difference;
+pub(crate) mod json;
+pub(crate) mod own_entries;
+pub(crate) mod pictures;
+pub(crate) mod recalls;
+pub(crate) mod releases;
+pub(crate) mod show;

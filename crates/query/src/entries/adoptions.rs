@@ -1,0 +1,221 @@
+//! The `adoptions` query: the entries this county has adopted, and upstream changes to them.
+
+use jiff::ToSpan;
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{
+    Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
+    Publisher, PublisherKind, UntrustedText, choice, moment_of,
+};
+use kreisnetz_entries::entry::AdoptionView;
+use kreisnetz_entries::vocabulary::STAGE;
+use kreisnetz_entries::vocabulary::Stage;
+
+use crate::resolve::ResolvedEntry;
+use crate::solutions::item::best_text;
+use crate::{Context, Query, QueryView};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{Adoption, Subject};
+
+/// State reported for an entry that its publisher recalled.
+const RECALLED: &str = "recalled";
+/// State reported for an entry that its publisher withdrew.
+const WITHDRAWN: &str = "withdrawn";
+/// Months after which an adoption in the `operation` stage must be reconfirmed.
+const RECONFIRM_MONTHS: i32 = 12;
+/// Preferred language for adoption notes.
+const LANGUAGE: &str = "de";
+/// State reported for an entry whose publisher is no longer a member.
+const NOT_ADMITTED: &str = "not_admitted";
+/// State reported for an entry blocked by the charter or the local policy.
+const BLOCKED: &str = "blocked";
+
+impl QueryView {
+    /// Lists this county's adoptions, sorted by reference.
+    ///
+    /// # Errors
+    ///
+    /// `usage` for an unknown stage, `not_initialised`, `store_damaged`.
+    pub fn adoptions(
+        &self,
+        request: &AdoptionsRequest,
+    ) -> Result<ApiResponse<AdoptionsData>, Failure> {
+        let stage = request
+            .stage
+            .as_deref()
+            .map(|stage| choice::term("--stage", stage, &STAGE))
+            .transpose()?;
+        let own = self.own()?.identity.publisher();
+
+        let mut items = Vec::new();
+        for (subject, adoption) in self.derived.adoptions_by(own) {
+            let item = self.adoption_item(subject, adoption)?;
+            let matches_stage = stage.is_none_or(|stage| stage == item.stage.value());
+            if matches_stage && (item.newer || !request.newer) {
+                items.push(item);
+            }
+        }
+
+        items.sort_by(|a, b| (&a.reference, &a.adoption_ref).cmp(&(&b.reference, &b.adoption_ref)));
+        let has_silent = items.iter().any(|item| item.silent_since.is_some());
+        Ok(self.warn_if_out_of_touch(self.respond(AdoptionsData { items }), has_silent))
+    }
+
+    pub(crate) fn adoption_item(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<AdoptionItem, Failure> {
+        let live = self.live_entry(subject)?;
+        let upstream = if adoption.names_product() {
+            None
+        } else {
+            live.as_ref()
+        };
+        let own = self.live_entry(&(adoption.adopter, adoption.slug.clone()))?;
+        let own_entry = own.as_ref().map(|own| &own.entry);
+        let view = own_entry.and_then(|entry| entry.adoption());
+
+        let version = self.own_version(adoption)?;
+        let is_recalled = self.is_version_recalled(subject, version.as_ref())?;
+        let newer = match upstream {
+            Some(upstream) => self.is_newer(upstream, adoption)?,
+            None => false,
+        };
+        let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());
+        let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
+
+        let reference = self.solution_name(subject);
+        let publisher = self.upstream_publisher(subject);
+        let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
+            (Some(product), _) => (product.name.into(), product.vendor.map(Into::into)),
+            (None, Some(upstream)) => {
+                (self.title(upstream, LANGUAGE), Some(publisher.name.clone()))
+            }
+            (None, None) => (reference.as_str().into(), None),
+        };
+        let tasks = own_entry.into_iter().flat_map(|entry| entry.tasks());
+        let operating_model = own_entry.and_then(|entry| entry.body()?.text("operating_model"));
+
+        Ok(AdoptionItem {
+            reference,
+            title,
+            maker,
+            tasks: tasks.map(str::to_owned).collect(),
+            operating_model: operating_model.map(str::to_owned),
+            adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
+            publisher,
+            stage: adoption.stage,
+            since: adoption.since.map(Day::from),
+            newer,
+            notices: self.notices(subject, adoption, LANGUAGE)?,
+            version,
+            latest_version: latest_version.map(UntrustedText::from),
+            confirm_by: confirm_by(adoption).map(Day::from),
+            note: own_entry.and_then(|entry| best_text(entry.description(), LANGUAGE)),
+            product: own_entry.and_then(|entry| Some(entry.product()?.name.into())),
+            contract: view
+                .as_ref()
+                .map(crate::solutions::adopters::contract)
+                .unwrap_or_default(),
+            costs: own_entry
+                .and_then(|entry| crate::solutions::costs::stated(entry, LANGUAGE))
+                .unwrap_or_default(),
+            effort_days: view.as_ref().and_then(AdoptionView::effort_days),
+            held_bytes: 0,
+            total_bytes: upstream.and_then(total_bytes).unwrap_or_default(),
+            silent_since: silent_since.map(moment_of),
+            provider_state: self.provider_state(subject, adoption, upstream, is_recalled)?,
+        })
+    }
+
+    /// Returns the state of an adopted entry at its publisher.
+    fn provider_state(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        upstream: Option<&ResolvedEntry<'_>>,
+        is_recalled: bool,
+    ) -> Result<Option<String>, Failure> {
+        if adoption.names_product() {
+            return Ok(None);
+        }
+        if self.membership.blocks(subject) {
+            return Ok(Some(BLOCKED.to_owned()));
+        }
+        if is_recalled {
+            return Ok(Some(RECALLED.to_owned()));
+        }
+        if let Some(upstream) = upstream {
+            return Ok(upstream.entry.state().map(|state| state.to_string()));
+        }
+
+        let (publisher, slug) = subject;
+        let is_member = self.membership.is_member_or_own(publisher);
+        if self.derived.head(publisher).is_some() && !is_member {
+            return Ok(Some(NOT_ADMITTED.to_owned()));
+        }
+
+        let has_moved = adoption.target != *subject;
+        if has_moved || !is_member {
+            let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
+            // The entry is missing, but was not withdrawn. Report no state, since a notice
+            // explains why it is unavailable.
+            if leaf.is_none() {
+                return Ok(None);
+            }
+        }
+        Ok(self
+            .derived
+            .publisher(publisher)
+            .map(|_| WITHDRAWN.to_owned()))
+    }
+
+    /// Returns the entry's publisher, or a placeholder if the publisher is unknown.
+    fn upstream_publisher(&self, subject: &Subject) -> Publisher {
+        self.derived.publisher(&subject.0).map_or_else(
+            || Publisher {
+                id: subject.0.to_string(),
+                ags: None,
+                slug: subject.0.to_string(),
+                name: subject.0.to_string().into(),
+                land: None,
+                kind: PublisherKind::Partner,
+                admission: Admission::Pending,
+                disputed: false,
+            },
+            |known| self.membership.publisher(known),
+        )
+    }
+}
+
+impl Query for AdoptionsRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<AdoptionsData> {
+        let mut response = context.catalogs.adoptions(self)?;
+        let Some(node) = context.node else {
+            return Ok(response);
+        };
+
+        let items = response.data.items.iter_mut();
+        for item in items.filter(|item| item.total_bytes > 0) {
+            // Keep the adoption in the list even if the asset is no longer available.
+            if let Ok(asset) = context.catalogs.asset(&item.reference, None) {
+                item.held_bytes = node.files(asset)?.iter().map(|file| file.held_bytes).sum();
+            }
+        }
+        Ok(response)
+    }
+}
+
+fn total_bytes(upstream: &ResolvedEntry<'_>) -> Option<u64> {
+    Some(upstream.entry.manifest()?.bytes())
+}
+
+/// Returns the day by which an adoption in operation must be reconfirmed.
+fn confirm_by(adoption: &Adoption) -> Option<Date> {
+    if adoption.stage != Stage::Operation {
+        return None;
+    }
+    let confirmed_on = adoption.confirmed_on?;
+    confirmed_on.checked_add(RECONFIRM_MONTHS.months()).ok()
+}

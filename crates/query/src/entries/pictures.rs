@@ -1,0 +1,145 @@
+//! Logos and screenshots: the entries that may show them, and the location of the re-encoded files.
+//!
+//! The node stores one folder per [`PictureSource::key`] in `blobs/pictures`. The folder is complete
+//! once it contains [`GALLERY_FILE`].
+
+use std::path::PathBuf;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::SafePath;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::derived::Subject;
+use kreisnetz_replica::files::AssetFiles;
+
+use crate::QueryView;
+
+/// Name of the file that contains a [`Gallery`] as JSON.
+pub const GALLERY_FILE: &str = "gallery.json";
+const GALLERY_BYTES_MAX: u64 = 64 * 1024;
+
+/// The stored pictures of an entry.
+#[derive(Clone, Debug, Default, serde::Deserialize, serde::Serialize)]
+pub struct Gallery {
+    pub logo: Option<Picture>,
+    pub screenshots: Vec<Picture>,
+    /// Untrusted paths of the first few picture files that could not be converted.
+    pub skipped: Vec<String>,
+    /// Whether the entry has screenshots that have not been converted yet.
+    #[serde(skip)]
+    pub is_pending: bool,
+}
+
+/// A re-encoded picture, served at `/pictures/{publisher id}/{slug}/{name}`.
+#[derive(Clone, Debug, serde::Deserialize, serde::Serialize)]
+pub struct Picture {
+    pub name: String,
+    /// Path of the file or folder that the picture comes from, as declared in the entry.
+    pub declared_path: String,
+    pub width: u32,
+    pub height: u32,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum PictureRole {
+    Logo,
+    Screenshot,
+}
+
+/// The pictures that an entry declares.
+#[derive(Clone, Debug)]
+pub struct PictureSource {
+    /// Cache key for the pictures. It changes with the files and their roles.
+    pub key: Digest,
+    pub files: AssetFiles,
+    /// The role and path of each picture file or folder, in the author's order.
+    pub paths: Vec<(PictureRole, SafePath)>,
+}
+
+impl QueryView {
+    pub fn pictures_folder(&self) -> PathBuf {
+        self.blobs.join("pictures")
+    }
+
+    /// Returns the pictures that a member's entries declare. This reads all of the member's assets and services
+    /// from the store.
+    pub fn picture_sources(&self, publisher: PublisherId) -> Result<Vec<PictureSource>, Failure> {
+        let leaves = self.reader.leaves(&publisher).map_err(read_failure)?;
+        leaves
+            .iter()
+            .filter(|leaf| {
+                leaf.entry().is_some()
+                    && [Kind::Asset, Kind::Service]
+                        .iter()
+                        .any(|kind| kind.name() == leaf.kind())
+            })
+            .map(|leaf| self.picture_source(&(publisher, leaf.slug().clone())))
+            .filter_map(Result::transpose)
+            .collect()
+    }
+
+    /// Returns the pictures that an entry declares, if the entry may be shown.
+    fn picture_source(&self, subject: &Subject) -> Result<Option<PictureSource>, Failure> {
+        let found = self.live_entry(subject)?;
+        let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
+        let Some(found) = found else {
+            return Ok(None);
+        };
+        let Some(files) = AssetFiles::from_entry(subject.0, &found.entry) else {
+            return Ok(None);
+        };
+
+        let mut key = format!("{}/{}\n{}", subject.0, subject.1, files.summary.digest);
+        let mut paths = Vec::new();
+        for file in found.entry.files() {
+            let (Some(name), Some(path)) = (file.role(), file.path()) else {
+                continue;
+            };
+            let role = match name {
+                "logo" => PictureRole::Logo,
+                "screenshot" => PictureRole::Screenshot,
+                _ => continue,
+            };
+            key += &format!("\n{name} {path}");
+            if let Ok(path) = path.parse::<SafePath>() {
+                paths.push((role, path));
+            }
+        }
+
+        let key = Digest::of(key.as_bytes());
+        Ok((!paths.is_empty()).then_some(PictureSource { key, files, paths }))
+    }
+
+    /// Returns an entry's picture folder and its list of pictures.
+    fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
+        let subject = (publisher.parse().ok()?, slug.parse().ok()?);
+        let source = self.picture_source(&subject).ok()??;
+        let folder = self.pictures_folder().join(source.key.to_string());
+        let stored = kreisnetz_home::read_file(&folder.join(GALLERY_FILE), GALLERY_BYTES_MAX).ok();
+        let gallery = stored.and_then(|json| serde_json::from_slice(&json).ok());
+        let pending = || Gallery {
+            is_pending: source
+                .paths
+                .iter()
+                .any(|(role, _)| *role == PictureRole::Screenshot),
+            ..Gallery::default()
+        };
+        Some((folder, gallery.unwrap_or_else(pending)))
+    }
+
+    pub(crate) fn gallery(&self, publisher: &str, slug: &str) -> Gallery {
+        let stored = self.stored_gallery(publisher, slug);
+        stored.map(|(_, gallery)| gallery).unwrap_or_default()
+    }
+
+    /// Returns the path of an entry's picture, if the picture may be shown. `publisher` is a
+    /// publisher id.
+    pub fn picture(&self, publisher: &str, slug: &str, name: &str) -> Option<PathBuf> {
+        let (folder, gallery) = self.stored_gallery(publisher, slug)?;
+        let mut pictures = gallery.logo.iter().chain(&gallery.screenshots);
+        pictures
+            .any(|picture| picture.name == name)
+            .then(|| folder.join(name))
+    }
+}

@@ -1,0 +1,308 @@
+//! The `show` query: a complete entry and the head that signs it.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, CountySize, FileCounts, Link, ShowData, ShowRequest, SigningHead,
+    TrustChain, UntrustedText, VersionInfo, Warning, moment_of,
+};
+use kreisnetz_catalog::admission::Membership;
+use kreisnetz_entries::entry::Status;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::Stage;
+use serde_json::Map;
+
+use crate::QueryView;
+use crate::resolve::{Resolved, ResolvedEntry};
+use crate::solutions::item::best_text;
+use crate::solutions::similar::relative_size;
+use crate::{Context, Query};
+use kreisnetz_replica::derived::KnownPublisher;
+
+/// Maximum number of products of the same name that a warning lists.
+const OTHER_MATCHES_MAX: usize = 3;
+
+impl QueryView {
+    /// Returns an entry with all details. An invalid entry gets one warning per violated rule.
+    pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
+        let found = self.find(&request.reference)?;
+        let response = self.respond(self.show_data(&found, request)?);
+        let Resolved::Entry(found) = found else {
+            return Ok(response);
+        };
+
+        let is_silent = response.data.entry.silent_since.is_some();
+        let mut response = self.warn_if_out_of_touch(response, is_silent);
+        if found.entry.mirror().is_some() {
+            // What becomes of its publisher says nothing about a mirror.
+            let origin = crate::solutions::mirrors::warnings(&response.data.entry);
+            response.warnings.extend(origin);
+        } else {
+            response = self.add_entry_warnings(response, &found, &request.reference)?;
+        }
+        response.warnings.extend(visibility_warnings(&found));
+        Ok(response)
+    }
+
+    fn show_data(&self, found: &Resolved<'_>, request: &ShowRequest) -> Result<ShowData, Failure> {
+        let entry = self.summary(found, request.lang.as_deref());
+        let lang = entry.lang.clone();
+        let usage = self.usage(found, &lang)?;
+        let mut data = ShowData {
+            entry,
+            description: None,
+            body: Map::new(),
+            contact: usage.contact,
+            links: Vec::new(),
+            // The manifest is fetched separately. Without the manifest, only the file count and
+            // total size are known.
+            files: Vec::new(),
+            copies: None,
+            adopters_list: Vec::new(),
+            ended_list: Vec::new(),
+            costs: usage.costs,
+            statements: Vec::new(),
+            same_vendor: Vec::new(),
+            tasks_list: self.task_infos(found, &lang)?,
+            related_list: Vec::new(),
+            reports_list: Vec::new(),
+            similar_list: Vec::new(),
+            size: None,
+            recalls: Vec::new(),
+            diff: None,
+            update: None,
+            versions: Vec::new(),
+            signed: None,
+            trust: None,
+            used_by: crate::solutions::usage::operator_names(&self.users(found)),
+        };
+
+        if let Some(solution) = self.solution_of(found) {
+            let users = self.describe_users(solution.users(), &lang)?.into_iter();
+            (data.ended_list, data.adopters_list) =
+                users.partition(|user| user.stage == Stage::Ended);
+            data.reports_list = self.reports(&solution, &lang)?;
+            data.related_list = self.related(&solution, &lang)?;
+        }
+
+        match found {
+            Resolved::Entry(found) => self.add_own_words(&mut data, found, request)?,
+            Resolved::Product(_) if request.diff => {
+                return Err(Failure::new(ErrorCode::NotFound)
+                    .detail("adoption")
+                    .with("ref", found.reference()));
+            }
+            // What one publisher says about a product appears only under that publisher's name.
+            Resolved::Product(product) => {
+                data.statements = self.statements(product, &lang).collect::<Result<_, _>>()?;
+                data.same_vendor = self.same_vendor(product, &lang)?;
+            }
+        }
+        Ok(data)
+    }
+
+    /// Adds what the entry itself says, and who has signed it.
+    fn add_own_words(
+        &self,
+        data: &mut ShowData,
+        found: &ResolvedEntry<'_>,
+        request: &ShowRequest,
+    ) -> Result<(), Failure> {
+        let lang = &data.entry.lang;
+        data.description = best_text(found.entry.description(), lang);
+        data.body = found
+            .entry
+            .body()
+            .map(|body| self.body(body))
+            .unwrap_or_default();
+        data.links = links(found, lang);
+        data.copies = self.copies(found);
+        data.recalls = self.recalls(found, request.lang.as_deref().unwrap_or(lang))?;
+        data.versions = versions(found);
+        data.signed = Some(signing_head(found));
+        data.trust = Some(trust_chain(self, found));
+
+        if found.entry.kind() == Some(Kind::County) {
+            data.similar_list = self.similar(found.known);
+            data.size = self.size_compared_to_own(found.known);
+        }
+        if request.diff {
+            let (fields, update) = self.difference(found, lang)?;
+            data.diff = Some(fields);
+            data.update = Some(update);
+        }
+        Ok(())
+    }
+
+    /// Compares the size of another county with ours.
+    fn size_compared_to_own(&self, county: &KnownPublisher) -> Option<CountySize> {
+        if county.identity.publisher() == self.membership.own {
+            return None;
+        }
+        relative_size(county, self.own().ok()?)
+    }
+
+    /// Warns if `reference` could also mean something other than `found`, or if the entry has moved,
+    /// changed its files or been recalled.
+    fn add_entry_warnings(
+        &self,
+        mut response: ApiResponse<ShowData>,
+        found: &ResolvedEntry<'_>,
+        reference: &str,
+    ) -> ApiResult<ShowData> {
+        let products = self.products_named(reference);
+        if !products.is_empty() {
+            let names: Vec<_> = products
+                .iter()
+                .take(OTHER_MATCHES_MAX)
+                .map(ToString::to_string)
+                .collect();
+            response = response.warn("other_matches", Some(names.join(", ")));
+        }
+
+        let publisher = found.known.identity.publisher();
+        let named = self.subject(&self.qualify(reference))?;
+        if named.0 != publisher && self.membership.is_member_or_own(&named.0) {
+            response = response.warn("continued", Some(self.qualified_name(&named.0, &named.1)));
+        }
+
+        let successors: Vec<String> = self
+            .derived
+            .successors(publisher)
+            .filter_map(|id| Some(self.derived.publisher(&id)?.slug()))
+            .collect();
+        if !successors.is_empty() {
+            response = response.warn("succeeded", Some(successors.join(", ")));
+        }
+
+        if self.has_changed_files(found)? {
+            response = response.warn("files_changed", Some(found.reference()));
+        }
+        if response.data.entry.recalled {
+            response = response.warn("recalled", Some(found.reference()));
+        }
+        Ok(response)
+    }
+}
+
+impl Query for ShowRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<ShowData> {
+        context.with_files(context.catalogs.show(self)?)
+    }
+}
+
+impl Context<'_> {
+    /// Adds the file list and download progress, if a node is running.
+    pub(crate) fn with_files(&self, mut response: ApiResponse<ShowData>) -> ApiResult<ShowData> {
+        let data = &mut response.data;
+        let Some(counts) = data.entry.files else {
+            return Ok(response);
+        };
+        let Some(node) = self.node else {
+            return Ok(response);
+        };
+
+        let files = self
+            .catalogs
+            .asset(&data.entry.reference, None)
+            .and_then(|asset| node.files(asset));
+        match files {
+            Ok(files) => data.files = files,
+            Err(failure) => {
+                return match failure.code() {
+                    ErrorCode::HashMismatch => Ok(response.warn("false_checksum", None)),
+                    ErrorCode::Internal | ErrorCode::StoreDamaged => Err(failure),
+                    // The response already shows why the files are unavailable.
+                    _ => Ok(response),
+                };
+            }
+        }
+
+        let held_bytes = data.files.iter().map(|file| file.held_bytes).sum();
+        data.entry.files = Some(FileCounts {
+            held_bytes,
+            ..counts
+        });
+        Ok(response)
+    }
+}
+
+fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
+    let link = |link: kreisnetz_entries::entry::Link<'_>| {
+        let label = link
+            .label()
+            .and_then(|label| label.best(lang))
+            .map(|(_, text)| UntrustedText::from(text));
+        Some(Link {
+            rel: link.rel()?.to_owned(),
+            url: link.url()?.into(),
+            label,
+        })
+    };
+    found.entry.links().filter_map(link).collect()
+}
+
+/// Returns a list that contains only the entry's current version.
+fn versions(found: &ResolvedEntry<'_>) -> Vec<VersionInfo> {
+    let seq = found.leaf.rev();
+    let version = found.entry.content_version().map(UntrustedText::from);
+    vec![VersionInfo {
+        version,
+        seq,
+        at: Some(moment_of(found.known.updated_at(seq, Some(&found.entry)))),
+    }]
+}
+
+fn signing_head(found: &ResolvedEntry<'_>) -> SigningHead {
+    let head = found.head;
+    SigningHead {
+        epoch: head.epoch,
+        seq: head.seq,
+        prev: head.prev.map(|digest| digest.to_string()),
+        root: head.root.to_string(),
+        issued: moment_of(head.issued),
+    }
+}
+
+fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
+    let publisher = found.head.publisher;
+    let membership = &view.membership;
+    let basis = match membership.admission.membership(&publisher) {
+        Membership::Founding if membership.charter.trustee(&publisher).is_some() => "trustee",
+        Membership::Founding => "charter",
+        Membership::Admitted => "vouches",
+        Membership::Allowed => "policy",
+        Membership::Pending | Membership::Blocked => "none",
+    };
+    let vouchers = membership.admission.vouchers(&publisher).iter().copied();
+    TrustChain {
+        signing_key: hex::encode(found.head.delegation.claims().signer.as_bytes()),
+        check_digits: publisher.check_digits().to_string(),
+        basis: basis.to_owned(),
+        vouchers: membership.publishers(&view.derived, vouchers),
+        charter_version: membership.charter.number(),
+        charter_check_digits: membership.charter.check_digits().to_string(),
+    }
+}
+
+/// Returns warnings explaining why the entry or some of its fields are hidden.
+fn visibility_warnings(found: &ResolvedEntry<'_>) -> Vec<Warning> {
+    let reference = found.reference();
+    match &found.status {
+        Status::NeedsUpgrade => vec![Warning::new("newer_version", Some(reference))],
+        Status::Invalid(violations) => violations
+            .iter()
+            .map(|violation| Warning::invalid_entry(&reference, violation))
+            .collect(),
+        Status::Readable { hidden } => {
+            let mut warnings = Vec::new();
+            if found.entry.kind().is_none() {
+                warnings.push(Warning::new("unknown_kind", Some(reference.clone())));
+            }
+            for violation in hidden {
+                let location = format!("{reference}: {}", violation.path());
+                warnings.push(Warning::new("field_hidden", Some(location)));
+            }
+            warnings
+        }
+    }
+}

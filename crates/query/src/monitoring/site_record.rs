@@ -1,0 +1,103 @@
+//! Records which entries an exported site holds, and finds those that must no longer be there.
+//!
+//! The record has one line for each entry: its publisher, its slug, and a digest of its active recalls, if any.
+
+use std::io::{BufRead, BufReader, ErrorKind};
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
+use kreisnetz_catalog::Content;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_home::{Home, io_failure, open_file};
+use kreisnetz_identity::Digest;
+use kreisnetz_replica::derived::{RECALL, Subject};
+
+use crate::QueryView;
+
+/// Maximum number of entries that the check names.
+const NAMES_MAX: usize = 5;
+
+impl QueryView {
+    pub(crate) fn site_record(&self) -> Result<String, Failure> {
+        let mut record = String::new();
+        for (id, _) in self.searched() {
+            for leaf in self.reader.leaves(id).map_err(read_failure)? {
+                let subject = (*id, leaf.slug().clone());
+                if leaf.entry().is_some() && !self.membership.blocks(&subject) {
+                    let recalls = self.active_recalls(&subject);
+                    record += &format!("{id} {} {recalls}\n", leaf.slug());
+                }
+            }
+        }
+        Ok(record)
+    }
+
+    /// Warns if the last exported site holds an entry that has since been erased, blocked or recalled.
+    pub(crate) fn check_site(&self, checks: &mut Checks, home: &Home) {
+        let names = self
+            .outdated_in_site(home)
+            .unwrap_or_else(|failure| vec![failure.message(checks.language())]);
+        if !names.is_empty() {
+            checks.report(CheckId::SiteOutdated, &args!["names" => names.join(", ")]);
+        }
+    }
+
+    fn outdated_in_site(&self, home: &Home) -> Result<Vec<String>, Failure> {
+        let path = home.site_record();
+        let record = match open_file(&path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
+            opened => opened.map_err(|error| io_failure(&path, &error))?,
+        };
+
+        let mut names = Vec::new();
+        for line in BufReader::new(record).lines() {
+            let line = line.map_err(|error| io_failure(&path, &error))?;
+            let Some((subject, recalls)) = parse(&line) else {
+                continue;
+            };
+            if !self.is_outdated_in_site(&subject, recalls)? {
+                continue;
+            }
+            if names.len() == NAMES_MAX {
+                names.push("…".to_owned());
+                break;
+            }
+            names.push(self.qualified_name(&subject.0, &subject.1));
+        }
+        Ok(names)
+    }
+
+    /// Whether `subject` was erased, blocked or recalled after a site recorded it with `recalls`.
+    fn is_outdated_in_site(&self, subject: &Subject, recalls: &str) -> Result<bool, Failure> {
+        let leaf = self
+            .reader
+            .leaf(&subject.0, &subject.1)
+            .map_err(read_failure)?;
+        let is_gone = leaf.is_some_and(|leaf| {
+            leaf.is_erased()
+                || matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL)
+        });
+        let active = self.active_recalls(subject);
+        let has_new_recalls = !active.is_empty() && active != recalls;
+        Ok(is_gone || self.membership.blocks(subject) || has_new_recalls)
+    }
+
+    fn active_recalls(&self, subject: &Subject) -> String {
+        let recalls = self.derived.recalls_of(subject, &self.membership);
+        let active: Vec<_> = recalls
+            .filter(|recall| !recall.is_cleared)
+            .map(|recall| (recall.entry.1.as_str(), &recall.versions))
+            .collect();
+        if active.is_empty() {
+            return String::new();
+        }
+        Digest::of(format!("{active:?}").as_bytes()).to_string()
+    }
+}
+
+fn parse(line: &str) -> Option<(Subject, &str)> {
+    let mut words = line.split(' ');
+    let subject = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
+    Some((subject, words.next()?))
+}

@@ -1,0 +1,5 @@
+//! What has happened that concerns this county.
+
+pub(crate) mod inbox;
+pub(crate) mod notices;
+pub(crate) mod overview;

@@ -1,0 +1,553 @@
+//! The `inbox` query: messages for this county, derived from the stored catalogs.
+//!
+//! Only the ids of read messages are stored, under [`READ_IDS_KEY`]. An id is a hash of the event,
+//! so another change to the same entry yields a new message. The hash never includes a `rev`,
+//! because a recovery resets it.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::ToSpan;
+use jiff::civil::Date;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
+    UntrustedText, midnight, moment_of,
+};
+use kreisnetz_catalog::{Content, Leaf};
+use kreisnetz_entries::entry::{Entry, Status};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::Digest;
+
+use crate::resolve::ResolvedEntry;
+use crate::solutions::fair_share;
+use crate::solutions::item::{best_text, title};
+use crate::{Context, Query, QueryView};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject, Use};
+
+/// Store key for the ids of read messages.
+pub const READ_IDS_KEY: &str = "inbox_read_1";
+/// Maximum number of messages. The most urgent are kept.
+const ITEMS_MAX: usize = 1_000;
+/// Length of a message id, in hex digits. A shorter id would allow crafted collisions.
+const ID_DIGITS: usize = 16;
+/// Number of months after which the inbox asks the county to reconfirm an adoption. The
+/// confirmation expires one month later.
+const REMIND_MONTHS: i32 = 11;
+/// Wildcard id that matches every message.
+const ALL: &str = "all";
+
+impl QueryView {
+    /// Lists unread messages and recalls.
+    pub fn inbox(&self, request: &InboxRequest) -> Result<ApiResponse<InboxData>, Failure> {
+        let lang = request.lang.as_deref().unwrap_or("en");
+        let (mut items, read_count) = self.messages(lang)?;
+        let is_full = items.len() == ITEMS_MAX;
+        let unread = items.iter().filter(|item| !item.read).count() as u64;
+
+        // A recall stays visible for as long as it affects an adoption.
+        let recalled = self.recalled_in_use()?;
+        items.retain(|item| {
+            !item.read || (item.what == InboxKind::Recall && recalled.contains(&item.reference))
+        });
+        self.add_details(&mut items, lang)?;
+
+        let response = self.respond(InboxData {
+            items,
+            unread,
+            read: read_count,
+        });
+        Ok(if is_full {
+            response.warn("inbox_full", Some(ITEMS_MAX.to_string()))
+        } else {
+            response
+        })
+    }
+
+    /// Returns the number of unread messages.
+    pub(crate) fn unread(&self) -> Result<u64, Failure> {
+        let (items, _) = self.messages("en")?;
+        Ok(items.iter().filter(|item| !item.read).count() as u64)
+    }
+
+    /// Returns the ids of the messages that would count as read after marking `id` as read. The id
+    /// `all` marks every message.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` for an unknown id.
+    pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
+        let mut items = self.all_messages("en")?;
+        let read = self.stored_read_ids()?;
+        for mut request in self.requests(self.pending().data.items) {
+            request.read = read.contains(&request.id);
+            items.push(request);
+        }
+
+        if id != ALL && !items.iter().any(|item| item.id == id) {
+            return Err(Failure::new(ErrorCode::NotFound).with("message", id));
+        }
+        let is_read = |item: &&InboxItem| item.read || id == ALL || item.id == id;
+        Ok(items
+            .iter()
+            .filter(is_read)
+            .map(|item| item.id.clone())
+            .collect())
+    }
+
+    /// Returns the messages to show, sorted by urgency, and the number of messages marked as read.
+    pub(crate) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
+        let all = self.all_messages(lang)?;
+        let read_count = all.iter().filter(|item| item.read).count() as u64;
+        let mut items = fair_share::messages(all);
+
+        // Read messages must not displace unread ones.
+        let mut excess = items.len().saturating_sub(ITEMS_MAX);
+        items.retain(|item| {
+            let is_dropped = excess > 0 && item.read && !item.what.needs_decision();
+            if is_dropped {
+                excess -= 1;
+            }
+            !is_dropped
+        });
+        items.truncate(ITEMS_MAX);
+        Ok((items, read_count))
+    }
+
+    /// Returns all messages, read and unread, sorted by urgency.
+    pub fn all_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+        let mut items = Vec::new();
+        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
+            if adoption.stage != Stage::Ended && subject.0 != self.membership.own {
+                items.extend(self.upstream_message(subject, adoption, lang)?);
+                items.extend(self.notices(subject, adoption, lang)?);
+            }
+        }
+
+        items.extend(self.confirmation_message());
+        items.extend(self.recall_messages(lang)?);
+        items.extend(self.charter_messages());
+
+        if let Ok(own) = self.own() {
+            self.add_own_entry_messages(own, lang, &mut items)?;
+            self.add_referrer_messages(lang, &mut items)?;
+        }
+
+        items.sort_by_cached_key(|item| {
+            (
+                item.what,
+                Reverse((item.charter_version(), item.at)),
+                item.id.clone(),
+            )
+        });
+        let mut seen = BTreeSet::new();
+        items.retain(|item| seen.insert(item.id.clone()));
+
+        let read = self.stored_read_ids()?;
+        for item in &mut items {
+            item.read = read.contains(&item.id);
+        }
+        Ok(items)
+    }
+
+    /// Adds what is too expensive to look up for every page: `about_title`, `contact`, `contract` and
+    /// `charter`.
+    pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
+        for item in items {
+            let about = item
+                .about
+                .as_deref()
+                .and_then(|reference| self.find(reference).ok());
+            item.about_title = about.as_ref().map(|found| self.name(found, lang));
+            if item.what.is_about_charter() {
+                item.charter = self.charter_notice(item);
+            } else if let Ok(found) = self.find_entry(&item.reference)
+                && found.subject().0 != self.membership.own
+            {
+                item.contact = self.contact(&found, lang)?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn stored_read_ids(&self) -> Result<BTreeSet<String>, Failure> {
+        let stored = self.reader.peer_state(READ_IDS_KEY).map_err(read_failure)?;
+        // Treat a corrupt list as empty. Showing a message twice is better than not showing it at
+        // all.
+        Ok(stored
+            .and_then(|bytes| serde_json::from_slice(&bytes).ok())
+            .unwrap_or_default())
+    }
+
+    /// Returns the message that an adopted entry was changed or withdrawn.
+    fn upstream_message(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let (publisher, slug) = subject;
+        let Some(leaf) = self.reader.leaf(publisher, slug).map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let Some(known) = self.derived.publisher(publisher) else {
+            return Ok(None);
+        };
+        // Blocked entries get a separate notice.
+        if self.membership.blocks(subject) {
+            return Ok(None);
+        }
+
+        match leaf.content() {
+            Content::Live { .. } => match self.live_entry(subject)? {
+                Some(live) => self.release_message(&live, adoption, lang),
+                None => Ok(None),
+            },
+            // Recalls get a separate message.
+            Content::Withdrawn { reason } if reason == RECALL => Ok(None),
+            Content::Withdrawn { reason } => {
+                let name = self.qualified_name(publisher, slug);
+                let at = moment_of(known.updated_at(leaf.rev(), None));
+                let key = format!("{reason} {:?}", self.derived.versions.digest(adoption));
+                let adopted = self.adopted_entry(adoption)?;
+                Ok(Some(InboxItem {
+                    about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+                    title: adopted.map(|entry| title(&entry, lang)),
+                    version_before: self.own_version(adoption)?,
+                    reason: Some(reason.clone()),
+                    next: "kreisnetz help withdrawn".to_owned(),
+                    ..self.message(InboxKind::Withdrawn, &name, Some(known), at, &key)
+                }))
+            }
+        }
+    }
+
+    /// Returns the day since which our `adoption` has been due for its yearly confirmation.
+    pub(crate) fn confirmation_due(&self, adoption: &Adoption) -> Option<Date> {
+        let due = adoption
+            .confirmed_on?
+            .saturating_add(REMIND_MONTHS.months());
+        (adoption.stage == Stage::Operation && due <= self.today()).then_some(due)
+    }
+
+    /// Returns the one reminder to confirm our uses, if any of them is due.
+    fn confirmation_message(&self) -> Option<InboxItem> {
+        let adoptions = self.derived.adoptions_by(self.membership.own);
+        let due = adoptions
+            .filter_map(|(_, adoption)| self.confirmation_due(adoption))
+            .min()?;
+
+        let own = self.own().ok()?;
+        let profile = format!("{}/county", own.slug());
+        Some(InboxItem {
+            title: Some(own.name().as_ref().into()),
+            next: "kreisnetz publish --confirm".to_owned(),
+            ..self.message(
+                InboxKind::ConfirmDue,
+                &profile,
+                Some(own),
+                midnight(due),
+                &due.to_string(),
+            )
+        })
+    }
+
+    /// Adds the messages about our own entries, such as new adoptions.
+    fn add_own_entry_messages(
+        &self,
+        own: &KnownPublisher,
+        lang: &str,
+        items: &mut Vec<InboxItem>,
+    ) -> Result<(), Failure> {
+        let id = own.identity.publisher();
+        // The tasks for which we use or plan something, each with the entry that says so.
+        let mut tasks = BTreeMap::new();
+        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
+            let subject = (id, leaf.slug().clone());
+            let name = self.qualified_name(&id, leaf.slug());
+            for (known, adoption) in self.adopters_of(&subject) {
+                items.extend(self.new_adoption_message(known, adoption, &leaf, &name, lang)?);
+            }
+
+            let Some(live) = self.live_entry(&subject)? else {
+                continue;
+            };
+            items.extend(self.refusal_message(&live, &leaf, &name));
+            for task in self.active_tasks(&live.entry)? {
+                tasks.entry(task).or_insert_with(|| name.clone());
+            }
+        }
+
+        items.extend(self.task_messages(&tasks, lang)?);
+        Ok(())
+    }
+
+    /// Returns the counties that have adopted the entry `subject` itself, and not just its product.
+    fn adopters_of(&self, subject: &Subject) -> Vec<(&KnownPublisher, &Adoption)> {
+        if self
+            .derived
+            .adoptions_of(subject)
+            .iter()
+            .all(|adoption| adoption.names_product())
+        {
+            return Vec::new();
+        }
+        let mut uses = self.solutions().of_entry(subject).uses();
+        uses.retain(|one| {
+            self.derived.adopted_by(one.row) == Some(subject) && one.row.product.is_none()
+        });
+        let counties = Use::one_per_county(&uses, self.today()).into_iter();
+        counties
+            .filter_map(|one| Some((one.known, one.adoption()?)))
+            .collect()
+    }
+
+    /// Returns the message that our entry `live`, whose reference is `name`, is invalid.
+    fn refusal_message(
+        &self,
+        live: &ResolvedEntry<'_>,
+        leaf: &Leaf,
+        name: &str,
+    ) -> Option<InboxItem> {
+        let Status::Invalid(violations) = &live.status else {
+            return None;
+        };
+        let rules: Vec<String> = violations
+            .iter()
+            .map(|violation| format!("{}: {}", violation.path(), violation.slug()))
+            .collect();
+        let problems = violations
+            .iter()
+            .map(|violation| Problem::from_violation(name, violation));
+
+        let own = live.known;
+        let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
+        Some(InboxItem {
+            about: Some(name.to_owned()),
+            reason: Some(rules.join(", ")),
+            problems: problems.collect(),
+            next: format!("kreisnetz edit {}", leaf.slug()),
+            ..self.message(InboxKind::Refused, name, Some(own), at, &rules.join(" "))
+        })
+    }
+
+    /// Returns the message that `adopter` has adopted our entry `leaf`, whose reference is `name`.
+    fn new_adoption_message(
+        &self,
+        adopter: &KnownPublisher,
+        adoption: &Adoption,
+        leaf: &Leaf,
+        name: &str,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(live) = self.live_entry(&(adoption.adopter, adoption.slug.clone()))? else {
+            return Ok(None);
+        };
+
+        let at = adopted_at(adopter, adoption, &live.entry);
+        let reference = self.qualified_name(&adoption.adopter, &adoption.slug);
+        let key = format!(
+            "{} {:?} {:?}",
+            adoption.stage,
+            adoption.since,
+            adoption.version()
+        );
+        Ok(Some(InboxItem {
+            about: Some(name.to_owned()),
+            stage: Some(adoption.stage),
+            version_before: self.version_in_use(adoption)?,
+            title: match leaf.entry() {
+                Some((digest, _)) => self.title_by_digest(&digest, lang)?,
+                None => None,
+            },
+            next: format!("kreisnetz show {name} --all"),
+            ..self.message(InboxKind::Adoption, &reference, Some(adopter), at, &key)
+        }))
+    }
+
+    /// Returns the ids of the specific tasks for which our `entry` says that we use or plan
+    /// something. For an adoption, this includes the tasks of the adopted entry.
+    fn active_tasks(&self, entry: &Entry) -> Result<Vec<&'static str>, Failure> {
+        let adoption = entry.adoption();
+        let is_active = match &adoption {
+            Some(adoption) => adoption.stage() != Stage::Ended,
+            None => {
+                entry.schema().is_some_and(|schema| schema.adoptable)
+                    && !entry.is_discontinued()
+                    && entry.mirror().is_none()
+            }
+        };
+        if !is_active {
+            return Ok(Vec::new());
+        }
+
+        let subject = adoption.and_then(|adoption| Some(self.derived.resolve(adoption.about()?)));
+        let adopted = match subject {
+            Some(subject) => self.live_entry(&subject)?,
+            None => None,
+        };
+        let ids = entry
+            .tasks()
+            .chain(adopted.iter().flat_map(|found| found.entry.tasks()));
+        let tasks = ids
+            .filter_map(task::by_id)
+            .filter(|task| !task.is_general());
+        Ok(tasks.map(|task| task.id()).collect())
+    }
+
+    /// Adds messages about the reports and offers that refer to what we publish or use.
+    fn add_referrer_messages(&self, lang: &str, items: &mut Vec<InboxItem>) -> Result<(), Failure> {
+        let own = self.membership.own;
+        let used = self
+            .derived
+            .adoptions_by(own)
+            .filter(|(_, adoption)| adoption.stage != Stage::Ended);
+        let published = self
+            .derived
+            .model
+            .targets()
+            .filter(|(publisher, _)| *publisher == own);
+        let subjects: BTreeSet<_> = used.map(|(subject, _)| subject).chain(published).collect();
+
+        for subject in subjects {
+            let mut referrers = self.solutions().of_entry(subject).referrers();
+            referrers.retain(|(_, referrer)| *referrer.publisher() != own);
+
+            for (_, referrer, _) in fair_share::referrers(referrers) {
+                items.extend(self.referrer_message(&referrer.subject, subject, lang)?);
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the message about `referrer` if it is a current report or offer. It refers to `subject`.
+    fn referrer_message(
+        &self,
+        referrer: &Subject,
+        subject: &Subject,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(found) = self.live_entry(referrer)? else {
+            return Ok(None);
+        };
+        if self.is_expired(&found) {
+            return Ok(None);
+        }
+
+        let what = match found.entry.kind() {
+            Some(Kind::Report) => InboxKind::Report,
+            Some(Kind::Offer) if self.is_request(subject)? => InboxKind::Answer,
+            Some(Kind::Offer) => InboxKind::Offer,
+            _ => return Ok(None),
+        };
+        let about = self.qualified_name(&subject.0, &subject.1);
+        Ok(Some(self.entry_message(what, &found, &about, lang)))
+    }
+
+    fn is_request(&self, subject: &Subject) -> Result<bool, Failure> {
+        let found = self.live_entry(subject)?;
+        Ok(found.is_some_and(|found| found.entry.kind() == Some(Kind::Request)))
+    }
+
+    /// Builds a message that points to `found`, which concerns our entry or solution `about`.
+    pub(crate) fn entry_message(
+        &self,
+        what: InboxKind,
+        found: &ResolvedEntry<'_>,
+        about: &str,
+        lang: &str,
+    ) -> InboxItem {
+        let name = found.reference();
+        let key = found.entry.digest().to_string();
+        let at = moment_of(found.known.updated_at(found.leaf.rev(), Some(&found.entry)));
+        InboxItem {
+            about: Some(about.to_owned()),
+            title: Some(title(&found.entry, lang)),
+            text: match what {
+                InboxKind::Answer | InboxKind::Request => {
+                    best_text(found.entry.description().or(found.entry.summary()), lang)
+                }
+                _ => None,
+            },
+            next: match what {
+                InboxKind::Request => format!("kreisnetz new --answer {name}"),
+                _ => format!("kreisnetz show {name}"),
+            },
+            ..self.message(what, &name, Some(found.known), at, &key)
+        }
+    }
+
+    pub(crate) fn message(
+        &self,
+        kind: InboxKind,
+        reference: &str,
+        known: Option<&KnownPublisher>,
+        at: Moment,
+        key: &str,
+    ) -> InboxItem {
+        let id = Digest::of(format!("{} {reference} {key}", kind.name()).as_bytes()).to_string();
+        InboxItem {
+            id: id[..ID_DIGITS].to_owned(),
+            what: kind,
+            reference: reference.to_owned(),
+            about: None,
+            about_title: None,
+            contact: None,
+            publisher: known.map(|known| self.membership.publisher(known)),
+            at,
+            title: None,
+            version_before: None,
+            version_after: None,
+            release_notes: None,
+            recall: None,
+            text: None,
+            charter: None,
+            successor: None,
+            stage: None,
+            reason: None,
+            other_users: Vec::new(),
+            problems: Vec::new(),
+            more: 0,
+            read: false,
+            next: String::new(),
+        }
+    }
+
+    fn title_by_digest(
+        &self,
+        digest: &Digest,
+        lang: &str,
+    ) -> Result<Option<UntrustedText>, Failure> {
+        let bytes = self.reader.entry(digest).map_err(read_failure)?;
+        Ok(bytes
+            .and_then(|bytes| Entry::parse(&bytes).ok())
+            .map(|entry| title(&entry, lang)))
+    }
+}
+
+impl Query for InboxRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<InboxData> {
+        let mut response = context.catalogs.inbox(self)?;
+        // Requests come last and have their own limit, so that strangers cannot displace a message.
+        let (requests, omitted) = context.catalogs.unread_requests(context.home)?;
+        response.data.unread += requests.len() as u64;
+        response.data.items.extend(requests);
+        Ok(match omitted {
+            0 => response,
+            _ => response.warn("inbox_requests", Some(omitted.to_string())),
+        })
+    }
+}
+
+/// Returns the time of an adoption, which `entry` records. The yearly reconfirmation is no new event.
+fn adopted_at(adopter: &KnownPublisher, adoption: &Adoption, entry: &Entry) -> Moment {
+    let issued = entry.issued();
+    let is_modified_later = issued < adoption.modified && adoption.since < adoption.modified;
+    match adoption.since {
+        Some(since) if is_modified_later => midnight(issued.map_or(since, |day| day.max(since))),
+        _ => moment_of(adopter.updated_at(adoption.rev, Some(entry))),
+    }
+}

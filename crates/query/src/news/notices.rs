@@ -1,0 +1,452 @@
+//! Notices about adopted entries that lose support or change publisher, and reminders about our own
+//! stale entries. They are computed at query time, so a notice can appear without any catalog
+//! changing.
+
+use jiff::ToSpan;
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::{CheckId, Checks};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of};
+use kreisnetz_entries::schema;
+use kreisnetz_entries::vocabulary::{Stage, State};
+use kreisnetz_replica::derived::Silence;
+
+use crate::QueryView;
+use crate::resolve::ResolvedEntry;
+use crate::solutions::usage::maintained_until;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, in_use, successor_chain};
+use kreisnetz_system::clock::day_of;
+
+/// Adopters are warned this many days before maintenance ends.
+const WARNING_DAYS: i32 = 180;
+/// Maximum number of entries listed in a health check.
+const LISTED_MAX: usize = 10;
+
+/// Our adoption of an entry that is still published.
+struct LiveAdoption<'a> {
+    subject: &'a Subject,
+    adoption: &'a Adoption,
+    live: ResolvedEntry<'a>,
+    /// When the entry was last changed.
+    changed: Moment,
+}
+
+/// An actual or upcoming end of support for an entry.
+struct SupportLoss {
+    kind: InboxKind,
+    at: Moment,
+    /// The day that the notice gives as its reason.
+    day: Option<Date>,
+}
+
+impl QueryView {
+    pub(crate) fn notices(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        if adoption.stage == Stage::Ended || subject.0 == self.membership.own {
+            return Ok(Vec::new());
+        }
+        if self.membership.blocks(subject) {
+            return Ok(vec![self.blocked_notice(subject, adoption)?]);
+        }
+
+        let mut items = Vec::new();
+        items.extend(self.return_notice(subject, adoption)?);
+        let Some(live) = self.live_entry(subject)?.filter(|live| !live.is_recalled()) else {
+            items.extend(self.unavailable_notice(subject, adoption)?);
+            return Ok(items);
+        };
+
+        let changed = moment_of(live.known.updated_at(live.leaf.rev(), Some(&live.entry)));
+        let used = LiveAdoption {
+            subject,
+            adoption,
+            live,
+            changed,
+        };
+        // With a successor, it no longer matters whether the old entry is supported.
+        match self.handover_notice(&used, lang)? {
+            Some(notice) => items.push(notice),
+            None => items.extend(self.support_notices(&used, lang)?),
+        }
+        if adoption.target != *subject {
+            items.push(self.move_notice(&used, lang));
+        }
+        Ok(items)
+    }
+
+    /// Returns a notice if the entry has a successor that is on offer.
+    fn handover_notice(
+        &self,
+        used: &LiveAdoption<'_>,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(target) = self.successor(used.subject)? else {
+            return Ok(None);
+        };
+        let Some(successor) = self
+            .known_solutions([self.solutions().of_entry(&target)], lang)?
+            .pop()
+        else {
+            return Ok(None);
+        };
+
+        let reason = Some(successor.reference.clone());
+        Ok(Some(InboxItem {
+            successor: Some(successor),
+            next: self.follow_command(used.adoption, &used.live.reference(), &target),
+            ..self.live_notice(InboxKind::HandedOver, used, used.changed, reason, lang)
+        }))
+    }
+
+    /// Returns one notice for each way in which the entry loses support.
+    fn support_notices(
+        &self,
+        used: &LiveAdoption<'_>,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        let losses = self.support_losses(&used.live, used.changed);
+        if losses.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        let other_users = self.other_adopter_emails(used.subject)?;
+        let to_notice = |loss: SupportLoss| {
+            let reason = loss.day.map(|day| day.to_string());
+            InboxItem {
+                other_users: other_users.clone(),
+                next: format!("kreisnetz show {} --all", used.live.reference()),
+                ..self.live_notice(loss.kind, used, loss.at, reason, lang)
+            }
+        };
+        Ok(losses.into_iter().map(to_notice).collect())
+    }
+
+    /// Returns the notice that the entry has moved to a new identity or to another county.
+    fn move_notice(&self, used: &LiveAdoption<'_>, lang: &str) -> InboxItem {
+        let (former_id, former_slug) = &used.adoption.target;
+        let former_ags = match self.derived.publisher(former_id) {
+            Some(known) => known.identity.ags(),
+            None => {
+                let own = (used.adoption.adopter, used.adoption.slug.clone());
+                let row = self.derived.model.row(&own);
+                row.and_then(|row| row.about.first()?.ags())
+            }
+        };
+        let (kind, reason) = if former_ags == used.live.known.identity.ags() {
+            (InboxKind::NewIdentity, None)
+        } else {
+            let former = self.qualified_name(former_id, former_slug);
+            (InboxKind::Continued, Some(former))
+        };
+
+        InboxItem {
+            // Without `--update`, `adopt` moves the adoption to the successor's entry only if the
+            // version is unchanged.
+            next: format!("kreisnetz adopt {}", used.live.reference()),
+            ..self.live_notice(kind, used, used.changed, reason, lang)
+        }
+    }
+
+    /// Builds what all notices about a published entry have in common.
+    fn live_notice(
+        &self,
+        kind: InboxKind,
+        used: &LiveAdoption<'_>,
+        at: Moment,
+        reason: Option<String>,
+        lang: &str,
+    ) -> InboxItem {
+        let live = &used.live;
+        // Include the publisher id so that each identity change produces a new message.
+        let key = format!(
+            "{} {}",
+            used.subject.0,
+            reason.as_deref().unwrap_or_default()
+        );
+        InboxItem {
+            about: Some(self.qualified_name(&used.adoption.adopter, &used.adoption.slug)),
+            title: Some(self.title(live, lang)),
+            reason,
+            ..self.message(kind, &live.reference(), Some(live.known), at, &key)
+        }
+    }
+
+    /// Returns the latest successor of `subject` that is on offer.
+    fn successor(&self, subject: &Subject) -> Result<Option<Subject>, Failure> {
+        let chain = successor_chain(&self.derived, &self.reader, subject)?;
+        for successor in chain.into_iter().rev() {
+            let found = self.valid_entry(&successor)?;
+            if found.is_some_and(|found| !self.is_recalled(&found)) {
+                return Ok(Some(successor));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns the next command by which `adoption`, of the entry `name`, follows a handover.
+    fn follow_command(&self, adoption: &Adoption, name: &str, successor: &Subject) -> String {
+        let own = self.membership.own;
+        let end = format!("kreisnetz adopt {name} --stage ended");
+        let adopt = format!(
+            "kreisnetz adopt {}",
+            self.qualified_name(&successor.0, &successor.1)
+        );
+        match in_use(&self.derived, own, successor) {
+            None if successor.0 == own => end,
+            None => adopt,
+            Some(other) if other.stage < adoption.stage => {
+                format!("{adopt} --stage {}", adoption.stage)
+            }
+            Some(_) => end,
+        }
+    }
+
+    /// Returns a notice if the publisher has recently ended a long silence during our adoption.
+    fn return_notice(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let silence = Silence::read(&self.reader, &subject.0).map_err(read_failure)?;
+        let is_news = |silence: &Silence| {
+            let day = day_of(silence.until);
+            self.today() <= day.saturating_add(WARNING_DAYS.days()) && adoption.since <= Some(day)
+        };
+        let Some(Silence { since, until }) = silence.filter(is_news) else {
+            return Ok(None);
+        };
+
+        let name = self.qualified_name(&subject.0, &subject.1);
+        let since = day_of(since).to_string();
+        let known = self.derived.publisher(&subject.0);
+        Ok(Some(InboxItem {
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            next: format!("kreisnetz show {name}"),
+            reason: Some(since.clone()),
+            ..self.message(
+                InboxKind::PublisherReturned,
+                &name,
+                known,
+                moment_of(until),
+                &since,
+            )
+        }))
+    }
+
+    fn blocked_notice(&self, subject: &Subject, adoption: &Adoption) -> Result<InboxItem, Failure> {
+        let (publisher, slug) = subject;
+        let charter = &self.membership.charter;
+        let by_charter =
+            charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
+        let source = if by_charter { "charter" } else { "policy" };
+
+        let name = self.qualified_name(publisher, slug);
+        let known = self.derived.publisher(publisher);
+        Ok(InboxItem {
+            about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
+            reason: Some(source.to_owned()),
+            other_users: self.other_adopter_emails(subject)?,
+            next: "kreisnetz help blocked".to_owned(),
+            ..self.message(
+                InboxKind::Blocked,
+                &name,
+                known,
+                midnight(self.today()),
+                source,
+            )
+        })
+    }
+
+    /// Returns a notice if the entry's publisher is no longer a member or was replaced.
+    fn unavailable_notice(
+        &self,
+        subject: &Subject,
+        adoption: &Adoption,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let Some(known) = self.derived.publisher(&subject.0) else {
+            return Ok(None);
+        };
+        let leaf = self
+            .reader
+            .leaf(&subject.0, &subject.1)
+            .map_err(read_failure)?;
+        let is_gone = if self.membership.is_member_or_own(&subject.0) {
+            let has_moved = adoption.target != *subject;
+            has_moved && known.head.is_some() && leaf.is_none()
+        } else {
+            // Withdrawals get a separate message.
+            leaf.is_none_or(|leaf| leaf.entry().is_some())
+        };
+        if !is_gone {
+            return Ok(None);
+        }
+
+        let name = self.qualified_name(&subject.0, &subject.1);
+        // Membership changes have no date, so use the time at which the old publisher last signed a
+        // head.
+        let signed = self
+            .derived
+            .publisher(&adoption.target.0)
+            .and_then(KnownPublisher::last_signed);
+        let at = signed.map(moment_of).or(adoption.modified.map(midnight));
+        let at = at.unwrap_or(self.as_of);
+        let key = adoption.target.0.to_string();
+        let about = self.qualified_name(&adoption.adopter, &adoption.slug);
+        Ok(Some(InboxItem {
+            next: format!("kreisnetz show {about}"),
+            about: Some(about),
+            other_users: self.other_adopter_emails(subject)?,
+            ..self.message(InboxKind::Unavailable, &name, Some(known), at, &key)
+        }))
+    }
+
+    /// Returns notices about the actual or upcoming end of support for an entry, such as an expired
+    /// maintenance period.
+    fn support_losses(&self, live: &ResolvedEntry<'_>, changed: Moment) -> Vec<SupportLoss> {
+        if live.entry.is_discontinued() {
+            return vec![SupportLoss {
+                kind: InboxKind::Discontinued,
+                at: changed,
+                day: None,
+            }];
+        }
+
+        let mut losses = Vec::new();
+        let today = self.today();
+        if let Some(until) = maintained_until(&live.entry) {
+            let (kind, from) = if until < today {
+                (InboxKind::MaintenanceEnded, until.saturating_add(1.day()))
+            } else {
+                let from = until.saturating_sub(WARNING_DAYS.days());
+                (InboxKind::MaintenanceEnding, from)
+            };
+            if from <= today {
+                losses.push(SupportLoss {
+                    kind,
+                    at: midnight(from).max(changed),
+                    day: Some(until),
+                });
+            }
+        }
+
+        // If our own data is stale, a publisher may only seem to be silent.
+        if let Some(since) = live.known.silent_since(self.now)
+            && self
+                .derived
+                .stale_since(&self.membership, self.now)
+                .is_none()
+        {
+            let at = moment_of(since.plus(kreisnetz_catalog::SILENT_AFTER_SECONDS));
+            losses.push(SupportLoss {
+                kind: InboxKind::PublisherSilent,
+                at,
+                day: Some(day_of(since)),
+            });
+        }
+        losses
+    }
+
+    /// Returns the email addresses of the other adopters, confirmed ones first.
+    fn other_adopter_emails(&self, subject: &Subject) -> Result<Vec<UntrustedText>, Failure> {
+        let today = self.today();
+        let solution = self.solutions().of_entry(subject);
+        let mut counted = solution.counties(today);
+        counted.retain(|one| {
+            let adopter = *one.row.publisher();
+            one.stage() != Stage::Ended
+                && adopter != self.membership.own
+                && !solution.is_made_by(one.known)
+                && self.derived.successors(adopter).next().is_none()
+        });
+        counted.sort_by_key(|one| one.class(today));
+
+        let mut mailboxes = Vec::new();
+        for one in counted {
+            if let Some(found) = self.live_entry(&one.row.subject)?
+                && let Some(contact) = self.contact(&found, "de")?
+                && !mailboxes.contains(&contact.email)
+            {
+                mailboxes.push(contact.email);
+            }
+        }
+        Ok(mailboxes)
+    }
+
+    /// Returns the unread notices for all our adoptions.
+    fn unread_notices(&self) -> Result<Vec<InboxItem>, Failure> {
+        let read = self.stored_read_ids()?;
+        let mut unread = Vec::new();
+        for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
+            let mut items = self.notices(subject, adoption, "en")?;
+            items.retain(|item| !read.contains(&item.id));
+            unread.extend(items);
+        }
+        Ok(unread)
+    }
+
+    /// Returns the slugs of our entries that have not been changed or confirmed for a year.
+    pub(crate) fn stale_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
+        let id = self.membership.own;
+        let limit = self.today().saturating_sub(1.year());
+        let mut slugs = Vec::new();
+        if own.last_confirmed() >= Some(limit) {
+            return Ok(slugs);
+        }
+        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
+            if schema::by_name(leaf.kind()).is_none_or(|schema| schema.can_go_stale)
+                && let Some(live) = self.live_entry(&(id, leaf.slug().clone()))?
+                && live.entry.mirror().is_none()
+                && !matches!(
+                    live.entry.state(),
+                    Some(State::Discontinued | State::Closed)
+                )
+                && day_of(own.updated_at(leaf.rev(), Some(&live.entry))) < limit
+            {
+                slugs.push(leaf.slug().to_string());
+            }
+        }
+        Ok(slugs)
+    }
+
+    /// Warns about adopted entries that may become unsupported, and about our own outdated entries.
+    pub(crate) fn check_upkeep(&self, checks: &mut Checks, own: &KnownPublisher) {
+        let language = checks.language();
+        let notices = self.unread_notices().unwrap_or_default();
+        let losses = notices.iter().filter(|item| item.what.is_loss_of_support());
+        let losses = losses.map(|item| {
+            let kind = language.say(&format!("inbox-what-{}", item.what.name()));
+            format!("{} ({kind})", item.reference)
+        });
+
+        let mut unconfirmed = self.stale_entries(own).unwrap_or_default();
+        for (_, adoption) in self.derived.adoptions_by(self.membership.own) {
+            let expiry = adoption
+                .confirmed_on
+                .map(|day| day.saturating_add(1.year()));
+            if adoption.stage == Stage::Operation
+                && expiry.is_some_and(|expiry| expiry < self.today())
+            {
+                unconfirmed.push(adoption.slug.to_string());
+            }
+        }
+
+        for (id, mut names) in [
+            (CheckId::SupportEnding, losses.collect()),
+            (CheckId::EntriesOld, unconfirmed),
+        ] {
+            if names.len() > LISTED_MAX {
+                names.truncate(LISTED_MAX);
+                names.push("…".to_owned());
+            }
+            if !names.is_empty() {
+                checks.report(id, &args!["names" => names.join(", ")]);
+            }
+        }
+    }
+}

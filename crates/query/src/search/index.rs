@@ -1,0 +1,79 @@
+//! Looks words up in the search index. No other query waits for it.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_replica::derived::Row;
+use kreisnetz_replica::index::{IndexState, IndexView};
+use kreisnetz_search::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
+use kreisnetz_search::{DocumentId, Query, SearchError, SearchResults, Snippet};
+
+use crate::QueryView;
+
+/// What the index has found for the words of a search.
+pub(crate) struct WordMatches<'a> {
+    pub(crate) results: SearchResults,
+    /// Whether the index had all stored entries.
+    pub(crate) is_complete: bool,
+    index: &'a IndexView,
+}
+
+impl WordMatches<'_> {
+    /// Returns the excerpt of an entry that shows the words, if it has any text.
+    pub(crate) fn snippet(
+        &self,
+        row: &Row,
+        lang: Option<&str>,
+    ) -> Result<Option<Snippet>, Failure> {
+        let snippet = self.index.snippet(row.document, &self.results, lang);
+        let snippet = snippet.map_err(|error| search_failure(&error))?;
+        Ok(Some(snippet).filter(|snippet| !snippet.text.is_empty()))
+    }
+}
+
+impl QueryView {
+    /// Matches `text` against the entries of the members, except blocked ones.
+    ///
+    /// # Errors
+    ///
+    /// `usage` if the text exceeds the index limits, `node_busy` if the index is unreadable.
+    pub(crate) fn match_words(&self, text: &str) -> Result<WordMatches<'_>, Failure> {
+        let index = self.index.ensure_open()?;
+        let has_caught_up = index.catch_up();
+
+        let blocked = self
+            .membership
+            .charter
+            .blocked_entries
+            .union(self.membership.hidden());
+        let query = Query {
+            text: text.to_owned(),
+            allowed_publishers: Some(self.searched().map(|(id, _)| *id.as_bytes()).collect()),
+            excluded: blocked
+                .map(|(publisher, slug)| DocumentId::new(publisher.as_bytes(), slug.as_str()))
+                .collect(),
+        };
+        Ok(WordMatches {
+            results: index
+                .search(&query)
+                .map_err(|error| search_failure(&error))?,
+            is_complete: has_caught_up && index.state() != IndexState::Failed,
+            index,
+        })
+    }
+}
+
+fn search_failure(error: &SearchError) -> Failure {
+    match error {
+        SearchError::TooLong { bytes } => limit_failure("query_bytes", *bytes, QUERY_BYTES_MAX),
+        SearchError::TooManyWords { words } => {
+            limit_failure("query_words", *words, QUERY_WORDS_MAX)
+        }
+        SearchError::Unreadable(_) => Failure::new(ErrorCode::NodeBusy).detail("index"),
+    }
+}
+
+pub(crate) fn limit_failure(detail: &str, number: usize, limit: usize) -> Failure {
+    Failure::new(ErrorCode::Usage)
+        .detail(detail)
+        .with("number", number)
+        .with("limit", limit)
+}

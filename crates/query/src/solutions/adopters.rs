@@ -1,0 +1,183 @@
+//! The `adopters` query: the counties that use an entry, according to what they have signed.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Adopter, AdoptionCounts, Contract, Costs, moment_of};
+use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
+use kreisnetz_catalog::Content;
+use kreisnetz_entries::entry::AdoptionView;
+use kreisnetz_entries::similarity::Distance;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::Class;
+
+use crate::resolve::Resolved;
+use crate::solutions::costs;
+use crate::solutions::item::best_text;
+use crate::solutions::similar::distance;
+use crate::{Context, Query, QueryView};
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{RECALL, SolutionId, Subject, Use};
+
+impl QueryView {
+    /// Lists the adopters of an entry.
+    pub fn adopters(
+        &self,
+        request: &AdoptersRequest,
+    ) -> Result<ApiResponse<AdoptersData>, Failure> {
+        let lang = request.lang.as_deref().unwrap_or("de");
+        let (solution, reference, costs) = match self.find_solution(&request.reference) {
+            Ok(found) => (
+                self.solution_of(&found),
+                found.reference(),
+                self.usage(&found, lang)?.costs,
+            ),
+            // The publisher of a withdrawn entry still needs to see its adopters.
+            Err(failure) if failure.code() == ErrorCode::Withdrawn => {
+                let subject = self.subject(&request.reference)?;
+                let reference = self.qualified_name(&subject.0, &subject.1);
+                let solution = self.solutions().of_entry(&subject);
+                (Some(solution), reference, CostSummary::default())
+            }
+            Err(failure) => return Err(failure),
+        };
+
+        let mut data = AdoptersData {
+            reference: reference.clone(),
+            items: Vec::new(),
+            counts: AdoptionCounts::default(),
+            costs,
+        };
+        let Some(solution) = solution else {
+            return Ok(self.respond(data));
+        };
+        data.items = self.describe_users(solution.users(), lang)?;
+        data.items
+            .retain(|item| request.all || item.stage != Stage::Ended);
+        data.counts = self.adoption_counts(&solution);
+
+        let response = self.respond(data);
+        if let SolutionId::Entry(subject) = &solution.id
+            && self.is_withdrawn_by_recall(subject)?
+        {
+            return Ok(response.warn("recalled", Some(reference)));
+        }
+        Ok(response)
+    }
+
+    fn is_withdrawn_by_recall(&self, (publisher, slug): &Subject) -> Result<bool, Failure> {
+        let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
+        Ok(leaf.is_some_and(
+            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
+        ))
+    }
+
+    pub(crate) fn users<'a>(&'a self, found: &Resolved<'a>) -> Vec<Use<'a>> {
+        let solution = self.solution_of(found);
+        solution
+            .map(|solution| solution.users())
+            .unwrap_or_default()
+    }
+
+    /// Describes `users`, from "in operation" to "ended" and counties first.
+    pub(crate) fn describe_users(
+        &self,
+        mut users: Vec<Use<'_>>,
+        lang: &str,
+    ) -> Result<Vec<Adopter>, Failure> {
+        users.sort_by_cached_key(|one| {
+            (
+                one.class(self.today()),
+                one.known.identity.class() != Class::County,
+                one.known.slug(),
+            )
+        });
+
+        let speakers = costs::one_for_each_voice(&users);
+        let users = users
+            .into_iter()
+            .map(|one| self.adopter(one, &speakers, lang));
+        users.filter_map(Result::transpose).collect()
+    }
+
+    /// Returns `None` if the adoption or the service has just been withdrawn. `speakers` are the
+    /// users whose amounts count.
+    pub(crate) fn adopter(
+        &self,
+        one: Use<'_>,
+        speakers: &[Use<'_>],
+        lang: &str,
+    ) -> Result<Option<Adopter>, Failure> {
+        let Some(found) = self.live_entry(&one.row.subject)? else {
+            return Ok(None);
+        };
+
+        let known = one.known;
+        let distance = self.own().ok().and_then(|own| distance(own, known));
+        // Only operation is confirmed. At other stages, the day is that of the last change.
+        let confirmed_on = if one.stage() == Stage::Operation {
+            one.confirmed_on()
+        } else {
+            None
+        };
+        let mut adopter = Adopter {
+            publisher: self.membership.publisher(known),
+            inhabitants: self.inhabitants(known)?,
+            distance: distance
+                .filter(Distance::is_similar)
+                .map(|distance| distance.sum()),
+            adoption_ref: found.reference(),
+            updated: moment_of(known.row_updated_at(one.row)),
+            stage: one.stage(),
+            since: None,
+            confirmed: confirmed_on.map(Day::from),
+            recalled: false,
+            version: None,
+            operating_model: None,
+            contract: Contract::default(),
+            costs: Costs::default(),
+            priced_by: None,
+            effort_days: None,
+            note: None,
+            experience: None,
+            contact: self.contact(&found, lang)?,
+        };
+
+        // A service says no more than that it is in operation.
+        let (Some(adoption), Some(view)) = (one.adoption(), found.entry.adoption()) else {
+            return Ok(Some(adopter));
+        };
+        adopter.costs = costs::stated(&found.entry, lang).unwrap_or_default();
+        let speaker = speakers
+            .iter()
+            .find(|speaker| speaker.known.voice() == known.voice());
+        if let Some(speaker) = speaker
+            && speaker.row.publisher() != one.row.publisher()
+        {
+            adopter.priced_by = Some(speaker.known.name().as_ref().into());
+        }
+        adopter.since = adoption.since.map(Day::from);
+        adopter.version = self.version_in_use(adoption)?;
+        if let Some(adopted) = self.derived.adopted_by(one.row) {
+            adopter.recalled = self.is_version_recalled(adopted, adopter.version.as_ref())?;
+        }
+        adopter.operating_model = view.operating_model().map(str::to_owned);
+        adopter.contract = contract(&view);
+        adopter.effort_days = view.effort_days();
+        adopter.note = best_text(found.entry.description(), lang);
+        adopter.experience = best_text(view.experience(), lang);
+        Ok(Some(adopter))
+    }
+}
+
+impl Query for AdoptersRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<AdoptersData> {
+        context.catalogs.adopters(self)
+    }
+}
+
+pub(crate) fn contract(view: &AdoptionView<'_>) -> Contract {
+    Contract {
+        provider: view.provider().map(Into::into),
+        procurement: view.procurement().map(str::to_owned),
+        contract_until: view.contract_until().map(Day::from),
+    }
+}

@@ -1,0 +1,382 @@
+//! The `compare` query: entries side by side. All entries must be of the same kind, except that
+//! assets, services and products can be mixed.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term, Time};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, UntrustedText,
+    VocabularyTerm,
+};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::text::shorten;
+use kreisnetz_entries::vocabulary::STATE;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
+use kreisnetz_identity::{PublisherId, Voice};
+use kreisnetz_replica::derived::{AdoptionClass, Use};
+
+use crate::QueryView;
+use crate::resolve::{Resolved, ResolvedEntry};
+use crate::solutions::similar::{distance, profile};
+use crate::{Context, Query};
+
+/// Allowed number of entries in a comparison.
+const ENTRY_COUNT: std::ops::RangeInclusive<usize> = 2..=6;
+
+/// Maximum number of counties that are quoted on one solution.
+const QUOTATIONS_MAX: usize = 3;
+const QUOTATION_CHARS_MAX: usize = 200;
+
+/// One entry's column in a comparison, as `(row key, value)` pairs in display order.
+type Cells = Vec<(&'static str, Option<FactValue>)>;
+
+/// What a county has published, not counting mirrors.
+#[derive(Default)]
+struct OwnWork {
+    services: usize,
+    assets: usize,
+    /// The counties whose adoption of one of these entries has not ended.
+    adopters: BTreeSet<Voice>,
+}
+
+impl QueryView {
+    /// Compares 2 to 6 entries.
+    ///
+    /// # Errors
+    ///
+    /// `usage` if the number of distinct entries is out of range or their kinds are not comparable.
+    /// Also any error of [`show`](Self::show).
+    pub fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure> {
+        if !ENTRY_COUNT.contains(&request.references.len()) {
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("compare_number")
+                .with("number", request.references.len()));
+        }
+
+        let found = self.distinct_solutions(&request.references)?;
+        check_comparable(&found)?;
+
+        let entries = || found.iter().filter_map(Resolved::as_entry);
+        let has_mirror = entries().any(|one| one.entry.mirror().is_some());
+        let lang = request.lang.as_deref();
+        let mut columns = Vec::with_capacity(found.len());
+        let mut items = Vec::with_capacity(found.len());
+        for one in &found {
+            let item = self.summary(one, lang);
+            let mut cells = self.cells(one, &item)?;
+            if has_mirror {
+                let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
+                cells.insert(0, ("mirrored_from", source.map(FactValue::text)));
+            }
+            columns.push(cells);
+            items.push(item);
+        }
+
+        let (rows, equal) = rows(&columns, request.only_diff);
+        let mut response = self.respond(CompareData { items, rows, equal });
+        for one in entries().filter(|one| self.is_recalled(one)) {
+            response = response.warn("recalled", Some(one.reference()));
+        }
+        let is_silent = entries().any(|one| one.known.is_silent(self.now));
+        Ok(self.warn_if_out_of_touch(response, is_silent))
+    }
+
+    /// Resolves `references` and drops those that name the same solution as an earlier one.
+    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<Resolved<'_>>, Failure> {
+        let mut found: Vec<Resolved<'_>> = Vec::new();
+        for name in references {
+            let one = self.find_solution(name)?;
+            let is_repeated = found
+                .iter()
+                .any(|other| other.reference() == one.reference());
+            if !is_repeated {
+                found.push(one);
+            }
+        }
+        Ok(found)
+    }
+
+    fn cells(&self, found: &Resolved<'_>, item: &kreisnetz_api::Entry) -> Result<Cells, Failure> {
+        match (compared_kind(found), found.as_entry()) {
+            (Some(Kind::Asset), _) | (_, None) => self.solution_cells(found, item),
+            (Some(Kind::County), Some(found)) => self.county_cells(found),
+            (_, Some(found)) => Ok(self.field_cells(&found.entry)),
+        }
+    }
+
+    /// Quotes a few counties on a solution, first those that advise against it.
+    fn experience(&self, found: &Resolved<'_>, lang: &str) -> Result<Vec<String>, Failure> {
+        let Some(solution) = self.solution_of(found) else {
+            return Ok(Vec::new());
+        };
+        let mut reports = self.reports(&solution, lang)?;
+        reports.retain(|report| !report.is_by_maker);
+        reports.sort_by_key(|report| report.recommendation.as_deref() != Some("stop"));
+        let users = self.describe_users(solution.users(), lang)?;
+
+        let findings = reports
+            .iter()
+            .map(|report| (&report.publisher, &report.text));
+        let experience = users.iter().map(|user| (&user.publisher, &user.experience));
+        let notes = users.iter().map(|user| (&user.publisher, &user.note));
+        let mut voices = BTreeSet::new();
+        let mut quotations = Vec::new();
+        for (publisher, text) in findings.chain(experience).chain(notes) {
+            if let Some(text) = text
+                && quotations.len() < QUOTATIONS_MAX
+                && voices.insert(publisher.voice())
+            {
+                // A quotation mark inside the text could put words into another county's mouth.
+                let text = shorten(text.as_untrusted(), QUOTATION_CHARS_MAX)
+                    .replace(['„', '“', '”', '"'], "'");
+                quotations.push(format!("{}: „{text}“", publisher.name.as_untrusted()));
+            }
+        }
+        Ok(quotations)
+    }
+
+    fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
+        let id = found.known.identity.publisher();
+        let work = self.own_work(id);
+        let adopted = self
+            .derived
+            .adoptions_by(id)
+            .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
+            .count();
+        let density = profile(found.known).map(|profile| format!("{:.1}", profile.density()));
+        let programmes = found
+            .entry
+            .funding()
+            .map(|programme| self.target_name(&programme));
+        let land = found.known.county().map(|county| county.land());
+
+        Ok(vec![
+            ("population", self.inhabitants(found.known)?.map(Number)),
+            ("density", density.map(Decimal)),
+            ("land", land.map(FactValue::text)),
+            ("programmes", texts(programmes)),
+            ("services", count(work.services)),
+            ("assets", count(work.assets)),
+            ("adopted", count(adopted)),
+            ("adopted_by", count(work.adopters.len())),
+        ])
+    }
+
+    fn own_work(&self, id: PublisherId) -> OwnWork {
+        let solutions = self.solutions();
+        let mut work = OwnWork::default();
+        for row in self.derived.model.catalog(id) {
+            match row.kind {
+                _ if row.mirror.is_some() || !solutions.is_visible(row) => continue,
+                Some(Kind::Service) => work.services += 1,
+                Some(Kind::Asset) => work.assets += 1,
+                _ => continue,
+            }
+
+            let solution = solutions.of_row(row);
+            for one in solution.users() {
+                if one.stage() != Stage::Ended && !solution.is_made_by(one.known) {
+                    work.adopters.insert(one.known.voice());
+                }
+            }
+        }
+        work
+    }
+
+    fn solution_cells(
+        &self,
+        found: &Resolved<'_>,
+        item: &kreisnetz_api::Entry,
+    ) -> Result<Cells, Failure> {
+        let users = self.users(found);
+        let usage = self.usage(found, &item.lang)?;
+        let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
+
+        let entry = found.as_entry().map(|found| &found.entry);
+        let asset = entry.and_then(Entry::asset);
+        let asset_type = asset.and_then(|asset| asset.asset_type());
+        let asset_type = asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value()));
+        let mut body = asset
+            .and(entry.and_then(Entry::body))
+            .map(|body| self.body(body))
+            .unwrap_or_default();
+        let mut field = |name| (name, body.remove(name).map(Json));
+
+        let publisher = item.author().map(|author| &author.name);
+        let vendor = item
+            .product
+            .as_ref()
+            .and_then(|product| product.vendor.as_ref());
+        let tasks = item.tasks.iter().cloned().map(FactValue::Task);
+        let email = usage.contact.as_ref().map(|contact| &contact.email);
+        let updated = entry.map(|_| item.updated);
+        let costs = usage.costs;
+
+        let text = |text: &UntrustedText| FactValue::Text(text.clone());
+        Ok(vec![
+            ("title", Some(text(&item.title))),
+            ("publisher", publisher.map(text)),
+            ("vendor", vendor.map(text)),
+            ("kind", Some(FactValue::Kind(item.kind.clone()))),
+            ("type", asset_type),
+            ("tasks", FactValue::list(tasks)),
+            ("state", item.state.map(|state| term(&STATE, state.value()))),
+            field("period"),
+            ("in_use", Some(Adoptions(item.adopters))),
+            ("used_by", texts(usage.used_by.iter().cloned())),
+            ("like_mine", like_mine.map(Counties)),
+            (
+                "experience",
+                texts(self.experience(found, &item.lang)?.into_iter()),
+            ),
+            ("year", costs.year.map(FactValue::Price)),
+            ("once", costs.once.map(FactValue::Price)),
+            ("publisher_costs", costs.publisher.map(FactValue::Costs)),
+            ("free", costs.is_free.then_some(Bool(true))),
+            ("licence", item.licence.as_ref().map(text)),
+            field("privacy"),
+            field("accessibility"),
+            field("maintained_until"),
+            ("contact", email.map(text)),
+            ("updated", updated.map(Time)),
+            (
+                "evaluations",
+                (item.evaluations > 0).then_some(Number(item.evaluations)),
+            ),
+        ])
+    }
+
+    /// Counts the other `users` that are similar to our county and have the solution in operation.
+    fn count_similar_operators(&self, users: &[Use<'_>]) -> u64 {
+        let Ok(own) = self.own() else {
+            return 0;
+        };
+        let operators = users.iter().filter(|one| {
+            one.stage() == Stage::Operation
+                && *one.row.publisher() != self.membership.own
+                && distance(own, one.known).is_some_and(|distance| distance.is_similar())
+        });
+        operators.count() as u64
+    }
+
+    /// Returns one row per field, in schema order.
+    fn field_cells(&self, entry: &Entry) -> Cells {
+        let mut body = entry.body().map(|body| self.body(body)).unwrap_or_default();
+        let tasks = entry.tasks().map(|id| FactValue::Task(id.to_owned()));
+        let fields = entry.schema().map_or(&[][..], |schema| schema.body).iter();
+        let fields = fields
+            .filter(|field| !matches!(field.name, "files" | "manifest" | "words" | "searchable"));
+        let cells = fields.map(|field| (field.name, body.remove(field.name).map(Json)));
+        cells.chain([("tasks", FactValue::list(tasks))]).collect()
+    }
+}
+
+impl Query for CompareRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<CompareData> {
+        context.catalogs.compare(self)
+    }
+}
+
+/// Returns the kind that an entry is treated as in a comparison. Services and products count as
+/// assets.
+fn compared_kind(found: &Resolved<'_>) -> Option<Kind> {
+    match found.as_entry().map(|found| found.entry.kind()) {
+        None | Some(Some(Kind::Service)) => Some(Kind::Asset),
+        Some(kind) => kind,
+    }
+}
+
+/// Checks that there are at least two entries and that their kinds are comparable.
+fn check_comparable(found: &[Resolved<'_>]) -> Result<(), Failure> {
+    let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
+    if let [only] = found {
+        return Err(usage("compare_same").with("ref", only.reference()));
+    }
+
+    let most_common = most_common_kind(found);
+    let (comparable, odd): (Vec<_>, Vec<_>) = found
+        .iter()
+        .partition(|one| most_common.is_some() && compared_kind(one) == most_common);
+    if odd.is_empty() {
+        return Ok(());
+    }
+
+    let names = |entries: &[&Resolved<'_>]| {
+        entries
+            .iter()
+            .map(|one| one.reference())
+            .collect::<Vec<_>>()
+    };
+    let kinds: Vec<&str> = found.iter().map(Resolved::kind_name).collect();
+    let failure = usage("compare_kinds")
+        .with("kinds", kinds.join(", "))
+        .with("odd", names(&odd).join(", "));
+    Err(match comparable[..] {
+        [] => failure,
+        [one] => failure
+            .hint("compare_replace")
+            .with("kind", one.kind_name()),
+        _ => failure
+            .hint("compare_drop")
+            .with("refs", names(&comparable).join(" ")),
+    })
+}
+
+/// Returns the kind that most entries are compared as. Assets win a tie, or else the first kind.
+fn most_common_kind(found: &[Resolved<'_>]) -> Option<Kind> {
+    let kinds = || found.iter().filter_map(compared_kind);
+    let frequency = |kind: Kind| kinds().filter(|other| *other == kind).count();
+    // Reversed because `max_by_key` returns the last element on a tie.
+    kinds()
+        .rev()
+        .max_by_key(|kind| (frequency(*kind), *kind == Kind::Asset))
+}
+
+fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
+    let Some(first) = columns.first() else {
+        return (Vec::new(), 0);
+    };
+
+    let mut equal = 0;
+    let mut rows = Vec::new();
+    for (index, (key, _)) in first.iter().enumerate() {
+        let cells: Vec<_> = columns
+            .iter()
+            .filter_map(|column| column.get(index))
+            .map(|(_, cell)| cell.clone())
+            .collect();
+        let differs = cells.windows(2).any(|pair| pair[0] != pair[1]);
+        // Skip rows that are empty for every entry.
+        if cells.iter().all(Option::is_none) {
+            continue;
+        }
+        if only_diff && !differs {
+            equal += 1;
+        } else {
+            rows.push(CompareRow {
+                key: (*key).to_owned(),
+                cells,
+                differs,
+            });
+        }
+    }
+    (rows, equal)
+}
+
+fn count(count: usize) -> Option<FactValue> {
+    Some(Number(count as u64))
+}
+
+fn texts(values: impl IntoIterator<Item: Into<UntrustedText>>) -> Option<FactValue> {
+    FactValue::list(values.into_iter().map(FactValue::text))
+}
+
+fn term(vocabulary: &Vocabulary, value: &str) -> FactValue {
+    Term(VocabularyTerm {
+        vocabulary: vocabulary.name.to_owned(),
+        term: value.to_owned(),
+    })
+}

@@ -1,0 +1,356 @@
+//! Builds the entry summary shown in lists.
+
+use jiff::ToSpan;
+use kreisnetz_api::facets::PRODUCTS;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{
+    AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText, moment_of,
+};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::language::LangMap;
+use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, State};
+use kreisnetz_identity::Timestamp;
+
+use crate::QueryView;
+use crate::resolve::{Product, Resolved, ResolvedEntry};
+use crate::solutions::availability;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_replica::derived::{Adoption, AdoptionClass, Solution};
+use kreisnetz_system::clock::day_of;
+
+/// Default language for titles.
+const LANGUAGE: &str = "en";
+/// Time after which lists mark an entry as "unchanged for a long time".
+const UNCHANGED_AFTER_SECONDS: u64 = 365 * 24 * 60 * 60;
+
+/// Returns the entry's title, or its slug if the title is missing or blank.
+pub(crate) fn title(entry: &Entry, language: &str) -> UntrustedText {
+    entry
+        .title()
+        .and_then(|title| title.best(language))
+        .map(|(_, title)| title)
+        .filter(|title| !kreisnetz_api::terminal::is_blank(title))
+        .unwrap_or(entry.slug().as_str())
+        .into()
+}
+
+pub(crate) fn best_text(text: Option<LangMap<'_>>, lang: &str) -> Option<UntrustedText> {
+    Some(text?.best(lang)?.1.into())
+}
+
+pub(crate) fn count_classes(classes: impl Iterator<Item = AdoptionClass>) -> AdoptionCounts {
+    let mut counts = AdoptionCounts::default();
+    for class in classes {
+        match class {
+            AdoptionClass::Confirmed => counts.confirmed += 1,
+            AdoptionClass::Unconfirmed => counts.unconfirmed += 1,
+            AdoptionClass::InProgress => counts.on_the_way += 1,
+            AdoptionClass::Ended => counts.ended += 1,
+        }
+    }
+    counts
+}
+
+/// Maps a language tag to the language used for generated text.
+fn text_language(language: &str) -> Language {
+    if language.starts_with("de") {
+        Language::German
+    } else {
+        Language::English
+    }
+}
+
+/// Returns the language in which `entry` is shown to somebody who asks for `requested`.
+fn display_language<'a>(entry: &'a Entry, requested: &str) -> &'a str {
+    // Titles such as "kuubu" often exist in only one language, so the summary takes precedence.
+    let text = entry.summary().or(entry.title());
+    match text.and_then(|text| text.best(requested)) {
+        Some((lang, _)) => lang,
+        None if entry.adoption().is_some() => text_language(requested).tag(),
+        None => LANGUAGE,
+    }
+}
+
+impl QueryView {
+    /// Returns the title of an entry, or the name of a product.
+    pub(crate) fn name(&self, found: &Resolved<'_>, language: &str) -> UntrustedText {
+        match found {
+            Resolved::Entry(found) => self.title(found, language),
+            Resolved::Product(product) => product.name.clone(),
+        }
+    }
+
+    /// Returns the summary of an entry or a product.
+    pub(crate) fn summary(
+        &self,
+        found: &Resolved<'_>,
+        language: Option<&str>,
+    ) -> kreisnetz_api::Entry {
+        match found {
+            Resolved::Entry(found) => self.item(found, language),
+            Resolved::Product(product) => self.product_item(product, language.unwrap_or(LANGUAGE)),
+        }
+    }
+
+    pub(crate) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
+        if found.entry.county().is_some() {
+            // Use the publisher's name, since the title of a `county` entry is self-declared and
+            // unverified.
+            return found.known.full_name().into();
+        }
+        if found.is_adoption()
+            && let Some(product) = found.entry.product()
+        {
+            return product.name.into();
+        }
+        self.adoption_text(found, "adoption-title", language)
+            .unwrap_or_else(|| title(&found.entry, language))
+    }
+
+    /// Formats the localised message `key` for an adoption. Returns `None` for other entries.
+    fn adoption_text(
+        &self,
+        found: &ResolvedEntry<'_>,
+        key: &str,
+        language: &str,
+    ) -> Option<UntrustedText> {
+        let adoption = found.entry.adoption()?;
+        let (provider, slug) = self.derived.resolve(adoption.about()?);
+        let adopted = self.live_entry(&(provider, slug.clone())).ok().flatten();
+        let name = adopted.map_or_else(
+            || self.qualified_name(&provider, &slug).into(),
+            |adopted| title(&adopted.entry, language),
+        );
+        let provider = self
+            .derived
+            .publisher(&provider)
+            .map_or_else(|| provider.to_string(), |known| known.name().to_string());
+
+        let names = args![
+            "title" => &name,
+            "stage" => adoption.stage().value(),
+            "provider" => provider,
+            "adopter" => found.known.name().to_string(),
+        ];
+        Some(text_language(language).text(key, &names).into())
+    }
+
+    pub(crate) fn item(
+        &self,
+        found: &ResolvedEntry<'_>,
+        language: Option<&str>,
+    ) -> kreisnetz_api::Entry {
+        let entry = &found.entry;
+        let language = language.unwrap_or(LANGUAGE);
+        let lang = display_language(entry, language);
+        let summary = best_text(entry.summary(), lang)
+            .or_else(|| self.adoption_text(found, "adoption-summary", lang));
+
+        let solution = self.solutions().of_entry(&found.subject());
+        let adopters = if found.is_adoption() {
+            AdoptionCounts::default()
+        } else {
+            self.adoption_counts(&solution)
+        };
+
+        let updated = found.known.updated_at(found.leaf.rev(), Some(entry));
+        kreisnetz_api::Entry {
+            reference: found.reference(),
+            kind: entry.kind_name().to_owned(),
+            subtype: self.subtype(found).map(str::to_owned),
+            title: self.title(found, lang),
+            summary,
+            lang: lang.to_owned(),
+            version: entry.content_version().map(UntrustedText::from),
+            seq: Some(found.leaf.rev()),
+            digest: Some(entry.digest().to_string()),
+            publisher: Some(self.membership.publisher(found.known)),
+            state: self.current_state(found),
+            stage: entry.adoption().map(|adoption| adoption.stage()),
+            freshness: self.freshness(found, updated),
+            silent_since: self.silent_since(found).map(moment_of),
+            recalled: self.is_recalled(found),
+            mirror: crate::solutions::mirrors::mirror(entry),
+            product: entry.product().map(|product| kreisnetz_api::Product {
+                reference: product.key().to_string(),
+                name: product.name.into(),
+                vendor: product.vendor.map(Into::into),
+            }),
+            updated: moment_of(updated),
+            licence: entry
+                .asset()
+                .and_then(|asset| asset.licence())
+                .map(UntrustedText::from),
+            tasks: entry.tasks().map(str::to_owned).collect(),
+            adopters,
+            evaluations: solution.evaluators() as u64,
+            availability: self
+                .derived
+                .model
+                .row(&found.subject())
+                .and_then(availability::of_row),
+            format: format(entry),
+            pages: entry.pages(),
+            files: entry.manifest().map(|manifest| FileCounts {
+                count: manifest.files(),
+                bytes: manifest.bytes(),
+                held_bytes: 0,
+            }),
+        }
+    }
+
+    fn subtype(&self, found: &ResolvedEntry<'_>) -> Option<&'static str> {
+        let row = self.derived.model.row(&found.subject())?;
+        match (row.asset_type, row.report_type) {
+            (Some(asset), _) => Some(asset.value()),
+            (_, Some(report)) => Some(report.value()),
+            _ => (row.kind == Some(kreisnetz_entries::kind::Kind::Offer) && self.is_answer(row))
+                .then_some("answer"),
+        }
+    }
+
+    /// Summarises a product. It says nothing that one publisher says without naming that publisher.
+    fn product_item(&self, product: &Product<'_>, language: &str) -> kreisnetz_api::Entry {
+        let language = text_language(language);
+        let mut statements = self.statements(product, language.tag()).flatten();
+        let summary = statements.find_map(|statement| {
+            let args = args!["text" => statement.summary.as_ref()?, "name" => statement.author()];
+            Some(language.text("according-to", &args).into())
+        });
+
+        let solution = &product.solution;
+        let tasks = solution.agreed_tasks().into_iter();
+        kreisnetz_api::Entry {
+            reference: product.key.to_string(),
+            kind: PRODUCTS.to_owned(),
+            subtype: None,
+            title: product.name.clone(),
+            summary,
+            lang: language.tag().to_owned(),
+            version: None,
+            seq: None,
+            digest: None,
+            publisher: None,
+            state: None,
+            stage: None,
+            freshness: Freshness::Current,
+            silent_since: None,
+            recalled: false,
+            mirror: None,
+            product: Some(kreisnetz_api::Product {
+                reference: product.key.to_string(),
+                name: product.name.clone(),
+                vendor: product.vendor.clone(),
+            }),
+            updated: moment_of(product.updated),
+            licence: None,
+            // Nobody is named with these tasks, so they are only those that most counties agree on.
+            tasks: tasks.map(|task| task.id().to_owned()).collect(),
+            adopters: self.adoption_counts(solution),
+            evaluations: solution.evaluators() as u64,
+            availability: availability::of_solution(solution),
+            files: None,
+            format: None,
+            pages: None,
+        }
+    }
+
+    pub(crate) fn is_expired(&self, found: &ResolvedEntry<'_>) -> bool {
+        found
+            .entry
+            .expiry_date()
+            .is_some_and(|last| last < self.today())
+    }
+
+    /// Returns the entry's state. A question past its deadline is neither open nor settled.
+    fn current_state(&self, found: &ResolvedEntry<'_>) -> Option<State> {
+        match found.entry.state() {
+            Some(State::Open) if self.is_expired(found) => None,
+            state => state,
+        }
+    }
+
+    /// Returns since when the entry's publisher has been silent. That says nothing about the
+    /// solution that a mirror describes.
+    fn silent_since(&self, found: &ResolvedEntry<'_>) -> Option<Timestamp> {
+        match found.entry.mirror() {
+            Some(_) => None,
+            None => found.known.silent_since(self.now),
+        }
+    }
+
+    fn freshness(&self, found: &ResolvedEntry<'_>, updated: Timestamp) -> Freshness {
+        if found.is_recalled() {
+            return Freshness::Withdrawn;
+        }
+        if self.is_expired(found) {
+            Freshness::Expired
+        } else if self.silent_since(found).is_some() {
+            Freshness::Silent
+        } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS
+            && found
+                .known
+                .last_confirmed()
+                .is_none_or(|day| day.saturating_add(1.year()) < self.today())
+        {
+            Freshness::Unchanged
+        } else {
+            Freshness::Current
+        }
+    }
+
+    /// Adds an `out_of_touch` warning if this node's data is stale and `reports_silence` is set.
+    ///
+    /// `reports_silence` means that the response shows a publisher as inactive, which may be due to
+    /// the stale data.
+    pub(crate) fn warn_if_out_of_touch<T: Document>(
+        &self,
+        response: ApiResponse<T>,
+        reports_silence: bool,
+    ) -> ApiResponse<T> {
+        if !reports_silence {
+            return response;
+        }
+        match self.derived.stale_since(&self.membership, self.now) {
+            Some(since) => response.warn("out_of_touch", Some(day_of(since).to_string())),
+            None => response,
+        }
+    }
+
+    pub(crate) fn adoption_counts(&self, solution: &Solution<'_>) -> AdoptionCounts {
+        let today = self.today();
+        count_classes(solution.counties(today).iter().map(|one| one.class(today)))
+    }
+
+    /// Returns the version that the adopter uses, or `None` if `adoption` does not reveal it.
+    pub(crate) fn version_in_use(
+        &self,
+        adoption: &Adoption,
+    ) -> Result<Option<UntrustedText>, Failure> {
+        if let Some(version) = adoption.version() {
+            return Ok(Some(version.into()));
+        }
+        let Some((_, digest)) = adoption.pin() else {
+            return Ok(None);
+        };
+        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
+        let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
+        Ok(entry.and_then(|entry| entry.content_version().map(UntrustedText::from)))
+    }
+}
+
+/// Returns the common extension of the main files, unless they are software.
+fn format(entry: &Entry) -> Option<String> {
+    if entry.asset().and_then(|asset| asset.asset_type()) == Some(AssetType::Software) {
+        return None;
+    }
+    let main = entry
+        .files()
+        .filter(|file| file.role().is_some_and(|role| MAIN_ROLES.contains(&role)));
+    let mut extensions = main.map(|file| Some(file.path()?.rsplit_once('.')?.1.to_uppercase()));
+    let first = extensions.next()??;
+    let is_extension =
+        (2..=4).contains(&first.len()) && first.bytes().all(|byte| byte.is_ascii_uppercase());
+    (is_extension && extensions.all(|other| other.as_ref() == Some(&first))).then_some(first)
+}

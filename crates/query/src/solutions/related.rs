@@ -1,0 +1,123 @@
+//! Collects the services, offers and documents that belong to an entry.
+//!
+//! Any member can refer to an entry, so each county has a fixed share of the list.
+
+use kreisnetz_api::Related;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::tree::Tree;
+use kreisnetz_entries::vocabulary::{AssetType, PAPER_ROLES};
+use kreisnetz_replica::derived::{Key, Row, Solution, Subject};
+
+use crate::QueryView;
+use crate::resolve::ResolvedEntry;
+use crate::solutions::fair_share::Shares;
+use crate::solutions::item::best_text;
+
+/// Maximum number of listed entries for each county.
+const LISTED_MAX: usize = 4;
+/// Maximum number of entries of each county that one lookup reads.
+const CANDIDATES_MAX: usize = 8;
+/// Maximum number of results for one key.
+const LINKED_MAX: usize = 400;
+
+impl QueryView {
+    pub(crate) fn related(
+        &self,
+        solution: &Solution<'_>,
+        lang: &str,
+    ) -> Result<Vec<Related>, Failure> {
+        let mut descriptions = solution.descriptions();
+        let is_request = descriptions.any(|row| row.kind == Some(Kind::Request));
+        let mut reads = Shares::new(CANDIDATES_MAX);
+        let mut shares = Shares::new(LISTED_MAX);
+        let mut list = Vec::new();
+        for candidate in self.related_candidates(solution) {
+            let Some(known) = self.derived.publisher(candidate.publisher()) else {
+                continue;
+            };
+            if !reads.take(known.voice()) {
+                continue;
+            }
+            let Some(other) = self.listable_entry(&candidate.subject)? else {
+                continue;
+            };
+            if !shares.take(other.known.voice()) {
+                continue;
+            }
+
+            let mut related = self.describe_related(&other, lang);
+            if is_request {
+                let answer = other.entry.description().or(other.entry.summary());
+                related.text = best_text(answer, lang);
+            }
+            list.push(related);
+        }
+        Ok(list)
+    }
+
+    /// Returns the entries that refer to `solution`, adopt it or are funded by it. Reports are left
+    /// out.
+    fn related_candidates<'a>(&'a self, solution: &Solution<'a>) -> Vec<&'a Row> {
+        let referrers = solution.referrers().into_iter().map(|(_, row)| row);
+        let mut candidates: Vec<_> = referrers.filter(|row| row.report_type.is_none()).collect();
+
+        // Users attach their tenders and contracts to their adoptions.
+        let users = solution.users().into_iter().map(|one| one.row);
+        candidates.extend(users.filter(|row| row.adoption.is_some() && row.has_files));
+
+        let descriptions = solution.descriptions();
+        for programme in descriptions.filter(|row| row.kind == Some(Kind::Programme)) {
+            let funded = Key::Funding(programme.subject.clone());
+            candidates.extend(self.linked(&funded, |_| true));
+        }
+        candidates
+    }
+
+    /// Looks up an entry that is valid and current.
+    fn listable_entry(&self, subject: &Subject) -> Result<Option<ResolvedEntry<'_>>, Failure> {
+        let found = self.valid_entry(subject)?;
+        Ok(found.filter(|found| !self.is_expired(found) && !found.entry.is_discontinued()))
+    }
+
+    fn describe_related(&self, found: &ResolvedEntry<'_>, lang: &str) -> Related {
+        let entry = &found.entry;
+        let body = entry.body();
+        let roles = PAPER_ROLES
+            .iter()
+            .filter(|role| entry.files().any(|file| file.role() == Some(role)));
+        Related {
+            reference: found.reference(),
+            kind: entry.kind_name().to_owned(),
+            is_software: entry.asset().and_then(|asset| asset.asset_type())
+                == Some(AssetType::Software),
+            is_joinable: entry.is_joinable(),
+            title: self.title(found, lang),
+            summary: best_text(entry.summary(), lang),
+            publisher: self.membership.publisher(found.known),
+            roles: roles.map(|role| (*role).to_owned()).collect(),
+            licence: entry
+                .asset()
+                .and_then(|asset| asset.licence())
+                .map(Into::into),
+            form: body.and_then(|body| body.text("form")).map(str::to_owned),
+            paid: body
+                .and_then(|body| body.get("paid"))
+                .and_then(Tree::as_bool),
+            text: None,
+        }
+    }
+
+    /// Returns the wanted rows that have `key`, a few for each county.
+    pub(crate) fn linked(&self, key: &Key, is_wanted: impl Fn(&Row) -> bool) -> Vec<&Row> {
+        let mut shares = Shares::new(CANDIDATES_MAX);
+        let mut is_within_share = |row: &Row| {
+            let known = self.derived.publisher(row.publisher());
+            known.is_some_and(|known| shares.take(known.voice()))
+        };
+        let rows = self.solutions().rows_with(key);
+        rows.filter(|row| !row.is_delisted() && is_wanted(row) && is_within_share(row))
+            .take(LINKED_MAX)
+            .collect()
+    }
+}

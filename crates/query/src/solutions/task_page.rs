@@ -1,0 +1,580 @@
+//! The `task` and `tasks` queries: what counties use for a task, and what similar counties have.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    Adopter, ApiResult, PriceRange, SearchHit, TaskCount, TaskData, TaskRequest, TaskSection,
+    TaskSectionKind, TaskSolution, TasksData, TasksRequest, UntrustedText,
+};
+use kreisnetz_entries::county::{self, County};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::similarity::{Distance, Profile};
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_entries::vocabulary::{Availability, Stage, State};
+use kreisnetz_identity::{Ags, Voice};
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, Solutions, Use};
+
+use crate::resolve::Resolved;
+use crate::solutions::availability;
+use crate::solutions::costs::one_for_each_voice;
+use crate::solutions::fair_share::Shares;
+use crate::solutions::similar::profile;
+use crate::solutions::tasks::{is_in_use, is_own_work, is_plan};
+use crate::solutions::usage::{cost_summary, operator_names};
+use crate::{Context, Query, QueryView};
+
+/// The maximum lengths of the lists on the page of a task.
+#[derive(Clone, Copy)]
+struct Limits {
+    /// The solutions in use, and the others that can be reused.
+    solutions: usize,
+    /// Those that only one county uses, for each county.
+    lone: usize,
+    /// The users that are described for one solution.
+    users: usize,
+    /// The entries in each further group.
+    group: usize,
+}
+
+impl Limits {
+    const SELECTION: Self = Self {
+        solutions: 20,
+        lone: 5,
+        users: 10,
+        group: 8,
+    };
+
+    /// For printing. There is room for every county, but one county cannot fill the page.
+    const ALL: Self = Self {
+        solutions: 500,
+        lone: 50,
+        users: 500,
+        group: 500,
+    };
+}
+
+/// Maximum number of similar counties in a comparison.
+const PEERS_MAX: usize = 10;
+
+/// Number of closest counties that are compared if none is similar.
+const CLOSEST_MAX: usize = 3;
+
+/// The counties that list something for a task, by the id of the task.
+type CountiesByTask = BTreeMap<&'static str, Vec<Ags>>;
+
+/// A solution that is in use for a task.
+struct UsedSolution<'a> {
+    solution: Solution<'a>,
+    /// Those who use it for this task.
+    users: Vec<Use<'a>>,
+    /// The users from other counties that named no task at all. They do not affect the order.
+    without_task: Vec<Use<'a>>,
+    /// The county that lists the solution under this task, or the first of them.
+    listed_by: Voice,
+    /// The number of users for any task.
+    all_users: usize,
+    /// The number of counties among `users`.
+    counties: usize,
+    /// The number of `users` that are similar to the compared county.
+    similar: usize,
+}
+
+impl<'a> UsedSolution<'a> {
+    /// Returns `None` if nobody uses `solution` for `task` or without a task.
+    fn new(
+        solution: Solution<'a>,
+        listed_by: Voice,
+        task: &Task,
+        county: Option<&'static County>,
+    ) -> Option<Self> {
+        let mut uses = solution.uses();
+        uses.retain(|one| one.stage().is_in_use());
+
+        // A county's work is for what its maker says. A product has no such authority.
+        let is_made_for_task = solution
+            .descriptions()
+            .any(|row| row.product.is_none() && row.has_task(task));
+        let (for_task, mut others): (Vec<Use<'_>>, Vec<_>) = uses.iter().partition(|one| {
+            one.row.has_task(task) || (one.row.tasks.is_empty() && is_made_for_task)
+        });
+        let users = Use::one_per_publisher(&for_task);
+        let voices: BTreeSet<_> = users.iter().map(|one| one.known.voice()).collect();
+        others.retain(|one| one.row.tasks.is_empty() && !voices.contains(&one.known.voice()));
+        if users.is_empty() && others.is_empty() {
+            return None;
+        }
+
+        let similar = users
+            .iter()
+            .filter_map(|one| distance(county, one.known))
+            .filter(Distance::is_similar)
+            .count();
+        Some(Self {
+            solution,
+            listed_by: users.first().map_or(listed_by, |one| one.known.voice()),
+            users,
+            without_task: Use::one_per_publisher(&others),
+            all_users: Use::one_per_publisher(&uses).len(),
+            counties: voices.len(),
+            similar,
+        })
+    }
+}
+
+fn section_of_solution(solution: &Solution<'_>, is_used: bool) -> TaskSectionKind {
+    match availability::of_solution(solution) {
+        Some(Availability::Reusable | Availability::Joinable) => TaskSectionKind::Reusable,
+        Some(Availability::Local) => TaskSectionKind::Services,
+        _ if is_used => TaskSectionKind::Products,
+        _ => TaskSectionKind::UnusedProducts,
+    }
+}
+
+/// Returns the section of a row whose solution nobody uses for the task.
+fn section_of_row<'a>(solutions: Solutions<'a>, row: &'a Row) -> Option<TaskSectionKind> {
+    match row.kind? {
+        Kind::Asset if is_plan(row) => Some(TaskSectionKind::Plans),
+        Kind::Service if availability::host(solutions, row).is_some() => None,
+        Kind::Asset | Kind::Service => Some(section_of_solution(&solutions.of_row(row), false)),
+        Kind::Report => Some(TaskSectionKind::Reports),
+        Kind::Offer => Some(TaskSectionKind::Offers),
+        Kind::Request if row.state == Some(State::Open) => Some(TaskSectionKind::Requests),
+        _ => None,
+    }
+}
+
+/// Returns the range that spans the yearly prices of all `products`.
+fn yearly_range(products: &[TaskSolution]) -> Option<PriceRange> {
+    let ranges = || {
+        products
+            .iter()
+            .filter_map(|product| product.costs.year.as_ref()?.range())
+    };
+    Some(PriceRange {
+        lowest: ranges()
+            .map(|range| &range.lowest)
+            .min_by_key(|end| end.cents)?
+            .clone(),
+        highest: ranges()
+            .map(|range| &range.highest)
+            .max_by_key(|end| end.cents)?
+            .clone(),
+        counties: ranges().map(|range| range.counties).sum(),
+        most_similar: None,
+    })
+}
+
+/// Everything that belongs in one section.
+#[derive(Default)]
+struct Contents<'a> {
+    used: Vec<UsedSolution<'a>>,
+    rows: Vec<&'a Row>,
+}
+
+/// A county that another one is compared with.
+struct Peer<'a> {
+    known: &'a KnownPublisher,
+    ags: Ags,
+    distance: Distance,
+}
+
+/// Returns how much `known` differs from `county`. A municipality has no distance.
+fn distance(county: Option<&'static County>, known: &KnownPublisher) -> Option<Distance> {
+    Profile::from_county(county?)?.distance(&profile(known)?)
+}
+
+/// Returns the key by which users are sorted for `county`. Municipalities come last.
+fn remoteness(county: Option<&'static County>, known: &KnownPublisher) -> f64 {
+    if profile(known).is_none() {
+        return f64::INFINITY;
+    }
+    distance(county, known).map_or(f64::MAX, |distance| distance.sum())
+}
+
+/// Returns how much `known` differs from `county`, if it is another county and a similar one.
+fn distance_if_similar(county: Option<&'static County>, known: &KnownPublisher) -> Option<f64> {
+    if known.identity.ags() == county.map(County::ags) {
+        return None;
+    }
+    let distance = distance(county, known)?;
+    distance.is_similar().then(|| distance.sum())
+}
+
+impl QueryView {
+    /// Returns the county of this node, or the one that its municipality belongs to.
+    pub(crate) fn own_county(&self) -> Option<&'static County> {
+        self.own().ok()?.county()
+    }
+
+    fn compared_county(&self, name: Option<&str>) -> Result<Option<&'static County>, Failure> {
+        let Some(name) = name else {
+            return Ok(self.own_county());
+        };
+        county::find_by_prefix(name)
+            .map(Some)
+            .or_else(|_| Ok(self.publisher(name)?.county()))
+    }
+
+    /// Returns the page of a task.
+    pub fn task(&self, request: &TaskRequest) -> Result<TaskData, Failure> {
+        let task = task::by_label(&request.task).ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("task")
+                .with("task", &request.task)
+        })?;
+        let lang = request.lang.as_deref().unwrap_or("en");
+        let county = self.compared_county(request.like.as_deref())?;
+        let limits = if request.all {
+            Limits::ALL
+        } else {
+            Limits::SELECTION
+        };
+
+        let mut sections = Vec::new();
+        for (what, contents) in self.contents_by_section(task, county) {
+            let unused: BTreeSet<_> = contents
+                .rows
+                .iter()
+                .map(|row| self.solutions().of_row(row).id)
+                .collect();
+            let max = if what == TaskSectionKind::Reusable {
+                limits.solutions
+            } else {
+                limits.group
+            };
+            let mut section = TaskSection {
+                what,
+                total: (contents.used.len() + unused.len()) as u64,
+                used: self.describe_used(contents.used, county, limits, lang)?,
+                items: self.best_of(contents.rows.into_iter(), max, lang)?,
+                yearly: None,
+            };
+
+            if what == TaskSectionKind::Plans {
+                self.add_interested(&mut section, task, max, lang)?;
+            }
+            // The products of a catch-all task cannot replace each other.
+            if what == TaskSectionKind::Products && !task.is_general() {
+                section.yearly = yearly_range(&section.used);
+            }
+            if section.total > 0 {
+                sections.push(section);
+            }
+        }
+        Ok(TaskData {
+            id: task.id().to_owned(),
+            county: county.map(|county| county.full_name().into()),
+            sections,
+        })
+    }
+
+    fn contents_by_section(
+        &self,
+        task: &Task,
+        county: Option<&'static County>,
+    ) -> BTreeMap<TaskSectionKind, Contents<'_>> {
+        // Interest has no row here, so its section must exist in any case.
+        let mut sections = BTreeMap::from([(TaskSectionKind::Plans, Contents::default())]);
+        let mut used_ids = BTreeSet::new();
+        for used in self.used_solutions(task, county) {
+            used_ids.insert(used.solution.id.clone());
+            sections
+                .entry(section_of_solution(&used.solution, true))
+                .or_default()
+                .used
+                .push(used);
+        }
+
+        let solutions = self.solutions();
+        for row in solutions.rows_with(&Key::Task(task.id())) {
+            let is_current =
+                !row.is_delisted() && row.expires.is_none_or(|last| last >= self.today());
+            if is_current
+                && !used_ids.contains(&solutions.of_row(row).id)
+                && let Some(what) = section_of_row(solutions, row)
+            {
+                sections.entry(what).or_default().rows.push(row);
+            }
+        }
+        sections
+    }
+
+    /// Describes the solutions that most counties like `county` use.
+    fn describe_used(
+        &self,
+        mut ranked: Vec<UsedSolution<'_>>,
+        county: Option<&'static County>,
+        limits: Limits,
+        lang: &str,
+    ) -> Result<Vec<TaskSolution>, Failure> {
+        ranked.sort_by_key(|used| Reverse((used.similar, used.counties)));
+        let mut lone = Shares::new(limits.lone);
+        ranked
+            .into_iter()
+            .filter(|used| used.counties > 1 || lone.take(used.listed_by))
+            .take(limits.solutions)
+            .filter_map(|used| self.task_solution(used, county, limits, lang).transpose())
+            .collect()
+    }
+
+    /// Returns the solutions that somebody has given `task`, and that somebody uses.
+    fn used_solutions(
+        &self,
+        task: &Task,
+        county: Option<&'static County>,
+    ) -> Vec<UsedSolution<'_>> {
+        let solutions = self.solutions();
+        let mut listed = BTreeMap::new();
+        for row in solutions.rows_with(&Key::Task(task.id())) {
+            let is_offered = matches!(row.kind, Some(Kind::Asset | Kind::Service))
+                && row.state != Some(State::Discontinued)
+                && !row.is_delisted();
+            if (is_offered || row.adoption.is_some())
+                && let Some(known) = self.derived.publisher(row.publisher())
+            {
+                let solution =
+                    availability::host(solutions, row).unwrap_or_else(|| solutions.subject_of(row));
+                let id = solution.id.clone();
+                listed.entry(id).or_insert((solution, known.voice()));
+            }
+        }
+
+        let listed = listed.into_values();
+        listed
+            .filter(|(solution, _)| solution.is_adoptable() && !solution.is_document())
+            .filter(|(solution, _)| {
+                availability::of_solution(solution) != Some(Availability::Local)
+            })
+            .filter_map(|(solution, voice)| UsedSolution::new(solution, voice, task, county))
+            .collect()
+    }
+
+    /// Describes `used` with those of its users that are most like `county`.
+    fn task_solution(
+        &self,
+        used: UsedSolution<'_>,
+        county: Option<&'static County>,
+        limits: Limits,
+        lang: &str,
+    ) -> Result<Option<TaskSolution>, Failure> {
+        let Some(found) = self.shown_as(&used.solution)? else {
+            return Ok(None);
+        };
+        // A product may cost much more or less for another task.
+        let priced = [&used.users[..], &used.without_task].concat();
+        let users = self.closest_users(used.users, county, limits, lang)?;
+        let without_task = self.closest_users(used.without_task, county, limits, lang)?;
+
+        let mut reports = self.reports(&used.solution, lang)?;
+        reports.retain(|report| {
+            let mut listed = users.iter().chain(&without_task);
+            listed.any(|user| user.publisher.id == report.publisher.id)
+        });
+        let mirror = used
+            .solution
+            .descriptions()
+            .find(|row| row.mirror.is_some() && !row.is_delisted());
+        let mirror = match mirror {
+            Some(row) => self.live_entry(&row.subject)?,
+            None => None,
+        };
+        let mirror = mirror.map(|mirror| self.item(&mirror, Some(lang)));
+
+        Ok(Some(TaskSolution {
+            reports,
+            open_source: mirror.filter(kreisnetz_api::Entry::is_reusable),
+            entry: self.summary(&found, Some(lang)),
+            used_by: operator_names(&used.solution.users()),
+            costs: cost_summary(&found, &priced, county, lang),
+            more_users: (used.all_users - users.len() - without_task.len()) as u64,
+            users,
+            without_task,
+        }))
+    }
+
+    fn closest_users(
+        &self,
+        mut users: Vec<Use<'_>>,
+        county: Option<&'static County>,
+        limits: Limits,
+        lang: &str,
+    ) -> Result<Vec<Adopter>, Failure> {
+        users.sort_by(|a, b| remoteness(county, a.known).total_cmp(&remoteness(county, b.known)));
+        let speakers = one_for_each_voice(&users);
+        let mut described = Vec::new();
+        for one in users.into_iter().take(limits.users) {
+            if let Some(mut adopter) = self.adopter(one, &speakers, lang)? {
+                // The compared county need not be ours.
+                adopter.distance = distance_if_similar(county, one.known);
+                described.push(adopter);
+            }
+        }
+        Ok(described)
+    }
+
+    /// Adds one adoption for each county that is interested in a solution for `task`, up to `max` items.
+    fn add_interested(
+        &self,
+        section: &mut TaskSection,
+        task: &Task,
+        max: usize,
+        lang: &str,
+    ) -> Result<(), Failure> {
+        let mut shares = Shares::new(1);
+        for row in self.solutions().rows_with(&Key::Task(task.id())) {
+            let is_interest = row
+                .adoption
+                .as_ref()
+                .is_some_and(|adoption| adoption.stage == Stage::Interest);
+            if !is_interest
+                || !self
+                    .derived
+                    .publisher(row.publisher())
+                    .is_some_and(|known| shares.take(known.voice()))
+            {
+                continue;
+            }
+
+            section.total += 1;
+            if section.items.len() < max
+                && let Some(found) = self.valid_entry(&row.subject)?
+            {
+                let found = Resolved::from(found);
+                section.items.push(SearchHit {
+                    entry: self.summary(&found, Some(lang)),
+                    usage: self.usage(&found, lang)?,
+                    rank: section.items.len() as u64 + 1,
+                    score: 0.0,
+                    snippet: None,
+                    in_document: Vec::new(),
+                    marks: Vec::new(),
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Counts who lists something for each task.
+    pub fn tasks(&self, request: &TasksRequest) -> Result<TasksData, Failure> {
+        let county = self.compared_county(request.like.as_deref())?;
+        let listing = self.listing_counties();
+
+        let mut peers = match county {
+            Some(county) => self.listing_peers(county, &listing),
+            None => Vec::new(),
+        };
+        let is_similar = peers.iter().any(|peer| peer.distance.is_similar());
+        if is_similar {
+            peers.retain(|peer| peer.distance.is_similar());
+            peers.truncate(PEERS_MAX);
+        } else {
+            peers.truncate(CLOSEST_MAX);
+        }
+
+        let name = |peer: &Peer<'_>| UntrustedText::from(&*peer.known.name());
+        let count = |task: &Task| {
+            let counties = &listing[task.id()];
+            let among_peers = peers.iter().filter(|peer| counties.contains(&peer.ags));
+            TaskCount {
+                id: task.id().to_owned(),
+                counties: counties.len() as u64,
+                has_entries: self
+                    .solutions()
+                    .rows_with(&Key::Task(task.id()))
+                    .next()
+                    .is_some(),
+                has_reusable: self
+                    .solutions()
+                    .rows_with(&Key::Task(task.id()))
+                    .any(|row| {
+                        !is_plan(row)
+                            && availability::of_row(row).is_some_and(Availability::is_shared)
+                    }),
+                peers: among_peers.map(name).collect(),
+                is_listed: county.is_some_and(|county| counties.contains(&county.ags())),
+            }
+        };
+        Ok(TasksData {
+            county: county.map(|county| county.full_name().into()),
+            peers: peers.iter().map(name).collect(),
+            is_similar,
+            items: task::all().iter().map(count).collect(),
+        })
+    }
+
+    /// Returns, for every task, the sorted counties that use or have published something for it.
+    fn listing_counties(&self) -> CountiesByTask {
+        let solutions = self.solutions();
+        let mut listing: CountiesByTask = task::all()
+            .iter()
+            .map(|task| (task.id(), Vec::new()))
+            .collect();
+        let mut agreed_tasks = BTreeMap::new();
+        for (id, known) in self.searched() {
+            let Some(county) = known.county() else {
+                continue;
+            };
+            let rows = self.derived.model.catalog(*id);
+            for row in
+                rows.filter(|row| (is_in_use(row) || is_own_work(row)) && solutions.is_visible(row))
+            {
+                // A user that names no task has the solution for what the others say.
+                let mut tasks = &row.tasks[..];
+                if tasks.is_empty() && row.adoption.is_some() {
+                    let solution = solutions.subject_of(row);
+                    let agreed = agreed_tasks.entry(solution.id.clone());
+                    tasks = agreed.or_insert_with(|| solution.agreed_tasks());
+                }
+                for task in tasks {
+                    listing.entry(task.id()).or_default().push(county.ags());
+                }
+            }
+        }
+
+        for counties in listing.values_mut() {
+            counties.sort_unstable();
+            counties.dedup();
+        }
+        listing
+    }
+
+    /// Returns the other counties in `listing` that `county` can be compared with, closest first.
+    fn listing_peers(&self, county: &'static County, listing: &CountiesByTask) -> Vec<Peer<'_>> {
+        let mut peers = Vec::new();
+        for (_, known) in self.searched() {
+            let Some(ags) = known.identity.ags() else {
+                continue;
+            };
+            // A disputed AGS has two identities, of which one is false.
+            if known.is_disputed || ags == county.ags() {
+                continue;
+            }
+            let lists_something = listing
+                .values()
+                .any(|counties| counties.binary_search(&ags).is_ok());
+            if lists_something && let Some(distance) = distance(Some(county), known) {
+                peers.push(Peer {
+                    known,
+                    ags,
+                    distance,
+                });
+            }
+        }
+        peers.sort_by(|a, b| a.distance.sum().total_cmp(&b.distance.sum()));
+        peers
+    }
+}
+
+impl Query for TaskRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<TaskData> {
+        Ok(context.catalogs.respond(context.catalogs.task(self)?))
+    }
+}
+
+impl Query for TasksRequest {
+    fn run(&self, context: &Context<'_>) -> ApiResult<TasksData> {
+        Ok(context.catalogs.respond(context.catalogs.tasks(self)?))
+    }
+}

@@ -1,0 +1,196 @@
+//! The tasks of an entry or a product, what else there is for them, and the requests and offers
+//! that reach this county through them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{InboxItem, InboxKind, SearchRequest, TaskInfo, UntrustedText};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_entries::vocabulary::{AssetType, State};
+use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
+use kreisnetz_search::Classifier;
+
+use crate::QueryView;
+use crate::resolve::Resolved;
+
+/// Number of requests that `open_requests` examines.
+const REQUESTS_MAX: u64 = 40;
+
+impl QueryView {
+    pub(crate) fn task_infos(
+        &self,
+        found: &Resolved<'_>,
+        lang: &str,
+    ) -> Result<Vec<TaskInfo>, Failure> {
+        let mut infos = Vec::new();
+        match found {
+            Resolved::Entry(found) => {
+                let shown = self.solutions().of_entry(&found.subject());
+                for id in found.entry.tasks() {
+                    infos.push(self.task_info(id, &[], &shown, lang)?);
+                }
+            }
+            Resolved::Product(product) => {
+                // The publisher of a mirror has only copied its tasks.
+                let shown = &product.solution;
+                let users: BTreeSet<_> = shown
+                    .descriptions()
+                    .filter(|row| row.adoption.is_some())
+                    .filter_map(|row| Some(self.derived.publisher(row.publisher())?.voice()))
+                    .collect();
+                for mut named in shown.tasks() {
+                    named
+                        .named_by
+                        .retain(|known| users.contains(&known.voice()));
+                    infos.push(self.task_info(named.task.id(), &named.named_by, shown, lang)?);
+                }
+            }
+        }
+        Ok(infos)
+    }
+
+    /// Describes a task of `shown`, and what else there is for it unless it is a general one.
+    fn task_info(
+        &self,
+        id: &str,
+        named_by: &[&KnownPublisher],
+        shown: &Solution<'_>,
+        lang: &str,
+    ) -> Result<TaskInfo, Failure> {
+        let name = |known: &KnownPublisher| UntrustedText::from(known.name().as_ref());
+        let mut info = TaskInfo {
+            id: id.to_owned(),
+            named_by: named_by.iter().map(|known| name(known)).collect(),
+            solutions: Vec::new(),
+            planned_by: Vec::new(),
+        };
+        let Some(task) = task::by_id(id).filter(|task| !task.is_general()) else {
+            return Ok(info);
+        };
+
+        let solutions = self.solutions();
+        let mut alternatives = Vec::new();
+        let mut planners = BTreeSet::new();
+        for row in solutions.rows_with(&Key::Task(task.id())) {
+            let other = solutions.subject_of(row);
+            if other.id == shown.id {
+                continue;
+            }
+            let builds_on_shown = || {
+                let mut referred = solutions.referred_to_by(row);
+                referred.any(|referred| referred.id == shown.id)
+            };
+
+            if is_plan(row) && row.state != Some(State::Discontinued) {
+                planners.extend(self.derived.publisher(row.publisher()).map(name));
+            } else if is_in_use(row)
+                || (is_own_work(row)
+                    && row.is_ready()
+                    && !builds_on_shown()
+                    && crate::solutions::availability::host(solutions, row).is_none())
+            {
+                alternatives.push(other);
+            }
+        }
+
+        info.solutions = self.known_solutions(alternatives, lang)?;
+        info.planned_by = planners.into_iter().collect();
+        Ok(info)
+    }
+
+    /// Returns messages about the others' requests and offers for `tasks`, which are those for which
+    /// this county uses or plans something.
+    pub(crate) fn task_messages(
+        &self,
+        tasks: &BTreeMap<&'static str, String>,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        let mut items = Vec::new();
+        for (task, ours) in tasks {
+            for (kind, what) in [
+                (Kind::Request, InboxKind::Request),
+                (Kind::Offer, InboxKind::Offer),
+            ] {
+                let is_wanted =
+                    |row: &Row| row.kind == Some(kind) && row.state != Some(State::Closed);
+                for row in self.linked(&Key::Task(task), is_wanted) {
+                    if *row.publisher() != self.membership.own
+                        && !self.is_answer(row)
+                        && let Some(found) = self.valid_entry(&row.subject)?
+                        && !self.is_expired(&found)
+                    {
+                        items.push(self.entry_message(what, &found, ours, lang));
+                    }
+                }
+            }
+        }
+        Ok(items)
+    }
+
+    /// Whether `row` is about a request.
+    pub(crate) fn is_answer(&self, row: &Row) -> bool {
+        let about = self.solutions().referred_to_by(row);
+        about
+            .flat_map(|about| about.descriptions())
+            .any(|about| about.kind == Some(Kind::Request))
+    }
+
+    /// Returns up to `limit` open requests, newest first and at most one for each county.
+    pub(crate) fn open_requests(
+        &self,
+        limit: usize,
+        lang: &str,
+    ) -> Result<Vec<kreisnetz_api::Entry>, Failure> {
+        let request = SearchRequest {
+            kind: vec![Kind::Request.to_string()],
+            facet: vec!["state=open".to_owned()],
+            sort: Some("fresh".to_owned()),
+            limit: Some(REQUESTS_MAX),
+            without_facets: true,
+            lang: Some(lang.to_owned()),
+            ..SearchRequest::default()
+        };
+
+        let hits = self
+            .search(&request)?
+            .data
+            .items
+            .into_iter()
+            .map(|hit| hit.entry);
+        let mut counties = BTreeSet::new();
+        Ok(hits
+            .filter(|entry| {
+                counties.insert(entry.publisher.as_ref().map(|one| one.voice().to_owned()))
+            })
+            .take(limit)
+            .collect())
+    }
+}
+
+/// Whether `row` is a strategy. Its tasks are what its county plans.
+pub(crate) fn is_plan(row: &Row) -> bool {
+    row.asset_type == Some(AssetType::Strategy)
+}
+
+/// Whether `row` is a service or an asset that its publisher has and has not discontinued.
+pub(crate) fn is_own_work(row: &Row) -> bool {
+    matches!(row.kind, Some(Kind::Asset | Kind::Service))
+        && row.mirror.is_none()
+        && !is_plan(row)
+        && row.state != Some(State::Discontinued)
+}
+
+/// Whether `row` is an adoption of something that is being introduced or in operation.
+pub(crate) fn is_in_use(row: &Row) -> bool {
+    let adoption = row.adoption.as_ref();
+    adoption.is_some_and(|adoption| adoption.stage.is_in_use())
+}
+
+/// Suggests a task by the words of a German text.
+pub fn suggest_task(text: &str) -> Option<&'static Task> {
+    static CLASSIFIER: LazyLock<Classifier> =
+        LazyLock::new(|| Classifier::new(task::all().iter().map(Task::words)));
+    task::all().get(CLASSIFIER.classify(text)?)
+}

@@ -1,0 +1,98 @@
+//! Summarises an entry's usage: its costs, its users and its contact.
+
+use jiff::civil::Date;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{CostSummary, UntrustedText, Usage};
+use kreisnetz_entries::county::County;
+use kreisnetz_entries::entry::{AssetView, Entry};
+use kreisnetz_entries::schema::licence::{self, Family};
+use kreisnetz_entries::vocabulary::{AssetType, Stage};
+use kreisnetz_replica::derived::{KnownPublisher, Use};
+
+use crate::QueryView;
+use crate::resolve::Resolved;
+use crate::solutions::costs::{price, stated};
+
+impl QueryView {
+    pub(crate) fn usage(&self, found: &Resolved<'_>, lang: &str) -> Result<Usage, Failure> {
+        let users = self.users(found);
+        let mut usage = Usage {
+            costs: cost_summary(found, &users, self.own_county(), lang),
+            used_by: operator_names(&users),
+            maintenance_ended: false,
+            contact: None,
+        };
+
+        // One publisher's entry does not speak for a product.
+        let Resolved::Entry(found) = found else {
+            return Ok(usage);
+        };
+        usage.contact = self.contact(found, lang)?;
+        if found.entry.asset().is_some() {
+            usage.maintenance_ended =
+                maintained_until(&found.entry).is_some_and(|last| last < self.today());
+        }
+        Ok(usage)
+    }
+}
+
+/// Returns the costs of `found` among `users`, with the figure of the county most like `compared`.
+pub(crate) fn cost_summary(
+    found: &Resolved<'_>,
+    users: &[Use<'_>],
+    compared: Option<&'static County>,
+    lang: &str,
+) -> CostSummary {
+    let mut costs = CostSummary {
+        once: price(users, compared, |amounts| amounts.once),
+        year: price(users, compared, |amounts| amounts.yearly),
+        publisher: None,
+        is_free: false,
+    };
+    if let Resolved::Entry(found) = found
+        && found.entry.is_joinable()
+    {
+        costs.publisher = stated(&found.entry, lang);
+    }
+    if let Resolved::Entry(found) = found
+        && let Some(asset) = found.entry.asset()
+    {
+        costs.publisher = stated(&found.entry, lang);
+        costs.is_free = costs == CostSummary::default() && is_free_to_use(asset);
+    }
+    costs
+}
+
+/// Whether `asset` has an open licence and is not software, which has running costs in any case.
+fn is_free_to_use(asset: AssetView<'_>) -> bool {
+    let is_open = asset
+        .licence()
+        .is_some_and(|expression| licence::family(expression) != Family::NotOpen);
+    is_open
+        && !matches!(
+            asset.asset_type(),
+            Some(AssetType::Software | AssetType::Service)
+        )
+}
+
+/// Returns the sorted names of the users in operation, one for each county.
+pub(crate) fn operator_names(users: &[Use<'_>]) -> Vec<UntrustedText> {
+    let mut operators: Vec<&KnownPublisher> = users
+        .iter()
+        .filter(|one| one.stage() == Stage::Operation)
+        .map(|one| one.known)
+        .collect();
+    operators.dedup_by_key(|known| known.voice());
+
+    let mut names: Vec<UntrustedText> = operators
+        .iter()
+        .map(|known| known.name().as_ref().into())
+        .collect();
+    names.sort();
+    names
+}
+
+/// Returns the last day of an asset's maintenance, if stated.
+pub(crate) fn maintained_until(entry: &Entry) -> Option<Date> {
+    entry.asset()?.maintained_until()
+}
