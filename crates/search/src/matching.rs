@@ -175,12 +175,15 @@ impl Queries {
             related.push(any(ways, factor));
         }
 
-        let complete =
-            BooleanQuery::intersection(related.iter().map(|query| query.box_clone()).collect());
-        related.push(Box::new(BoostQuery::new(
-            Box::new(complete),
-            COMPLETE_FACTOR,
-        )));
+        // With one word every related document is complete, however faint its match.
+        if related.len() > 1 {
+            let complete =
+                BooleanQuery::intersection(related.iter().map(|query| query.box_clone()).collect());
+            related.push(Box::new(BoostQuery::new(
+                Box::new(complete),
+                COMPLETE_FACTOR,
+            )));
+        }
 
         Ok(Self {
             hits,

@@ -178,10 +178,10 @@ fn detects_drafts_that_refer_to_other_counties() {
         waiting,
         [
             "coesfeld/evaluation-heidehelfer",
-            "loerrach/mitnutzung-raumkauz",
             "bernkastel-wittlich/nachnutzung-raumkauz",
             "bernkastel-wittlich/raumkauz",
             "bernkastel-wittlich/tourenspatz-erprobung",
+            "loerrach/mitnutzung-raumkauz",
             "vorpommern-greifswald/heidehelfer",
             "vorpommern-greifswald/heidehelfer-erprobung",
             "vorpommern-greifswald/nachnutzung-heidehelfer",

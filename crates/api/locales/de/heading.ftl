@@ -20,6 +20,6 @@ heading-similar = Ähnliche Kreise
 heading-size = Im Vergleich
 heading-task = Aufgabe
 heading-task-planned = Auch geplant von
-heading-task-solutions = Auch für diese Aufgabe
+heading-task-solutions = Dafür gibt es
 heading-use = Nutzung
 heading-variants = Baut darauf auf

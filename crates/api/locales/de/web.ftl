@@ -266,7 +266,7 @@ web-info-text-accessibility =
 web-info-text-contribute =
     Um hier selbst eine Unterlage bereitzustellen, eine Nutzung zu melden oder eine Frage zu stellen, benötigen Sie einen Zugang zum Bearbeiten.
     # Wenn Sie die Einträge betreuen
-    Bitten Sie Ihre IT um den Zugang. Sie erzeugt mit „kreisnetz web --edit“ einen Link für Sie oder richtet Ihnen eine Anmeldung ein (Handbuch, „Bearbeiten im Browser“).
+    Bitten Sie Ihre IT um den Zugang. Sie erzeugt einen Link für Sie oder richtet Ihnen eine Anmeldung ein (Handbuch, „Bearbeiten im Browser“).
     # Wenn Sie nur etwas vorschlagen möchten
     Schreiben Sie der Stelle, die kreisnetz bei uns betreut. Nennen Sie das Thema, die Kosten und eine Stelle für Rückfragen.
 web-info-text-easy =

@@ -20,6 +20,6 @@ heading-similar = Similar
 heading-size = Compared to us
 heading-task = Task
 heading-task-planned = Planned by
-heading-task-solutions = Also for this task
+heading-task-solutions = Alternatives
 heading-use = In use
 heading-variants = Builds on it

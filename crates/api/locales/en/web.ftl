@@ -270,7 +270,7 @@ web-info-text-accessibility =
 web-info-text-contribute =
     To share a document, report a use or ask a question here yourself, you need access to editing.
     # If you look after the entries
-    Ask your IT department for access. It runs “kreisnetz web --edit” and gives you the link, or sets up a login for you (manual, “Editing in the browser”).
+    Ask your IT department for access. It gives you a link, or sets up a login for you (manual, “Editing in the browser”).
     # If you only have a suggestion
     Write to the office that looks after kreisnetz here: what it is, what it costs and who answers questions.
 web-info-text-easy =

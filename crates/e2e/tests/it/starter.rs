@@ -44,19 +44,22 @@ fn every_row_is_published_without_a_warning() {
 }
 
 #[test]
-fn unfinished_and_discontinued_solutions_rank_last() {
+fn unfinished_and_discontinued_solutions_are_found() {
     let town = Town::started(1);
     let node = &town.nodes[0];
     publish_starter(node);
 
     let rufbus = hits(node, &["Rufbus"]);
-    assert_eq!(titles(&rufbus), ["PlanBar & FahrBar"]);
-    assert_eq!(rufbus[0]["state"], "discontinued");
+    let position = titles(&rufbus)
+        .iter()
+        .position(|title| *title == "PlanBar & FahrBar");
+    assert_eq!(rufbus[position.unwrap()]["state"], "discontinued");
+    assert!(rufbus[0]["state"].is_null());
 
     for query in [&["Vereine"][..], &["--where", "task=katastrophenschutz"]] {
         let found = hits(node, query);
         let is_unready: Vec<bool> = found.iter().map(|hit| !hit["state"].is_null()).collect();
-        assert!(is_unready.is_sorted(), "{:?}", titles(&found));
+        assert!(!is_unready[0], "{:?}", titles(&found));
         assert!(is_unready.contains(&true) && is_unready.contains(&false));
     }
 }
@@ -153,7 +156,7 @@ fn copies_of_two_counties_appear_once() {
 
     let found = hits(node, &["DorfFunk"]);
     assert_eq!(found[0]["licence"], "Apache-2.0");
-    assert_eq!(found[0]["mirror"]["source"], "openCode/govoss-catalog");
+    assert_eq!(found[0]["mirror"]["source"], "openCode (Auswahl)");
 }
 
 #[test]

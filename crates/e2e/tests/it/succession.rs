@@ -130,7 +130,7 @@ fn one_county_absorbs_another() {
     let users = data(adopter, &["show", "markt"])["adopters_list"].take();
     let users = users.as_array().unwrap().iter();
     let users: Vec<_> = users.map(|user| &user["publisher"]["slug"]).collect();
-    assert_eq!(users, ["coesfeld", "luechow-dannenberg"]);
+    assert_eq!(users, ["luechow-dannenberg"]);
     assert!(messages(adopter).contains(&"continued".into()));
 
     // The adopter fetches the old version by its old reference, then updates to the successor's

@@ -31,7 +31,7 @@ pub(crate) struct Filters {
     pub(crate) updated_since: Option<Date>,
     /// The slug of a publisher that must use the solution.
     pub(crate) adopted_by: Option<String>,
-    /// How many counties must have confirmed their use.
+    /// How many counties must use the solution.
     pub(crate) min_adopters: usize,
     pub(crate) has: Vec<Has>,
     /// The filters as the response repeats them, by flag.

@@ -181,7 +181,8 @@ impl<'a> Ranker<'a> {
         let mut boost = self.merits(candidate, row, known, updated).boost();
         let stage = row.adoption.as_ref().map(|adoption| adoption.stage);
 
-        if !row.is_ready() || stage == Some(Stage::Ended) {
+        let has_ended = stage == Some(Stage::Ended);
+        if !row.is_ready() || has_ended {
             boost *= f64::from(UNFINISHED_FACTOR);
         }
         let tier = candidate.found.tier;
@@ -194,7 +195,7 @@ impl<'a> Ranker<'a> {
             sort_value,
             is_named: tier == Tier::Named,
             leads: if self.has_words {
-                tier >= Tier::Hit
+                tier >= Tier::Hit && !has_ended
             } else {
                 candidate.rows.iter().any(is_shared)
             },

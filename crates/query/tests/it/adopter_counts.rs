@@ -52,7 +52,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
         .total;
     assert_eq!(
         found > 0,
-        list.counts.confirmed > 0,
+        list.counts.confirmed + list.counts.unconfirmed > 0,
         "index and adopter list agree"
     );
     list.counts

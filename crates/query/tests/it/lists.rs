@@ -36,7 +36,7 @@ fn references(hits: &[SearchHit]) -> Vec<&str> {
 }
 
 #[test]
-fn hits_with_the_task_come_first_and_its_other_entries_follow() {
+fn task_is_no_sort_key_but_adds_its_entries() {
     let mut world = world();
     world.publish(UELZEN, vec![template("gruen", "Pflege", "naturschutz")]);
     world.publish(
@@ -55,9 +55,8 @@ fn hits_with_the_task_come_first_and_its_other_entries_follow() {
     assert_eq!(found.task.unwrap(), "pflege");
     assert_eq!(
         references(&found.items),
-        ["coesfeld/beratung", "uelzen/gruen"]
+        ["uelzen/gruen", "coesfeld/beratung", "coesfeld/heime"]
     );
-    assert_eq!(references(&found.related), ["coesfeld/heime"]);
 }
 
 #[test]
@@ -193,7 +192,7 @@ fn date_filter_includes_its_day() {
 fn shared_products_use_up_no_share_of_one_county() {
     let mut world = world();
     for county in [UELZEN, COESFELD] {
-        let mut changes = vec![template("vorlage", "Vorlage", "pflege")];
+        let mut changes = vec![service("dienst", "Dienst")];
         for name in ["eins", "zwei", "drei", "vier"] {
             changes.push(product_use(name, name, "Uhrwerk", None));
         }

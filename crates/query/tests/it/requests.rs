@@ -130,8 +130,10 @@ fn flood_of_questions_hides_no_other_county() {
 fn related_entries_follow_one_line() {
     let mut world = world();
     world.publish(UELZEN, vec![asset("app", CALENDAR, "1")]);
-    let page = page_in("de", &world, 9, "/entries?q=Abfallkalender+Zeppelin");
-    let (_, below) = page.split_once("Kein genauer Treffer").expect(&page);
+    let page = page_in("de", &world, 9, "/entries?q=Mondkalender+Zeppelin");
+    let (_, below) = page
+        .split_once("Passt vielleicht weniger gut")
+        .expect(&page);
     assert!(below.contains(CALENDAR), "{page}");
     for denial in ["keinen Treffer", "kein Kreis", "nicht gefunden"] {
         assert!(!page.contains(denial), "{denial} in {page}");

@@ -328,7 +328,7 @@ fn search_updates_a_stale_index_for_the_next_one() {
     writer.commit(watermark).unwrap();
     let catalogs = open_stopped(&home, world.charter.clone(), Policy::default(), START).unwrap();
     assert!(
-        references(&search(&catalogs, "Ehrenamt")).is_empty(),
+        references(&search(&catalogs, "kuubu")).is_empty(),
         "an index with the store's watermark is used as is"
     );
 }

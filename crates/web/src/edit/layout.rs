@@ -89,7 +89,7 @@ impl Layout {
         let names = match kind {
             Kind::Asset if is_new => "files title summary type tasks period licence",
             Kind::Asset => "title summary description tasks state version licence files",
-            Kind::Service => "title summary tasks url uses state joinable conditions costs.yearly",
+            Kind::Service => "title summary tasks url uses state joinable costs.yearly",
             Kind::Adoption => {
                 "product.name product.vendor tasks summary stage costs.yearly costs.once contract_until"
             }

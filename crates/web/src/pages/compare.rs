@@ -8,12 +8,11 @@ use kreisnetz_present::wording::entry::age_notes;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{comparison, costs};
 
+use super::search::COLUMNS_MAX;
 use crate::exchange::Response;
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
-
-pub(super) const COLUMNS_MAX: usize = 6;
 
 /// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
 /// last group.

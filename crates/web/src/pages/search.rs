@@ -11,7 +11,6 @@ use kreisnetz_entries::{county, schema};
 use kreisnetz_present::wording::labels;
 use kreisnetz_present::wording::text::join_nonempty;
 
-use super::compare::COLUMNS_MAX;
 use crate::exchange::Response;
 use crate::links::Link;
 use crate::teaser::Teaser;
@@ -21,6 +20,8 @@ pub(crate) use facets::SOLUTIONS;
 
 const PAGE_SIZE: u64 = 20;
 const PAGES_MAX: u64 = 500;
+/// Maximum number of entries in a comparison.
+pub(super) const COLUMNS_MAX: usize = 6;
 
 #[derive(Template)]
 #[template(path = "search.html")]

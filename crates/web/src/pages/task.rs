@@ -77,7 +77,8 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     let request = TaskRequest {
         task: id.to_owned(),
         like: ui.parameter("like").map(str::to_owned),
-        all: ui.is_print_view(),
+        // A static site cannot filter its list for the rest.
+        all: ui.is_print_view() || ui.is_static(),
         lang: ui.lang(),
     };
     let data = &ui.source.task(&request)?.data;

@@ -58,7 +58,7 @@ fn distinguishes_not_found_from_bad_request() {
         (404, "/map?land=17"),
         (400, "/compare"),
         (400, "/compare?ref=uelzen/kuubu&ref=uelzen/kuubu"),
-        (400, "/compare?ref=a&ref=b&ref=c&ref=d&ref=e"),
+        (400, "/compare?ref=a&ref=b&ref=c&ref=d&ref=e&ref=f&ref=g"),
         (400, "/entries?sort=colour"),
     ];
     for (status, address) in expected {

@@ -220,7 +220,7 @@ fn shows_facets_for_many_hits() {
         },
     );
     assert!(
-        accessible.contains("\n--kind: asset (14), service (6)\n"),
+        accessible.contains("\n--kind: asset, service\n"),
         "{accessible}"
     );
     results.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
@@ -236,7 +236,7 @@ fn search_results_are_limited_to_the_terminal_height() {
     results.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
     results.data.items = vec![results.data.items[0].clone(); 20];
     results.data.total = 20;
-    for (height, listed) in [(5, 3), (24, 9), (25, 10), (40, 17)] {
+    for (height, listed) in [(5, 3), (24, 8), (25, 9), (40, 16)] {
         for color in [false, true] {
             let screen = Screen {
                 height: Some(height),
@@ -244,7 +244,7 @@ fn search_results_are_limited_to_the_terminal_height() {
                 ..screen(Language::German)
             };
             let text = search::render(&results, &screen);
-            assert_eq!(text.lines().count(), 2 * listed + 4, "{text}");
+            assert_eq!(text.lines().count(), 2 * listed + 6, "{text}");
             assert!(text.contains(&format!("--offset {listed}\n")), "{text}");
         }
     }
@@ -257,8 +257,9 @@ fn related_entries_follow_one_line() {
     results.data.total = 0;
     let text = search::render(&results, &screen(Language::English));
     let lines: Vec<&str> = text.lines().collect();
-    assert!(lines[0].starts_with("No exact hit for"), "{text}");
-    assert!(lines[1].starts_with("1   "), "{text}");
+    assert!(lines[0].starts_with("No close hit for"), "{text}");
+    assert!(lines[1].starts_with("---"), "{text}");
+    assert!(lines[2].starts_with("1   "), "{text}");
     assert!(!text.contains("0 hits"), "{text}");
 }
 

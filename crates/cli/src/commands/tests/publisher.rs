@@ -69,7 +69,10 @@ fn catalog_history_keeps_its_columns_when_piped() {
         ..screen(Language::German)
     };
     let text = publisher::render(&forked(), &piped);
-    assert!(text.contains("16  21.11.2026        12  Lücke\n"), "{text}");
+    assert!(
+        text.contains("16  21.11.2026          12  Lücke\n"),
+        "{text}"
+    );
 }
 
 #[test]
