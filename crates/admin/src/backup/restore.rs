@@ -5,7 +5,7 @@
 use std::io::{self, Read};
 use std::path::Path;
 
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{BackupData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
 use kreisnetz_home::HomeLock;
@@ -106,11 +106,19 @@ impl Restore {
 ///
 /// # Errors
 ///
-/// Those of [`super::verify`], and `home_in_use` if the node is running.
+/// Those of [`super::verify`], `import_invalid` for another county's backup, and `home_in_use` if
+/// the node is running.
 pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupData, Failure> {
-    kreisnetz_home::identity_file::read(&home.identity())?;
+    let own = kreisnetz_home::identity_file::read(&home.identity())?;
     let _lock = HomeLock::acquire(home)?;
     let backup = home.as_user(file, || VerifiedBackup::open(file))?;
+    if backup.identity.publisher() != own.publisher() {
+        return Err(Failure::new(ErrorCode::ImportInvalid)
+            .detail("other_backup")
+            .hint("other_backup")
+            .with("county", &backup.data.slug));
+    }
+
     let (catalog, _) = backup.read()?;
     let assets = backup.assets(&catalog);
     if !dry_run {

@@ -26,7 +26,7 @@ check-copies_full =
         [0] {""}
        *[other] ; am meisten belegen { $names }
     }
-check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total
+check-copies_full-hint = um mehr aufzubewahren, erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte
 check-copies_refused = kein Platz für Dateien, die allenfalls ihr Herausgeber hat: { $names }
 check-copies_refused-hint = erhöhen Sie assets.total oder schaffen Sie Platz auf der Platte
 check-disk_full = der Datenträger ist voll; Sie können weder veröffentlichen noch zurückziehen

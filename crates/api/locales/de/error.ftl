@@ -129,6 +129,7 @@ error-import_invalid-no_commit = { $file } ist ein Git-Arbeitsverzeichnis ohne e
 error-import_invalid-no_sheet = { $file } ist kein Wiederherstellungsblatt
 error-import_invalid-not_a_file = { $file } ist keine gewöhnliche Datei
 error-import_invalid-not_text = { $file }, Zeile { $line }: kein Text in UTF-8
+error-import_invalid-other_backup = Diese Sicherung gehört einem anderen Herausgeber: { $county }
 error-import_invalid-proposal = Der Vorschlag { $file } ist beschädigt
 error-import_invalid-sheet_data = Die Daten am Ende von { $file } sind beschädigt: { $why }
 error-import_invalid-source_file = { $file } ist nicht lesbar: { $why }

@@ -119,6 +119,7 @@ hint-import_invalid-no_commit = veröffentlicht wird nur, was eingecheckt ist: g
 hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
+hint-import_invalid-other_backup = wählen Sie eine eigene: kreisnetz backup list
 hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
 hint-import_invalid-tree = veröffentlichen Sie ein Archiv davon, erstellt mit tar oder mit: git archive -o NAME-1.0.tar.gz HEAD

@@ -23,7 +23,7 @@ status-files-count =
     { $sets ->
         [one] 1 Satz
        *[other] { $sets } Sätze
-    } aufbewahrt, { $few } mit zu wenigen Kopien, { $none } ohne Kopie
+    } aufbewahrt, { $damaged } beschädigt, { $few } mit zu wenigen Kopien, { $none } ohne Kopie
 status-fine =
     { $count ->
         [one] 1 Prüfung ist in Ordnung

@@ -26,7 +26,7 @@ check-copies_full =
         [0] {""}
        *[other] ; most is taken by { $names }
     }
-check-copies_full-hint = to keep more, raise assets.total
+check-copies_full-hint = to keep more, raise assets.total or free space on the disk
 check-copies_refused = no room for files that at most their publisher has: { $names }
 check-copies_refused-hint = raise assets.total, or free space on the disk
 check-disk_full = the disk is full; nothing can be published or withdrawn

@@ -129,6 +129,7 @@ error-import_invalid-no_commit = { $file } is a git checkout without committed f
 error-import_invalid-no_sheet = { $file } is not a recovery sheet
 error-import_invalid-not_a_file = { $file } is not an ordinary file
 error-import_invalid-not_text = { $file }, line { $line }: not valid UTF-8
+error-import_invalid-other_backup = this backup belongs to another publisher: { $county }
 error-import_invalid-proposal = the proposal { $file } is damaged
 error-import_invalid-sheet_data = the data at the end of { $file } is damaged: { $why }
 error-import_invalid-source_file = { $file } cannot be read: { $why }

@@ -119,6 +119,7 @@ hint-import_invalid-no_commit = only what is committed is published: git commit
 hint-import_invalid-no_sheet = name the file that kreisnetz init wrote, or leave out --sheet and type the key in
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
+hint-import_invalid-other_backup = choose one of your own: kreisnetz backup list
 hint-import_invalid-proposal = restore the file from a backup, or delete it
 hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE
 hint-import_invalid-tree = publish it as an archive, made with tar or with: git archive -o NAME-1.0.tar.gz HEAD

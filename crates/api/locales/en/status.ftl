@@ -23,7 +23,7 @@ status-files-count =
     { $sets ->
         [one] 1 set
        *[other] { $sets } sets
-    } kept, { $few } with too few copies, { $none } with none
+    } kept, { $damaged } damaged, { $few } with too few copies, { $none } with none
 status-fine =
     { $count ->
         [one] 1 check is fine

@@ -452,7 +452,7 @@ fn kept_files(files: &kreisnetz_api::KeptFiles, screen: &Screen) -> Option<Fact>
     if files.sets == 0 {
         return None;
     }
-    let counts = args!["sets" => files.sets, "few" => files.few_copies, "none" => files.no_copy];
+    let counts = args!["sets" => files.sets, "few" => files.few_copies, "none" => files.no_copy, "damaged" => files.damaged];
     Some(Fact::new(
         screen,
         "status-files",

@@ -28,7 +28,12 @@ impl HomeView {
             backups: config.backup.folder(home),
             policy: policy::path(home),
             socket: home.read_socket(),
-            disk_free_min: config.health.disk_free_min,
+            // The warning must come no later than the refusal of files.
+            disk_free_min: std::cmp::max_by_key(
+                config.health.disk_free_min,
+                config.assets.free_min,
+                |size| size.bytes(),
+            ),
         }
     }
 }

@@ -70,6 +70,11 @@ impl OwnFiles {
         };
         let blobs: Vec<Blob> = manifest.files().iter().map(Blob::from).collect();
 
+        // A damaged file becomes incomplete, and so is copied again.
+        for blob in &blobs {
+            self.store.check(blob).map_err(Failure::internal)?;
+        }
+
         let missing: u64 = blobs
             .iter()
             .filter(|blob| !self.store.is_complete(blob))
