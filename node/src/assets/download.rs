@@ -22,13 +22,14 @@ use super::session::{self, PeerError};
 
 /// Number of groups in one request: 256 KiB, which take 32 seconds at the minimum rate.
 const REQUEST_GROUPS: u64 = 16;
-/// Number of requests that are sent ahead, so that the holder does not wait for a round trip.
-const IN_FLIGHT_MAX: usize = 16;
+/// Number of groups that are requested ahead, so that the holder does not wait for a round trip:
+/// 4 MiB of a large file, or 256 small files.
+const IN_FLIGHT_GROUPS: u64 = 256;
 /// After this time the next holder gets its turn, so that one cannot keep a download slow.
 const TURN_MAX: Duration = Duration::from_secs(60);
 /// Received data is synced to disk after this many bytes, or after [`SYNC_FILES`] files.
 const SYNC_BYTES: u64 = 64 * 1024 * 1024;
-const SYNC_FILES: usize = 64;
+const SYNC_FILES: usize = 1_024;
 
 /// A file that is not complete.
 #[derive(Clone, Debug)]
@@ -69,20 +70,27 @@ impl Pipeline {
         }
     }
 
-    /// Sends queued requests until [`IN_FLIGHT_MAX`] are unanswered.
+    /// Sends queued requests until [`IN_FLIGHT_GROUPS`] are unanswered.
     async fn fill(
         &mut self,
         stream: &mut (impl AsyncWrite + Unpin),
         set: Digest,
         files: &[Missing],
     ) -> Result<(), PeerError> {
-        while self.in_flight.len() < IN_FLIGHT_MAX
+        while self.groups_in_flight() < IN_FLIGHT_GROUPS
             && let Some((index, groups)) = self.queued.pop_front()
         {
             session::request_slice(stream, set, &files[index].blob, &groups).await?;
             self.in_flight.push_back((index, groups));
         }
         Ok(())
+    }
+
+    fn groups_in_flight(&self) -> u64 {
+        self.in_flight
+            .iter()
+            .map(|(_, groups)| groups.end - groups.start)
+            .sum()
     }
 
     /// Drops the queued requests for the file at `index`, which is the one being received.
@@ -419,7 +427,7 @@ mod tests {
             0 => absent(),
             _ => follows(slice),
         });
-        let in_flight = (IN_FLIGHT_MAX as u64 - 1) * REQUEST_BYTES;
+        let in_flight = (IN_FLIGHT_GROUPS / REQUEST_GROUPS - 1) * REQUEST_BYTES;
         assert_eq!(late.await, (Ok(()), in_flight + 100));
     }
 
