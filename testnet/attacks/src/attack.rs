@@ -165,6 +165,11 @@ const ATTACKS: &[Attack] = &[
         run: greedy_county::run_replacing,
     },
     Attack {
+        name: "full-store",
+        description: "as many such counties as the store of a node holds",
+        run: greedy_county::run_filling,
+    },
+    Attack {
         name: "half-requests",
         description: "1,100 requests to the listener for other catalogs that never end",
         run: half_requests::run,

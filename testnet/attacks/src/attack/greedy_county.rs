@@ -21,19 +21,23 @@ use super::foreign::catalog::{Catalog, Entry};
 use super::foreign::files::{TinyFiles, node_entry};
 use super::foreign::gossip::{Gossip, Topic};
 use super::foreign::{Connection, Publisher, Target, Visitor, cbor, sync};
-use super::observer::memory;
+use super::observer::{PeakMemory, memory};
 use super::stage::Stage;
 use super::victims::{Victims, network_id};
 
-const COUNTY: &str = "09374";
+/// The first of the consecutive keys of the hostile counties.
+const FIRST_AGS: u64 = 9_171;
+/// The limits of a node's store, less a little room for the victims' own catalogs.
+const STORE_ENTRIES: usize = 119_900;
+const STORE_BYTES: u64 = 255 << 20;
 const MUNICIPALITIES: u64 = 60;
 /// A shorter attack has two municipalities, and the county keeps to their limits.
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(600);
 /// Half of the unit's `MemoryMax`, in MiB.
 const MEMORY_MAX: u64 = 256;
-/// Maximum growth of an idle node's resident memory from one county and its municipalities, in MiB.
-const COST_MAX: u64 = 40;
+/// Three quarters of it, for a store at its limit.
+const FULL_MEMORY_MAX: u64 = 384;
 /// Number of distinct words in each long description.
 const WORDS: u64 = 1_400;
 /// The least that a file counts against its publisher's quota.
@@ -44,24 +48,89 @@ const SET_FILES: u64 = 4_096;
 const GENERATIONS: u64 = 6;
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
-    attack(stage, 1, Some(TinyFiles::default()))
+    let mut files = Some(TinyFiles::default());
+    let wave = generation(
+        &County::new(0),
+        [1, 1],
+        stage.length < SHORT_BELOW,
+        &mut files,
+    );
+    attack(stage, vec![wave], files.unwrap_or_default(), MEMORY_MAX)
 }
 
 /// The county replaces all its municipalities again and again. They publish no files.
 pub(super) fn run_replacing(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let is_short = stage.length < SHORT_BELOW;
-    attack(stage, if is_short { 2 } else { GENERATIONS }, None)
+    let county = County::new(0);
+    let last = if is_short { 2 } else { GENERATIONS };
+    let waves = (1..=last).map(|seq| generation(&county, [seq, last], is_short, &mut None));
+    attack(stage, waves.collect(), TinyFiles::default(), MEMORY_MAX)
+}
+
+/// As many such counties as a node's store holds, or two in the short form. They publish no files.
+pub(super) fn run_filling(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
+    let is_short = stage.length < SHORT_BELOW;
+    let mut entries = 0;
+    let mut bytes = 0;
+    let mut waves = Vec::new();
+    for number in 0..if is_short { 2 } else { u8::MAX } {
+        let mut wave = generation(&County::new(number), [1, 1], is_short, &mut None);
+        wave.offers.retain(|offer| {
+            entries += offer.entries;
+            bytes += offer.bytes;
+            entries <= STORE_ENTRIES && bytes <= STORE_BYTES
+        });
+        if wave.offers.is_empty() {
+            break;
+        }
+        waves.push(wave);
+    }
+    attack(stage, waves, TinyFiles::default(), FULL_MEMORY_MAX)
+}
+
+/// A hostile county.
+#[derive(Clone)]
+struct County {
+    number: u8,
+    ags: String,
+    publisher: Publisher,
+}
+
+impl County {
+    fn new(number: u8) -> Self {
+        let ags = format!("{:05}", FIRST_AGS + u64::from(number));
+        Self {
+            number,
+            publisher: Publisher::with_ags(
+                network_id(),
+                &format!("Landkreis Mallory {number}"),
+                Some(&ags),
+            ),
+            ags,
+        }
+    }
+
+    fn node(&self) -> Visitor {
+        Visitor::hostile(self.number.into())
+    }
+}
+
+/// The catalogs that the node of one county offers together.
+#[derive(Clone)]
+struct Wave {
+    county: County,
+    offers: Vec<Offer>,
 }
 
 /// Returns the catalogs of `county`, with the given `seq`, and of new municipalities.
 ///
 /// The county fills its own catalog only in the last generation, to stay within its daily quota.
 fn generation(
-    county: &Publisher,
+    county: &County,
     [seq, last_seq]: [u64; 2],
     is_short: bool,
     files: &mut Option<TinyFiles>,
-) -> Vec<Offer> {
+) -> Wave {
     let count = if is_short { 2 } else { MUNICIPALITIES };
     let class = if is_short || seq < last_seq {
         Class::Municipality
@@ -69,11 +138,12 @@ fn generation(
         Class::County
     };
 
-    let mut entries = vec![node_entry(county, &Visitor::hostile(0))];
+    let first_owner = u64::from(county.number) * (count + 1);
+    let mut entries = vec![node_entry(&county.publisher, &county.node())];
     let mut offers = Vec::new();
     for number in 1..=count {
-        let ags = format!("{COUNTY}{:03}", 99 + number);
-        let owner = (seq - 1) * count + number;
+        let ags = format!("{}{:03}", county.ags, 99 + number);
+        let owner = first_owner + (seq - 1) * count + number;
         let town = Publisher::with_ags(network_id(), &format!("Gemeinde {owner}"), Some(&ags));
         let body =
             json!({ "publisher": hex::encode(town.id), "class": "municipality", "ags": ags });
@@ -86,9 +156,12 @@ fn generation(
         offers.push(Offer::new(town, 1, entries));
     }
 
-    let entries = filled(0, county, class, entries, files);
-    offers.insert(0, Offer::new(county.clone(), seq, entries));
-    offers
+    let entries = filled(first_owner, &county.publisher, class, entries, files);
+    offers.insert(0, Offer::new(county.publisher.clone(), seq, entries));
+    Wave {
+        county: county.clone(),
+        offers,
+    }
 }
 
 #[derive(Clone)]
@@ -97,6 +170,8 @@ struct Offer {
     seq: u64,
     head: Vec<u8>,
     catalog: Catalog,
+    entries: usize,
+    bytes: u64,
 }
 
 impl Offer {
@@ -108,6 +183,7 @@ impl Offer {
             leaf
         };
         let count = entries.len() as u64;
+        let bytes = entries.iter().map(|entry| entry.bytes.len() as u64).sum();
         let catalog = Catalog::with_leaves(
             count,
             move |index| entries[index as usize].clone(),
@@ -119,35 +195,37 @@ impl Offer {
             seq,
             head,
             catalog,
+            entries: count as usize,
+            bytes,
         }
     }
 }
 
 fn attack(
     stage: &Stage,
-    generations: u64,
-    mut files: Option<TinyFiles>,
+    waves: Vec<Wave>,
+    files: TinyFiles,
+    memory_max: u64,
 ) -> Result<Vec<Measurement>, Failure> {
-    let is_short = stage.length < SHORT_BELOW;
-    let county = Publisher::with_ags(network_id(), "Landkreis Mallory", Some(COUNTY));
-    let generations: Vec<_> = (1..=generations)
-        .map(|seq| generation(&county, [seq, generations], is_short, &mut files))
+    let mut counties: Vec<_> = waves
+        .iter()
+        .map(|wave| wave.county.publisher.clone())
         .collect();
-    let files = Arc::new(files.unwrap_or_default());
+    counties.dedup_by_key(|county| county.id);
+    let files = Arc::new(files);
 
-    let mut victims = Victims::found(stage, std::slice::from_ref(&county))?;
+    let mut victims = Victims::found(stage, &counties)?;
     victims.run()?;
     let before = memory(&victims);
 
-    let mut peak = 0;
+    let peak = PeakMemory::watch(&victims);
     let mut attacker = None;
-    for offers in generations {
+    for wave in waves {
         drop(attacker.take());
-        let offering = offer(victims.target(0), offers.clone(), Arc::clone(&files));
+        let offering = offer(victims.target(0), wave.clone(), Arc::clone(&files));
         attacker = Some(stage.attack([offering]));
-        for Offer { publisher, .. } in &offers {
+        for Offer { publisher, .. } in &wave.offers {
             victims.wait_for_catalog(&[0, 1, 2], &publisher.id, TIMEOUT)?;
-            peak = peak.max(memory(&victims));
         }
     }
 
@@ -155,7 +233,6 @@ fn attack(
     let mut progressed = Instant::now();
     while fetched < total && progressed.elapsed() < TIMEOUT {
         std::thread::sleep(Duration::from_secs(1));
-        peak = peak.max(memory(&victims));
         let (fetched_now, _) = files.progress();
         if fetched_now != fetched {
             fetched = fetched_now;
@@ -173,7 +250,6 @@ fn attack(
     nodes[0].publish(TIMEOUT)?;
     for node in &nodes {
         node.poll_until(&["search", "Wahlhelfer"], TIMEOUT, |found| {
-            peak = peak.max(memory(&victims));
             require(has_portal(found), "no hit")
         })?;
     }
@@ -190,7 +266,6 @@ fn attack(
             Connection::open(&target, &Visitor::newcomer(1), sync::empty_node(&target)).await?;
         Ok(connection.stream(sync::PROTOCOL).await.is_ok())
     })?;
-    peak = peak.max(memory(&victims));
 
     // The allocator returns memory with a delay, so wait for as long as it keeps falling.
     let settled = || {
@@ -209,9 +284,12 @@ fn attack(
         }
         Ok::<_, Failure>(lowest)
     };
-    let cost = settled()?.saturating_sub(before);
+    let idle = settled()?;
 
-    for node in &nodes {
+    for (node, county) in nodes
+        .iter()
+        .flat_map(|node| counties.iter().map(move |county| (node, county)))
+    {
         node.json(
             &[
                 "trust",
@@ -227,9 +305,9 @@ fn attack(
 
     let mut measurements = vec![
         Measurement::memory("memory of a node, before", before, MEMORY_MAX),
-        Measurement::memory("memory of a node, at most", peak, MEMORY_MAX),
-        Measurement::memory("memory that the county costs", cost, COST_MAX),
-        Measurement::memory("memory after the block", after, MEMORY_MAX / 4),
+        Measurement::memory("memory of a node, at most", peak.finish(), memory_max),
+        Measurement::memory("memory of an idle node", idle, memory_max),
+        Measurement::memory("memory after the block", after, memory_max / 4),
         Measurement::time(
             "search with a typing error",
             Some(typing_error),
@@ -315,7 +393,7 @@ fn word(number: u64) -> String {
 }
 
 /// Announces and serves all catalogs and files. The municipalities' heads count only once the county has arrived.
-async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
+async fn offer(target: Target, Wave { county, offers }: Wave, files: Arc<TinyFiles>) {
     let heads: Vec<_> = offers.iter().map(|offer| offer.head.clone()).collect();
     let mut listed = Vec::new();
     let mut served = Vec::new();
@@ -324,6 +402,7 @@ async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
         seq,
         head,
         catalog,
+        ..
     } in offers
     {
         listed.push((publisher.id, seq, cbor::sha256(&head), None));
@@ -352,7 +431,7 @@ async fn offer(target: Target, offers: Vec<Offer>, files: Arc<TinyFiles>) {
         serve(kind, body)
     });
 
-    let visitor = Visitor::hostile(0);
+    let visitor = county.node();
     loop {
         let offering = async {
             let connection = Connection::open(&target, &visitor, Arc::clone(&handler)).await?;

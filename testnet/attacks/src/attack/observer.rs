@@ -189,11 +189,52 @@ pub(crate) fn disk(victims: &Victims) -> u64 {
 
 /// Returns the largest resident set size among the nodes, in KiB.
 pub(super) fn memory(victims: &Victims) -> u64 {
+    largest_resident(&status_files(victims))
+}
+
+fn status_files(victims: &Victims) -> Vec<String> {
     let processes = victims.network.testnet.running().into_iter();
-    let resident = processes.filter_map(|process| {
-        resident_kib(&fs::read_to_string(format!("/proc/{}/status", process.pid())).ok()?)
-    });
+    processes
+        .map(|process| format!("/proc/{}/status", process.pid()))
+        .collect()
+}
+
+fn largest_resident(status_files: &[String]) -> u64 {
+    let resident = status_files
+        .iter()
+        .filter_map(|file| resident_kib(&fs::read_to_string(file).ok()?));
     resident.max().unwrap_or_default()
+}
+
+/// Samples [`memory`] on a thread, so that it sees a peak while the attack waits for a command.
+pub(super) struct PeakMemory {
+    stop: mpsc::Sender<()>,
+    sampler: std::thread::JoinHandle<u64>,
+}
+
+impl PeakMemory {
+    const INTERVAL: Duration = Duration::from_millis(20);
+
+    pub(super) fn watch(victims: &Victims) -> Self {
+        let files = status_files(victims);
+        let (stop, stopped) = mpsc::channel();
+        let sampler = std::thread::spawn(move || {
+            let mut peak = 0;
+            while stopped.recv_timeout(Self::INTERVAL) == Err(mpsc::RecvTimeoutError::Timeout) {
+                peak = peak.max(largest_resident(&files));
+            }
+            peak
+        });
+        Self { stop, sampler }
+    }
+
+    /// Returns the highest sample in KiB.
+    pub(super) fn finish(self) -> u64 {
+        drop(self.stop);
+        self.sampler
+            .join()
+            .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+    }
 }
 
 #[cfg(test)]
