@@ -17,6 +17,8 @@ use tokio::time::sleep;
 
 use crate::client::{Client, FromBody};
 use crate::embedded::{Guard, is_running};
+use crate::output::Output;
+use crate::progress::{Progress, Unit};
 use crate::session::Session;
 
 /// Polling interval while waiting for a sync or a lock.
@@ -190,6 +192,31 @@ impl Backend {
             },
             Self::Store(store) => store.query(request),
         }
+    }
+
+    /// Brings the search index of a stopped node up to date, and displays the progress.
+    pub(super) async fn update_index(&self, output: &mut Output<'_>) -> Result<(), Failure> {
+        let Self::Store(store) = self else {
+            return Ok(());
+        };
+        let index = store.index();
+        let Some(mut progress) = index.progress() else {
+            return Ok(());
+        };
+        // The search reports a failure, since the index remembers it.
+        let opening = tokio::task::spawn_blocking(move || index.ensure_open().is_ok());
+
+        let total = progress
+            .wait_for(|reached| reached.total > 0)
+            .await
+            .map(|reached| reached.total);
+        let mut bar = Progress::start("index", Unit::Items, total.ok());
+        while progress.changed().await.is_ok() {
+            let done = progress.borrow().done;
+            bar.update(output, done);
+        }
+        bar.finish(output, opening.await.map_err(Failure::internal)?);
+        Ok(())
     }
 
     pub(super) async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {

@@ -13,6 +13,7 @@ mod view;
 
 pub use document::file_content;
 pub use updater::{
-    IndexContext, SYNONYMS_FILE, index_in_memory, index_on_disk, load_synonyms, watermark,
+    IndexContext, IndexProgress, SYNONYMS_FILE, index_in_memory, index_on_disk, load_synonyms,
+    watermark,
 };
 pub use view::{IndexState, IndexView};

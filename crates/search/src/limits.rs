@@ -29,8 +29,10 @@ pub const SNIPPET_SOURCE_BYTES_MAX: usize = 2_048;
 /// Maximum snippet length in characters, excluding ellipses.
 pub const SNIPPET_CHARS_MAX: usize = 160;
 
-/// Number of bytes that the indexing thread buffers before it flushes a segment; tantivy's minimum.
-pub const WRITER_BUFFER_BYTES: usize = 15_000_000;
+/// Number of bytes that each indexing thread buffers before it flushes a segment.
+pub const WRITER_BUFFER_BYTES: usize = 48_000_000;
+
+pub const WRITER_THREADS: usize = 2;
 
 /// Number of blocks of the document store to cache per segment. A block is 16 KiB.
 pub const STORE_CACHE_BLOCKS: usize = 2;

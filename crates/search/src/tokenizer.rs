@@ -9,8 +9,9 @@ use crate::analysis::{self, Form, Language, Word, compound, stem};
 pub(crate) const NAME: &str = "words";
 pub(crate) const LABELS_NAME: &str = "labels";
 
-/// Number of analyzed words that a tokenizer remembers.
-const CACHED_MAX: usize = 16_384;
+/// Number of analyzed words that a tokenizer remembers. The first ones stay, since common words come
+/// early, and a tokenizer lives for only one segment.
+const CACHED_MAX: usize = 65_536;
 
 /// Returns the terms that match a whole word: its German stem, and its English stem after a `~`.
 ///
@@ -59,14 +60,15 @@ impl Tokenizer for WordTokenizer {
                 return;
             }
 
-            if self.cache.len() == CACHED_MAX {
-                self.cache.clear();
+            if let Some(cached) = self.cache.get(raw) {
+                tokens.extend(cached.iter().cloned().map(token));
+                return;
             }
-            let terms = self
-                .cache
-                .entry(raw.to_owned())
-                .or_insert_with(|| terms(raw));
-            tokens.extend(terms.iter().cloned().map(token));
+            let terms = terms(raw);
+            if self.cache.len() < CACHED_MAX {
+                self.cache.insert(raw.to_owned(), terms.clone());
+            }
+            tokens.extend(terms.into_iter().map(token));
         });
         stream(tokens)
     }

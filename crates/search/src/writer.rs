@@ -13,7 +13,7 @@ use tantivy::{IndexWriter, TantivyError};
 use crate::DocumentId;
 use crate::document::Document;
 use crate::entry;
-use crate::limits::WRITER_BUFFER_BYTES;
+use crate::limits::{WRITER_BUFFER_BYTES, WRITER_THREADS};
 use crate::schema::{self, Fields, INDEX_VERSION};
 use crate::searcher::Searcher;
 
@@ -158,7 +158,7 @@ impl Writer {
 
 pub(crate) fn options() -> IndexWriterOptions {
     IndexWriterOptions::builder()
-        .num_worker_threads(1)
+        .num_worker_threads(WRITER_THREADS)
         .memory_budget_per_thread(WRITER_BUFFER_BYTES)
         .num_merge_threads(1)
         .build()

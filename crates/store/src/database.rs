@@ -1,5 +1,5 @@
 //! Opens redb files with the settings that the store needs: durable two-phase commits,
-//! checksums and a small cache.
+//! checksums and a bounded cache.
 
 use std::fs::OpenOptions;
 use std::io::ErrorKind;
@@ -13,9 +13,8 @@ use redb::{
 
 use crate::{OpenError, StorageError};
 
-/// Size of the page cache. Any large catalog fills it for good, and the kernel caches the file as
-/// well, so it need hold little more than the inner pages of the tables.
-const CACHE_BYTES: usize = 2 * 1024 * 1024;
+/// Size of the page cache. It holds most of a country's catalogs.
+const CACHE_BYTES: usize = 32 * 1024 * 1024;
 
 /// Shared handle to the database. Dropping the last clone closes the file. Any ongoing reads then
 /// fail.

@@ -291,6 +291,22 @@ impl StoreReader {
         )
     }
 
+    /// Like [`Self::entry`] for each of `leaves`, in one transaction. A tombstone yields `None`.
+    pub fn entries_of<'a>(
+        &'a self,
+        leaves: &'a [Leaf],
+    ) -> Result<impl Iterator<Item = Result<Option<Vec<u8>>, ReadError>> + 'a, ReadError> {
+        let transaction = self.begin()?;
+        let places = transaction.open_table(ENTRY_PLACES)?;
+        let entries = transaction.open_table(ENTRIES)?;
+        Ok(leaves.iter().map(move |leaf| match leaf.entry() {
+            Some((digest, _)) if !self.hidden.versions.contains(&digest) => {
+                read_entry(&places, &entries, &digest)
+            }
+            _ => Ok(None),
+        }))
+    }
+
     /// Returns whether an entry is stored, without reading or verifying it.
     pub fn has_entry(&self, digest: &Digest) -> Result<bool, ReadError> {
         Ok(entries::contains(

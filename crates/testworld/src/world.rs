@@ -231,7 +231,7 @@ impl World {
             derived: &derived,
             membership: &membership,
         };
-        let searcher = index_in_memory(&context, || Ok(())).unwrap();
+        let searcher = index_in_memory(&context, |_| Ok(())).unwrap();
         let index = IndexView::from_searcher(searcher);
         let blobs = self.home().blobs().into();
         QueryView::new(reader, index, blobs, derived.into(), membership.into(), now)
@@ -242,7 +242,7 @@ impl World {
         let (derived, membership) = self.state(Policy::default());
         QueryView::new(
             self.store.reader().clone(),
-            IndexView::on_demand(|| Err(ErrorCode::NodeBusy.into())),
+            IndexView::on_demand(|_| Err(ErrorCode::NodeBusy.into())),
             self.home().blobs().into(),
             derived.into(),
             membership.into(),

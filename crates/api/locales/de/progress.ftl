@@ -8,6 +8,7 @@ progress-figures-open = { $done }  { $rate }/s
 progress-handover = Übergeben
 progress-holder = Warten auf einen Kreis, der die Dateien hat
 progress-import = Übernehmen
+progress-index = Suche wird vorbereitet
 progress-line = { $phase }: { $figures }
 progress-publish = Veröffentlichen und an andere Kreise weitergeben
 progress-sync = Kataloge werden abgerufen

@@ -8,6 +8,7 @@ progress-figures-open = { $done }  { $rate }/s
 progress-handover = Handing over
 progress-holder = Waiting for a county that has the files
 progress-import = Importing
+progress-index = Preparing the search
 progress-line = { $phase }: { $figures }
 progress-publish = Publishing and passing on to other counties
 progress-sync = Fetching catalogs

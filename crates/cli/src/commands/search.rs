@@ -100,7 +100,11 @@ pub(super) async fn run(
     }
 
     let request = request(session, args);
-    let response = open(session).await?.call(&request).await?;
+    let backend = open(session).await?;
+    if !request.q.trim().is_empty() {
+        backend.update_index(&mut session.output).await?;
+    }
+    let response = backend.call(&request).await?;
     let list = format!("search {}", response.data.query);
     let hits = response.data.items.iter().chain(&response.data.related);
     session.remember_rows(list.trim_end(), hits.map(|hit| hit.entry.reference.clone()));

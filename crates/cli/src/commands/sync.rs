@@ -84,7 +84,7 @@ pub(super) fn from_site<T: Document>(
 /// Syncs with peers and shows the progress.
 pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> ApiResult<SyncData> {
     // The total is unknown, since each catalog can admit further members.
-    let mut progress = Progress::start("sync", Unit::Publishers, None);
+    let mut progress = Progress::start("sync", Unit::Items, None);
     let response = node
         .sync(|data: &SyncData| progress.update(&mut session.output, data.updated))
         .await;

@@ -41,9 +41,9 @@ fn complete(node: &Node, line: &str) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// Runs a shell command on a terminal of five rows, and returns what it shows.
+/// Runs a shell command on a terminal of six rows, and returns what it shows.
 pub(crate) fn on_terminal(node: &Node, line: &str) -> String {
-    let script = format!("stty cols 80 rows 5; exec >/dev/tty 2>&1; {line}; echo END");
+    let script = format!("stty cols 80 rows 6; exec >/dev/tty 2>&1; {line}; echo END");
     let command = with_path(node, &["sh", "-c", &script]);
     let (mut terminal, mut child) = Terminal::spawn(&command, Stdio::null(), Stdio::null());
     let shown = terminal.read_until("END");

@@ -228,8 +228,15 @@ fn backup(county: &County, bundle: &[u8]) -> Result<Vec<u8>> {
     })
     .map_err(|failure| anyhow!("{failure}"))?;
     let now = Moment::from_unix(START.as_seconds())?;
-    create(&loaded, "uelzen", File::open(&catalog)?, &Default::default(), &target, now)
-        .map_err(|failure| anyhow!("{failure}"))?;
+    create(
+        &loaded,
+        "uelzen",
+        File::open(&catalog)?,
+        &Default::default(),
+        &target,
+        now,
+    )
+    .map_err(|failure| anyhow!("{failure}"))?;
     Ok(fs::read(target)?)
 }
 

@@ -85,11 +85,13 @@ fn index_on_demand(
     derived: Arc<Derived>,
     membership: Arc<MembershipView>,
 ) -> IndexView {
-    IndexView::on_demand(move || {
+    IndexView::on_demand(move |progress| {
         if let Some(searcher) = open_current_index(&home.index(), &derived) {
             return Ok(searcher);
         }
-        let abort_if_starting = || {
+        // A node that is starting must not wait for this command.
+        let on_progress = |reached| {
+            progress.send_replace(reached);
             HomeLock::require_no_writer(&home).map_err(|_| Failure::new(ErrorCode::NodeStarting))
         };
         let context = IndexContext {
@@ -100,12 +102,12 @@ fn index_on_demand(
 
         // The open store keeps a node away from the index, and this lock keeps other commands away.
         if let Ok(Some(_lock)) = HomeLock::try_acquire_for_command(&home)
-            && let Ok(searcher) = index_on_disk(&home.index(), &context, abort_if_starting)
+            && let Ok(searcher) = index_on_disk(&home.index(), &context, on_progress)
         {
             return Ok(searcher);
         }
         // The home may be read-only, or its disk full.
-        let searcher = index_in_memory(&context, abort_if_starting)?;
+        let searcher = index_in_memory(&context, on_progress)?;
         Ok(searcher.with_synonyms(load_synonyms(&home.index())))
     })
 }

@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, CharterData, CharterOperation, ExportRequest};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_replica::index::IndexView;
 
 use crate::{Context, HomeView, Query, QueryView, open_stopped};
 use kreisnetz_home::config::Config;
@@ -29,6 +30,11 @@ impl StoppedNode {
             view: HomeView::new(home, config),
             home: home.clone(),
         })
+    }
+
+    /// Returns the search index, which is brought up to date on first use.
+    pub fn index(&self) -> IndexView {
+        self.catalogs.index.clone()
     }
 
     /// Runs a query.

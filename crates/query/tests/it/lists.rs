@@ -192,7 +192,9 @@ fn date_filter_includes_its_day() {
 fn shared_products_use_up_no_share_of_one_county() {
     let mut world = world();
     for county in [UELZEN, COESFELD] {
-        let mut changes = vec![service("dienst", "Dienst")];
+        // Something that can be reused would begin the list.
+        let service = json!({ "kind": "service", "title": { "de": "Dienst" }, "summary": { "de": "Ein Dienst." }, "body": {} });
+        let mut changes = vec![put("dienst", &service)];
         for name in ["eins", "zwei", "drei", "vier"] {
             changes.push(product_use(name, name, "Uhrwerk", None));
         }

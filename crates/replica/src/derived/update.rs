@@ -10,9 +10,9 @@ use std::thread;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{Leaf, VerifiedUpdate, parse_head};
-use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 
@@ -27,6 +27,47 @@ const THREADS_MAX: usize = 4;
 /// Minimum number of publishers to scan per thread.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
+type ScannedCatalog = (KnownPublisher, Vec<(Slug, Statement)>);
+
+/// What one entry adds to the derived state. It depends on no other catalog, so any thread can read it.
+#[derive(Default)]
+struct Statement {
+    is_unsupported: bool,
+    vouch: Option<Box<Vouch>>,
+    row: Option<Box<Row>>,
+    /// The readable entry, if it is a profile or a recall.
+    entry: Option<Box<Entry>>,
+}
+
+impl Statement {
+    fn read(known: &KnownPublisher, leaf: &Leaf, bytes: &[u8], is_former: bool) -> Self {
+        let mut statement = Self::default();
+        let Ok(entry) = Entry::parse(bytes) else {
+            return statement;
+        };
+        // Admission accepts vouches of any version, and must not depend on their conformance.
+        if leaf.kind() == Kind::Vouch.name() {
+            statement.vouch = Vouch::from_entry(&entry).map(Box::new);
+        } else {
+            statement.is_unsupported = !is_former && entry.needs_upgrade();
+        }
+
+        let Some(entry) = readable(known, entry) else {
+            return statement;
+        };
+        let is_needed = entry.county().is_some() || entry.recall().is_some();
+        if is_needed || !is_former {
+            statement.row = Some(Box::new(Row::new(
+                known.identity.publisher(),
+                leaf.rev(),
+                &entry,
+            )));
+        }
+        statement.entry = is_needed.then(|| Box::new(entry));
+        statement
+    }
+}
+
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
     let former = Arc::new(reader.former_members().map_err(read_failure)?);
@@ -36,18 +77,18 @@ pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
         ..Derived::default()
     };
 
-    for known in scan_in_parallel(reader)? {
-        derived.publishers.insert(known.identity.publisher(), known);
+    let mut catalogs = Vec::new();
+    for (known, statements) in scan_in_parallel(reader, &derived)? {
+        let publisher = known.identity.publisher();
+        derived.publishers.insert(publisher, known);
+        catalogs.push((publisher, statements));
     }
 
-    let mut publishers: Vec<PublisherId> = derived.publishers.keys().copied().collect();
     // Which recalls of a former member are loaded depends on the adoptions.
-    publishers.sort_by_key(|publisher| derived.former.contains_key(publisher));
-    let received = BTreeMap::new();
-    for publisher in publishers {
-        for leaf in reader.leaves(&publisher).map_err(read_failure)? {
-            let subject = (publisher, leaf.slug().clone());
-            update_entry(&subject, Some(&leaf), &received, &mut derived, reader)?;
+    catalogs.sort_by_key(|(publisher, _)| (derived.former.contains_key(publisher), *publisher));
+    for (publisher, statements) in catalogs {
+        for (slug, statement) in statements {
+            apply(&(publisher, slug), statement, &mut derived, reader)?;
         }
     }
     Ok(derived)
@@ -55,12 +96,15 @@ pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
 
 /// Scans all publishers in parallel. Speed matters, because every command waits for this scan when
 /// the node is not running.
-fn scan_in_parallel(reader: &StoreReader) -> Result<Vec<KnownPublisher>, Failure> {
+fn scan_in_parallel(
+    reader: &StoreReader,
+    derived: &Derived,
+) -> Result<Vec<ScannedCatalog>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
     let next = AtomicUsize::new(0);
-    let work = || -> Result<Vec<KnownPublisher>, Failure> {
+    let work = || -> Result<Vec<ScannedCatalog>, Failure> {
         std::iter::from_fn(|| publishers.get(next.fetch_add(1, Ordering::Relaxed)))
-            .filter_map(|publisher| read_publisher(publisher, reader).transpose())
+            .filter_map(|publisher| scan_catalog(publisher, derived, reader).transpose())
             .collect()
     };
 
@@ -80,6 +124,32 @@ fn scan_in_parallel(reader: &StoreReader) -> Result<Vec<KnownPublisher>, Failure
         }
         Ok(scanned)
     })
+}
+
+fn scan_catalog(
+    publisher: &PublisherId,
+    derived: &Derived,
+    reader: &StoreReader,
+) -> Result<Option<ScannedCatalog>, Failure> {
+    let Some(known) = read_publisher(publisher, reader)? else {
+        return Ok(None);
+    };
+    let is_former = derived.former.contains_key(publisher);
+    let leaves = reader.leaves(publisher).map_err(read_failure)?;
+
+    let mut statements = Vec::with_capacity(leaves.len());
+    for (leaf, bytes) in leaves
+        .iter()
+        .zip(reader.entries_of(&leaves).map_err(read_failure)?)
+    {
+        if let Some(bytes) = bytes.map_err(read_failure)? {
+            statements.push((
+                leaf.slug().clone(),
+                Statement::read(&known, leaf, &bytes, is_former),
+            ));
+        }
+    }
+    Ok(Some((known, statements)))
 }
 
 /// Reads and verifies a publisher's identity and head.
@@ -129,38 +199,44 @@ fn signing_times(
     Ok(issued.collect())
 }
 
-/// Updates `derived` after `subject` has changed to `live`.
-fn update_statements(
+/// Updates `derived` after `subject` has changed to `statement`.
+fn apply(
     subject: &Subject,
-    live: Option<(&Leaf, Entry)>,
+    statement: Statement,
     derived: &mut Derived,
     reader: &StoreReader,
 ) -> Result<(), Failure> {
     let Some(known) = derived.publisher(&subject.0).cloned() else {
         return Ok(());
     };
-
-    // Admission must not depend on conformance, which varies between program versions.
-    let vouch = live
-        .as_ref()
-        .filter(|(leaf, _)| leaf.kind() == Kind::Vouch.name());
-    let vouch = vouch.and_then(|(_, entry)| Vouch::from_entry(entry));
-
-    let is_former = derived.former.contains_key(&subject.0);
-    let found = live.and_then(|(leaf, entry)| Some((leaf, readable(&known, entry)?)));
-    let found = found.filter(|(_, entry)| !is_former || outlives_membership(entry, derived));
-    let entry = found.as_ref().map(|(_, entry)| entry);
+    let Statement {
+        is_unsupported,
+        vouch,
+        mut row,
+        mut entry,
+    } = statement;
+    if is_unsupported {
+        derived.unsupported.insert(subject.clone());
+    } else {
+        derived.unsupported.remove(subject);
+    }
+    if entry.as_ref().is_some_and(|entry| {
+        derived.former.contains_key(&subject.0) && !outlives_membership(entry, derived)
+    }) {
+        entry = None;
+        row = None;
+    }
 
     if subject.1.as_str() == Kind::County.name() {
-        update_county(&known, subject.0, entry, derived, reader)?;
+        update_county(&known, subject.0, entry.as_deref(), derived, reader)?;
     }
     update_continues(&known, subject, derived, reader)?;
-
-    derived.vouches.set(subject, vouch);
-    let recall = entry.and_then(|entry| Recall::from_entry(subject.0, entry));
-    derived.recalls.set(subject, recall);
-    let row = found.map(|(leaf, entry)| Row::new(subject.0, leaf.rev(), &entry));
-    derived.set_row(subject, row);
+    derived.vouches.set(subject, vouch.map(|vouch| *vouch));
+    derived.recalls.set(
+        subject,
+        entry.and_then(|entry| Recall::from_entry(subject.0, &entry)),
+    );
+    derived.set_row(subject, row.map(|row| *row));
     Ok(())
 }
 
@@ -260,19 +336,16 @@ pub(crate) fn update_entry(
     derived: &mut Derived,
     reader: &StoreReader,
 ) -> Result<(), Failure> {
-    let is_member = !derived.former.contains_key(&subject.0);
-    let is_vouch = leaf.is_some_and(|leaf| leaf.kind() == Kind::Vouch.name());
-    let bytes = entry_bytes(leaf, received, reader)?;
-    let entry = bytes.and_then(|bytes| Entry::parse(&bytes).ok());
-
-    // Vouches never count as unsupported, because admission accepts vouches of any version.
-    if is_member && !is_vouch && entry.as_ref().is_some_and(Entry::needs_upgrade) {
-        derived.unsupported.insert(subject.clone());
-    } else {
-        derived.unsupported.remove(subject);
-    }
-
-    update_statements(subject, leaf.zip(entry), derived, reader)
+    let is_former = derived.former.contains_key(&subject.0);
+    let statement = match (
+        derived.publisher(&subject.0),
+        leaf,
+        entry_bytes(leaf, received, reader)?,
+    ) {
+        (Some(known), Some(leaf), Some(bytes)) => Statement::read(known, leaf, &bytes, is_former),
+        _ => Statement::default(),
+    };
+    apply(subject, statement, derived, reader)
 }
 
 /// Returns the encoded entry of a live leaf, from `received` or else from the store.

@@ -28,8 +28,10 @@ use std::path::Path;
 
 /// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
 /// long a shutdown waits.
-const STEP_BYTES: u64 = 4 << 20;
+const STEP_BYTES: u64 = 32 << 20;
 
+/// Number of documents between two reports of progress.
+const PROGRESS_DOCUMENTS: usize = 256;
 /// Allowance for the labels of one document.
 const DOCUMENT_OVERHEAD_BYTES: u64 = 256;
 
@@ -314,6 +316,15 @@ impl IndexUpdater {
 
     /// Indexes and commits some of the pending entries. Returns whether more remain.
     pub(crate) fn step(&mut self, context: &IndexContext<'_>) -> Result<bool, IndexError> {
+        self.step_reporting(context, |_| Ok(()))
+    }
+
+    /// Like [`Self::step`]. `on_progress` receives the number of entries that remain.
+    fn step_reporting(
+        &mut self,
+        context: &IndexContext<'_>,
+        on_progress: impl Fn(usize) -> Result<(), Failure>,
+    ) -> Result<bool, IndexError> {
         if self.pending() == 0 && self.committed == self.compared {
             return Ok(false);
         }
@@ -322,8 +333,11 @@ impl IndexUpdater {
         let gone = std::mem::take(&mut self.gone);
         let replaced = taken.iter().map(|entry| id_of(&entry.subject));
         self.writer()?.remove(replaced.chain(gone))?;
-        for entry in taken {
-            self.add_document(&entry, context)?;
+        for (index, entry) in taken.iter().enumerate() {
+            if index % PROGRESS_DOCUMENTS == 0 {
+                on_progress(self.outdated.len() + taken.len() - index)?;
+            }
+            self.add_document(entry, context)?;
         }
 
         let has_more = !self.outdated.is_empty();
@@ -413,37 +427,49 @@ impl IndexUpdater {
     }
 }
 
-/// Builds an in-memory index of the entire store. An error from `check_cancelled` aborts the build.
+/// How many entries have been indexed, of those that were outdated.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct IndexProgress {
+    pub done: u64,
+    pub total: u64,
+}
+
+/// Builds an in-memory index of the entire store. An error from `on_progress` aborts the build.
 pub fn index_in_memory(
     context: &IndexContext<'_>,
-    check_cancelled: impl Fn() -> Result<(), Failure>,
+    on_progress: impl Fn(IndexProgress) -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
     let index = Index::in_memory().map_err(IndexError::from)?;
     let updater = IndexUpdater::new(index, Synonyms::built_in())?;
-    Ok(complete(updater, context, check_cancelled)?)
+    Ok(complete(updater, context, on_progress)?)
 }
 
 /// Brings the index in `folder` up to date while no node is running. The caller must keep other
-/// writers away. An error from `check_cancelled` ends the work, and what was done remains.
+/// writers away. An error from `on_progress` ends the work, and what was committed remains.
 pub fn index_on_disk(
     folder: &Path,
     context: &IndexContext<'_>,
-    check_cancelled: impl Fn() -> Result<(), Failure>,
+    on_progress: impl Fn(IndexProgress) -> Result<(), Failure>,
 ) -> Result<Searcher, Failure> {
-    let work = || complete(IndexUpdater::open(folder)?, context, check_cancelled);
+    let work = || complete(IndexUpdater::open(folder)?, context, on_progress);
     Ok(catch_panic(work)?)
 }
 
 fn complete(
     mut updater: IndexUpdater,
     context: &IndexContext<'_>,
-    check_cancelled: impl Fn() -> Result<(), Failure>,
+    on_progress: impl Fn(IndexProgress) -> Result<(), Failure>,
 ) -> Result<Searcher, IndexError> {
-    check_cancelled()?;
+    on_progress(IndexProgress::default())?;
     updater.compare(context)?;
-    while updater.step(context)? {
-        check_cancelled()?;
-    }
+    let total = updater.outdated.len() as u64;
+    let report = |remaining| {
+        on_progress(IndexProgress {
+            done: total - remaining as u64,
+            total,
+        })
+    };
+    while updater.step_reporting(context, report)? {}
     updater.purge_erased()?;
     updater.finish()?;
     Ok(updater.searcher())

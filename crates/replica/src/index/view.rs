@@ -5,7 +5,9 @@ use std::sync::{Arc, LazyLock};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_search::{DocumentId, Query, SearchError, SearchResults, Searcher, Snippet};
+use tokio::sync::watch;
 
+use super::IndexProgress;
 use super::backlog::Backlog;
 use super::updater::{IndexUpdater, panic_message};
 
@@ -32,7 +34,12 @@ pub struct IndexView {
 }
 
 type Opened = Result<IndexView, Failure>;
-type OnDemand = LazyLock<Opened, Box<dyn FnOnce() -> Opened + Send>>;
+
+#[derive(Debug)]
+struct OnDemand {
+    index: LazyLock<Opened, Box<dyn FnOnce() -> Opened + Send>>,
+    progress: watch::Receiver<IndexProgress>,
+}
 
 impl IndexView {
     pub(crate) fn new(indexing: Option<&IndexUpdater>, backlog: Backlog) -> Self {
@@ -64,8 +71,14 @@ impl IndexView {
     }
 
     /// Creates a view that opens the index on the first call to [`Self::ensure_open`].
-    pub fn on_demand(open: impl FnOnce() -> Result<Searcher, Failure> + Send + 'static) -> Self {
-        let index = OnDemand::new(Box::new(|| open().map(Self::from_searcher)));
+    pub fn on_demand(
+        open: impl FnOnce(watch::Sender<IndexProgress>) -> Result<Searcher, Failure> + Send + 'static,
+    ) -> Self {
+        let (sender, progress) = watch::channel(IndexProgress::default());
+        let index = OnDemand {
+            index: LazyLock::new(Box::new(|| open(sender).map(Self::from_searcher))),
+            progress,
+        };
         Self {
             searcher: None,
             state: IndexState::Complete,
@@ -77,9 +90,16 @@ impl IndexView {
     /// Returns a searchable view, opening the index if necessary.
     pub fn ensure_open(&self) -> Result<&Self, Failure> {
         match &self.on_demand {
-            Some(index) => LazyLock::force(index).as_ref().map_err(Failure::clone),
+            Some(on_demand) => LazyLock::force(&on_demand.index)
+                .as_ref()
+                .map_err(Failure::clone),
             None => Ok(self),
         }
+    }
+
+    /// Returns the progress of [`Self::ensure_open`]. The channel closes when the index is open.
+    pub fn progress(&self) -> Option<watch::Receiver<IndexProgress>> {
+        Some(self.on_demand.as_ref()?.progress.clone())
     }
 
     /// Waits for the index thread, if there is one, to respond to a liveness check.

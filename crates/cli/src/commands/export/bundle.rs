@@ -78,7 +78,7 @@ async fn receive(
         tokio::task::spawn_blocking(move || bundle_file::receive(reader, target, on_progress));
     let writing = async { task.await.map_err(Failure::internal)? };
 
-    let progress = Progress::start("export", Unit::Publishers, (total > 0).then_some(total));
+    let progress = Progress::start("export", Unit::Items, (total > 0).then_some(total));
     progress.track(writing, &counter, &mut session.output).await
 }
 
