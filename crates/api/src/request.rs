@@ -237,9 +237,9 @@ pub struct SearchRequest {
     pub offset: u64,
     /// Language for titles, `de` or `en`.
     pub lang: Option<String>,
-    /// Whether the facets are left uncounted, for a list that shows none.
+    /// The facets to count, for a page that does not show all of them.
     #[serde(skip)]
-    pub without_facets: bool,
+    pub counted_facets: Option<&'static [&'static str]>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

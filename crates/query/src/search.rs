@@ -66,7 +66,7 @@ impl QueryView {
         }
 
         let recalled = self.recalled_rows()?;
-        let selector = Selector::new(self, &filters, request.all, !request.without_facets);
+        let selector = Selector::new(self, &filters, request.all, request.counted_facets);
         let candidates = match &words {
             Some(words) => self.matching(&words.results, task, &recalled),
             None => self.listed(&recalled, |row| selector.may_count(row)),
@@ -128,7 +128,7 @@ impl QueryView {
     pub(crate) fn count_listed(&self, is_wanted: impl Fn(&Row) -> bool) -> Result<u64, Failure> {
         let filters = Filters::default();
         let recalled = self.recalled_rows()?;
-        let selector = Selector::new(self, &filters, false, false);
+        let selector = Selector::new(self, &filters, false, Some(&[]));
         let candidates = self.listed(&recalled, |row| is_wanted(row) && selector.may_count(row));
         Ok(selector.select(candidates).hits.len() as u64)
     }

@@ -138,7 +138,7 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
         limit: args.limit,
         offset: args.offset.unwrap_or(0),
         lang: session.lang(),
-        without_facets: false,
+        counted_facets: None,
     }
 }
 

@@ -109,7 +109,7 @@ pub(super) struct Selector<'a> {
     origins: BTreeMap<PublisherId, Origin>,
     today: Date,
     shows_expired: bool,
-    counts_facets: bool,
+    counted_facets: Option<&'a [&'a str]>,
 }
 
 impl<'a> Selector<'a> {
@@ -117,7 +117,7 @@ impl<'a> Selector<'a> {
         view: &'a QueryView,
         filters: &'a Filters,
         shows_expired: bool,
-        counts_facets: bool,
+        counted_facets: Option<&'a [&'a str]>,
     ) -> Self {
         let publishers = view.searched();
         Self {
@@ -128,13 +128,23 @@ impl<'a> Selector<'a> {
                 .collect(),
             today: view.today(),
             shows_expired,
-            counts_facets,
+            counted_facets,
         }
+    }
+
+    fn counts_any_facet(&self) -> bool {
+        self.counted_facets
+            .is_none_or(|counted| !counted.is_empty())
+    }
+
+    fn counts(&self, facet: &str) -> bool {
+        self.counted_facets
+            .is_none_or(|counted| counted.contains(&facet))
     }
 
     /// Whether `row` may become a hit or count for a facet.
     pub(super) fn may_count(&self, row: &Row) -> bool {
-        let tolerated = if self.counts_facets { 1 } else { 0 };
+        let tolerated = if self.counts_any_facet() { 1 } else { 0 };
         self.failed_facets(row).nth(tolerated).is_none() && !self.is_ruled_out(row)
     }
 
@@ -144,7 +154,7 @@ impl<'a> Selector<'a> {
             .partition(|candidate| self.is_hidden_as_expired(candidate));
 
         let mut selection = Selection::default();
-        if self.counts_facets {
+        if self.counts_any_facet() {
             selection.facets = self.count_facets(&current);
         }
         let expired = self.passing(expired);
@@ -302,11 +312,13 @@ impl<'a> Selector<'a> {
                 .facets()
                 .chain(self.origin_facets(row))
                 .chain(availability_facet(row));
-            values.extend(facets.filter(|(facet, _)| verdict.counts_for(facet)));
+            values.extend(
+                facets.filter(|(facet, _)| self.counts(facet) && verdict.counts_for(facet)),
+            );
             counts_for_users |= verdict.counts_for(MIN_ADOPTERS);
         }
 
-        if counts_for_users {
+        if counts_for_users && self.counts(MIN_ADOPTERS) {
             let users = candidate.user_count(self.today);
             let reached = THRESHOLDS.iter().take(users);
             values.extend(reached.map(|number| (MIN_ADOPTERS, number.as_str())));

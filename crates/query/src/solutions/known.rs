@@ -115,7 +115,7 @@ impl QueryView {
         let request = SearchRequest {
             q: name.to_owned(),
             kind: vec![Kind::Asset.to_string()],
-            without_facets: true,
+            counted_facets: Some(&[]),
             ..SearchRequest::default()
         };
         let mut found = Vec::new();

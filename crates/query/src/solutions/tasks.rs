@@ -148,7 +148,7 @@ impl QueryView {
             facet: vec!["state=open".to_owned()],
             sort: Some("fresh".to_owned()),
             limit: Some(REQUESTS_MAX),
-            without_facets: true,
+            counted_facets: Some(&[]),
             lang: Some(lang.to_owned()),
             ..SearchRequest::default()
         };

@@ -229,6 +229,7 @@ impl View {
     fn add_members(&mut self, ui: &Ui<'_>, topic: Option<&String>) -> Result<(), Failure> {
         let request = SearchRequest {
             topic: topic.into_iter().cloned().collect(),
+            counted_facets: Some(&["publisher"]),
             ..ui.search_request(0)
         };
         let counts: BTreeMap<_, _> = facet_values(ui, &request, "publisher")?
@@ -255,7 +256,11 @@ impl View {
     }
 
     fn add_topic(&mut self, ui: &Ui<'_>, selected: Option<&str>) -> Result<(), Failure> {
-        let topics = facet_values(ui, &ui.search_request(0), "topic")?;
+        let request = SearchRequest {
+            counted_facets: Some(&["topic"]),
+            ..ui.search_request(0)
+        };
+        let topics = facet_values(ui, &request, "topic")?;
         let Some(selected) = selected.or(topics.first().map(|topic| topic.value.as_str())) else {
             return Ok(());
         };

@@ -241,7 +241,7 @@ fn offered_by(
             .map(|value| format!("availability={value}"))
             .collect(),
         sort: Some("adopters".to_owned()),
-        without_facets: true,
+        counted_facets: Some(&[]),
         ..ui.search_request(ENTRIES_MAX)
     };
     Ok(ui.source.search(&request)?.data)

@@ -127,7 +127,7 @@ fn reusable(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
             kind: vec![Kind::Asset.to_string(), Kind::Service.to_string()],
             facet,
             sort: Some("adopters".to_owned()),
-            without_facets: true,
+            counted_facets: Some(&[]),
             ..ui.search_request(CANDIDATES)
         };
         let mut authors = BTreeSet::new();
@@ -185,22 +185,19 @@ fn shelves(ui: &Ui<'_>) -> Result<Vec<Link>, Failure> {
         return Ok(Vec::new());
     }
 
+    let request = SearchRequest {
+        counted_facets: Some(&["availability", "type", "kind", "region"]),
+        ..ui.search_request(0)
+    };
+    let facets = ui.source.search(&request)?.data.facets;
+
     let mut links = Vec::new();
     for (facet, value) in SHELVES {
-        let mut request = SearchRequest {
-            without_facets: true,
-            ..ui.search_request(0)
-        };
-        match facet {
-            "kind" => request.kind = vec![value.to_owned()],
-            _ => request.facet = vec![format!("{facet}={value}")],
-        }
-
-        let count = ui.source.search(&request)?.data.total;
-        if count > 0 {
+        let mut values = facets.get(facet).into_iter().flatten();
+        if let Some(found) = values.find(|found| found.value == value) {
             let label = ui.say(&format!("web-shelf-{value}"));
             let link = Link::new(label, ui.href("/entries", [(facet, value)]));
-            links.push(link.note(ui.fill("web-figure-entries", count)));
+            links.push(link.note(ui.fill("web-figure-entries", found.count)));
         }
     }
     Ok(links)
