@@ -25,7 +25,10 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
 }
 
 fn ask(story: &mut Story) -> Result<String, StepError> {
-    story.show(READER, &[story.text("search", "suche"), "E-Akte"])?;
+    story.show(
+        READER,
+        &[story.text("search", "suche"), "E-Akte", "--limit", "1"],
+    )?;
 
     let task = story.node(READER)?.json(&["show", "e-akte"], STALL_MAX)?;
     let used = task["sections"]

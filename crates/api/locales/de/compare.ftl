@@ -26,6 +26,7 @@ compare-same = Auch von
 compare-services = Dienste
 compare-standards = Standards
 compare-state = Status
+compare-summary = In Kürze
 compare-target = Zielgruppe
 compare-tasks = Aufgaben
 compare-title = Lösung

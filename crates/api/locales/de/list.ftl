@@ -25,6 +25,6 @@ list-summary =
     } in { $catalogs ->
         [one] { $catalogs } Katalog
        *[other] { $catalogs } Katalogen
-    }, ohne Nutzungsmeldungen, Kreisprofile und Abgelaufenes
+    }, ohne Nutzungsmeldungen und Abgelaufenes
 list-topics = Handlungsfelder
 list-uses = Nutzt oder plant die Nutzung ({ $count })

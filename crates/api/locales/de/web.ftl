@@ -171,6 +171,11 @@ web-figure-solutions = { $value ->
         [one] 1 Lösung
        *[other] { $value } Lösungen
     }
+web-figure-take-part =
+    { $value ->
+        [one] nutzt den Dienst mit
+       *[other] nutzen den Dienst mit
+    }
 web-figure-use =
     { $value ->
         [0] hat
@@ -464,6 +469,7 @@ web-pictures-skipped = Nicht als Bild angezeigt: { $value }. Bitte verwenden Sie
 web-pin-operating = in Betrieb
 web-pin-preparing = in Vorbereitung
 web-previous = Vorherige Seite
+web-price-of-joining = Kosten der Mitnutzung: { $value }
 web-price-on-request = Kosten auf Anfrage
 web-print-how = Mit Strg+P drucken Sie diese Seite oder speichern sie als PDF.
 web-products = Produkte

@@ -26,6 +26,7 @@ compare-same = Also by
 compare-services = Services
 compare-standards = Standards
 compare-state = State
+compare-summary = In brief
 compare-target = Target
 compare-tasks = Tasks
 compare-title = Solution

@@ -25,6 +25,6 @@ list-summary =
     } in { $catalogs ->
         [one] { $catalogs } catalog
        *[other] { $catalogs } catalogs
-    }, not counting adoptions, county profiles and expired entries
+    }, not counting adoptions and expired entries
 list-topics = Topics
 list-uses = Uses or plans to use ({ $count })

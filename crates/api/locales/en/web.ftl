@@ -171,6 +171,11 @@ web-figure-solutions = { $value ->
         [one] 1 solution
        *[other] { $value } solutions
     }
+web-figure-take-part =
+    { $value ->
+        [one] takes part
+       *[other] take part
+    }
 web-figure-use =
     { $value ->
         [0] has
@@ -468,6 +473,7 @@ web-pictures-skipped = Not shown as a picture: { $value }. Please use PNG or JPE
 web-pin-operating = in operation
 web-pin-preparing = in preparation
 web-previous = Previous page
+web-price-of-joining = Cost of joining: { $value }
 web-price-on-request = Ask for the costs
 web-print-how = Press Ctrl+P to print this page or to save it as a PDF.
 web-products = Products

@@ -180,7 +180,7 @@ async fn find_publisher(
     }
 }
 
-/// Interprets `name` as an entry kind, topic, task or federal state, and adds it to `query` as a filter.
+/// Interprets `name` as an entry kind, topic, task, federal state or type, and adds it to `query` as a filter.
 /// Returns `false` if it is none of these.
 fn add_filter(query: &mut Query, name: &str) -> bool {
     let wanted = slugify(name);
@@ -205,10 +205,25 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
         && !county::is_official(name)
     {
         query.land.push(land);
+    } else if let Some(filter) = named_facet(name) {
+        query.facet.push(filter);
     } else {
         return false;
     }
     true
+}
+
+/// Returns the filter for a word such as "Strategien", "Modellregionen" or "mitnutzen".
+fn named_facet(name: &str) -> Option<String> {
+    // Most labels are singular.
+    let mut forms = ["", "n", "en", "s"]
+        .into_iter()
+        .filter_map(|ending| name.strip_suffix(ending));
+    forms.find_map(|word| {
+        ["type", "region", "availability"]
+            .into_iter()
+            .find_map(|facet| Some(format!("{facet}={}", Facet::by_name(facet)?.value(word)?)))
+    })
 }
 
 /// Excludes county profiles and adoptions from `query`, unless it already filters by kind.
@@ -426,7 +441,8 @@ async fn count(
 
     let query = match view {
         "topics" => offers_and_products(query.clone()),
-        _ => offers(query.clone()),
+        // A county has the same number here as on the map.
+        _ => query.clone(),
     };
     let request = SearchRequest {
         limit: Some(0),
@@ -477,5 +493,20 @@ fn render_topics(topics: &[FacetValue], screen: &Screen) -> String {
         }
         None if screen.layout() == Layout::Pipe => String::new(),
         None => message_line(screen, "list-none", &Args::default()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn lists_are_named_by_type_in_the_plural() {
+        for (name, filter) in [
+            ("Strategien", "type=strategy"),
+            ("Erprobungen", "type=trial"),
+            ("Modellregionen", "region=model-region"),
+            ("mitnutzen", "availability=joinable"),
+        ] {
+            assert_eq!(super::named_facet(name).as_deref(), Some(filter));
+        }
     }
 }

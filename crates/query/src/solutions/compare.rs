@@ -103,7 +103,11 @@ impl QueryView {
         match (compared_kind(found), found.as_entry()) {
             (Some(Kind::Asset), _) | (_, None) => self.solution_cells(found, item),
             (Some(Kind::County), Some(found)) => self.county_cells(found),
-            (_, Some(found)) => Ok(self.field_cells(&found.entry)),
+            (_, Some(found)) => {
+                let mut cells = vec![("summary", item.summary.clone().map(FactValue::Text))];
+                cells.extend(self.field_cells(&found.entry));
+                Ok(cells)
+            }
         }
     }
 

@@ -7,6 +7,7 @@ use kreisnetz_api::{ProblemLevel, ShowData};
 use kreisnetz_authoring::form_values::rows;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::line;
 
@@ -72,7 +73,12 @@ pub(super) fn blank(
     match (&proposal.summary.action, kind) {
         (Action::New { .. }, Some(kind)) => prefill::new_entry(ui, kind, &mut proposal.values),
         (Action::Use { reference }, _) if proposal.slug.is_none() => {
-            prefill::task(ui, reference, &mut proposal.values)
+            prefill::task(ui, reference, &mut proposal.values);
+            if load_if_stored(ui, reference).is_some_and(|data| data.entry.is_joinable()) {
+                proposal
+                    .values
+                    .insert("stage".to_owned(), Stage::Interest.value().to_owned());
+            }
         }
         (Action::Change { .. }, Some(Kind::Adoption)) => {
             if let Some(about) = proposal.values.get("about") {

@@ -117,7 +117,14 @@ fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
 }
 
 fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
-    let publisher = item.author().map(|author| line(&author.name));
+    // A programme is only listed by its publisher, which the sources name.
+    let is_third_party = kreisnetz_entries::schema::all()
+        .any(|schema| schema.third_party && item.kind == schema.name);
+    let publisher = if is_third_party {
+        None
+    } else {
+        item.author().map(|author| line(&author.name))
+    };
     let version = item.version.as_ref().map(line);
     Cell::new(line(&item.title))
         .link(ui.entry_href(&item.reference))

@@ -29,6 +29,9 @@ pub(super) fn build(publisher: &KnownPublisher, entry: &Entry) -> String {
     if let Some(kind) = entry.kind() {
         labels.extend([kind.label("de"), kind.label("en")]);
     }
+    if entry.is_joinable() {
+        labels.push("mitnutzen Mitnutzung join");
+    }
     if let Some(licence) = entry.asset().and_then(|asset| asset.licence()) {
         labels.extend([licence, licence_names(licence)]);
     }

@@ -85,6 +85,8 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         };
         let key = if data.entry.is_document() {
             "web-figure-reuse"
+        } else if data.entry.is_joinable() {
+            "web-figure-take-part"
         } else {
             "web-figure-use"
         };
@@ -102,6 +104,7 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     if let Some((price, key)) = prices
         .into_iter()
         .find_map(|(price, key)| Some((price.as_ref()?, key)))
+        && !data.entry.is_joinable()
     {
         let (amount, source) = costs::figure(ui.language, price);
         figures.push(Figure::new(amount, ui.fill(key, source), "#who"));
@@ -133,7 +136,10 @@ fn joining_figure(ui: &Ui<'_>, data: &ShowData) -> Figure {
     let price = costs::expected(ui.language, &data.costs, data.entry.publisher_name());
     Figure::new(
         capitalize(&ui.say("label-joinable")),
-        price.unwrap_or_else(|| ui.say("web-price-on-request")),
+        price.map_or_else(
+            || ui.say("web-price-on-request"),
+            |price| ui.fill("web-price-of-joining", price),
+        ),
         "",
     )
 }
