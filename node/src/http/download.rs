@@ -20,9 +20,7 @@ pub(crate) fn reply(
     request_headers: &HeaderMap,
     permit: impl Send + 'static,
 ) -> Reply {
-    let range_start = request_headers
-        .get(header::RANGE)
-        .and_then(|range| range_start(range, size));
+    let range_start = range_start(request_headers, size);
     let offset = range_start.unwrap_or(0);
     let mut reply = stream(permit, move |client| {
         file.seek(SeekFrom::Start(offset)).map_err(read_failure)?;
@@ -89,8 +87,13 @@ fn read_failure(error: io::Error) -> Failure {
 }
 
 /// Parses `bytes=N-`. Other ranges are ignored, as RFC 9110 §14.2 allows.
-fn range_start(range: &HeaderValue, size: u64) -> Option<u64> {
-    let start = range
+fn range_start(headers: &HeaderMap, size: u64) -> Option<u64> {
+    // Downloads carry no validator, so none can match (RFC 9110 §13.1.5).
+    if headers.contains_key(header::IF_RANGE) {
+        return None;
+    }
+    let start = headers
+        .get(header::RANGE)?
         .to_str()
         .ok()?
         .strip_prefix("bytes=")?
@@ -104,6 +107,15 @@ fn range_start(range: &HeaderValue, size: u64) -> Option<u64> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn conditional_range_gets_the_whole_file() {
+        let mut headers = HeaderMap::new();
+        headers.insert(header::RANGE, HeaderValue::from_static("bytes=3-"));
+        assert_eq!(range_start(&headers, 9), Some(3));
+        headers.insert(header::IF_RANGE, HeaderValue::from_static("\"other\""));
+        assert_eq!(range_start(&headers, 9), None);
+    }
 
     #[test]
     fn only_read_errors_are_reported_as_corruption() {

@@ -172,6 +172,7 @@ fn matches_are_highlighted_in_snippet() {
 fn query_syntax_is_ignored() {
     let library = Library::new(corpus::documents());
     let plain = library.search("Bürgerbus").hits;
+    assert!(!plain.is_empty());
     for input in [
         "\"Bürgerbus\"",
         "+Bürgerbus",
