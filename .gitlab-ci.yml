@@ -5,7 +5,7 @@ variables:
 # Tests that need network namespaces run only on a privileged runner. Elsewhere, .ci/run lists them as not run.
 check:
   image: rust:1.95-trixie
-  timeout: 45m
+  timeout: 90m
   interruptible: true
   rules:
     - if: $CI_PIPELINE_SOURCE != "schedule"

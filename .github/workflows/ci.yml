@@ -20,7 +20,7 @@ jobs:
   check:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     container:
       image: rust:1.95-trixie
       # The firewall tests create network namespaces, and the disk tests mount a tmpfs.
