@@ -30,12 +30,15 @@ pub(crate) enum Command {
     /// Measures search recall, precision and latency. Compares with SQLite FTS5.
     Search(crate::search::Search),
     /// Measures command latency on a running node that stores many catalogs.
-    Commands(crate::commands::Commands),
+    Commands(Country),
     /// Measures the time from an invitation to the first search result. Compares with `git clone`
     /// and SQLite FTS5.
     Connect(Country),
     /// Measures the initial sync through a link with 50 ms of delay. Compares with `git clone`.
     Delay(Country),
+    /// Measures the download of real software, and of its next release, through a link with 50 ms of
+    /// delay. Compares with `git clone --depth 1` and `git fetch`.
+    Software(crate::software::Software),
     /// Internal subcommands that this program runs in child processes.
     #[command(name = "beside", hide = true, subcommand)]
     LocalFile(crate::beside::LocalFile),
@@ -107,14 +110,17 @@ pub(crate) struct Blobs {
     pub(crate) common: Common,
 }
 
-/// Options for `connect` and `delay`.
+/// Options for `commands`, `connect` and `delay`.
 #[derive(Args, Debug)]
 pub(crate) struct Country {
     #[arg(long, default_value_t = 400)]
-    catalogs: usize,
+    pub(crate) catalogs: usize,
     /// Total number of entries.
     #[arg(long, default_value_t = 42_000)]
-    pub(crate) entries: usize,
+    entries: usize,
+    /// Gives each county 20 documents, five assets or services, and 15 uses.
+    #[arg(long, conflicts_with = "entries")]
+    mission: bool,
     /// Number of runs per implementation. The implementations alternate.
     #[arg(long, default_value_t = 3)]
     pub(crate) runs: usize,
@@ -124,7 +130,17 @@ pub(crate) struct Country {
 
 impl Country {
     pub(crate) fn sizes(&self) -> anyhow::Result<Sizes> {
-        Sizes::of_others(self.entries, self.catalogs)
+        let mut sizes = Sizes::of_others(self.entries(), self.catalogs)?;
+        sizes.is_mission = self.mission;
+        Ok(sizes)
+    }
+
+    pub(crate) const fn entries(&self) -> usize {
+        if self.mission {
+            self.catalogs * crate::mission::ENTRIES
+        } else {
+            self.entries
+        }
     }
 
     /// Prints one line for each run, or JSON.
@@ -136,7 +152,7 @@ impl Country {
         if self.common.json {
             println!("{}", serde_json::to_string_pretty(rows)?);
         } else {
-            println!("{} catalogs, {} entries", self.catalogs, self.entries);
+            println!("{} catalogs, {} entries", self.catalogs, self.entries());
             rows.iter().for_each(|row| println!("{}", line(row)));
         }
         Ok(())

@@ -24,6 +24,9 @@ pub(crate) const PROGRAM: Own = Own;
 /// Environment variable that makes this executable act as the `kreisnetz` CLI.
 const NODE: &str = "COMPARE_IS_NODE";
 
+/// Environment variable that names another build of `kreisnetz` to measure.
+const OTHER_PROGRAM: &str = "COMPARE_PROGRAM";
+
 impl Own {
     /// Returns whether this process should act as the `kreisnetz` CLI.
     pub(crate) fn is_node(&self) -> bool {
@@ -33,7 +36,9 @@ impl Own {
     /// Returns a command that runs this executable as the `kreisnetz` CLI. It does not inherit
     /// `KREISNETZ_COMPARE_ALONE`, because the CLI rejects unknown `KREISNETZ_` variables.
     pub(crate) fn command(&self) -> Command {
-        let mut command = Command::new("/proc/self/exe");
+        let mut command = Command::new(
+            std::env::var_os(OTHER_PROGRAM).unwrap_or_else(|| "/proc/self/exe".into()),
+        );
         command
             .env(NODE, "1")
             .env_remove(crate::alone::MARK)
@@ -69,6 +74,8 @@ pub(crate) struct Material {
     folder: PathBuf,
     #[arg(long, value_delimiter = ',')]
     sizes: Vec<usize>,
+    #[arg(long)]
+    mission: bool,
 }
 
 #[derive(Args, Debug)]
@@ -101,7 +108,8 @@ impl LocalFile {
 }
 
 fn fill(filling: Rebuilding) -> anyhow::Result<StoreCost> {
-    let sizes = Sizes::given(filling.material.sizes);
+    let mut sizes = Sizes::given(filling.material.sizes);
+    sizes.is_mission = filling.material.mission;
     let homes: Vec<Home> = filling
         .homes
         .iter()
@@ -149,8 +157,11 @@ pub(crate) fn filled(
 }
 
 fn call(what: &str, folder: &Path, sizes: &Sizes, more: &[&str]) -> anyhow::Result<String> {
-    let sizes: Vec<String> = sizes.iter().map(|(_, size)| size.to_string()).collect();
     let mut command = PROGRAM.beside(what)?;
+    if sizes.is_mission {
+        command.arg("--mission");
+    }
+    let sizes: Vec<String> = sizes.iter().map(|(_, size)| size.to_string()).collect();
     command
         .args(["--sizes", &sizes.join(","), "--folder"])
         .arg(folder)

@@ -8,7 +8,7 @@
 
 mod content;
 pub(crate) mod iroh_blobs;
-mod nodes;
+pub(crate) mod nodes;
 
 use std::fs::File;
 use std::io::Write;

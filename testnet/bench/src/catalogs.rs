@@ -2,14 +2,18 @@
 
 use kreisnetz_catalog::Change;
 
-use crate::entries;
+use crate::{entries, mission};
 
 /// This many entries of the benchmark stay within the bytes that a county may publish.
 const ENTRIES_MAX: usize = 2_500;
 
 /// Number of entries in each catalog of a run. The first catalog belongs to the publishing node.
 #[derive(Clone, Debug)]
-pub(crate) struct Sizes(Vec<usize>);
+pub(crate) struct Sizes {
+    counts: Vec<usize>,
+    /// Whether the entries are those of [`mission`].
+    pub(crate) is_mission: bool,
+}
 
 impl Sizes {
     /// Spreads `entries` evenly across `catalogs` catalogs, or across as few as possible if `None`.
@@ -28,13 +32,13 @@ impl Sizes {
                 share
             }
         };
-        Ok(Self((0..catalogs).map(size).collect()))
+        Ok(Self::given((0..catalogs).map(size).collect()))
     }
 
     /// Like [`Self::of`], after a first catalog of one entry.
     pub(crate) fn of_others(entries: usize, catalogs: usize) -> anyhow::Result<Self> {
-        Ok(Self(
-            [vec![1], Self::of(entries, Some(catalogs))?.0].concat(),
+        Ok(Self::given(
+            [vec![1], Self::of(entries, Some(catalogs))?.counts].concat(),
         ))
     }
 
@@ -44,22 +48,53 @@ impl Sizes {
         let others = if rest == 0 {
             Vec::new()
         } else {
-            Self::of(rest, None)?.0
+            Self::of(rest, None)?.counts
         };
-        Ok(Self([own].into_iter().chain(others).collect()))
+        Ok(Self::given([own].into_iter().chain(others).collect()))
     }
 
     pub(crate) const fn given(sizes: Vec<usize>) -> Self {
-        Self(sizes)
+        Self {
+            counts: sizes,
+            is_mission: false,
+        }
+    }
+
+    /// Returns the changes that fill the catalog with the index `catalog`.
+    pub(crate) fn filling(&self, catalog: usize) -> Vec<Change> {
+        let size = self.counts[catalog];
+        if self.is_mission {
+            (0..size)
+                .filter_map(|number| mission::change(catalog, number))
+                .collect()
+        } else {
+            filling(catalog, size)
+        }
+    }
+
+    pub(crate) fn json(&self, catalog: usize, number: usize) -> serde_json::Result<Vec<u8>> {
+        if self.is_mission {
+            mission::json(catalog, number)
+        } else {
+            entries::json(catalog, number)
+        }
+    }
+
+    pub(crate) fn is_asset(&self, number: usize) -> bool {
+        if self.is_mission {
+            mission::is_asset(number)
+        } else {
+            entries::kind(number) == "asset"
+        }
     }
 
     pub(crate) const fn count(&self) -> usize {
-        self.0.len()
+        self.counts.len()
     }
 
     /// Returns the index and size of each catalog.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
-        self.0.iter().copied().enumerate()
+        self.counts.iter().copied().enumerate()
     }
 }
 

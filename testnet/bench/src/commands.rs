@@ -11,7 +11,7 @@ use anyhow::{Context, ensure};
 use clap::Args;
 use serde::Serialize;
 
-use crate::args::Common;
+use crate::args::Country;
 use crate::catalogs::Sizes;
 use crate::memory::{self, Watch};
 use crate::node::Node;
@@ -21,38 +21,23 @@ use kreisnetz_testkit::process::free_port;
 /// AGS of the county whose node is queried.
 const COUNTY: &str = "03360";
 
-/// Options for `commands`.
-#[derive(Args, Debug)]
-pub(crate) struct Commands {
-    /// Number of catalogs in addition to the node's own.
-    #[arg(long, default_value_t = 400)]
-    catalogs: usize,
-    /// Total number of entries.
-    #[arg(long, default_value_t = 42_000)]
-    entries: usize,
-    /// Number of times to run each command.
-    #[arg(long, default_value_t = 100)]
-    times: usize,
-    #[command(flatten)]
-    common: Common,
-}
-
-/// Latency percentiles of one command.
+/// The latency of one command.
 #[derive(Debug, Serialize)]
 struct Row {
     command: String,
-    p50_ms: f64,
-    p99_ms: f64,
+    median_ms: f64,
+    min_ms: f64,
+    max_ms: f64,
 }
 
 /// Runs the benchmark and prints the results.
-pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
+pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     ensure!(
-        given.catalogs > 0 && given.times > 0,
+        given.catalogs > 0 && given.runs > 0,
         "one catalog and one time at least"
     );
     let folder = given.common.folder()?;
-    let sizes = Sizes::of_others(given.entries, given.catalogs)?;
+    let sizes = given.sizes()?;
     let home = home::make(folder.path(), COUNTY)?;
     let (publishers, _) = beside::filled(folder.path(), &sizes, &[COUNTY], 0)?;
     let founders = [home::own(&home)?].into_iter().chain(publishers);
@@ -72,8 +57,8 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     let indexed = begun.elapsed();
 
     let [narrow, wide] = entries::extreme_tasks();
-    let used = &node.call(&["show", narrow.id()])?["sections"][1]["used"];
-    let reference = |place: usize| used[place]["entry"]["ref"].as_str().context("two products");
+    let used = &node.call(&["search", "--kind", "product"])?["items"];
+    let reference = |place: usize| used[place]["ref"].as_str().context("two products");
     let (one, other) = (reference(0)?, reference(1)?);
     let name = entries::title_words(1, 1, 0);
     let word = name
@@ -89,7 +74,7 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     ];
     let watch = Watch::begin(&[node.id()?]);
     let mut times: Vec<Vec<Duration>> = commands.iter().map(|_| Vec::new()).collect();
-    for _ in 0..given.times {
+    for _ in 0..given.runs {
         for (arguments, times) in commands.iter().zip(&mut times) {
             let mut command = node.command(arguments);
             let begun = Instant::now();
@@ -123,7 +108,7 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
         "/status",
         "/map",
     ] {
-        let times = (0..given.times).map(|_| load_page(&web, path));
+        let times = (0..given.runs).map(|_| load_page(&web, path));
         rows.push(row(&["GET", path], times.collect::<Result<_, _>>()?));
     }
     let mib = |bytes: u64| bytes >> 20;
@@ -139,17 +124,18 @@ pub(crate) fn run(given: &Commands) -> anyhow::Result<()> {
     println!(
         "{} catalogs, {} entries, in the index {:.1} s after the start of the node",
         given.catalogs,
-        given.entries,
+        given.entries(),
         indexed.as_secs_f64()
     );
     println!("memory while serving: at most {peak_mib} MiB, {last_mib} MiB at the end");
     for Row {
         command,
-        p50_ms,
-        p99_ms,
+        median_ms,
+        min_ms,
+        max_ms,
     } in rows
     {
-        println!("{command:60} p50 {p50_ms:6.1} ms   p99 {p99_ms:6.1} ms");
+        println!("{command:60} {median_ms:6.1} ms ({min_ms:.1} to {max_ms:.1})");
     }
     Ok(())
 }
@@ -178,7 +164,8 @@ fn row(arguments: &[&str], mut times: Vec<Duration>) -> Row {
     };
     Row {
         command: arguments.join(" "),
-        p50_ms: at(50),
-        p99_ms: at(99),
+        median_ms: at(50),
+        min_ms: at(0),
+        max_ms: at(100),
     }
 }

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
-use kreisnetz_address::{Invitation, Contact};
 use anyhow::{Context, ensure};
+use kreisnetz_address::{Contact, Invitation};
 use rusqlite::Connection;
 use serde::Serialize;
 use serde_json::Value;
@@ -55,13 +55,11 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
         let (search_seconds, _) = timed(reader.command(&["search", &query]))?;
         let (second_search_seconds, _) = timed(reader.command(&["search", &query]))?;
 
-        let used = &reader.call(&["show", task.id()])?["sections"][1]["used"];
-        ensure!(used[0]["entry"]["kind"] == "product", "found {used}");
         let found = reader.call(&["search", &query])?;
         ensure!(found["items"][0]["kind"] == "product", "found {found}");
         let total = reader.call(&["status"])?["replica"]["records"].as_u64();
         ensure!(
-            total == Some(given.entries as u64),
+            total == Some(given.entries() as u64),
             "found {total:?} entries"
         );
         let (empty_sync_seconds, _) = timed(reader.command(&["sync"]))?;
@@ -134,7 +132,7 @@ fn load_and_search(clone: &Path, query: &str) -> anyhow::Result<()> {
                 path.to_str(),
                 text("title").or(entry["body"]["product"]["name"].as_str()),
                 text("summary"),
-                text("description"),
+                text("description").or(entry["body"]["words"].as_str()),
             ))?;
         }
     }

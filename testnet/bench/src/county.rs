@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use kreisnetz_address::{Contact};
 use anyhow::{Context, anyhow};
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Change, Ranked};

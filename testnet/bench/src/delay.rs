@@ -11,8 +11,8 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use kreisnetz_address::{Contact};
 use anyhow::Context;
+use kreisnetz_address::Contact;
 use serde::Serialize;
 
 use crate::args::Country;
@@ -32,8 +32,8 @@ struct Row {
 }
 
 /// A relay to one port. Its threads end with the process.
-struct Link {
-    port: u16,
+pub(crate) struct Link {
+    pub(crate) port: u16,
     bytes: Arc<AtomicU64>,
 }
 
@@ -71,7 +71,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
 }
 
 impl Link {
-    fn to(target: u16) -> io::Result<Self> {
+    pub(crate) fn to(target: u16) -> io::Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
         let port = listener.local_addr()?.port();
         let bytes = Arc::default();
@@ -88,7 +88,7 @@ impl Link {
     }
 
     /// Returns the traffic in both directions since the last call.
-    fn take_megabytes(&self) -> f64 {
+    pub(crate) fn take_megabytes(&self) -> f64 {
         self.bytes.swap(0, Ordering::Relaxed) as f64 / 1e6
     }
 }

@@ -18,12 +18,12 @@ const PROVIDERS: u64 = 40;
 /// vocabulary size affects the cost of indexing.
 const VOCABULARY: u64 = 20_000;
 const SENTENCE_WORDS: u64 = 12;
-const DAY: &str = "2026-01-15";
+pub(crate) const DAY: &str = "2026-01-15";
 
 /// A localized text that only has a German version.
 #[derive(Serialize)]
-struct German {
-    de: String,
+pub(crate) struct German {
+    pub(crate) de: String,
 }
 
 /// An entry. Here and below, fields are in canonical CBOR order: by length, then alphabetically.
@@ -172,10 +172,10 @@ fn adoption(index: usize, random: &mut Random) -> Body {
 }
 
 /// A seeded generator of random words (SplitMix64, Steele et al. 2014).
-struct Random(u64);
+pub(crate) struct Random(pub(crate) u64);
 
 impl Random {
-    fn next(&mut self) -> u64 {
+    pub(crate) fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -30,7 +30,7 @@ impl GitServer {
             fs::create_dir_all(&directory)?;
             for number in 0..size {
                 let file = directory.join(format!("{}.json", entries::slug(number)));
-                fs::write(file, entries::json(catalog, number)?)?;
+                fs::write(file, sizes.json(catalog, number)?)?;
             }
         }
 
@@ -43,6 +43,11 @@ impl GitServer {
             timed(git_in(&repository, arguments))?;
         }
 
+        Self::serve(folder)
+    }
+
+    /// Serves the repository `entries` in `folder`.
+    pub(crate) fn serve(folder: &Path) -> anyhow::Result<Self> {
         // `git daemon` would run the server as a child, which outlives a kill.
         let programs = git_in(folder, &["--exec-path"]).output()?.stdout;
         let program = Path::new(String::from_utf8(programs)?.trim()).join("git-daemon");
@@ -75,11 +80,11 @@ impl GitServer {
     }
 }
 
-fn url(port: u16) -> String {
+pub(crate) fn url(port: u16) -> String {
     format!("git://127.0.0.1:{port}/entries")
 }
 
-fn git_in(folder: &Path, arguments: &[&str]) -> Command {
+pub(crate) fn git_in(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new("git");
     for setting in [
         "user.name=compare",

@@ -81,11 +81,11 @@ pub(crate) fn fill(
         .map(|home| Store::open(&home.store()))
         .collect::<Result<Vec<_>, _>>()?;
     let mut waiting: Vec<VerifiedUpdate> = Vec::new();
-    for (publisher, (catalog, size)) in publishers.iter_mut().zip(sizes.iter().skip(1)) {
+    for (publisher, (catalog, _)) in publishers.iter_mut().zip(sizes.iter().skip(1)) {
         for store in &mut stores {
             store.put_identity(publisher.signer.identity())?;
         }
-        waiting.push(publisher.sign(&LeafTree::default(), filling(catalog, size), now)?);
+        waiting.push(publisher.sign(&LeafTree::default(), sizes.filling(catalog), now)?);
         if waiting.len() == JOBS_IN_FLIGHT_MAX {
             put(&mut stores, &mut waiting)?;
         }

@@ -25,11 +25,13 @@ mod line;
 mod machine;
 mod memory;
 mod metering;
+mod mission;
 mod node;
 mod publisher;
 mod quiet;
 mod report;
 mod search;
+mod software;
 mod store_cost;
 mod sync;
 mod table;
@@ -62,6 +64,7 @@ fn main() -> ExitCode {
         args::Command::Commands(commands) => commands::run(&commands),
         args::Command::Connect(connect) => connect::run(&connect),
         args::Command::Delay(country) => delay::run(&country),
+        args::Command::Software(software) => software::run(&software),
         args::Command::LocalFile(beside) => beside.run(),
     };
     match done {

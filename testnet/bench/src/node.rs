@@ -72,9 +72,7 @@ impl Node {
             matches!(data["state"].as_str(), Some("ready" | "degraded"))
         })?;
         let numbers = sizes.iter().skip(1).flat_map(|(_, size)| 0..size);
-        let assets = numbers
-            .filter(|number| entries::kind(*number) == "asset")
-            .count();
+        let assets = numbers.filter(|number| sizes.is_asset(*number)).count();
         self.poll_until(&["search", "--kind", "asset"], |data| {
             data["total"] == assets
         })?;

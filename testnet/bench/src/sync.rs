@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use kreisnetz_address::{Contact};
+use kreisnetz_address::Contact;
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
 use kreisnetz_identity::PublisherId;

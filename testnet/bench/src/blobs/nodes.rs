@@ -31,7 +31,7 @@ const REFERENCE: &str = "uelzen/kuubu";
 /// Measures the transfer of the files in `content` between two nodes. The files are moved out of
 /// `content`.
 pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Carried> {
-    let mut nodes = found(&workspace.folder)?;
+    let mut nodes = found(&workspace.folder, Ok)?;
     for node in &mut nodes {
         node.start()?;
     }
@@ -65,8 +65,11 @@ pub(super) fn carry(workspace: &Workspace, content: &Path) -> anyhow::Result<Car
     Ok(carried)
 }
 
-/// Founds a network of two nodes.
-fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
+/// Founds a network of two nodes. `dialled` returns the port at which a node's port is dialled.
+pub(crate) fn found(
+    folder: &Path,
+    mut dialled: impl FnMut(u16) -> std::io::Result<u16>,
+) -> anyhow::Result<[Node; 2]> {
     fs::create_dir_all(folder)?;
     let file = folder.join("charter.cbor");
     let unfounded = crate::home::charter([])?;
@@ -92,7 +95,7 @@ fn found(folder: &Path) -> anyhow::Result<[Node; 2]> {
             .arg(&file);
         let made = answer(command)?;
         let peer = made["peer_id"].as_str().context("a peer")?;
-        let port = node.port;
+        let port = dialled(node.port)?;
         let inception = fs::read(node.home.join("identity.cbor"))?;
         terms.add_trustee(Trustee {
             identity: Identity::verify(&inception, unfounded.network())?.into(),
