@@ -8,11 +8,9 @@ use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
-use clap::Args;
 use serde::Serialize;
 
 use crate::args::Country;
-use crate::catalogs::Sizes;
 use crate::memory::{self, Watch};
 use crate::node::Node;
 use crate::{beside, entries, home};

@@ -11,7 +11,7 @@ use kreisnetz_store::Store;
 use kreisnetz_system::clock::Clock;
 use kreisnetz_system::entropy::Entropy;
 
-use crate::catalogs::{Sizes, filling};
+use crate::catalogs::Sizes;
 use crate::publisher::Publisher;
 
 const NETWORK: &str = "compare";

@@ -10,7 +10,6 @@ use serde_json::Value;
 
 use crate::beside::PROGRAM;
 use crate::catalogs::Sizes;
-use crate::entries;
 
 /// Timeout for `poll_until`.
 const PATIENCE: Duration = Duration::from_secs(300);
