@@ -40,15 +40,20 @@ pub(super) fn run(node: Node) -> impl Future<Output = ()> {
 async fn log_members(node: &Node) {
     let mut contacts = last_contact::read(&node.store_view.reader);
     let mut before = BTreeSet::new();
+    let mut logged = BTreeSet::new();
     loop {
         let connected = node.assets.connected_members().await;
         let derived = node.store_view.derived();
-        for member in connected.difference(&before) {
+        // A member's name arrives only after its first connection.
+        let mut named = connected.clone();
+        named.retain(|member| derived.publisher(member).is_some());
+        for member in named.difference(&logged) {
             tracing::info!(event = "member_connected", county = %derived.slug_of(member), "a member is connected");
         }
-        for member in before.difference(&connected) {
+        for member in logged.difference(&named) {
             tracing::info!(event = "member_lost", county = %derived.slug_of(member), "a member is no longer connected");
         }
+        logged = named;
         drop(derived);
 
         let now = node.clock.now();
