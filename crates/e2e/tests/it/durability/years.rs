@@ -49,6 +49,8 @@ fn admit(town: &mut Town, ags: &str, slug: &'static str) {
         )
     });
     let (newcomer, members) = town.nodes.split_last().unwrap();
+    // Only a catalog tells the others where this node is.
+    newcomer.publish_service("rufbus", "Rufbus");
     let status = newcomer.status();
     let id = status["publisher"]["id"].as_str().unwrap();
 
