@@ -1,6 +1,7 @@
 //! A resolved reference to an entry: its publisher and slug, and optionally one of its versions.
 
 use kreisnetz_identity::{Ags, Digest, PublisherId};
+use serde::{Deserialize, Serialize};
 
 use crate::ProductKey;
 use crate::Slug;
@@ -13,7 +14,7 @@ const PART_BYTES_MAX: usize = 800;
 ///
 /// The optional `seq` and `digest` pin one version of the entry. They are included only if the
 /// author explicitly asks for a version, because they can reveal which version the author runs.
-#[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct EntryRef {
     publisher: PublisherId,
     ags: Option<Ags>,

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use crate::text::slugify;
 
 /// Legal forms, in lower case and without full stops.
@@ -13,7 +15,7 @@ const NO_VENDOR: &str = "-";
 /// A product's name and vendor, without case, spaces, hyphens and the vendor's legal form.
 ///
 /// It is displayed as the product's address, `product/VENDOR/NAME`.
-#[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct ProductKey {
     name: Box<str>,
     vendor: Box<str>,

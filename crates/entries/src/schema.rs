@@ -32,6 +32,7 @@ mod vouch;
 use std::collections::BTreeSet;
 
 use kreisnetz_identity::{Ags, Class};
+use serde::{Deserialize, Serialize};
 
 pub(crate) use check::check;
 pub(crate) use envelope::draft_fields;
@@ -49,7 +50,7 @@ use crate::writer::Writer;
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident => $schema:path,)*) => {
         /// A kind of entry that this version can write and check.
-        #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+        #[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
         pub enum Kind {
             $($(#[$doc])* $kind,)*
         }

@@ -4,6 +4,8 @@
 
 use std::sync::LazyLock;
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+
 use crate::text::slugify;
 use crate::vocabulary::{SECTION, TOPIC, Term};
 
@@ -26,6 +28,18 @@ pub struct Task {
     pub scope: &'static str,
     /// The words that staff type for the task, separated by semicolons.
     words: &'static str,
+}
+
+impl Serialize for Task {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.id())
+    }
+}
+
+impl<'de> Deserialize<'de> for &'static Task {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        by_id(&String::deserialize(deserializer)?).ok_or_else(|| de::Error::custom("unknown task"))
+    }
 }
 
 impl Task {

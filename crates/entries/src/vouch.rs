@@ -1,12 +1,13 @@
 //! The three fields of a vouch that determine admission: publisher, class and AGS.
 
 use kreisnetz_identity::{Ags, Class, PublisherId};
+use serde::{Deserialize, Serialize};
 
 use crate::entry::Entry;
 use crate::kind::Kind;
 
 /// A publisher's confirmation of another publisher's identity.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Vouch {
     publisher: PublisherId,
     class: Class,

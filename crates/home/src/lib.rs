@@ -168,6 +168,11 @@ impl Home {
         self.root.join("index")
     }
 
+    /// Returns the file with the rows of all catalogs. It is discarded along with the index.
+    pub fn rows(&self) -> PathBuf {
+        self.index().join("rows")
+    }
+
     /// Path of the file that reserves disk space for emergencies.
     pub fn reserve(&self) -> PathBuf {
         self.root.join("reserve")

@@ -1,7 +1,7 @@
 //! In-memory state computed from the stored catalogs.
 //!
 //! [`Derived`] is an immutable snapshot that the storage thread replaces after every change. It is
-//! rebuilt from the store at startup and never persisted, except for [`PrivateVersions`].
+//! rebuilt from the store at startup with the help of a disposable file of rows.
 //! [`MembershipView`] determines which publishers are members.
 //!
 //! Each valid entry yields a [`Row`]. The [`ReadModel`] lists the rows by what they are about, and
@@ -9,6 +9,7 @@
 
 mod admission;
 mod adoptions;
+pub(crate) mod cache;
 pub mod copies;
 mod entry_map;
 pub mod erasure;
@@ -55,7 +56,7 @@ pub use state::Derived;
 pub use succession::Succession;
 pub use successor_chain::successor_chain;
 pub use suggestions::Suggester;
-pub use update::derive;
+pub use update::{derive, derive_cached};
 pub use version_names::{VersionNames, covers_precisely, is_older};
 pub use versions::PrivateVersions;
 pub use vouches::Vouches;

@@ -1,10 +1,12 @@
 //! Input types for indexing.
 
+use serde::{Deserialize, Serialize};
+
 /// Opaque publisher ID.
 pub type PublisherKey = [u8; 32];
 
 /// A cryptographic hash of a document's publisher and slug.
-#[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Copy, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct DocumentId(pub(crate) u64);
 
 impl DocumentId {

@@ -16,7 +16,7 @@ use crate::QueryView;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY, PrivateVersions, derive};
+use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY, PrivateVersions, derive_cached};
 use kreisnetz_replica::index::{
     IndexContext, IndexView, index_in_memory, index_on_disk, load_synonyms, watermark,
 };
@@ -47,7 +47,7 @@ pub fn open_stopped(
 
     let reader = reader.with_hidden(charter.blocked_entries.clone());
     let reader = reader.map_err(read_failure)?;
-    let mut derived = derive(&reader)?;
+    let mut derived = derive_cached(&reader, home)?;
     derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let membership = compute_membership(own, charter, policy, &mut derived);
     let derived = Arc::new(derived);

@@ -17,7 +17,7 @@ use super::Subject;
 const CONFIRMED_MONTHS: i32 = 12;
 
 /// A county's statement about its use of an entry.
-#[derive(Clone, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Adoption {
     pub adopter: PublisherId,
     /// Slug of the adoption entry itself.
@@ -43,15 +43,13 @@ pub struct Adoption {
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct VersionInUse {
     /// Sequence number and digest of the entry at the time of adoption.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
     /// Name of the version that the county runs.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
 /// The costs that an entry states, in cents.
-#[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Amounts {
     pub once: Option<u64>,
     pub yearly: Option<u64>,

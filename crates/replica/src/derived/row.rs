@@ -15,6 +15,7 @@ use kreisnetz_entries::vocabulary::{AssetType, ReportType, State};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_interop::publiccode::normalise_url;
 use kreisnetz_search::DocumentId;
+use serde::{Deserialize, Serialize};
 
 use super::{Adoption, Subject};
 
@@ -22,7 +23,7 @@ use super::{Adoption, Subject};
 const SEPARATOR: char = '\n';
 
 /// The summary of one valid entry. It depends on nothing outside the entry's own catalog.
-#[derive(Debug, Eq, PartialEq)]
+#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Row {
     pub subject: Subject,
     /// The id of the entry's words in the search index.
@@ -51,16 +52,18 @@ pub struct Row {
     pub product: Option<ProductName>,
     pub adoption: Option<Box<Adoption>>,
     pub mirror: Option<Box<Mirrored>>,
-    /// The keys for the entry's funding and source code.
-    other_keys: Box<[Key]>,
+    funding: Box<[Subject]>,
+    /// See [`source_address`].
+    source: Option<Box<str>>,
     /// The remaining facets as one string, because a node holds up to 120,000 rows.
     packed_facets: Box<str>,
 }
 
 /// How an entry names an outside product.
-#[derive(Debug, Eq, PartialEq)]
+#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ProductName {
     /// All rows of a product share one copy.
+    #[serde(with = "super::cache::shared")]
     pub key: Arc<ProductKey>,
     /// A hash of the name and the vendor as they are written. The text would double the memory of a
     /// product that only one county uses.
@@ -68,7 +71,7 @@ pub struct ProductName {
 }
 
 /// What is known about an entry that was copied from a directory.
-#[derive(Debug, Eq, PartialEq)]
+#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct Mirrored {
     /// See [`Entry::mirrored_content`].
     pub content: Option<Digest>,
@@ -146,7 +149,14 @@ impl Row {
             product,
             adoption: adoption.map(Box::new),
             mirror: mirror.map(Box::new),
-            other_keys: other_keys(entry),
+            funding: entry
+                .funding()
+                .map(|programme| (programme.publisher(), programme.slug().clone()))
+                .collect(),
+            source: entry
+                .asset()
+                .and_then(|asset| source_address(asset.repository()?))
+                .map(Box::from),
             packed_facets: packed_facets(entry),
         }
     }
@@ -205,16 +215,13 @@ impl Row {
 
     pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
         let tasks = self.tasks.iter().map(|task| Key::Task(task.id()));
-        tasks.chain(self.other_keys.iter().cloned())
+        let funding = self.funding.iter().cloned().map(Key::Funding);
+        let source = self
+            .source
+            .as_deref()
+            .map(|address| Key::Source(address.into()));
+        tasks.chain(funding).chain(source)
     }
-}
-
-fn other_keys(entry: &Entry) -> Box<[Key]> {
-    let funding = entry
-        .funding()
-        .map(|programme| Key::Funding((programme.publisher(), programme.slug().clone())));
-    let repository = entry.asset().and_then(|asset| asset.repository());
-    funding.chain(repository.and_then(Key::source)).collect()
 }
 
 fn packed_facets(entry: &Entry) -> Box<str> {

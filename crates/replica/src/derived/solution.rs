@@ -207,9 +207,11 @@ impl<'a> Solution<'a> {
     pub fn ranked_descriptions(&self) -> Vec<&'a Row> {
         let mut rows: Vec<&Row> = self.descriptions().collect();
         let mut votes: BTreeMap<Option<u64>, BTreeSet<Voice>> = BTreeMap::new();
-        for row in &rows {
-            let voices = votes.entry(spelling(row)).or_default();
-            voices.extend(self.all.author(row).map(KnownPublisher::voice));
+        if rows.iter().any(|row| spelling(row) != spelling(rows[0])) {
+            for row in &rows {
+                let voices = votes.entry(spelling(row)).or_default();
+                voices.extend(self.all.author(row).map(KnownPublisher::voice));
+            }
         }
         let has_mirror = rows.iter().any(|row| row.mirror.is_some());
 
@@ -217,7 +219,7 @@ impl<'a> Solution<'a> {
             let is_over = stage(row) == Some(Stage::Ended) || row.is_delisted();
             // A mirror says more about a product than somebody's interest in it.
             let yields_to_mirror = stage(row) == Some(Stage::Interest) && has_mirror;
-            let most_votes = Reverse(votes[&spelling(row)].len());
+            let most_votes = Reverse(votes.get(&spelling(row)).map(BTreeSet::len));
             (is_over, yields_to_mirror, most_votes, row.mirror.is_some())
         });
         rows

@@ -7,29 +7,29 @@ use std::sync::Arc;
 use kreisnetz_catalog::Change;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_home::Home;
 use kreisnetz_identity::Digest;
-use kreisnetz_search::Index;
-use kreisnetz_system::clock::Clock;
 use kreisnetz_testkit::{slug, withdraw};
 use kreisnetz_testworld::entries::{
     adoption, asset, county, evaluation, product_use, service_on, tree, with_envelope, with_field,
 };
 use kreisnetz_testworld::scenarios::products::mirror;
-use kreisnetz_testworld::world::{COESFELD, DAY, LUECHOW, START, UELZEN, UELZEN_RIVAL, World};
+use kreisnetz_testworld::world::{COESFELD, LUECHOW, START, UELZEN, UELZEN_RIVAL, World};
 use proptest::prelude::*;
 use serde_json::json;
 
 use super::update::apply_update;
-use super::{Derived, MembershipView, derive, rows_touched};
+use super::{Derived, MembershipView, cache, derive, derive_cached, rows_touched};
 use crate::index::IndexContext;
 use crate::index::updater::IndexUpdater;
-use crate::storage::{compute_membership, open};
+use crate::storage::compute_membership;
 
 const CELLE: &str = "03351";
 
 /// A node that updates its derived state as the storage thread does.
 struct Node {
     world: World,
+    folder: tempfile::TempDir,
     derived: Derived,
     membership: MembershipView,
 }
@@ -42,8 +42,11 @@ impl Node {
             world.publish(publisher, vec![county(90_000)]);
         }
         let (derived, membership) = rebuilt(&world);
+        let folder = tempfile::tempdir().unwrap();
+        std::fs::create_dir(folder.path().join("index")).unwrap();
         Self {
             world,
+            folder,
             derived,
             membership,
         }
@@ -57,6 +60,14 @@ impl Node {
         apply_update(&update, &mut derived, self.world.store.reader()).unwrap();
         derived.relink();
         self.derived = derived;
+    }
+
+    fn home(&self) -> Home {
+        Home::new(self.folder.path())
+    }
+
+    fn cached(&self) -> Derived {
+        derive_cached(self.world.store.reader(), &self.home()).unwrap()
     }
 
     fn context(&self) -> IndexContext<'_> {
@@ -200,6 +211,8 @@ proptest! {
             node.publish(PUBLISHERS[step.publisher], vec![change]);
             let (expected, _) = rebuilt(&node.world);
             prop_assert_eq!(&node.derived.model, &expected.model);
+let cached = node.cached();
+prop_assert!(cached.model.rows().eq(expected.model.rows()));
             prop_assert_eq!(&node.derived.continued, &expected.continued);
         }
     }
@@ -254,26 +267,52 @@ fn changed_use_writes_one_document() {
     assert_eq!(updater.pending(), 1);
 }
 
-#[tokio::test]
-async fn new_day_writes_no_document() {
+#[test]
+fn damaged_rows_are_derived_again() {
     let node = using_session(3);
-    let (_folder, home) = node.world.crashed_home();
+    node.cached();
+    let intact = std::fs::read(node.home().rows()).unwrap();
+    let mut changed = intact.clone();
+    changed[memchr::memmem::find(&intact, b"session").unwrap()] = b'c';
 
-    let mut files = Vec::new();
-    // By the second date, all confirmations have run out.
-    for days in [1, 500] {
-        let charter = Arc::clone(&node.world.charter);
-        let clock = Clock::Fixed(START.plus(days * DAY));
-        let (storage, view) = open(&home, charter, Policy::default(), clock).unwrap();
-        let (storage, thread) = storage.start().unwrap();
-        storage.wait_indexed().await.unwrap();
-        drop((storage, view));
-        thread.join().unwrap().unwrap();
-
-        let index = Index::open_read_only(&home.index()).unwrap();
-        assert!(index.searcher().num_documents() > 12);
-        // Each commit of a document adds a segment.
-        files.push(std::fs::read_to_string(home.index().join("meta.json")).unwrap());
+    for damaged in [&changed[..], &intact[..intact.len() / 2], &[]] {
+        std::fs::write(node.home().rows(), damaged).unwrap();
+        assert_eq!(node.cached().model, node.derived.model);
+        assert_eq!(std::fs::read(node.home().rows()).unwrap(), intact);
     }
-    assert_eq!(files[0], files[1]);
+}
+
+#[test]
+fn saved_rows_are_used() {
+    let node = using_session(3);
+    node.cached();
+    let mut content = cache::read(&node.home()).unwrap();
+    while let Some(name) = memchr::memmem::find(&content, b"session") {
+        content[name] = b'c';
+    }
+    cache::write(&node.home(), &postcard::from_bytes(&content).unwrap());
+    let subject = (node.world.id(UELZEN), slug("cession"));
+    assert!(node.cached().model.row(&subject).is_some());
+}
+
+#[test]
+fn block_removes_a_saved_row() {
+    let node = using_session(0);
+    let subject = (node.world.id(UELZEN), slug("session"));
+    assert!(node.cached().model.row(&subject).is_some());
+
+    let reader = node
+        .world
+        .store
+        .reader()
+        .clone()
+        .with_hidden([subject.clone()].into())
+        .unwrap();
+    assert!(
+        derive_cached(&reader, &node.home())
+            .unwrap()
+            .model
+            .row(&subject)
+            .is_none()
+    );
 }

@@ -15,10 +15,13 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
+use serde::{Deserialize, Serialize};
 
+use super::cache::{self, Fingerprint, Parts};
 use super::known_publisher::ISSUED_MAX;
 use super::succession::Lineage;
 use super::{Derived, KnownPublisher, Postdated, Recall, Row, Subject};
+use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_system::panics::catch_silently;
 
@@ -27,16 +30,21 @@ const THREADS_MAX: usize = 4;
 /// Minimum number of publishers to scan per thread.
 const PUBLISHERS_PER_THREAD_MIN: usize = 32;
 
-type ScannedCatalog = (KnownPublisher, Vec<(Slug, Statement)>);
+struct ScannedCatalog {
+    known: KnownPublisher,
+    /// A hash of all that the statements depend on.
+    fingerprint: Fingerprint,
+    statements: Vec<(Slug, Statement)>,
+}
 
 /// What one entry adds to the derived state. It depends on no other catalog, so any thread can read it.
-#[derive(Default)]
+#[derive(Default, Deserialize, Serialize)]
 struct Statement {
     is_unsupported: bool,
     vouch: Option<Box<Vouch>>,
     row: Option<Box<Row>>,
-    /// The readable entry, if it is a profile or a recall.
-    entry: Option<Box<Entry>>,
+    /// The encoded entry, if it is a readable profile or recall.
+    entry: Option<Vec<u8>>,
 }
 
 impl Statement {
@@ -55,40 +63,74 @@ impl Statement {
         let Some(entry) = readable(known, entry) else {
             return statement;
         };
-        let is_needed = entry.county().is_some() || entry.recall().is_some();
-        if is_needed || !is_former {
+        if entry.county().is_some() || entry.recall().is_some() {
+            statement.entry = Some(bytes.to_vec());
+        }
+        if statement.entry.is_some() || !is_former {
             statement.row = Some(Box::new(Row::new(
                 known.identity.publisher(),
                 leaf.rev(),
                 &entry,
             )));
         }
-        statement.entry = is_needed.then(|| Box::new(entry));
+
         statement
     }
 }
 
 /// Builds the derived state from the entire store.
 pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
-    let former = Arc::new(reader.former_members().map_err(read_failure)?);
+    combine(scan_in_parallel(reader, &Parts::new())?, reader)
+}
+
+/// Like [`derive()`], but reads only the entries of catalogs that have changed since the last call.
+/// Every identity and head is still verified.
+pub fn derive_cached(reader: &StoreReader, home: &Home) -> Result<Derived, Failure> {
+    let content = cache::read(home).unwrap_or_default();
+    let cached: Parts<'_> = postcard::from_bytes(&content).unwrap_or_default();
+    let catalogs = scan_in_parallel(reader, &cached)?;
+
+    let is_current = catalogs.len() == cached.len()
+        && catalogs
+            .iter()
+            .all(|catalog| cached.contains_key(&catalog.fingerprint));
+    if !is_current {
+        let encoded: Vec<_> = catalogs
+            .iter()
+            .map(|catalog| (catalog.fingerprint, cache::encode(&catalog.statements)))
+            .collect();
+        let parts = encoded
+            .iter()
+            .map(|(fingerprint, part)| (*fingerprint, part.as_slice()));
+        cache::write(home, &parts.collect());
+    }
+    combine(catalogs, reader)
+}
+
+fn combine(mut catalogs: Vec<ScannedCatalog>, reader: &StoreReader) -> Result<Derived, Failure> {
+    let id = |catalog: &ScannedCatalog| catalog.known.identity.publisher();
     let mut derived = Derived {
-        former,
+        publishers: catalogs
+            .iter()
+            .map(|catalog| (id(catalog), catalog.known.clone()))
+            .collect(),
+        former: Arc::new(reader.former_members().map_err(read_failure)?),
         omitted: Arc::new(reader.omitted_entries().map_err(read_failure)?),
         ..Derived::default()
     };
 
-    let mut catalogs = Vec::new();
-    for (known, statements) in scan_in_parallel(reader, &derived)? {
-        let publisher = known.identity.publisher();
-        derived.publishers.insert(publisher, known);
-        catalogs.push((publisher, statements));
-    }
-
     // Which recalls of a former member are loaded depends on the adoptions.
-    catalogs.sort_by_key(|(publisher, _)| (derived.former.contains_key(publisher), *publisher));
-    for (publisher, statements) in catalogs {
-        for (slug, statement) in statements {
-            apply(&(publisher, slug), statement, &mut derived, reader)?;
+    catalogs.sort_by_key(|catalog| (derived.former.contains_key(&id(catalog)), id(catalog)));
+    for catalog in catalogs {
+        let publisher = id(&catalog);
+        for (slug, statement) in catalog.statements {
+            apply(
+                &catalog.known,
+                &(publisher, slug),
+                statement,
+                &mut derived,
+                reader,
+            )?;
         }
     }
     Ok(derived)
@@ -98,13 +140,16 @@ pub fn derive(reader: &StoreReader) -> Result<Derived, Failure> {
 /// the node is not running.
 fn scan_in_parallel(
     reader: &StoreReader,
-    derived: &Derived,
+    cached: &Parts<'_>,
 ) -> Result<Vec<ScannedCatalog>, Failure> {
     let publishers = reader.publishers().map_err(read_failure)?;
+    let former = reader.former_members().map_err(read_failure)?;
     let next = AtomicUsize::new(0);
     let work = || -> Result<Vec<ScannedCatalog>, Failure> {
         std::iter::from_fn(|| publishers.get(next.fetch_add(1, Ordering::Relaxed)))
-            .filter_map(|publisher| scan_catalog(publisher, derived, reader).transpose())
+            .filter_map(|publisher| {
+                scan_catalog(publisher, former.contains_key(publisher), cached, reader).transpose()
+            })
             .collect()
     };
 
@@ -128,14 +173,39 @@ fn scan_in_parallel(
 
 fn scan_catalog(
     publisher: &PublisherId,
-    derived: &Derived,
+    is_former: bool,
+    cached: &Parts<'_>,
     reader: &StoreReader,
 ) -> Result<Option<ScannedCatalog>, Failure> {
     let Some(known) = read_publisher(publisher, reader)? else {
         return Ok(None);
     };
-    let is_former = derived.former.contains_key(publisher);
-    let leaves = reader.leaves(publisher).map_err(read_failure)?;
+    let root = known.head.as_ref().map(|head| head.root);
+    let blocked = reader.blocked_slugs(publisher).map_err(read_failure)?;
+    let fingerprint = cache::fingerprint(&(publisher, root, blocked, is_former));
+
+    let statements = match cached
+        .get(&fingerprint)
+        .map(|part| postcard::from_bytes(part))
+    {
+        Some(Ok(statements)) => statements,
+        _ => read_statements(&known, is_former, reader)?,
+    };
+    Ok(Some(ScannedCatalog {
+        known,
+        fingerprint,
+        statements,
+    }))
+}
+
+fn read_statements(
+    known: &KnownPublisher,
+    is_former: bool,
+    reader: &StoreReader,
+) -> Result<Vec<(Slug, Statement)>, Failure> {
+    let leaves = reader
+        .leaves(&known.identity.publisher())
+        .map_err(read_failure)?;
 
     let mut statements = Vec::with_capacity(leaves.len());
     for (leaf, bytes) in leaves
@@ -145,11 +215,11 @@ fn scan_catalog(
         if let Some(bytes) = bytes.map_err(read_failure)? {
             statements.push((
                 leaf.slug().clone(),
-                Statement::read(&known, leaf, &bytes, is_former),
+                Statement::read(known, leaf, &bytes, is_former),
             ));
         }
     }
-    Ok(Some((known, statements)))
+    Ok(statements)
 }
 
 /// Reads and verifies a publisher's identity and head.
@@ -201,20 +271,19 @@ fn signing_times(
 
 /// Updates `derived` after `subject` has changed to `statement`.
 fn apply(
+    known: &KnownPublisher,
     subject: &Subject,
     statement: Statement,
     derived: &mut Derived,
     reader: &StoreReader,
 ) -> Result<(), Failure> {
-    let Some(known) = derived.publisher(&subject.0).cloned() else {
-        return Ok(());
-    };
     let Statement {
         is_unsupported,
         vouch,
         mut row,
-        mut entry,
+        entry,
     } = statement;
+    let mut entry = entry.and_then(|bytes| readable(known, Entry::parse(&bytes).ok()?));
     if is_unsupported {
         derived.unsupported.insert(subject.clone());
     } else {
@@ -228,9 +297,9 @@ fn apply(
     }
 
     if subject.1.as_str() == Kind::County.name() {
-        update_county(&known, subject.0, entry.as_deref(), derived, reader)?;
+        update_county(known, subject.0, entry.as_ref(), derived, reader)?;
     }
-    update_continues(&known, subject, derived, reader)?;
+    update_continues(known, subject, derived, reader)?;
     derived.vouches.set(subject, vouch.map(|vouch| *vouch));
     derived.recalls.set(
         subject,
@@ -336,16 +405,15 @@ pub(crate) fn update_entry(
     derived: &mut Derived,
     reader: &StoreReader,
 ) -> Result<(), Failure> {
-    let is_former = derived.former.contains_key(&subject.0);
-    let statement = match (
-        derived.publisher(&subject.0),
-        leaf,
-        entry_bytes(leaf, received, reader)?,
-    ) {
-        (Some(known), Some(leaf), Some(bytes)) => Statement::read(known, leaf, &bytes, is_former),
-        _ => Statement::default(),
+    let Some(known) = derived.publisher(&subject.0).cloned() else {
+        return Ok(());
     };
-    apply(subject, statement, derived, reader)
+    let is_former = derived.former.contains_key(&subject.0);
+    let statement = match leaf.zip(entry_bytes(leaf, received, reader)?) {
+        Some((leaf, bytes)) => Statement::read(&known, leaf, &bytes, is_former),
+        None => Statement::default(),
+    };
+    apply(&known, subject, statement, derived, reader)
 }
 
 /// Returns the encoded entry of a live leaf, from `received` or else from the store.

@@ -15,7 +15,7 @@ use kreisnetz_protocol::StoreOutcome;
 
 use super::Storage;
 use super::throttle::pause_after;
-use crate::derived::{Derived, KnownPublisher, MembershipView};
+use crate::derived::{Derived, KnownPublisher, MembershipView, cache};
 use kreisnetz_home::store::{open_failure, read_failure, storage_failure};
 use kreisnetz_home::{DiskSpace, Home, SpaceLevel, io_failure};
 
@@ -288,6 +288,7 @@ impl Storage {
             return Err(failure.with("path", lost.display()));
         }
         delete_store_leftovers(&self.erasure.home)?;
+        cache::delete(&self.erasure.home)?;
         let bytes = self.store.used_bytes();
         let bytes = bytes.map_err(|error| storage_failure(&error))?;
         if !DiskSpace::new(&self.erasure.home).fits(bytes) {

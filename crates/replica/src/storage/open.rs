@@ -13,7 +13,7 @@ use tokio::sync::watch;
 use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
-use crate::derived::update::derive;
+use crate::derived::update::derive_cached;
 use crate::derived::{NOBODY, PrivateVersions};
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
@@ -62,7 +62,7 @@ pub fn open_with_lag(
     let signer = read_signer(home, store.reader())?;
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
 
-    let mut derived = derive(store.reader())?;
+    let mut derived = derive_cached(store.reader(), home)?;
     derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let admission = AdmissionTracker::new(charter, policy, &derived);
     let membership = Arc::new(admission.view(own));
