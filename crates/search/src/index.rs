@@ -131,7 +131,7 @@ impl Index {
     fn with_searcher(inner: tantivy::Index) -> tantivy::Result<Self> {
         let tokenizers = inner.tokenizers();
         tokenizers.register(tokenizer::NAME, WordTokenizer::default());
-        tokenizers.register(tokenizer::LABELS_NAME, LabelTokenizer);
+        tokenizers.register(tokenizer::LABELS_NAME, LabelTokenizer::default());
         let fields: Arc<Fields> = Arc::new(schema::schema().1);
         let searcher = Searcher::open(&inner, fields)?;
         Ok(Self { inner, searcher })

@@ -30,7 +30,7 @@ pub const SNIPPET_SOURCE_BYTES_MAX: usize = 2_048;
 pub const SNIPPET_CHARS_MAX: usize = 160;
 
 /// Number of bytes that each indexing thread buffers before it flushes a segment.
-pub const WRITER_BUFFER_BYTES: usize = 48_000_000;
+pub const WRITER_BUFFER_BYTES: usize = 32_000_000;
 
 pub const WRITER_THREADS: usize = 2;
 
