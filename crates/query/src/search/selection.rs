@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::LazyLock;
 
+use foldhash::fast::RandomState;
 use jiff::civil::Date;
 use kreisnetz_api::FacetValue;
 use kreisnetz_api::facets::MIN_ADOPTERS;
@@ -24,6 +25,8 @@ use crate::solutions::availability;
 
 const KIND: &str = "kind";
 const AVAILABILITY: &str = "availability";
+/// The facets of an [`Origin`].
+const ORIGIN: [&str; 4] = ["publisher", "land", "level", "region"];
 
 /// The values of the facet [`MIN_ADOPTERS`], starting at 1.
 static THRESHOLDS: LazyLock<Vec<String>> = LazyLock::new(|| {
@@ -101,12 +104,13 @@ impl Origin {
 }
 
 /// A set of `(facet, value)` pairs.
-type Values<'a> = HashSet<(&'a str, &'a str)>;
+type Values<'a> = HashSet<(&'a str, &'a str), RandomState>;
+type Counts<'a> = HashMap<(&'a str, &'a str), u64, RandomState>;
 
 pub(super) struct Selector<'a> {
     view: &'a QueryView,
     filters: &'a Filters,
-    origins: BTreeMap<PublisherId, Origin>,
+    origins: HashMap<PublisherId, Origin, RandomState>,
     today: Date,
     shows_expired: bool,
     counted_facets: Option<&'a [&'a str]>,
@@ -227,7 +231,7 @@ impl<'a> Selector<'a> {
         match facet {
             KIND => row.kinds().any(|kind| is_wanted((KIND, kind))),
             AVAILABILITY => availability_facet(row).is_some_and(is_wanted),
-            "publisher" | "land" | "level" | "region" => self.origin_facets(row).any(is_wanted),
+            _ if ORIGIN.contains(&facet) => self.origin_facets(row).any(is_wanted),
             _ => row.facets().any(is_wanted),
         }
     }
@@ -285,7 +289,7 @@ impl<'a> Selector<'a> {
             .map(|root| (&root.solution.id, self.counted_values(root)))
             .collect();
 
-        let mut counts: HashMap<(&str, &str), u64> = HashMap::new();
+        let mut counts = Counts::default();
         for hit in hits() {
             // Under a value that its root has too, a folded hit is not shown.
             let root = hit.folded_into.as_ref().and_then(|id| roots.get(id));
@@ -301,20 +305,26 @@ impl<'a> Selector<'a> {
     /// Returns the values under which `candidate` would be a hit.
     fn counted_values<'v>(&'v self, candidate: &'v Candidate<'_>) -> Values<'v> {
         let as_solution = self.judge_solution(candidate);
-        let mut values = Values::new();
+        let mut values = Values::default();
         let mut counts_for_users = false;
+        let counts_only_origins = self
+            .counted_facets
+            .is_some_and(|counted| counted.iter().all(|facet| ORIGIN.contains(facet)));
         for row in &candidate.rows {
             let verdict = self.judge_row(row).and(as_solution);
             if verdict == Verdict::Fails {
                 continue;
             }
-            let facets = row
-                .facets()
-                .chain(self.origin_facets(row))
-                .chain(availability_facet(row));
-            values.extend(
-                facets.filter(|(facet, _)| self.counts(facet) && verdict.counts_for(facet)),
-            );
+            let is_counted =
+                |(facet, _): &(&str, &str)| self.counts(facet) && verdict.counts_for(facet);
+            values.extend(self.origin_facets(row).filter(is_counted));
+            if !counts_only_origins {
+                values.extend(
+                    row.facets()
+                        .chain(availability_facet(row))
+                        .filter(is_counted),
+                );
+            }
             counts_for_users |= verdict.counts_for(MIN_ADOPTERS);
         }
 
@@ -354,7 +364,7 @@ fn remove_folded(candidates: &mut Vec<Candidate<'_>>) {
 }
 
 /// Groups counts by facet, the most frequent values first.
-fn most_frequent(counts: HashMap<(&str, &str), u64>) -> BTreeMap<String, Vec<FacetValue>> {
+fn most_frequent(counts: Counts<'_>) -> BTreeMap<String, Vec<FacetValue>> {
     let mut counts: Vec<_> = counts.into_iter().collect();
     counts.sort_unstable_by_key(|(value, count)| (Reverse(*count), *value));
 
