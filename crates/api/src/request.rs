@@ -149,6 +149,9 @@ endpoints! {
         /// Downloads one file of an asset. Fails with status 409 if the node has not fetched the
         /// file yet.
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
+        /// Downloads the files that make up an asset's folder, one after the other, in the order and with
+        /// the sizes of its manifest. Fails with status 409 unless the node has them all.
+        ContentRequest => Download, Route::get("/v1/entries/{county}/{slug}/content").long();
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();
         /// Exports the public page as plain files, in a tar archive.
@@ -417,6 +420,17 @@ pub struct ManifestRequest {
     #[serde(rename = "ref")]
     pub reference: String,
     /// SHA-256 of an earlier version of the entry. If set, the file list is read from that version,
+    /// which this county must have adopted.
+    pub entry: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ContentRequest {
+    /// The entry, `[county/]slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// SHA-256 of an earlier version of the entry. If set, the files are read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
 }

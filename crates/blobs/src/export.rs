@@ -92,14 +92,17 @@ impl<'m> Export<'m> {
         &self.files
     }
 
-    /// Writes one of [`Self::files`], and verifies its digest.
+    /// Writes one of [`Self::files`], and verifies its digest. Reads `source` to its end, also for a link.
     pub fn write(&self, file: &ManifestFile, source: impl Read) -> Result<(), ExportError> {
         let path = self.hidden.join(file.path().as_str());
         fs::create_dir_all(path.parent().unwrap_or(&self.hidden))?;
         let mode = match file.mode() {
             FileMode::Regular => 0o644,
             FileMode::Executable => 0o755,
-            FileMode::Link(_) => return Ok(()),
+            FileMode::Link(_) => {
+                copy_and_hash(source, io::sink(), file.size())?;
+                return Ok(());
+            }
         };
 
         let target = File::options()

@@ -13,7 +13,7 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptionsRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
+    AdoptionsRequest, ContentRequest, FetchData, FetchProgress, FetchRequest, ManifestRequest,
     TrustRequest, Warning,
 };
 use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, stored_path};
@@ -21,10 +21,9 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_query::describe_file;
-use kreisnetz_replica::bundle::chunks::into_failure;
+use kreisnetz_replica::bundle::chunks::{ChunkReader, into_failure};
 use kreisnetz_replica::files::hazard_failure;
 use kreisnetz_web::site::page_of;
-use tokio::runtime::Handle;
 use tokio::sync::watch;
 
 use crate::client::Client;
@@ -110,11 +109,11 @@ pub(crate) async fn export(
         return Err(Failure::new(ErrorCode::HashMismatch));
     }
 
-    let source = Source::Node {
-        client: client.clone(),
-        runtime: Handle::current(),
-        fetched: Box::new(fetched.clone()),
+    let request = ContentRequest {
+        reference: request.reference,
+        entry: request.entry,
     };
+    let source = Source::Node(client.download(&request).await?);
     write_folder(session, source, manifest, to).await
 }
 
@@ -220,12 +219,11 @@ async fn write_folder(
     let total = manifest.bytes();
     let written = Arc::new(AtomicU64::new(0));
     let writer = FolderWriter {
-        source,
         home: Home::new(session.home()),
         folder: to.to_owned(),
         written: Arc::clone(&written),
     };
-    let mut write_task = tokio::task::spawn_blocking(move || writer.write(&manifest));
+    let mut write_task = tokio::task::spawn_blocking(move || writer.write(source, &manifest));
 
     let mut progress = Progress::start("write", Unit::Bytes, Some(total));
     let result = loop {
@@ -241,17 +239,25 @@ async fn write_folder(
 
 /// Where an export reads the files.
 enum Source {
-    Node {
-        client: Client,
-        runtime: Handle,
-        fetched: Box<FetchData>,
-    },
+    /// All files, one after the other.
+    Node(ChunkReader),
     Home,
+}
+
+impl Source {
+    fn open(&mut self, home: &Home, file: &ManifestFile) -> Result<Box<dyn Read + '_>, Failure> {
+        Ok(match self {
+            Self::Node(content) => Box::new(content.take(file.size())),
+            Self::Home => {
+                let path = stored_path(&home.blobs(), file);
+                Box::new(open_file(&path).map_err(|error| io_failure(&path, &error))?)
+            }
+        })
+    }
 }
 
 /// The blocking part of an export.
 struct FolderWriter {
-    source: Source,
     home: Home,
     folder: PathBuf,
     /// Total size of the files that are complete in the folder.
@@ -259,13 +265,13 @@ struct FolderWriter {
 }
 
 impl FolderWriter {
-    fn write(&self, manifest: &Manifest) -> Result<(), Failure> {
+    fn write(&self, mut source: Source, manifest: &Manifest) -> Result<(), Failure> {
         let Some(export) = self.as_user(|| Export::begin(&self.folder, manifest))? else {
             return Ok(());
         };
         let written = export.files().iter().try_for_each(|file| {
-            let source = self.open(file)?;
-            self.as_user(|| export.write(file, source))?;
+            let content = source.open(&self.home, file)?;
+            self.as_user(|| export.write(file, content))?;
             self.written.fetch_add(file.size(), Ordering::Relaxed);
             Ok(())
         });
@@ -275,28 +281,6 @@ impl FolderWriter {
             return written;
         }
         self.as_user(|| export.finish())
-    }
-
-    fn open(&self, file: &ManifestFile) -> Result<Box<dyn Read>, Failure> {
-        match &self.source {
-            Source::Node {
-                client,
-                runtime,
-                fetched,
-            } => {
-                let request = FileRequest {
-                    reference: fetched.reference.clone(),
-                    entry: fetched.entry.clone(),
-                    path: file.path().as_str().to_owned(),
-                };
-                Ok(Box::new(runtime.block_on(client.file(&request))?))
-            }
-            Source::Home => {
-                let path = stored_path(&self.home.blobs(), file);
-                let stored = open_file(&path).map_err(|error| io_failure(&path, &error))?;
-                Ok(Box::new(stored))
-            }
-        }
     }
 
     /// Runs `work` on the folder with the user's rights.

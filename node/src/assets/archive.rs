@@ -1,4 +1,4 @@
-//! Streams all files of an asset as a zip archive.
+//! Streams all files of an asset as a zip archive, or one after the other.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -87,6 +87,24 @@ impl Archive {
         has_failed.set(written.is_err());
         written?;
         let mut output = zip.finish().map_err(|error| failed(error.into()))?;
+        output.flush().map_err(failed)
+    }
+
+    /// Checks the hashes of all files. Blocking.
+    pub(crate) fn verify(&self) -> Result<(), Failure> {
+        for file in self.tree()? {
+            self.assets.read_verified(&self.set, file)?;
+        }
+        Ok(())
+    }
+
+    /// Writes the bytes of all files with nothing between them. Blocking.
+    pub(crate) fn write_content(&self, mut output: impl Write) -> Result<(), Failure> {
+        let failed = |error| into_failure(error, "sending files");
+        for file in self.tree()? {
+            let mut content = self.assets.read_verified(&self.set, file)?;
+            io::copy(&mut content, &mut output).map_err(failed)?;
+        }
         output.flush().map_err(failed)
     }
 

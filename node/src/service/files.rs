@@ -5,7 +5,7 @@ use std::fs::File;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
+    ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_replica::files::NamedAsset;
@@ -72,6 +72,15 @@ impl Node {
     pub(crate) async fn open_archive(&self, reference: &str) -> Result<Archive, Failure> {
         let asset = self.asset(reference.to_owned(), None).await?;
         self.assets.archive(&asset).await
+    }
+
+    /// Opens all files of an asset and verifies them, because a stream that has begun cannot say what is wrong.
+    pub(crate) async fn open_content(&self, request: ContentRequest) -> Result<Archive, Failure> {
+        let asset = self.asset(request.reference, request.entry).await?;
+        let archive = self.assets.archive(&asset).await?;
+        tokio::task::spawn_blocking(move || archive.verify().map(|()| archive))
+            .await
+            .map_err(Failure::internal)?
     }
 
     /// Looks up an asset by `reference`. If given, `entry` is the digest of the revision to use.

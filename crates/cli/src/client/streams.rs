@@ -9,11 +9,11 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use futures::stream;
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
-use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::endpoint::{Download, Endpoint};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
-    FileRequest, ImportData, ImportRequest, Moment, SiteRequest,
+    ImportData, ImportRequest, Moment, SiteRequest,
 };
 use kreisnetz_node::http::control::PLAN_HEADER;
 use kreisnetz_replica::bundle::Export;
@@ -77,8 +77,11 @@ impl Client {
         serde_json::from_slice(&body).map_err(malformed_response)
     }
 
-    /// Opens a reader for one file of a locally stored asset.
-    pub async fn file(&self, request: &FileRequest) -> Result<ChunkReader, Failure> {
+    /// Opens a reader for one or all files of a locally stored asset.
+    pub async fn download(
+        &self,
+        request: &impl Endpoint<Response = Download>,
+    ) -> Result<ChunkReader, Failure> {
         let body = self.open_stream(request).await?;
         let chunks = self.receive(body, ErrorCode::NodeNotRunning.into());
         Ok(ChunkReader::new(chunks))

@@ -167,6 +167,7 @@ impl MarkedAsset {
             format!("/v1/bytes/{digest}"),
             format!("/v1/entries/{reference}/manifest"),
             format!("/v1/entries/{reference}/manifest?entry={digest}"),
+            format!("/v1/entries/{reference}/content?entry={digest}"),
         ] {
             if contains(&curl(node, &path), name) {
                 found.push(path);

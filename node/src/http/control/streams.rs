@@ -8,8 +8,8 @@ use futures::{StreamExt, stream};
 use kreisnetz_api::endpoint::kind::Stream;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest, FileRequest,
-    ImportRequest, SiteRequest,
+    ApiResult, ContentRequest, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
+    FileRequest, ImportRequest, SiteRequest,
 };
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
@@ -30,6 +30,15 @@ impl Serve<Stream> for FileRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
         let (file, size) = node.open_file(call.parse()?).await?;
         Ok(download::reply(file, size, &call.headers, ()))
+    }
+}
+
+impl Serve<Stream> for ContentRequest {
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let archive = node.open_content(call.parse()?).await?;
+        Ok(download::stream((), move |client| {
+            archive.write_content(client)
+        }))
     }
 }
 

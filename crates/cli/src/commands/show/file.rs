@@ -65,7 +65,7 @@ pub(super) async fn run(
             entry: None,
             path,
         };
-        let reader = client.file(&request).await?;
+        let reader = client.download(&request).await?;
         if to_stdout {
             return print(session, reader, sha256, &recall).await.map(|()| 0);
         }
