@@ -50,6 +50,10 @@ fn serve(format: Format) -> io::Result<()> {
 
 /// Drops the real uid and gid of the `sudo` caller, and sets the resource limits.
 fn confine() -> io::Result<()> {
+    // If the service runs out of memory, the kernel should end this process and not the node. Under `sudo`
+    // this is refused, but then the process is no part of the service.
+    let _ = std::fs::write("/proc/self/oom_score_adj", "1000");
+
     let user = geteuid();
     let group = getegid();
     // The unit forbids these calls, and has no other ids to give up.

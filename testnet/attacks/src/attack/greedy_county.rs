@@ -36,7 +36,7 @@ const SHORT_BELOW: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(600);
 /// Half of the unit's `MemoryMax`, in MiB.
 const MEMORY_MAX: u64 = 256;
-/// Three quarters of it, for a store at its limit.
+/// Three quarters of it, for a store at its limit, and together with the process that reads a document.
 const FULL_MEMORY_MAX: u64 = 384;
 /// Number of distinct words in each long description.
 const WORDS: u64 = 1_400;
@@ -285,6 +285,25 @@ fn attack(
         Ok::<_, Failure>(lowest)
     };
     let idle = settled()?;
+    let peak = peak.finish();
+
+    let while_reading = PeakMemory::watch(&victims);
+    let document = home.join("greedy.pdf");
+    home::write_private(&document, greedy_document())?;
+    let preview = nodes[0].json(
+        &[
+            "publish",
+            &document.to_string_lossy(),
+            "--licence",
+            "none",
+            "--dry-run",
+        ],
+        TIMEOUT,
+    )?;
+    let while_reading = while_reading.finish();
+    let has_hit_limit = preview.to_string().contains("document_limit");
+
+    let while_blocking = PeakMemory::watch(&victims);
 
     for (node, county) in nodes
         .iter()
@@ -305,7 +324,17 @@ fn attack(
 
     let mut measurements = vec![
         Measurement::memory("memory of a node, before", before, MEMORY_MAX),
-        Measurement::memory("memory of a node, at most", peak.finish(), memory_max),
+        Measurement::memory(
+            "memory of a node, at most",
+            peak.max(while_blocking.finish()),
+            memory_max,
+        ),
+        Measurement::memory(
+            "memory while reading a document",
+            while_reading,
+            FULL_MEMORY_MAX,
+        ),
+        Measurement::succeeded("documents that reach the limit", has_hit_limit.into(), 1),
         Measurement::memory("memory of an idle node", idle, memory_max),
         Measurement::memory("memory after the block", after, memory_max / 4),
         Measurement::time(
@@ -324,6 +353,15 @@ fn attack(
         ));
     }
     Ok(measurements)
+}
+
+/// Returns a PDF file whose objects take all the memory that its reader may use, in small steps.
+fn greedy_document() -> String {
+    let array = format!("[{}]", "[0]".repeat(100)).repeat(20_000);
+    let body = format!("%PDF-1.4\n1 0 obj\n[{array}]\nendobj\n");
+    let table =
+        "xref\n0 2\n0000000000 65535 f \n0000000009 00000 n \ntrailer\n<</Size 2/Root 1 0 R>>";
+    format!("{body}{table}\nstartxref\n{}\n%%EOF\n", body.len())
 }
 
 /// Whether the output of `search` lists the first county's portal.

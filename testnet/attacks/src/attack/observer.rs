@@ -189,21 +189,39 @@ pub(crate) fn disk(victims: &Victims) -> u64 {
 
 /// Returns the largest resident set size among the nodes, in KiB.
 pub(super) fn memory(victims: &Victims) -> u64 {
-    largest_resident(&status_files(victims))
+    largest_resident(&process_ids(victims))
 }
 
-fn status_files(victims: &Victims) -> Vec<String> {
+fn process_ids(victims: &Victims) -> Vec<String> {
     let processes = victims.network.testnet.running().into_iter();
-    processes
-        .map(|process| format!("/proc/{}/status", process.pid()))
-        .collect()
+    processes.map(|process| process.pid().to_string()).collect()
 }
 
-fn largest_resident(status_files: &[String]) -> u64 {
-    let resident = status_files
+fn largest_resident(nodes: &[String]) -> u64 {
+    nodes
         .iter()
-        .filter_map(|file| resident_kib(&fs::read_to_string(file).ok()?));
-    resident.max().unwrap_or_default()
+        .map(|node| resident_with_readers(node))
+        .max()
+        .unwrap_or_default()
+}
+
+/// Includes the processes that read documents, as the unit's limit does.
+fn resident_with_readers(node: &str) -> u64 {
+    let read = |path: String| fs::read_to_string(path).unwrap_or_default();
+    let resident = |id: &str| resident_kib(&read(format!("/proc/{id}/status"))).unwrap_or_default();
+
+    let threads = fs::read_dir(format!("/proc/{node}/task"))
+        .into_iter()
+        .flatten()
+        .flatten();
+    let children: String = threads
+        .map(|thread| read(format!("{}/children", thread.path().display())))
+        .collect();
+    // Until it has called `exec`, a child reports the memory of its parent.
+    let readers = children
+        .split_whitespace()
+        .filter(|id| read(format!("/proc/{id}/cmdline")).contains("read-document"));
+    resident(node) + readers.map(resident).sum::<u64>()
 }
 
 /// Samples [`memory`] on a thread, so that it sees a peak while the attack waits for a command.
@@ -216,12 +234,12 @@ impl PeakMemory {
     const INTERVAL: Duration = Duration::from_millis(20);
 
     pub(super) fn watch(victims: &Victims) -> Self {
-        let files = status_files(victims);
+        let nodes = process_ids(victims);
         let (stop, stopped) = mpsc::channel();
         let sampler = std::thread::spawn(move || {
             let mut peak = 0;
             while stopped.recv_timeout(Self::INTERVAL) == Err(mpsc::RecvTimeoutError::Timeout) {
-                peak = peak.max(largest_resident(&files));
+                peak = peak.max(largest_resident(&nodes));
             }
             peak
         });
