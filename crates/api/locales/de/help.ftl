@@ -276,7 +276,7 @@ help-command-list =
       neueste              zuletzt angelegte oder geänderte Einträge
       meistgenutzt         Einträge, die die meisten Kreise nutzen
       alle                 alle Einträge
-      FELD, ART            die Einträge dazu, etwa Verkehr oder Dienste
+      FELD, ART            die Einträge dazu, etwa Verkehr, Dienste, Strategien
       KREIS                was er anbietet und nutzt
 
     Mit den Optionen der Suche grenzen Sie eine Liste ein:
@@ -649,11 +649,14 @@ help-top =
     Mitmachen
       einrichten              mit Ihrem Kreis beitreten
       nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
-      veröffentlichen DATEI   ein Dokument oder eine Lösung teilen
-      neu ART                 einen eigenen Eintrag schreiben
+      veröffentlichen DATEI   Dokument oder Software teilen; Dienst: neu Dienst
+
+    Einen Knoten betreiben
+      starten                 verbunden bleiben und die Seite bereitstellen
+      status                  prüfen, ob alles in Ordnung ist
 
     Optionen und Beispiele: kreisnetz hilfe BEFEHL
-    Alle Befehle, auch auf Englisch: kreisnetz hilfe alle
+    Alle Befehle: kreisnetz hilfe alle; Begriffe: kreisnetz hilfe glossar
 
 help-topic-accessibility =
     Barrierefreiheit
@@ -713,7 +716,7 @@ help-topic-all =
       run · status · doctor · peers · config · backup · recover · leave
       acknowledge · export · import · version · completions · man · help
 
-    Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern oder zu flags, environment,
+    Mehr: kreisnetz hilfe BEFEHL, auch zu Fehlern, glossar, flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 help-topic-environment =
     Umgebung
@@ -742,6 +745,27 @@ help-topic-formats =
     warnings; auch ein Fehler ist ein Dokument. Fehlendes ist null. Zeiten sind
     RFC 3339 in UTC, Geld in Cent, Größen in Bytes. Dateien sind TOML, Einträge
     deterministisches CBOR.
+help-topic-glossary =
+    Begriffe
+
+      Knoten        das Programm auf dem Server eines Kreises
+      Katalog       alles, was ein Kreis veröffentlicht und signiert hat
+      Eintrag       ein Teil davon, bezeichnet mit KREIS/KURZNAME
+      Lösung        Software oder Unterlage, die andere nachnutzen können
+      Dienst        was ein Kreis betreibt, teils auch für andere
+      Produkt       Software eines Anbieters, die Kreise nutzen
+      Verzeichnis   fremde Sammlung, aus der Einträge ungeprüft stammen
+      Aufgabe       wofür ein Kreis eine Lösung braucht
+      Entwurf       TOML-Datei, die einen Eintrag beschreibt
+      nachnutzen    Dateien übernehmen und Interesse oder Nutzung melden
+      Rückruf       Warnung des Herausgebers vor bestimmten Versionen
+      Einladung     eine Zeile von einem Mitglied; sie genügt zum Lesen
+      bürgen        für die Aufnahme bestätigen, wer ein neuer Kreis ist
+      Treuhänder    Kreise, deren Mehrheit aufnehmen und sperren kann
+      Satzung       signierte Liste der Treuhänder und ihrer Sperren
+      Bündel        alle Kataloge in einer Datei
+      Blatt         das Wiederherstellungsblatt; es ersetzt verlorene Schlüssel
+
 help-topic-reachability =
     Erreichbarkeit
 

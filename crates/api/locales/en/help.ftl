@@ -269,7 +269,7 @@ help-command-list =
       newest               entries that were added or changed last
       most-used            entries that most counties use
       all                  all entries
-      TOPIC, KIND          its entries, such as mobility or services
+      TOPIC, KIND          its entries, such as mobility, services or guides
       COUNTY               what it offers and uses
 
     The flags of search narrow a list:
@@ -639,11 +639,14 @@ help-top =
     Take part
       init                 join with your county
       adopt REF            declare that your county uses an entry
-      publish FILE         share a document or a solution
-      new KIND             write an entry of your own
+      publish FILE         share a document or software; a service: new service
+
+    Run a node
+      run                  stay connected, and serve the pages to your staff
+      status               see whether all is well
 
     Flags and examples: kreisnetz help COMMAND
-    All commands and topics: kreisnetz help all
+    All commands: kreisnetz help all; terms: kreisnetz help glossary
 
 help-topic-accessibility =
     Accessibility
@@ -695,7 +698,7 @@ help-topic-all =
       run · status · doctor · peers · config · backup · recover · leave
       acknowledge · export · import · version · completions · man · help
 
-    More: kreisnetz help COMMAND, an error code, or a topic: flags, environment,
+    More: kreisnetz help COMMAND, an error code, or glossary, flags, environment,
     tasks, exit-codes, formats, accessibility, admission, reachability, recovery
 help-topic-environment =
     Environment
@@ -724,6 +727,27 @@ help-topic-formats =
     and warnings. Errors are documents too. Missing values are null. Times are
     RFC 3339 in UTC, amounts are in cents and sizes in bytes. Entries are TOML;
     entries are deterministic CBOR.
+help-topic-glossary =
+    Glossary
+
+      node          the program on a county's machine; it holds all catalogs
+      catalog       all that one county has published, signed by it
+      entry         one item of a catalog, named COUNTY/SLUG
+      asset         software or a document that others can reuse
+      service       something that a county runs; others may be able to join
+      product       software from outside that counties use
+      mirror        an entry that was copied from a directory, unverified
+      task          what a county needs a solution for
+      draft         a TOML file that describes an entry
+      adopt         fetch an entry's files, and publish your interest or use
+      recall        a publisher's warning against versions of its entry
+      invitation    one line from a member, with which anybody can read
+      vouch         confirm who a newcomer is, so that it becomes a member
+      trustees      the counties whose majority can admit and block
+      charter       the signed list of the trustees and their blocks
+      bundle        all catalogs in one file
+      sheet         the printed page that restores a county's keys
+
 help-topic-reachability =
     Reachability
 

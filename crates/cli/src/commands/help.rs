@@ -16,6 +16,7 @@ use crate::{fit, style};
 /// Help topics other than commands and errors.
 pub(super) const TOPICS: &[&str] = &[
     "all",
+    "glossary",
     "tasks",
     "environment",
     "exit-codes",
@@ -39,6 +40,7 @@ pub(super) struct HelpArgs {
 pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8, Failure> {
     let topic = args.topic.first().map(|topic| match topic.as_str() {
         "alle" | "alles" => "all",
+        "glossar" | "begriffe" => "glossary",
         "aufgaben" => "tasks",
         topic => topic,
     });
@@ -254,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn overview_lists_twelve_localised_commands() {
+    fn overview_lists_thirteen_localised_commands() {
         for language in Language::ALL {
             let top = help_text(None, language).unwrap();
             assert!(top.lines().count() < 24, "{} lines", top.lines().count());
@@ -262,10 +264,14 @@ mod tests {
             let names = top
                 .lines()
                 .filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
-            assert_eq!(names.clone().count(), 12);
+            assert_eq!(names.clone().count(), 13);
             for name in names {
                 let command = find_command(&[name.to_owned()]).unwrap();
-                assert_eq!(command == name, language == Language::English, "{name}");
+                assert_eq!(
+                    command == name,
+                    language == Language::English || name == "status",
+                    "{name}"
+                );
             }
         }
     }
