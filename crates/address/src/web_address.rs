@@ -22,6 +22,11 @@ pub struct WebAddress {
 }
 
 impl WebAddress {
+    /// Returns the name, or an IPv6 address without its brackets.
+    pub fn host(&self) -> &str {
+        self.name.trim_matches(['[', ']'])
+    }
+
     /// Parses an address of the form `/dns/NAME/tcp/PORT/https[/p2p/ID]`.
     pub fn of(address: &Multiaddr) -> Option<Self> {
         Self::followed_by(address, Some(Protocol::Https))

@@ -122,6 +122,9 @@ impl Network {
 
         let text = String::from_utf8_lossy(&body);
         if Invitation::parse(&text).is_none() {
+            if text.trim_start().starts_with('<') {
+                return Err(failure.detail("invitation_html"));
+            }
             return Err(failure.detail("invitation_page"));
         }
         Self::from_invitation(loaded, &text, Origin::Page).await

@@ -32,6 +32,15 @@ pub(crate) fn is_url(text: &str) -> bool {
     text.starts_with("https://") || text.starts_with("http://")
 }
 
+/// Refuses an address with `user:password@`, which would not be sent but appear in messages.
+pub(crate) fn require_no_login(url: &str) -> Result<(), Failure> {
+    let authority = url.split('/').nth(2).unwrap_or_default();
+    if authority.contains('@') {
+        return Err(Failure::new(ErrorCode::ImportInvalid).detail("login"));
+    }
+    Ok(())
+}
+
 /// A downloaded bundle. It is deleted on drop.
 pub(crate) struct Download {
     file: NamedTempFile,
@@ -42,6 +51,7 @@ pub(crate) struct Download {
 
 impl Download {
     pub(crate) async fn start(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
+        require_no_login(url)?;
         let to_failure = |cause: io::Error| {
             Failure::new(ErrorCode::ImportInvalid)
                 .detail("download")

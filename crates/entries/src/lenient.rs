@@ -126,15 +126,24 @@ pub fn phone(text: &str) -> String {
     }
 }
 
-/// Adds `https://` to an address such as `www.example.org/page`.
+/// Adds `https://` to an address such as `www.example.org/page`, and makes it [ASCII](ascii_url).
 pub fn url(text: &str) -> String {
     let text = text.trim();
     let host = text.split('/').next().unwrap_or_default();
     if host.contains('.') && !host.contains(':') {
-        format!("https://{text}")
+        ascii_url(&format!("https://{text}"))
     } else {
-        text.to_owned()
+        ascii_url(text)
     }
+}
+
+/// Encodes the letters beyond ASCII as a browser does (WHATWG URL Standard). Any other address keeps
+/// its bytes, and so does a text of several words.
+pub fn ascii_url(text: &str) -> String {
+    if text.is_ascii() || text.contains(char::is_whitespace) {
+        return text.to_owned();
+    }
+    url::Url::parse(text).map_or_else(|_| text.to_owned(), String::from)
 }
 
 /// Parses a boolean in German or English.
@@ -162,6 +171,19 @@ pub fn land(text: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn address_may_have_umlauts() {
+        assert_eq!(
+            url("www.müller-software.example"),
+            "https://www.xn--mller-software-gsb.example/"
+        );
+        assert_eq!(
+            url("https://wiki.example/Bürgerbüro"),
+            "https://wiki.example/B%C3%BCrgerb%C3%BCro"
+        );
+        assert_eq!(url("https://Kreis.example"), "https://Kreis.example");
+    }
 
     #[test]
     fn parses_unambiguous_dates() {

@@ -42,9 +42,14 @@ impl Template {
         self.with(key, &toml::Value::from(vec![text]).to_string())
     }
 
-    /// Renders the draft.
-    pub fn render(&self) -> String {
-        let mut text = "# Zeilen mit # am Anfang gelten nicht.\n".to_owned();
+    /// Renders the draft, with German comments if `language` is `de`, and English ones otherwise.
+    pub fn render(&self, language: &str) -> String {
+        let mut text = pick(
+            language,
+            "# Zeilen mit # am Anfang gelten nicht.\n",
+            "# Lines that begin with # do not count.\n",
+        )
+        .to_owned();
         // Writing to a `String` cannot fail.
         let _ = writeln!(text, "kind = \"{}\"", self.kind);
         for field in schema::draft_fields(schema::of(self.kind)) {
@@ -56,7 +61,12 @@ impl Template {
             let is_active = preset.is_some() || field.presence == Presence::Required;
             let mark = if is_active { "" } else { "# " };
             let value = preset.cloned().unwrap_or_else(|| placeholder(&field.shape));
-            let _ = writeln!(text, "{mark}{} = {value}  # {}", field.name, hint(&field));
+            let _ = writeln!(
+                text,
+                "{mark}{} = {value}  # {}",
+                field.name,
+                hint(&field, language)
+            );
         }
         text
     }
@@ -87,20 +97,29 @@ fn placeholder(shape: &Shape) -> String {
     }
 }
 
-/// Returns the German label of a field, with its values or an example.
-fn hint(field: &Field) -> String {
+fn pick<'a>(language: &str, german: &'a str, english: &'a str) -> &'a str {
+    if language == "de" { german } else { english }
+}
+
+/// Returns the label of a field, with its values or an example.
+fn hint(field: &Field, language: &str) -> String {
     let shape = match field.shape {
         Shape::List { element, .. } => *element,
         shape => shape,
     };
     let values = match shape {
         Shape::Term(vocabulary) => vocabulary.values().collect::<Vec<_>>().join(" "),
-        Shape::Task => "etwa e-akte".to_owned(),
-        Shape::Date | Shape::PastDate => "etwa 01.03.2026".to_owned(),
-        Shape::Ref(_) => "kreis/kurzname".to_owned(),
-        _ => return field.de.to_owned(),
+        Shape::Task => pick(language, "etwa e-akte", "such as e-akte").to_owned(),
+        Shape::Date | Shape::PastDate => {
+            pick(language, "etwa 01.03.2026", "such as 2026-03-01").to_owned()
+        }
+        Shape::Ref(_) => pick(language, "kreis/kurzname", "county/slug").to_owned(),
+        _ => return pick(language, field.de, field.en).to_owned(),
     };
-    format!("{}: {values}", field.label_de())
+    format!(
+        "{}: {values}",
+        pick(language, field.label_de(), field.label_en())
+    )
 }
 
 #[cfg(test)]
@@ -110,9 +129,18 @@ mod tests {
     use crate::draft::Draft;
 
     #[test]
+    fn comments_follow_the_language() {
+        assert!(
+            Template::new(Kind::Asset)
+                .render("en")
+                .contains("title = \"\"  # title")
+        );
+    }
+
+    #[test]
     fn templates_list_every_field() {
         for kind in Kind::ALL {
-            let text = Template::new(*kind).render();
+            let text = Template::new(*kind).render("de");
             let draft = Draft::parse("drafts/neu.toml", &text).unwrap();
             assert_eq!(draft.kind(), Some(*kind));
             for field in schema::of(*kind)
@@ -141,7 +169,7 @@ mod tests {
     #[test]
     fn templates_fit_on_one_screen() {
         for kind in Kind::ALL.iter().filter(|kind| **kind != Kind::Node) {
-            let text = Template::new(*kind).render();
+            let text = Template::new(*kind).render("de");
             let rows: usize = text
                 .lines()
                 .map(|line| line.chars().count().div_ceil(100))
@@ -153,7 +181,7 @@ mod tests {
     #[test]
     fn commented_lines_are_valid_toml() {
         for kind in Kind::ALL {
-            let text = Template::new(*kind).render();
+            let text = Template::new(*kind).render("de");
             let field = |line: &str| {
                 line.strip_prefix("# ")
                     .is_some_and(|line| line.split(' ').nth(1) == Some("="))
@@ -174,7 +202,7 @@ mod tests {
         let text = Template::new(Kind::County)
             .with("population", "92000")
             .with_text("title", "Kreis \"A\"")
-            .render();
+            .render("de");
         assert!(text.contains("\npopulation = 92000 "));
         let draft = Draft::parse("county.toml", &text).unwrap();
         assert_eq!(draft.slug().as_str(), "county");

@@ -3,7 +3,7 @@
 use kreisnetz_api::UntrustedText;
 use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_catalog::{Content, Head, Leaf};
+use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
@@ -18,7 +18,7 @@ use kreisnetz_replica::derived::{
 };
 
 /// Alias for the local catalog in control API paths.
-const SELF: &str = "self";
+pub(crate) const SELF: &str = "self";
 /// Maximum number of products that are listed for an ambiguous name.
 const PRODUCTS_MAX: usize = 20;
 
@@ -393,6 +393,11 @@ impl QueryView {
                     recalled(&self.reader, &self.derived, self.membership.own, &subject)?
                 {
                     return Ok(ResolvedEntry::read(known, head, leaf, entry));
+                }
+                if self.derived.omitted.contains(&subject) && reason == BLOCKED_REASON {
+                    return Err(Failure::new(ErrorCode::Withdrawn)
+                        .detail("unblocked")
+                        .with("ref", name));
                 }
                 return Err(Failure::new(ErrorCode::Withdrawn)
                     .detail("reason")

@@ -113,7 +113,9 @@ hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-invitation_download =
     die Startseite des öffentlichen Katalogs im Browser öffnen und die Einladung von dort kopieren
     hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
+hint-import_invalid-invitation_html = die Adresse im Browser öffnen: Sie ist vielleicht falsch, oder ein Proxy verlangt eine Anmeldung
 hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen Katalogs an, oder kopieren Sie die Einladung von dort
+hint-import_invalid-login = die Datei mit dem Browser herunterladen, dann: kreisnetz import DATEI
 hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
 hint-import_invalid-no_commit = veröffentlicht wird nur, was eingecheckt ist: git commit
 hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen

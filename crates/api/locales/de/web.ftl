@@ -413,6 +413,7 @@ web-news-lead = Neuigkeiten zu den Nachnutzungen, Lösungen und Fragen unseres K
 web-news-none = Zurzeit ist nichts zu entscheiden.
 web-news-other = Zur Kenntnis
 web-news-privacy = Es wird nicht gespeichert, wer welche Nachricht gelesen hat. Nachrichten werden 90 Tage lang angezeigt, offene Entscheidungen bis zu ihrer Erledigung.
+web-news-question-to-all = { $name } fragt alle Kreise: { $title }
 web-news-text-adoption =
     { $stage ->
         [interest] { $name } interessiert sich für „{ $about }“.

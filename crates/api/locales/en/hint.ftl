@@ -113,7 +113,9 @@ hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-invitation_download =
     open the start page of the public catalog in a browser, and copy the invitation from there
     behind a proxy, put this before the command: HTTPS_PROXY=http://proxy.intern:3128
+hint-import_invalid-invitation_html = open the address in a browser: it may be wrong, or a proxy may ask you to log in
 hint-import_invalid-invitation_page = give the address of the public catalog's start page, or copy the invitation from that page
+hint-import_invalid-login = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-mistyped = compare it with the sheet; each group has five characters
 hint-import_invalid-no_commit = only what is committed is published: git commit
 hint-import_invalid-no_sheet = name the file that kreisnetz init wrote, or leave out --sheet and type the key in

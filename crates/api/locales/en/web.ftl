@@ -417,6 +417,7 @@ web-news-lead = What has happened to the things that our county uses, offers or 
 web-news-none = There is nothing to decide at present.
 web-news-other = Good to know
 web-news-privacy = This page does not remember who has read what. Messages stay for 90 days, open decisions until they are made.
+web-news-question-to-all = { $name } asks all counties: { $title }
 web-news-text-adoption =
     { $stage ->
         [interest] { $name } is interested in “{ $about }”.

@@ -3,6 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptRequest, KnownRequest, Warning};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::lenient::ascii_url;
 use kreisnetz_entries::product::names_resemble;
 use kreisnetz_entries::reference::{Reference, from_page_url};
 use kreisnetz_entries::vocabulary::Stage;
@@ -193,8 +194,9 @@ fn parse_url(input: &str) -> Result<Option<String>, Failure> {
         return Ok(None);
     }
     if input.contains("://") {
-        return if scalar::is_url(input) {
-            Ok(Some(input.to_owned()))
+        let url = ascii_url(input);
+        return if scalar::is_url(&url) {
+            Ok(Some(url))
         } else {
             Err(Failure::new(ErrorCode::Usage)
                 .detail("product_url")
@@ -206,7 +208,7 @@ fn parse_url(input: &str) -> Result<Option<String>, Failure> {
     let has_domain = host.rsplit_once('.').is_some_and(|(_, domain)| {
         domain.len() > 1 && domain.bytes().all(|byte| byte.is_ascii_lowercase())
     });
-    let url = format!("https://{input}");
+    let url = ascii_url(&format!("https://{input}"));
     Ok((has_domain && scalar::is_url(&url)).then_some(url))
 }
 

@@ -17,7 +17,7 @@ use kreisnetz_present::wording::charter::change;
 
 use super::charter;
 use super::{import, sync};
-use crate::bundle_file::{Download, is_url};
+use crate::bundle_file::{Download, is_url, require_no_login};
 use crate::connect::{Node, embedded, node_or_embedded};
 use crate::embedded::uninterrupted;
 use crate::interrupt;
@@ -45,6 +45,7 @@ enum Input<'a> {
 impl<'a> Input<'a> {
     fn of(text: &'a str) -> Result<Self, Failure> {
         if is_url(text) {
+            require_no_login(text)?;
             Ok(Self::Page(base_url(text)))
         } else if Path::new(text).exists() {
             Ok(Self::Bundle(Path::new(text)))

@@ -128,7 +128,7 @@ async fn draft_from_template(
     }
 
     Ok(DraftText {
-        text: template.render(),
+        text: template.render(session.output.language.tag()),
         ..DraftText::default()
     })
 }

@@ -149,9 +149,21 @@ fn one_county_founds_admits_and_hands_over() {
     }
 
     let uelzen = &town.nodes[0];
-    let line = "charter propose -o moved.cbor --address uelzen=https://landkreis-uelzen.de";
+    let line = "charter propose -o moved.cbor --address self=https://landkreis-uelzen.de";
     let moved = data(uelzen, line)["trustees"].to_string();
     assert!(moved.contains("/dns/landkreis-uelzen.de/tcp/443/https/p2p/12D3"));
+
+    let peer = moved
+        .split("/https/p2p/")
+        .nth(1)
+        .unwrap()
+        .split('"')
+        .next()
+        .unwrap();
+    let line = format!(
+        "charter propose -o wrong.cbor --address coesfeld=/ip4/127.0.0.1/tcp/4480/p2p/{peer}"
+    );
+    assert_refused(uelzen, &line, "not the address");
 }
 
 #[test]

@@ -252,6 +252,9 @@ fn newcomer_gets_a_catalog_whose_blocked_entry_is_lost() {
     for node in &town.nodes {
         node.wait_title("uelzen/dorfapp", "DorfApp");
     }
+    let bundle = town.folder().join("old.bundle");
+    let bundle = bundle.to_str().unwrap();
+    town.nodes[1].run(&["export", "bundle", "-o", bundle]).ok();
     town.nodes[0].stop();
 
     for (flag, version) in [("--block", 2), ("--unblock", 3)] {
@@ -276,6 +279,10 @@ fn newcomer_gets_a_catalog_whose_blocked_entry_is_lost() {
     let (ags, slug) = COUNTIES[3];
     town.join(ags, slug);
     town.nodes[3].wait_title("uelzen/dorfapp", "DorfApp");
+    let shown = town.nodes[1].run(&["show", "uelzen/rufbus"]);
+    assert!(shown.stderr.contains("was blocked"), "{shown:?}");
+    let imported = town.nodes[1].run(&["import", bundle, "--dry-run"]);
+    assert!(imported.stdout.contains("Would store 1"), "{imported:?}");
 
     town.nodes[0].start();
     town.nodes[3].wait_title("uelzen/rufbus", "Rufbus");

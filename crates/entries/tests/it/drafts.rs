@@ -408,7 +408,7 @@ fn period_must_not_end_before_it_begins() {
 fn rejects_unfilled_template() {
     for kind in Kind::ALL {
         let slug = kind.fixed_slug().unwrap_or("neu");
-        let toml = Template::new(*kind).render();
+        let toml = Template::new(*kind).render("de");
         let problems = county("uelzen").try_publish(slug, &toml).unwrap_err();
         let schema = kreisnetz_entries::schema::of(*kind);
         for field in schema

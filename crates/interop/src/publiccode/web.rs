@@ -1,11 +1,12 @@
 //! Validation and comparison of absolute HTTP(S) URLs, the only kind allowed in entries.
 
+use kreisnetz_entries::lenient::ascii_url;
 use kreisnetz_entries::scalar::is_url;
 
 /// Returns the URL with its scheme lowercased, or `None` if it is not valid in an entry.
 pub(crate) fn url(text: &str) -> Option<String> {
     let (scheme, rest) = text.trim().split_once("://")?;
-    let url = format!("{}://{rest}", scheme.to_ascii_lowercase());
+    let url = ascii_url(&format!("{}://{rest}", scheme.to_ascii_lowercase()));
     is_url(&url).then_some(url)
 }
 
@@ -98,7 +99,6 @@ mod tests {
             "https://",
             "https:///path",
             "https://user@kreis.example/",
-            "https://kreis.example/ü",
             "https://a b.example",
             "javascript:alert(1)",
             &long,

@@ -180,7 +180,7 @@ impl Web {
     ///
     /// An unresolvable name yields no address, because often only the proxy can resolve public names.
     async fn resolve_checked(&self, address: &WebAddress) -> io::Result<Vec<SocketAddr>> {
-        let lookup = tokio::net::lookup_host((address.name.as_str(), address.port));
+        let lookup = tokio::net::lookup_host((address.host(), address.port));
         let Ok(Ok(sockets)) = timeout(PRECHECK_WITHIN, lookup).await else {
             return Ok(Vec::new());
         };
@@ -235,7 +235,7 @@ impl Web {
     ) -> io::Result<(Requests, String)> {
         let name = &address.name;
         let stream = self.open_socket(address).await?;
-        let server = ServerName::try_from(name.clone()).map_err(io::Error::other)?;
+        let server = ServerName::try_from(address.host().to_owned()).map_err(io::Error::other)?;
         let config = self.tls.get_or_init(tls_config).clone();
         let tls = TlsConnector::from(config.map_err(io::Error::other)?)
             .connect(server, stream.compat())

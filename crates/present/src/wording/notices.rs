@@ -32,6 +32,9 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
             "stage" => item.stage.map_or("", Stage::value),
             "title" => entry_name(language, item.title.as_ref(), &item.reference),
         ];
+        if item.what == InboxKind::Request && item.about.is_none() {
+            return language.text("web-news-question-to-all", &values);
+        }
         language.text(&format!("web-news-text-{}", item.what.name()), &values)
     })
 }

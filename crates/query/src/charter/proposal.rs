@@ -35,7 +35,7 @@ pub(super) fn propose(
     // to its new identity in the additions below.
     let dropped = draft.remove(request)?;
     draft.add_trustees(request, &published)?;
-    draft.set_addresses(&request.address, &published)?;
+    draft.set_addresses(&request.address, derived, &published)?;
     let mut terms = draft.terms;
     if let Some(name) = &request.name {
         name.trim().clone_into(&mut terms.name);
@@ -184,6 +184,7 @@ impl TermsBuilder<'_> {
     fn set_addresses(
         &mut self,
         inputs: &[String],
+        derived: &Derived,
         published: impl Fn(&PublisherId) -> Result<Vec<Contact>, Failure>,
     ) -> Result<(), Failure> {
         let mut addresses: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
@@ -192,9 +193,21 @@ impl TermsBuilder<'_> {
             let (name, address) = text.split_once('=').ok_or_else(invalid)?;
             let id = self.trustee(name)?;
             let list = addresses.entry(id).or_default();
-            if !address.is_empty() {
-                list.push(with_peer(address, &published(&id)?).ok_or_else(invalid)?);
+            if address.is_empty() {
+                continue;
             }
+
+            let nodes = published(&id)?;
+            let address = with_peer(address, &nodes).ok_or_else(invalid)?;
+            let is_named = |node: &Contact| address.ends_with(&node.peer().to_string());
+            if !nodes.iter().any(is_named) {
+                for other in derived.publishers.keys() {
+                    if published(other)?.iter().any(is_named) {
+                        return Err(invalid());
+                    }
+                }
+            }
+            list.push(address);
         }
         for trustee in &mut self.terms.trustees {
             if let Some(list) = addresses.remove(&trustee.publisher()) {

@@ -12,7 +12,7 @@ use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
 use kreisnetz_identity::{Identity, PublisherId};
 
-use crate::resolve::naming_failure;
+use crate::resolve::{SELF, naming_failure};
 use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
 
 /// Resolves publisher names to ids.
@@ -69,6 +69,9 @@ impl<'a> NameResolver<'a> {
     }
 
     fn resolve_in(&self, derived: &Derived, name: &str) -> Result<PublisherId, Failure> {
+        if name == SELF {
+            return Ok(self.membership.own);
+        }
         name.parse().or_else(|_| {
             let found = self.membership.resolve(derived, name);
             Ok(found.map_err(|error| naming_failure(name, error))?.0)

@@ -13,7 +13,7 @@ use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
 use kreisnetz_search::Classifier;
 
 use crate::QueryView;
-use crate::resolve::Resolved;
+use crate::resolve::{Resolved, ResolvedEntry};
 
 /// Number of requests that `open_requests` examines.
 const REQUESTS_MAX: u64 = 40;
@@ -101,7 +101,7 @@ impl QueryView {
     }
 
     /// Returns messages about the others' requests and offers for `tasks`, which are those for which
-    /// this county uses or plans something.
+    /// this county uses or plans something. A request with only general tasks concerns everybody.
     pub(crate) fn task_messages(
         &self,
         tasks: &BTreeMap<&'static str, String>,
@@ -113,20 +113,47 @@ impl QueryView {
                 (Kind::Request, InboxKind::Request),
                 (Kind::Offer, InboxKind::Offer),
             ] {
-                let is_wanted =
-                    |row: &Row| row.kind == Some(kind) && row.state != Some(State::Closed);
-                for row in self.linked(&Key::Task(task), is_wanted) {
-                    if *row.publisher() != self.membership.own
-                        && !self.is_answer(row)
-                        && let Some(found) = self.valid_entry(&row.subject)?
-                        && !self.is_expired(&found)
-                    {
-                        items.push(self.entry_message(what, &found, ours, lang));
-                    }
+                for found in self.open_for(task, |row| row.kind == Some(kind))? {
+                    items.push(self.entry_message(what, &found, ours, lang));
                 }
             }
         }
+
+        for task in task::all().iter().filter(|task| task.is_general()) {
+            let is_for_all = |row: &Row| {
+                row.kind == Some(Kind::Request)
+                    && row.tasks.first() == Some(&task)
+                    && row.tasks.iter().all(|task| task.is_general())
+            };
+            for found in self.open_for(task.id(), is_for_all)? {
+                items.push(InboxItem {
+                    about: None,
+                    ..self.entry_message(InboxKind::Request, &found, "", lang)
+                });
+            }
+        }
         Ok(items)
+    }
+
+    /// Returns the others' wanted entries for `task` that are neither closed, nor expired, nor answers.
+    fn open_for(
+        &self,
+        task: &'static str,
+        is_wanted: impl Fn(&Row) -> bool,
+    ) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
+        let mut open = Vec::new();
+        for row in self.linked(&Key::Task(task), |row| {
+            is_wanted(row) && row.state != Some(State::Closed)
+        }) {
+            if *row.publisher() != self.membership.own
+                && !self.is_answer(row)
+                && let Some(found) = self.valid_entry(&row.subject)?
+                && !self.is_expired(&found)
+            {
+                open.push(found);
+            }
+        }
+        Ok(open)
     }
 
     /// Whether `row` is about a request.

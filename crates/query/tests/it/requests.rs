@@ -139,3 +139,14 @@ fn related_entries_follow_one_line() {
         assert!(!page.contains(denial), "{denial} in {page}");
     }
 }
+
+#[test]
+fn general_question_reaches_everybody() {
+    let mut world = world();
+    world.publish(COESFELD, vec![calendar_use()]);
+    world.publish(UELZEN, vec![request("frage", "sonstiges")]);
+    assert_eq!(
+        unread(&world, 9),
+        [(InboxKind::Request, "uelzen/frage".into())]
+    );
+}

@@ -43,6 +43,8 @@ pub(crate) type StoreBatch<'a> =
 
 /// A catalog that is waiting to be stored.
 struct Pending {
+    /// Whether the catalog brings back entries whose block has ended.
+    has_unblocked: bool,
     identity: Arc<Identity>,
     entries: u64,
     vouches: Vec<Vouch>,
@@ -311,11 +313,18 @@ impl<'a> Importer<'a> {
             }
         };
 
+        let has_unblocked = unblocked.iter().any(|bytes| {
+            held.tree()
+                .leaves()
+                .iter()
+                .any(|leaf| leaf.names_entry(bytes))
+        });
         let pending = Pending {
             identity: Arc::clone(&identity),
             entries: update.leaves().iter().filter_map(Leaf::entry).count() as u64,
             vouches: self.vouches(&update),
             expected,
+            has_unblocked,
         };
         let part = match own {
             Some(delta) => ImportPart::Own(delta),
@@ -406,6 +415,9 @@ impl<'a> Importer<'a> {
                     self.data.records += part.entries;
                     let stored = summary::stored(&part.identity, &self.membership, &head);
                     self.data.stored.push(stored);
+                }
+                ImportOutcome::AlreadyStored if part.has_unblocked => {
+                    self.data.catalogs.stored += 1
                 }
                 ImportOutcome::AlreadyStored => self.data.catalogs.held += 1,
                 ImportOutcome::Rejected(code) => {
