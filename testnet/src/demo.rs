@@ -5,11 +5,14 @@
 mod cast;
 mod characteristics;
 mod checks;
+mod forgery;
 mod founding;
 mod future;
 mod newcomer;
 mod pages;
 mod products;
+mod recall;
+mod showcase;
 mod tour;
 mod transfer;
 mod trustees;
@@ -59,7 +62,8 @@ pub(crate) fn run(terminal: Terminal, options: &cli::Demo) -> Result<(), Failure
 fn tell(story: &mut Story, options: &cli::Demo) -> Result<(), Failure> {
     founding::run(story)?;
     newcomer::run(story)?;
-    products::run(story)?;
+    recall::run(story)?;
+    forgery::run(story)?;
     future::run(story)?;
 
     let story_rows = step::rows(story.text(OPENING[0], OPENING[1])) + story.rows();

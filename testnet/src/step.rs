@@ -109,7 +109,11 @@ impl Story {
     /// Prints a command without running it. A path is shortened to its last part.
     pub(crate) fn show_command(&self, county: &str, arguments: &[&str]) {
         let words: Vec<&str> = arguments.iter().map(|word| without_folder(word)).collect();
-        let line = shorten(&format!("  {county} $ kreisnetz {}", shell_join(&words)));
+        self.show_prompt(county, &format!("kreisnetz {}", shell_join(&words)));
+    }
+
+    pub(crate) fn show_prompt(&self, county: &str, command: &str) {
+        let line = shorten(&format!("  {county} $ {command}"));
         self.print(&self.terminal.paint(Tone::Faint, &line));
     }
 
@@ -136,15 +140,20 @@ impl Story {
             }
         })?;
 
-        let lines = output.stdout.lines().take_while(|line| !starts_hints(line));
+        self.show_output(&output.stdout, lines_max);
+        Ok(())
+    }
+
+    /// Prints the start of a command's output.
+    pub(crate) fn show_output(&self, output: &str, lines_max: usize) {
+        let lines = output.lines().take_while(|line| !starts_hints(line));
         let lines: Vec<&str> = lines.collect();
         for line in lines.iter().take(lines_max) {
             self.print(format!("    {line}").trim_end());
         }
-        if lines.len() > lines_max {
+        if lines_max > 0 && lines.len() > lines_max {
             self.print("    …");
         }
-        Ok(())
     }
 
     /// Copies the drafts in the content's `folder` to the county's own drafts.

@@ -5,8 +5,10 @@ use std::process::Command;
 
 use serde_json::Value;
 
+use super::cast::READER;
 use crate::failure::Failure;
-use crate::step::{StepError, unexpected};
+use crate::step::{StepError, Story, unexpected};
+use crate::wait::STALL_MAX;
 
 pub(super) fn expect_eq(value: &Value, expected: impl Into<Value>) -> Result<(), String> {
     let expected = expected.into();
@@ -38,6 +40,36 @@ pub(super) fn adopter_stages(shown: &Value) -> Vec<&str> {
         .filter(|user| user["publisher"]["id"] != shown["publisher"]["id"])
         .filter_map(|user| user["stage"].as_str())
         .collect()
+}
+
+/// Runs a program that must succeed, and returns its standard output.
+pub(super) fn output_of(command: &mut Command) -> Result<String, Failure> {
+    let output = command
+        .output()
+        .map_err(Failure::at_file(Path::new(command.get_program())))?;
+    if !output.status.success() {
+        return Err(Failure::Command {
+            command: format!("{command:?}"),
+            message: String::from_utf8_lossy(&output.stderr).into_owned(),
+        });
+    }
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+/// Waits until the reader's inbox has a message of type `what` about `reference`.
+pub(super) fn wait_for_message(
+    story: &Story,
+    what: &str,
+    reference: &str,
+) -> Result<(), StepError> {
+    story
+        .node(READER)?
+        .poll_until(&["inbox"], STALL_MAX, |inbox| {
+            let mut items = inbox["items"].as_array().into_iter().flatten();
+            let is_found = items.any(|item| item["what"] == what && item["ref"] == reference);
+            is_found.then_some(()).ok_or(format!("no message {what}"))
+        })?;
+    Ok(())
 }
 
 /// Checks with `diff` that `saved` has exactly the files of `original`.

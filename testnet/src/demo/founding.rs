@@ -1,13 +1,11 @@
 //! The opening of the story: a funded county publishes what it has built, others join it, and three
 //! become trustees.
 
-use super::cast::{AUTHOR, OTHER_TRUSTEES, SLUG};
-use super::checks::pluck_strings;
-use super::trustees;
+use super::cast::{AUTHOR, OTHER_TRUSTEES};
+use super::{showcase, trustees};
 use crate::failure::Failure;
 use crate::join;
-use crate::step::{StepError, Story, unexpected};
-use crate::wait::STALL_MAX;
+use crate::step::{StepError, Story};
 
 /// The counties that join the founder.
 const JOINERS: [&str; 6] = [
@@ -18,14 +16,12 @@ const JOINERS: [&str; 6] = [
     "loerrach",
     "neustadt-a-d-waldnaab",
 ];
-/// The founder's report on the trial of its solution.
-const REPORT: &str = "heidehelfer-erprobung";
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "1. Uelzen was funded, and built a portal for volunteers. It founds a network and publishes it.",
-            "1. Uelzen hat mit Fördermitteln ein Portal fürs Ehrenamt entwickelt und gründet damit ein Netz.",
+            "1. Uelzen was funded, and wrote a program for waste collection days. It founds a network.",
+            "1. Uelzen hat mit Fördermitteln ein Programm für Abfuhrtermine entwickelt und gründet ein Netz.",
         ],
         publish_solution,
     )?;
@@ -39,22 +35,35 @@ pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
 }
 
 fn publish_solution(story: &mut Story) -> Result<String, StepError> {
-    story.copy_drafts(AUTHOR, AUTHOR)?;
-    let node = story.node(AUTHOR)?;
-    let solution = node.drafts(Some(SLUG));
-    let report = node.drafts(Some(REPORT));
-    let publish = story.text("publish", "veröffentlichen");
-    story.show_lines(AUTHOR, &[publish, &solution, &report, "--yes"], 1)?;
+    let checkout = showcase::work_path(story, AUTHOR, showcase::NAME)?;
+    showcase::release(&checkout, "v1.0.0", |line| {
+        !line.contains(showcase::FORGOTTEN)
+    })?;
+    let guide = showcase::original(showcase::GUIDE_FILE)
+        .display()
+        .to_string();
+    let service = showcase::original(showcase::SERVICE_DRAFT)
+        .display()
+        .to_string();
 
-    let shown = node.json(&["show", SLUG], STALL_MAX)?;
-    let files = shown["files"]["count"].as_u64().unwrap_or_default();
-    if files == 0 || pluck_strings(&shown["reports_list"], "ref").len() != 1 {
-        return Err(unexpected("files and a report", shown.to_string()));
+    let publish = story.text("publish", "veröffentlichen");
+    for (path, licence) in [(&checkout, "EUPL-1.2"), (&guide, "CC0-1.0")] {
+        story.show_lines(
+            AUTHOR,
+            &[
+                publish,
+                path,
+                "--task",
+                "abfallkalender",
+                "--licence",
+                licence,
+                "-y",
+            ],
+            0,
+        )?;
     }
-    Ok(story.text(
-        format!("Heidehelfer is in Uelzen's signed catalog, with {files} files and a trial report."),
-        format!("Heidehelfer steht in Uelzens signiertem Katalog, mit {files} Dateien und einem Erprobungsbericht."),
-    ))
+    story.show_lines(AUTHOR, &[publish, &service, "-y"], 0)?;
+    Ok(story.text("Its signed catalog has a git checkout, a PDF guide, and a service that others can join.", "Im signierten Katalog stehen ein Git-Stand, ein Leitfaden als PDF und ein Dienst zum Mitnutzen.").to_owned())
 }
 
 fn admit_others(story: &mut Story) -> Result<String, StepError> {

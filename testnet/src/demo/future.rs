@@ -8,14 +8,14 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use super::cast::{AUTHOR, REFERENCE, SLUG};
-use super::checks::require_same_files;
-use super::{newcomer, trustees};
+use super::cast::{AUTHOR, GUIDE, GUIDE_WORD, PROGRAM, SERVICE};
+use super::checks::{output_of, require_same_files};
+use super::{newcomer, showcase, trustees};
 use crate::failure::Failure;
+use crate::join;
 use crate::network::Network;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
-use crate::{content, join};
 
 const DAYS: u32 = 3 * 365 + 1;
 /// The county that runs its first search after the demo has skipped three years ahead.
@@ -24,8 +24,8 @@ const LATECOMER: &str = "heidekreis";
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "6. Uelzen switches its node off for good. Three years later, Heidekreis connects for the first time.",
-            "6. Uelzen schaltet seinen Knoten für immer ab. Drei Jahre später kommt der Heidekreis hinzu.",
+            "7. Uelzen switches its node off for good. Three years later, Heidekreis connects for the first time.",
+            "7. Uelzen schaltet seinen Knoten für immer ab. Drei Jahre später kommt der Heidekreis hinzu.",
         ],
         visit,
     )
@@ -65,8 +65,8 @@ fn visit(story: &mut Story) -> Result<String, StepError> {
     network.start(&all)?;
     Ok(story
         .text(
-            "Heidehelfer is still there, byte for byte, and the other two trustees have admitted Heidekreis.",
-            "Heidehelfer ist noch da, Byte für Byte. Die beiden anderen Treuhänder nehmen den Heidekreis auf.",
+            "All of it is still there, byte for byte, and the other two trustees have admitted Heidekreis.",
+            "Alles ist noch da, Byte für Byte. Die beiden anderen Treuhänder nehmen den Heidekreis auf.",
         )
         .to_owned())
 }
@@ -76,15 +76,7 @@ fn set_aside(network: &Network, originals: &Path) -> Result<(), Failure> {
     for member in &network.testnet.nodes {
         let original = originals.join(&member.slug);
         fs::rename(&member.home, &original).map_err(Failure::at_file(&member.home))?;
-        let mut copy = Command::new("cp");
-        let copied = copy.arg("-a").args([&original, &member.home]).output();
-        let copied = copied.map_err(Failure::at_file("cp"))?;
-        if !copied.status.success() {
-            return Err(Failure::Command {
-                command: format!("{copy:?}"),
-                message: String::from_utf8_lossy(&copied.stderr).into_owned(),
-            });
-        }
+        output_of(Command::new("cp").arg("-a").args([&original, &member.home]))?;
     }
     Ok(())
 }
@@ -96,20 +88,24 @@ fn look(story: &mut Story) -> Result<(), StepError> {
         .node(LATECOMER)?
         .json(&["connect", &invitation], STALL_MAX)?;
 
-    let search = [story.text("search", "suche"), SLUG, "--limit", "1"];
-    story.show(LATECOMER, &search)?;
-    let found = story.node(LATECOMER)?.json(&search, STALL_MAX)?;
+    let node = story.node(LATECOMER)?;
+    let found = node.json(&["search", GUIDE_WORD], STALL_MAX)?;
     let hit = &found["items"][0];
-    if hit["ref"] != REFERENCE || !hit["silent_since"].is_string() {
-        return Err(unexpected(
-            "Heidehelfer of a silent county",
-            hit.to_string(),
-        ));
+    if hit["ref"] != GUIDE || !hit["silent_since"].is_string() {
+        return Err(unexpected("the guide of a silent county", hit.to_string()));
     }
-    let target = tempfile::Builder::new().prefix("heidehelfer-").tempdir();
-    let target = target.map_err(Failure::at_file(std::env::temp_dir()))?;
-    let download = [story.text("download", "herunterladen"), REFERENCE];
-    let to = ["--to", &target.path().to_string_lossy()];
-    story.show(LATECOMER, &[download, to].concat())?;
-    require_same_files(&content::folder().join(REFERENCE), target.path())
+    node.json(&["show", SERVICE], STALL_MAX)?;
+
+    let download = story.text("download", "herunterladen");
+    let guide = showcase::work_path(story, LATECOMER, "pdf")?;
+    story.show_lines(LATECOMER, &[download, GUIDE, "--to", &guide], 0)?;
+    require_same_files(
+        &showcase::original(showcase::GUIDE_FILE),
+        &Path::new(&guide).join(showcase::GUIDE_FILE),
+    )?;
+
+    let program = showcase::work_path(story, LATECOMER, "1.0.1")?;
+    story.show_lines(LATECOMER, &[download, PROGRAM, "--to", &program], 0)?;
+    require_same_files(&showcase::original(showcase::NAME), Path::new(&program))?;
+    showcase::run(story, LATECOMER, "1.0.1", "2027-05-18", "Pfingstmontag")
 }

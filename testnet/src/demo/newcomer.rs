@@ -1,29 +1,26 @@
 //! The middle of the story: a county without funding finds a solution, reads who runs it, joins and
 //! adopts it.
 
-use super::cast::{AUTHOR, OTHER_TRUSTEES, READER, REFERENCE, SLUG, VERSION};
-use super::checks::{adopter_stages, expect_eq, expect_hit};
-use super::trustees;
+use super::cast::{AUTHOR, GUIDE, GUIDE_WORD, OTHER_TRUSTEES, PROGRAM, READER, SERVICE};
+use super::checks::{adopter_stages, expect_eq, expect_hit, pluck_strings};
+use super::{showcase, trustees};
 use crate::failure::Failure;
 use crate::join;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
 
-/// A real solution for volunteers, from the starter content.
-const STARTER_HIT: &str = "uelzen/verzeichnis-engagiert-in-ulm";
-
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step(
         [
-            "3. Lüchow-Dannenberg got no funding, and needs such a portal. It searches, and reads who runs it.",
-            "3. Lüchow-Dannenberg wurde nicht gefördert und braucht ein solches Portal. Wer hat schon eines?",
+            "3. Lüchow-Dannenberg got no funding. It finds the guide by a word inside the PDF file.",
+            "3. Lüchow-Dannenberg wurde nicht gefördert. Es findet den Leitfaden über ein Wort aus dem PDF.",
         ],
         find,
     )?;
     story.step(
         [
-            "4. Lüchow-Dannenberg joins, and adopts Heidehelfer with its files.",
-            "4. Lüchow-Dannenberg tritt bei und übernimmt Heidehelfer samt Dateien.",
+            "4. Lüchow-Dannenberg joins, adopts the program and runs it.",
+            "4. Lüchow-Dannenberg tritt bei, übernimmt das Programm und startet es.",
         ],
         adopt,
     )
@@ -35,19 +32,16 @@ fn find(story: &mut Story) -> Result<String, StepError> {
     let connect = [story.text("connect", "verbinden"), &invitation];
     story.show_lines(READER, &connect, 1)?;
 
-    let search = story.text(["search", "volunteers"], ["suche", "Ehrenamtliche"]);
-    story.show(READER, &[&search[..], &["--limit", "3"]].concat())?;
+    let search = [story.text("search", "suche"), GUIDE_WORD];
+    story.show_lines(READER, &search, 5)?;
     let node = story.node(READER)?;
-    let found = node.json(&search, STALL_MAX)?;
-    for reference in [REFERENCE, STARTER_HIT] {
-        expect_hit(&found, reference).map_err(|actual| unexpected("a hit", actual))?;
-    }
+    expect_hit(&node.json(&search, STALL_MAX)?, GUIDE)
+        .map_err(|actual| unexpected("a hit", actual))?;
 
-    story.show_lines(READER, &[story.text("show", "zeige"), REFERENCE], 17)?;
-    let shown = node.json(&["show", REFERENCE], STALL_MAX)?;
-    let stages = adopter_stages(&shown);
-    if shown["version"] != VERSION || stages != ["operation"] {
-        return Err(unexpected("a county that runs it", shown.to_string()));
+    story.show_lines(READER, &[story.text("show", "zeige"), PROGRAM], 8)?;
+    let shown = node.json(&["show", PROGRAM], STALL_MAX)?;
+    if !pluck_strings(&shown["related_list"], "ref").contains(&SERVICE) {
+        return Err(unexpected("a service that runs it", shown.to_string()));
     }
 
     if story.member(READER)?.home.join("keys").exists() {
@@ -88,16 +82,19 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
 
     let command = story.text("adopt", "nachnutzen");
     let stage = story.text("operation", "Betrieb");
-    let adopt = [command, REFERENCE, "--stage", stage, "--yes"];
-    story.show_lines(READER, &adopt, 2)?;
-    author.poll_until(&["show", SLUG], STALL_MAX, |shown| {
+    let to = showcase::work_path(story, READER, "1.0.0")?;
+    let adopt = [command, PROGRAM, "--stage", stage, "--to", &to, "-y"];
+    story.show_lines(READER, &adopt, 1)?;
+    showcase::run(story, READER, "1.0.0", "2027-05-06", "Himmelfahrt")?;
+
+    author.poll_until(&["show", PROGRAM], STALL_MAX, |shown| {
         let adopters = adopter_stages(shown);
-        expect_eq(&adopters.len().into(), 2)
+        expect_eq(&adopters.len().into(), 1)
     })?;
     Ok(story
         .text(
-            "Two counties now reuse Heidehelfer. They hear of new versions, and keep copies of its files.",
-            "Zwei Kreise nutzen Heidehelfer jetzt nach. Sie erfahren von neuen Versionen und haben die Dateien.",
+            "The program works. Uelzen sees who uses it, and Lüchow-Dannenberg keeps a copy for others.",
+            "Das Programm läuft. Uelzen sieht, wer es nutzt, und Lüchow-Dannenberg hält eine Kopie bereit.",
         )
         .to_owned())
 }

@@ -3,7 +3,7 @@
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 
-use super::cast::{READER, REFERENCE};
+use super::cast::{PROGRAM, READER};
 use crate::failure::Failure;
 use crate::step::Story;
 use crate::terminal::Tone;
@@ -72,7 +72,8 @@ pub(super) fn ending(story: &Story) -> Result<String, Failure> {
             "run any command as a county",
             "jeden Befehl als ein Kreis ausführen",
         ),
-        command(
+        command(story.text("exec uelzen -- publish FOLDER", "exec uelzen -- publish ORDNER"), "publish your own checkout, folder or file", "eigenen Ordner oder eigene Datei teilen"),
+command(
             "down",
             "stop the nodes and delete their data",
             "die Knoten beenden und ihre Daten löschen",
@@ -83,12 +84,12 @@ pub(super) fn ending(story: &Story) -> Result<String, Failure> {
 
 fn check_search(url: &str) -> Result<(), Failure> {
     let page = search(url).unwrap_or_else(|error| error.to_string());
-    if page.starts_with("HTTP/1.1 200") && page.contains(&format!("/entries/{REFERENCE}\"")) {
+    if page.starts_with("HTTP/1.1 200") && page.contains(&format!("/entries/{PROGRAM}\"")) {
         return Ok(());
     }
     let status = page.lines().next().unwrap_or_default();
     Err(Failure::StepsFailed(format!(
-        "finding {REFERENCE} at {url} ({status})"
+        "finding {PROGRAM} at {url} ({status})"
     )))
 }
 
@@ -98,7 +99,7 @@ fn search(url: &str) -> io::Result<String> {
     stream.set_read_timeout(Some(STALL_MAX))?;
     write!(
         stream,
-        "GET /entries?q=heidehelfer HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
+        "GET /entries?q=tonnentag HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
     )?;
     let mut page = String::new();
     stream.read_to_string(&mut page)?;
