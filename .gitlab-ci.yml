@@ -7,6 +7,11 @@ check:
   image: rust:1.95-trixie
   timeout: 90m
   interruptible: true
+  variables:
+    CARGO_HOME: $CI_PROJECT_DIR/target/cargo-home
+  cache:
+    key: { files: [Cargo.lock] }
+    paths: [target, .deny]
   rules:
     - if: $CI_PIPELINE_SOURCE != "schedule"
   script:

@@ -30,6 +30,9 @@ jobs:
         with:
           persist-credentials: false
       - run: .ci/prepare
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-directories: .deny
       - run: .ci/run
 
   artifacts:
