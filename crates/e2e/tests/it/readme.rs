@@ -224,3 +224,13 @@ fn english_samples_are_true() {
 fn german_samples_are_true() {
     check("README.de.md", "de_DE.UTF-8");
 }
+
+#[test]
+fn example_drafts_can_be_published() {
+    let town = Town::started(1);
+    for name in ["config/asset.toml", "config/service.toml"] {
+        town.nodes[0]
+            .run(&["publish", root().join(name).to_str().unwrap(), "--yes"])
+            .ok();
+    }
+}
