@@ -18,6 +18,7 @@ man-topic-environment = UMGEBUNGSVARIABLEN
 man-topic-exit-codes = EXIT-STATUS
 man-topic-flags = OPTIONEN
 man-topic-formats = FORMATE
+man-topic-glossary = BEGRIFFE
 man-topic-reachability = ERREICHBARKEIT
 man-topic-recovery = WIEDERHERSTELLUNG
 man-topic-tasks = AUFGABEN

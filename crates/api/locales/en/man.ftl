@@ -18,6 +18,7 @@ man-topic-environment = ENVIRONMENT
 man-topic-exit-codes = EXIT STATUS
 man-topic-flags = OPTIONS
 man-topic-formats = FORMATS
+man-topic-glossary = GLOSSARY
 man-topic-reachability = REACHABILITY
 man-topic-recovery = RECOVERY
 man-topic-tasks = TASKS

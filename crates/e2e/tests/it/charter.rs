@@ -160,9 +160,8 @@ fn one_county_founds_admits_and_hands_over() {
         .split('"')
         .next()
         .unwrap();
-    let line = format!(
-        "charter propose -o wrong.cbor --address coesfeld=/ip4/127.0.0.1/tcp/4480/p2p/{peer}"
-    );
+    let line =
+        format!("charter propose -o wrong.cbor --address celle=/ip4/127.0.0.1/tcp/4480/p2p/{peer}");
     assert_refused(uelzen, &line, "not the address");
 }
 

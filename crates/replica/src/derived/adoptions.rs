@@ -29,7 +29,7 @@ pub struct Adoption {
     /// The adopted entry, as named in the adoption. For the use of a product, the adoption itself.
     pub target: Subject,
     /// The version in use, if the adopter published it. Few do.
-    version: Option<Box<VersionInUse>>,
+    version: Option<Box<PublishedVersion>>,
     pub stage: Stage,
     /// Start date of the current stage.
     pub since: Option<Date>,
@@ -39,12 +39,21 @@ pub struct Adoption {
     pub contract_until: Option<Date>,
 }
 
+/// Like [`VersionInUse`], whose encoding omits absent fields. That of the rows cannot.
+#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
+struct PublishedVersion {
+    pin: Option<(u64, Digest)>,
+    name: Option<String>,
+}
+
 /// The adopted version, as far as it is known.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
 pub struct VersionInUse {
     /// Sequence number and digest of the entry at the time of adoption.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pin: Option<(u64, Digest)>,
     /// Name of the version that the county runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
 }
 
@@ -111,11 +120,11 @@ impl Adoption {
             Some(about) => (about.publisher(), about.slug().clone()),
             None => (adopter, entry.slug().clone()),
         };
-        let version = VersionInUse {
+        let version = PublishedVersion {
             pin: about.and_then(EntryRef::pin),
             name: view.version().map(str::to_owned),
         };
-        let is_version_stated = version != VersionInUse::default();
+        let is_version_stated = version != PublishedVersion::default();
 
         Some(Self {
             adopter,

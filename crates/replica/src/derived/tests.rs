@@ -211,8 +211,8 @@ proptest! {
             node.publish(PUBLISHERS[step.publisher], vec![change]);
             let (expected, _) = rebuilt(&node.world);
             prop_assert_eq!(&node.derived.model, &expected.model);
-let cached = node.cached();
-prop_assert!(cached.model.rows().eq(expected.model.rows()));
+            let cached = node.cached();
+            prop_assert!(cached.model.rows().eq(expected.model.rows()));
             prop_assert_eq!(&node.derived.continued, &expected.continued);
         }
     }
