@@ -38,7 +38,7 @@ pub struct Reading {
     pub headings: Vec<String>,
     pub hidden: BTreeSet<Hidden>,
     pub hidden_sheets: Vec<String>,
-    /// Why there are no words. A spreadsheet has none without a reason.
+    /// Why words are missing. A spreadsheet has none without a reason.
     pub obstacle: Option<Obstacle>,
 }
 
@@ -64,6 +64,8 @@ pub enum Obstacle {
     Format,
     /// Reading took too much time or memory.
     Limit,
+    /// Some pages could not be read. The words are those of the others.
+    Pages,
 }
 
 impl From<Obstacle> for Reading {

@@ -42,8 +42,11 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
             Err(_) => is_complete = false,
         }
     }
-    if !is_complete && text.body.trim().is_empty() {
-        return Err(Obstacle::Limit);
+    if !is_complete {
+        if text.body.trim().is_empty() {
+            return Err(Obstacle::Limit);
+        }
+        text.reading.obstacle = Some(Obstacle::Pages);
     }
 
     if let Ok(outline) = document.get_toc() {

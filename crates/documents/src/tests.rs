@@ -42,6 +42,12 @@ fn addresses_and_long_numbers_stay_out() {
 }
 
 #[test]
+fn spelled_out_address_is_not_quoted() {
+    let reading = Format::Plain.parse(b"Erika at kreis.example\nMeet at home.");
+    assert_eq!(reading.opening, "Meet at home.");
+}
+
+#[test]
 fn long_list_is_cut_and_shared_fairly() {
     let long: Vec<String> = (0..3000).map(|number| format!("Wort{number}")).collect();
     let merged = merge_words(&[words(&long.join(" ")), words("Deich")]);
@@ -115,18 +121,21 @@ fn opendocument_hides_by_styles_and_changes() {
     );
 }
 
-#[test]
-fn pdf_words_follow_positions_and_skip_hidden_layers() {
+/// Reads a PDF file with one page for each content stream, whose layers are switched off.
+fn pdf(contents: &[&[u8]]) -> Reading {
     let mut document = lopdf::Document::with_version("1.5");
-    let content = b"BT /F 10 Tf (Sat) Tj ET BT 15 0 Td [(zung) -300 (Deich)] TJ 0 -12 Td (Amt) Tj /OC /L BDC (Geheim) Tj EMC ET";
-    let content = document.add_object(lopdf::Stream::new(dictionary! {}, content.into()));
-    let font = dictionary! { "Type" => "Font", "Encoding" => "WinAnsiEncoding" };
-    let resources = dictionary! { "Font" => dictionary! { "F" => font } };
-    let page = document.add_object(
-        dictionary! { "Type" => "Page", "Contents" => content, "Resources" => resources },
+    let mut kids: Vec<lopdf::Object> = Vec::new();
+    for content in contents {
+        let content = document.add_object(lopdf::Stream::new(dictionary! {}, content.to_vec()));
+        let font = dictionary! { "Type" => "Font", "Encoding" => "WinAnsiEncoding" };
+        let resources = dictionary! { "Font" => dictionary! { "F" => font } };
+        let page =
+            dictionary! { "Type" => "Page", "Contents" => content, "Resources" => resources };
+        kids.push(document.add_object(page).into());
+    }
+    let pages = document.add_object(
+        dictionary! { "Type" => "Pages", "Count" => kids.len() as u32, "Kids" => kids },
     );
-    let pages = document
-        .add_object(dictionary! { "Type" => "Pages", "Kids" => vec![page.into()], "Count" => 1 });
     let layers = dictionary! { "D" => dictionary! { "BaseState" => "OFF" } };
     let root = document.add_object(
         dictionary! { "Type" => "Catalog", "Pages" => pages, "OCProperties" => layers },
@@ -135,7 +144,20 @@ fn pdf_words_follow_positions_and_skip_hidden_layers() {
 
     let mut bytes = Vec::new();
     document.save_to(&mut bytes).unwrap();
-    assert_eq!(Format::Pdf.parse(&bytes).opening, "Satzung Deich Amt");
+    Format::Pdf.parse(&bytes)
+}
+
+#[test]
+fn pdf_words_follow_positions_and_skip_hidden_layers() {
+    let content = b"BT /F 10 Tf (Sat) Tj ET BT 15 0 Td [(zung) -300 (Deich)] TJ 0 -12 Td (Amt) Tj /OC /L BDC (Geheim) Tj EMC ET";
+    assert_eq!(pdf(&[content]).opening, "Satzung Deich Amt");
+}
+
+#[test]
+fn skipped_pdf_page_is_reported() {
+    let reading = pdf(&[b"BT /F 10 Tf (Satzung) Tj ET", &vec![b' '; 5 << 20]]);
+    assert_eq!(reading.opening, "Satzung");
+    assert_eq!(reading.obstacle, Some(Obstacle::Pages));
 }
 
 #[test]

@@ -110,6 +110,15 @@ fn is_address(token: &str) -> bool {
         .any(|mark| token.contains(mark))
 }
 
+/// Recognises `name at host.example`.
+fn spells_out_address(line: &str) -> bool {
+    let mut hosts = line
+        .split(" at ")
+        .skip(1)
+        .filter_map(|rest| rest.split(' ').next());
+    hosts.any(|host| host.trim_end_matches('.').contains('.'))
+}
+
 fn is_word(word: &str) -> bool {
     WORD_CHARS.contains(&word.chars().count())
         && word.chars().all(|c| c.is_alphanumeric() || c == '-')
@@ -198,6 +207,7 @@ fn quotable(line: &str) -> Option<String> {
         .any(|digits| digits.len() > DIGITS_MAX);
     let is_quotable = line.contains(char::is_alphabetic)
         && !is_address(&line)
+        && !spells_out_address(&line)
         && !has_long_number
         && find_phone_numbers(&line).is_empty()
         && check(&line, TextFormat::Markdown).is_ok();

@@ -87,6 +87,7 @@ problem-document_limit = { $names }: zu aufwendig zu lesen, daher weder geprüft
 problem-document_macros = Makros oder Skripte in { $names }. Speichern Sie in einem Format ohne Makros, etwa .docx, oder drucken Sie in eine neue PDF-Datei
 problem-document_no_text = In { $names } wurde kein Text gefunden; der Inhalt ist daher nicht durchsuchbar. Ein Scan braucht zuvor eine Texterkennung (OCR)
 problem-document_notes = Vortragsnotizen in { $names }. Löschen Sie sie in der Notizenansicht oder geben Sie die Folien als PDF weiter
+problem-document_pages = Einzelne Seiten von { $names } ließen sich nicht lesen; durchsuchbar sind nur die übrigen
 problem-document_password = Ohne das Kennwort kann niemand { $names } öffnen, und der Text ist nicht durchsuchbar. Speichern Sie ohne Kennwort
 problem-document_sheets = Ausgeblendete Tabellenblätter in { $names }. Blenden Sie sie ein und löschen Sie sie, oder kopieren Sie die übrigen in eine neue Datei
 problem-document_slides = Ausgeblendete Folien in { $names }. Löschen Sie sie in der Foliensortierung

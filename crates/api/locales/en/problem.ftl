@@ -81,6 +81,7 @@ problem-document_limit = { $names }: takes too much time or memory to read, so i
 problem-document_macros = macros or scripts in { $names }. Save the file in a format without them, such as .docx, or print it to a new PDF
 problem-document_no_text = no text was found in { $names }, so it is not searchable. A scan needs text recognition (OCR) first
 problem-document_notes = speaker's notes in { $names }. Delete them in the notes view, or share the slides as PDF
+problem-document_pages = some pages of { $names } could not be read, so only the others are searchable
 problem-document_password = nobody can open { $names } without the password, and the text is not searchable. Save it without one
 problem-document_sheets = hidden sheets in { $names }. Show and delete them, or copy the others to a new file
 problem-document_slides = hidden slides in { $names }. Delete them in the slide sorter

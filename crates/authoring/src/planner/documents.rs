@@ -236,6 +236,7 @@ fn remark(remarks: &mut Remarks, name: &str, reading: &Reading) {
             Obstacle::Damaged => "document_damaged",
             Obstacle::Format => "document_format",
             Obstacle::Limit => "document_limit",
+            Obstacle::Pages => "document_pages",
         };
         remarks.warn(slug, name);
     }
