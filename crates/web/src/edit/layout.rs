@@ -153,10 +153,7 @@ impl Layout {
     fn use_of_entry() -> Self {
         let mut more = editable(Kind::Adoption);
         more.retain(|field| !["about", "product"].contains(&field_of(field.name)));
-        let mut first = take(
-            &mut more,
-            "tasks stage costs.yearly costs.once contract_until experience",
-        );
+        let mut first = take(&mut more, "tasks stage costs.yearly costs.once experience");
         require(&mut first, "tasks");
         first.extend(["update", "despite_recall"].map(|name| field(name, Shape::Bool, Optional)));
         Self {

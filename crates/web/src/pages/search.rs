@@ -49,6 +49,12 @@ struct Page<'a> {
     side_by_side: Option<Link>,
 }
 
+impl Page<'_> {
+    fn has_comparable_hit(&self) -> bool {
+        self.hits.iter().any(|hit| hit.is_comparable)
+    }
+}
+
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let request = request(ui);
     let response = ui.source.search(&request)?;
