@@ -47,6 +47,8 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
         links.push(link);
         Ok(port)
     })?;
+    // Otherwise the adopter would begin to fetch before the clock starts.
+    adopter.call(&["config", "set", "assets.steward", "false"])?;
     publisher.start()?;
     adopter.start()?;
     for node in [&publisher, &adopter] {
@@ -71,6 +73,8 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
         ])?;
         adopter.poll_until(&["show", REFERENCE], |data| data["version"] == version)?;
         megabytes();
+        // `download` syncs the file system, and must not pay for what the preparation has written.
+        rustix::fs::sync();
 
         let (seconds, _) = timed(adopter.command(&[
             "download",
