@@ -89,7 +89,7 @@ pub(crate) struct Demo {
     pub(crate) exit: bool,
     /// Continue with a tour of more features.
     ///
-    /// The tour shows a recall, a 200 MB transfer under faults, a block, and the ten
+    /// The tour shows a 200 MB transfer under faults, a block, and the ten
     /// characteristics of the Smarte.Land.Regionen programme.
     #[arg(long)]
     pub(crate) tour: bool,

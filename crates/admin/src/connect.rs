@@ -114,15 +114,14 @@ impl Network {
         let url = format!("{}{PAGE_PATH}", base_url(url));
         let failure = Failure::new(ErrorCode::ImportInvalid).with("url", &url);
         let mut body = Vec::new();
-        if let Err(error) =
-            download(outbound::proxy(loaded)?, &url, PAGE_BYTES_MAX, &mut body).await
-        {
-            return Err(failure.detail("invitation_download").with("why", error));
-        }
+        let size = match download(outbound::proxy(loaded)?, &url, PAGE_BYTES_MAX, &mut body).await {
+            Ok(size) => size,
+            Err(error) => return Err(failure.detail("invitation_download").with("why", error)),
+        };
 
         let text = String::from_utf8_lossy(&body);
         if Invitation::parse(&text).is_none() {
-            if text.trim_start().starts_with('<') {
+            if size > PAGE_BYTES_MAX || text.contains('<') {
                 return Err(failure.detail("invitation_html"));
             }
             return Err(failure.detail("invitation_page"));

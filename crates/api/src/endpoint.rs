@@ -196,6 +196,10 @@ pub enum Bundle {}
 #[derive(Debug)]
 pub enum Tar {}
 
+/// Marks a response that streams several files, with nothing between them.
+#[derive(Debug)]
+pub enum Concatenated {}
+
 /// Marks a response that streams a file and supports `Range: bytes=N-`.
 #[derive(Debug)]
 pub enum Download {}

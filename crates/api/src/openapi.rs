@@ -11,7 +11,8 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
 use crate::endpoint::{
-    Body, Bundle, Cbor, Download, Endpoint, Json, Method, Rdf, Route, Tar, Visit, Yaml,
+    Body, Bundle, Cbor, Concatenated, Download, Endpoint, Json, Method, Rdf, Route, Tar, Visit,
+    Yaml,
 };
 use crate::failure::{ErrorCode, Failure};
 use crate::request::visit_endpoints;
@@ -379,6 +380,12 @@ impl Success for Bundle {
 impl Success for Tar {
     fn responses(_: &mut SchemaGenerator) -> Value {
         json!({ "200": raw_response("A tar archive.", &[OCTET_STREAM]) })
+    }
+}
+
+impl Success for Concatenated {
+    fn responses(_: &mut SchemaGenerator) -> Value {
+        json!({ "200": raw_response("The verified files.", &[OCTET_STREAM]) })
     }
 }
 

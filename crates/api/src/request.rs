@@ -13,7 +13,9 @@ use kreisnetz_entries::vocabulary;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::endpoint::{Body, Bundle, Cbor, Download, Json, Rdf, Route, Tar, Yaml, endpoints};
+use crate::endpoint::{
+    Body, Bundle, Cbor, Concatenated, Download, Json, Rdf, Route, Tar, Yaml, endpoints,
+};
 use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
@@ -151,7 +153,7 @@ endpoints! {
         FileRequest => Download, Route::get("/v1/entries/{county}/{slug}/files/{*path}").long();
         /// Downloads the files that make up an asset's folder, one after the other, in the order and with
         /// the sizes of its manifest. Fails with status 409 unless the node has them all.
-        ContentRequest => Download, Route::get("/v1/entries/{county}/{slug}/content").long();
+        ContentRequest => Concatenated, Route::get("/v1/entries/{county}/{slug}/content").long();
         /// Exports catalogs as a bundle.
         ExportRequest => Bundle, Route::get("/v1/export").long();
         /// Exports the public page as plain files, in a tar archive.

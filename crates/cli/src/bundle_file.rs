@@ -29,13 +29,18 @@ pub(crate) struct VerifiedBundle {
 }
 
 pub(crate) fn is_url(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
     text.starts_with("https://") || text.starts_with("http://")
 }
 
 /// Refuses an address with `user:password@`, which would not be sent but appear in messages.
 pub(crate) fn require_no_login(url: &str) -> Result<(), Failure> {
     let authority = url.split('/').nth(2).unwrap_or_default();
-    if authority.contains('@') {
+    // A slash in the password ends the authority early, and leaves it with an invalid port.
+    let has_bad_port = authority
+        .split_once(':')
+        .is_some_and(|(_, port)| port.parse::<u16>().is_err());
+    if authority.contains('@') || (has_bad_port && url.contains('@')) {
         return Err(Failure::new(ErrorCode::ImportInvalid).detail("login"));
     }
     Ok(())

@@ -64,6 +64,7 @@ def valid_requests(url, peer):
     return {
         "GET /v1/bytes/{digest}": {"path_parameters": {"digest": entry["digest"]}},
         "GET /v1/compare": {"query": {"ref": ["uelzen/kuubu", "uelzen/software"]}},
+        "GET /v1/entries/{county}/{slug}/content": {"path_parameters": kuubu},
         "GET /v1/entries/{county}/{slug}/files/{path}": {"path_parameters": kuubu | {"path": "daten/eins.txt"}},
         "GET /v1/entries/{county}/{slug}/publiccode": {"path_parameters": kuubu | {"slug": "software"}},
         "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},

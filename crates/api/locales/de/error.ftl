@@ -83,7 +83,7 @@ error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert
 
 error-files_incomplete = Die Dateien sind noch nicht vollständig geladen; es wurde nichts signiert
 error-files_incomplete-held_bytes = Erst { $held_bytes } von { $total_bytes } Bytes sind geladen; sie bleiben gespeichert. Es wurde nichts signiert
-error-files_incomplete-not_held = Die Datei ist auf diesem Knoten nicht oder nicht vollständig gespeichert
+error-files_incomplete-not_held = Eine Datei fehlt auf diesem Knoten oder ist beschädigt
 
 error-hash_mismatch = Der Inhalt weicht vom signierten ab
 error-hash_mismatch-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
@@ -423,6 +423,7 @@ error-usage-recall_notation = „{ $value }“ ist nicht eindeutig. Schreiben Si
 error-usage-recall_text = Geben Sie entweder den Grund an (--reason TEXT) oder die Entwarnung (--all-clear TEXT)
 error-usage-recall_versions = { $ref } hat keine Versionen; lassen Sie --versions weg
 error-usage-reference = „{ $ref }“ bezeichnet keinen Eintrag; erwartet wird kreis/name, klein geschrieben
+error-usage-relay_program = E-Mails werden nur über SMTP versandt; geben Sie Name und Port an, etwa localhost:25
 error-usage-repeated = { $flag } ist doppelt angegeben
 error-usage-row = Eine Zeile { $row } gibt es in der letzten Liste nicht
 error-usage-row_pipe = Zeilennummern gibt es nur am Terminal; nennen Sie den Eintrag

@@ -56,7 +56,7 @@ help-command-adopt =
     Version geben Sie so an: uelzen/heidehelfer@2.0.0
 
     Ein Produkt ohne Eintrag nennen Sie mit --title und --vendor, auf Wunsch auch
-    mit seiner Webseite. Ohne --stage gilt es als in Betrieb.
+    mit seiner Webseite. Ohne --stage gilt es, wie ein Dokument, als in Betrieb.
 
       --title NAME         Name des Produkts
       --vendor NAME        Hersteller

@@ -73,7 +73,7 @@ hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen S
 hint-files_incomplete =
     später wiederholen, wenn mehr Knoten erreichbar sind
     kreisnetz nachnutzen EINTRAG --no-files
-hint-files_incomplete-not_held = abrufen mit: kreisnetz zeige EINTRAG --file PFAD -o DATEI
+hint-files_incomplete-not_held = erneut abrufen mit: kreisnetz download EINTRAG
 
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER

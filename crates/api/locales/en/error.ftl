@@ -83,7 +83,7 @@ error-expectation_failed-shown = what would be signed is no longer what was show
 
 error-files_incomplete = not all files are here; nothing was signed
 error-files_incomplete-held_bytes = { $held_bytes } of { $total_bytes } bytes are here and are kept; nothing was signed
-error-files_incomplete-not_held = this node does not have the complete file
+error-files_incomplete-not_held = a file is missing or damaged on this node
 
 error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
@@ -406,6 +406,7 @@ error-usage-recall_notation = "{ $value }" could be misread. Write =1.0 for exac
 error-usage-recall_text = give either the reason (--reason TEXT) or the all-clear (--all-clear TEXT)
 error-usage-recall_versions = { $ref } has no versions; leave out --versions
 error-usage-reference = "{ $ref }" does not name an entry; write county/name in lower case
+error-usage-relay_program = mail is only sent by SMTP; name a host and port, such as localhost:25
 error-usage-repeated = { $flag } was given twice
 error-usage-row = there is no row { $row } in the last list
 error-usage-row_pipe = row numbers are for terminals; give the reference

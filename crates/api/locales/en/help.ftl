@@ -55,7 +55,7 @@ help-command-adopt =
     values you give, and confirms that the entry is still in operation.
 
     For a product that has no entry, give --title and --vendor, and its website if
-    you like. Its stage defaults to operation.
+    you like. Its stage, like a document's, defaults to operation.
 
       --title NAME         name of the product
       --vendor NAME        its maker

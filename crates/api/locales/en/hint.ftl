@@ -73,7 +73,7 @@ hint-expectation_failed-shown = run the command again and look at the changes
 hint-files_incomplete =
     run it again when more nodes are online
     kreisnetz adopt REF --no-files
-hint-files_incomplete-not_held = fetch it: kreisnetz show REF --file PATH -o FILE
+hint-files_incomplete-not_held = this fetches it again: kreisnetz download REF
 
 hint-hash_mismatch = run it again when more nodes are online
 hint-hash_mismatch-backup = take another copy of it, or an older one: kreisnetz backup list DIR

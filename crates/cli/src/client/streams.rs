@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use futures::stream;
 use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
-use kreisnetz_api::endpoint::{Download, Endpoint};
+use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
@@ -78,10 +78,7 @@ impl Client {
     }
 
     /// Opens a reader for one or all files of a locally stored asset.
-    pub async fn download(
-        &self,
-        request: &impl Endpoint<Response = Download>,
-    ) -> Result<ChunkReader, Failure> {
+    pub async fn download(&self, request: &impl Endpoint) -> Result<ChunkReader, Failure> {
         let body = self.open_stream(request).await?;
         let chunks = self.receive(body, ErrorCode::NodeNotRunning.into());
         Ok(ChunkReader::new(chunks))

@@ -134,6 +134,53 @@ fn failed_connect_leaves_nothing_behind() {
     fails(&at(port), 32, "timeout");
 }
 
+#[test]
+fn password_in_an_address_is_not_repeated() {
+    let town = Town::founded(1);
+    let url = "http://amt:geheim@127.0.0.1:1/kreise.bundle";
+    for output in [
+        town.visitor("reader").run(&["connect", url]),
+        town.nodes[0].run(&["import", url]),
+        town.nodes[0].run(&["import", "HTTP://amt:geheim/1@127.0.0.1:1/"]),
+    ] {
+        assert!(output.stderr.contains("a password"), "{}", output.stderr);
+        assert!(!output.stderr.contains("geheim"), "{}", output.stderr);
+    }
+}
+
+#[test]
+fn web_page_in_place_of_an_invitation_is_named() {
+    let town = Town::founded(1);
+    for size in [10, 20_000] {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}/", listener.local_addr().unwrap());
+        std::thread::spawn(move || {
+            for mut stream in listener.incoming().flatten() {
+                let page = format!("HTTP/1.0 200 OK\r\n\r\n\u{feff}<p>{}", " ".repeat(size));
+                let _ = stream.read(&mut [0; 1024]);
+                let _ = std::io::copy(&mut page.as_bytes(), &mut stream);
+            }
+        });
+        let output = town.visitor("reader").run(&["connect", &url]);
+        assert!(output.stderr.contains("a web page"), "{output:?}");
+    }
+}
+
+#[test]
+fn status_finds_damage_behind_saved_rows() {
+    let mut town = Town::started(1);
+    let node = &mut town.nodes[0];
+    node.publish_service("lotse", "Sperrling");
+    node.stop();
+    assert_eq!(node.search("Sperrling"), ["uelzen/lotse"]);
+
+    crate::software::sh(
+        &node.home,
+        "test -s index/rows && LC_ALL=C sed -i s/Sperrling/Sperrlinx/g store.redb",
+    );
+    node.run(&["status", "--json"]).fails(41, "store_damaged");
+}
+
 /// `connect` dials twice: for the charter, and then for the catalogs. Both are turned away once.
 #[test]
 fn connect_waits_for_a_busy_node() {

@@ -244,7 +244,14 @@ fn change_of_the_charter_reaches_the_administrators() {
 fn program_as_relay_switches_mail_off() {
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
-    set(node, "mail.relay", "/bin/true");
+    let refused = node.run(&["config", "set", "mail.relay", "/bin/true"]);
+    assert!(refused.stderr.contains("only sent by SMTP"));
+
+    // As 0.10.0 could write it.
+    set(node, "mail.relay", "localhost:25");
+    let file = node.home.join("config.toml");
+    let settings = std::fs::read_to_string(&file).unwrap();
+    std::fs::write(file, settings.replace("localhost:25", "/bin/true")).unwrap();
     node.start();
     node.wait_ready();
 

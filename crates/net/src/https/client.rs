@@ -262,7 +262,7 @@ impl Web {
     /// resolved only once, so the address cannot change after the check.
     pub(super) async fn connect_directly(&self, address: &WebAddress) -> io::Result<TcpStream> {
         let unknown = || io::Error::other(HttpsError::Name(address.name.clone()));
-        let found = tokio::net::lookup_host((address.name.as_str(), address.port)).await;
+        let found = tokio::net::lookup_host((address.host(), address.port)).await;
         let sockets: Vec<SocketAddr> = found.map_err(|_| unknown())?.collect();
         self.connect_to_any(sockets).await
     }

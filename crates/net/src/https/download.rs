@@ -213,6 +213,14 @@ mod tests {
         assert_eq!(error.kind(), io::ErrorKind::AddrNotAvailable);
     }
 
+    /// Needs no IPv6 on the machine: only connecting may fail.
+    #[tokio::test]
+    async fn ipv6_address_needs_no_lookup() {
+        let result = download(Proxy::default(), "http://[::1]:1/", 10, Vec::new()).await;
+        let error = result.unwrap_err().to_string();
+        assert!(!error.contains("cannot resolve"), "{error}");
+    }
+
     #[test]
     fn redirect_cannot_drop_encryption() {
         let from = Url::parse("https://kreis.example/").unwrap();

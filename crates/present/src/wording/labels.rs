@@ -267,6 +267,9 @@ pub fn public_addresses<'a>(
     language: Language,
     changes: impl Iterator<Item = (Operation, &'a str, &'a str)>,
 ) -> Option<String> {
+    /// Nobody reads a longer list.
+    const ADDRESSES_MAX: usize = 50;
+
     let addresses: Vec<_> = changes
         .filter(|(op, kind, _)| *op == Operation::Add && has_chosen_slug(kind))
         .map(|(_, _, reference)| reference)
@@ -274,7 +277,14 @@ pub fn public_addresses<'a>(
     if addresses.is_empty() {
         return None;
     }
-    let values = args!["count" => addresses.len(), "refs" => addresses.join(", ")];
+
+    let (named, others) = addresses.split_at(addresses.len().min(ADDRESSES_MAX));
+    let mut refs = named.join(", ");
+    if !others.is_empty() {
+        refs.push(' ');
+        refs += &language.text("publish-files-more", &args!["count" => others.len()]);
+    }
+    let values = args!["count" => addresses.len(), "refs" => refs];
     Some(language.text("publish-addresses", &values))
 }
 

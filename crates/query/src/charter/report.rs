@@ -13,7 +13,7 @@ use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
 use kreisnetz_identity::{Identity, PublisherId};
 
 use crate::resolve::{SELF, naming_failure};
-use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView};
+use kreisnetz_replica::derived::{Derived, KnownPublisher, MembershipView, NOBODY};
 
 /// Resolves publisher names to ids.
 pub struct NameResolver<'a> {
@@ -69,7 +69,7 @@ impl<'a> NameResolver<'a> {
     }
 
     fn resolve_in(&self, derived: &Derived, name: &str) -> Result<PublisherId, Failure> {
-        if name == SELF {
+        if name == SELF && self.membership.own != NOBODY {
             return Ok(self.membership.own);
         }
         name.parse().or_else(|_| {

@@ -164,6 +164,11 @@ impl QueryView {
 impl Query for StatusRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<StatusData> {
         let node = context.node.map(RunningNode::status).transpose()?;
+        if node.is_none() {
+            // The saved rows hide damaged entries, which may be why the node does not start.
+            kreisnetz_replica::derived::derive(&context.catalogs.reader)?;
+        }
+
         let mut response = context.catalogs.status(&StatusContext {
             store: &context.home.store,
             backups: context.home.backups.as_deref(),

@@ -1,7 +1,7 @@
 //! An earlier build of the program in one network with this one.
 
 use crate::compromised_keys::{publish_asset, wait_version};
-use crate::software::{FIRST_RELEASE, REF, checkout, differences, download, run, sh};
+use crate::software::{FIRST_RELEASE, REF, assert_says, checkout, differences, download, run, sh};
 use crate::town::{Node, PROGRAM, Town};
 
 #[test]
@@ -39,7 +39,7 @@ fn network_is_upgraded_node_by_node() {
 
 #[test]
 #[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
-fn earlier_node_keeps_and_passes_on_checkouts_and_words() {
+fn earlier_node_passes_on_software_documents_and_services() {
     let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
     let mut town = Town::unfounded(3);
     town.nodes[1].program = earlier.into();
@@ -62,7 +62,10 @@ fn earlier_node_keeps_and_passes_on_checkouts_and_words() {
         "publish README.md --title Satzung --version 1 --licence none --yes",
     )
     .ok();
-    relay.wait_title("uelzen/satzung", "Satzung");
+    let service = concat!(env!("CARGO_MANIFEST_DIR"), "/../../config/service.toml");
+    publisher.run(&["publish", service, "--yes"]).ok();
+    relay.wait_title("uelzen/service", "Raumbuchung für Vereine");
+    relay.run(&["adopt", "uelzen/satzung", "--yes"]).ok();
     relay.run(&["adopt", REF, "--yes"]).ok();
     publisher.stop();
 
@@ -75,6 +78,12 @@ fn earlier_node_keeps_and_passes_on_checkouts_and_words() {
             .stdout
             .contains("\"words\"")
     );
+    assert_eq!(
+        sh(download(adopter, "uelzen/satzung").path(), "cat README.md"),
+        sh(&source, "cat README.md")
+    );
+    let service = adopter.run(&["show", "uelzen/service"]);
+    assert_says(&service, &["über mindestens zwei Jahre", "2,400"]);
 }
 
 /// Lets each county publish an asset, which the others adopt with its file. Returns the assets.
