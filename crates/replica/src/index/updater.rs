@@ -28,7 +28,7 @@ use std::path::Path;
 
 /// Size of the entries after which a step commits. It limits the memory of tantivy's queue, and how
 /// long a shutdown waits.
-const STEP_BYTES: u64 = 32 << 20;
+const STEP_BYTES: u64 = 16 << 20;
 
 /// Number of documents between two reports of progress.
 const PROGRESS_DOCUMENTS: usize = 256;
