@@ -21,7 +21,7 @@ use super::foreign::catalog::{Catalog, Entry};
 use super::foreign::files::{TinyFiles, node_entry};
 use super::foreign::gossip::{Gossip, Topic};
 use super::foreign::{Connection, Publisher, Target, Visitor, cbor, sync};
-use super::observer::{PeakMemory, memory};
+use super::observer::{PeakMemory, is_indexing, memory};
 use super::stage::Stage;
 use super::victims::{Victims, network_id};
 
@@ -269,6 +269,7 @@ fn attack(
 
     // The allocator returns memory with a delay, so wait for as long as it keeps falling.
     let settled = || {
+        let started = Instant::now();
         let mut lowest = memory(&victims);
         let mut fell = Instant::now();
         while fell.elapsed() < stage.length {
@@ -276,7 +277,9 @@ fn attack(
                 node.json(&["search", "Wahlhefler"], TIMEOUT)?;
             }
             let now = memory(&victims);
-            if now + 1024 < lowest {
+            // Purging a full index takes minutes. What that costs counts towards the peak.
+            let is_busy = is_indexing(&victims) && started.elapsed() < TIMEOUT;
+            if is_busy || now + 1024 < lowest {
                 lowest = now;
                 fell = Instant::now();
             }

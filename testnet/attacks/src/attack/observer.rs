@@ -192,6 +192,23 @@ pub(super) fn memory(victims: &Victims) -> u64 {
     largest_resident(&process_ids(victims))
 }
 
+/// Whether some node has its search index open for writing, judging by the names of its threads.
+pub(super) fn is_indexing(victims: &Victims) -> bool {
+    let nodes = process_ids(victims);
+    let mut threads = nodes.iter().flat_map(|node| threads_of(node));
+    threads.any(|thread| {
+        fs::read_to_string(thread.path().join("comm"))
+            .is_ok_and(|name| name.starts_with("merge_thread"))
+    })
+}
+
+fn threads_of(node: &str) -> impl Iterator<Item = fs::DirEntry> {
+    fs::read_dir(format!("/proc/{node}/task"))
+        .into_iter()
+        .flatten()
+        .flatten()
+}
+
 fn process_ids(victims: &Victims) -> Vec<String> {
     let processes = victims.network.testnet.running().into_iter();
     processes.map(|process| process.pid().to_string()).collect()
@@ -210,11 +227,7 @@ fn resident_with_readers(node: &str) -> u64 {
     let read = |path: String| fs::read_to_string(path).unwrap_or_default();
     let resident = |id: &str| resident_kib(&read(format!("/proc/{id}/status"))).unwrap_or_default();
 
-    let threads = fs::read_dir(format!("/proc/{node}/task"))
-        .into_iter()
-        .flatten()
-        .flatten();
-    let children: String = threads
+    let children: String = threads_of(node)
         .map(|thread| read(format!("{}/children", thread.path().display())))
         .collect();
     // Until it has called `exec`, a child reports the memory of its parent.
