@@ -332,7 +332,13 @@ fn erased_document_takes_its_words_along() {
 fn replaced_text_leaves_the_index_files() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
-    // A second document keeps the segment alive.
+    // Other documents keep the segment alive, whichever indexing thread writes it.
+    for number in 0..16 {
+        node.write_draft(
+            &format!("linie-{number}"),
+            &format!("kind = 'request'\ntitle = 'Linie {number}'\ntasks = ['ehrenamt']\n"),
+        );
+    }
     node.write_draft(
         "bus",
         "kind = \"request\"\ntitle = \"Quirlbeck\"\ntasks = [\"ehrenamt\"]\n",
@@ -340,11 +346,12 @@ fn replaced_text_leaves_the_index_files() {
     node.publish_service("bahn", "Bahn");
     // The indexer would otherwise see only the second text.
     node.wait_hits("Quirlbeck", &["uelzen/bus"]);
+    let index = node.home.join("index");
+    assert!(find_on_disk(node, "Quirlbeck").contains(&index));
+
     let text = node.text_of("bus").replace("Quirlbeck", "Dorfbus");
     node.write_draft("bus", &text);
     node.publish();
-    let index = node.home.join("index");
-    assert!(find_on_disk(node, "Quirlbeck").contains(&index));
     node.stop();
     node.start();
     wait_for("a clean index", || {

@@ -314,7 +314,10 @@ fn detects_corrupt_and_missing_files() {
 fn recovers_from_interrupted_commit() {
     let dir = tempfile::tempdir().unwrap();
     populate(&Index::open_or_create(dir.path()).unwrap(), 1);
-    let meta = fs::read(dir.path().join("meta.json")).unwrap();
+    let paths = fs::read_dir(dir.path())
+        .unwrap()
+        .map(|file| file.unwrap().path());
+    let before: Vec<_> = paths.map(|path| (fs::read(&path).unwrap(), path)).collect();
     let remove = |watermark| {
         let index = Index::open_or_create(dir.path()).unwrap();
         let mut writer = index.writer().unwrap();
@@ -326,8 +329,13 @@ fn recovers_from_interrupted_commit() {
             .map(|()| hits(&index.searcher(), "kuubu").len())
     };
     // Simulate a crash after the segment files were written but before `meta.json` was updated.
+    // Nothing has been deleted by then, not even a segment that lost its only document.
     remove(2).unwrap();
-    fs::write(dir.path().join("meta.json"), meta).unwrap();
+    for (bytes, path) in before {
+        if path.ends_with("meta.json") || !path.exists() {
+            fs::write(path, bytes).unwrap();
+        }
+    }
     assert_eq!(remove(2).unwrap(), 0);
 }
 
@@ -373,20 +381,27 @@ fn excluded_entries_are_not_found_or_suggested() {
 #[test]
 fn removed_document_stays_on_disk_until_it_is_purged() {
     let dir = tempfile::tempdir().unwrap();
-    let kuubu = DocumentId::new(&corpus::publisher("uelzen"), "kuubu");
     let index = Index::open_or_create(dir.path()).unwrap();
     populate(&index, 7);
     let mut writer = index.writer().unwrap();
-    writer.remove([kuubu]).unwrap();
-    writer.commit(8).unwrap();
+    // Each indexing thread writes a segment, and one that loses its only document is deleted at once.
+    let removed = corpus::documents()
+        .iter()
+        .map(Document::id)
+        .find(|id| {
+            writer.remove([*id]).unwrap();
+            writer.commit(8).unwrap();
+            index.searcher().contents().unwrap().has_removed
+        })
+        .unwrap();
     drop((writer, index));
 
     let index = Index::open_or_create(dir.path()).unwrap();
     let before = index.searcher().contents().unwrap();
-    assert!(before.on_disk.contains(&kuubu) && !before.fingerprints.contains_key(&kuubu));
+    assert!(before.on_disk.contains(&removed) && !before.fingerprints.contains_key(&removed));
     index.writer().unwrap().purge(8).unwrap();
     let after = index.searcher().contents().unwrap();
-    assert!(!after.on_disk.contains(&kuubu));
+    assert!(!after.on_disk.contains(&removed));
     assert_eq!(after.fingerprints, before.fingerprints);
     assert_eq!(index.watermark().unwrap(), 8);
 }
