@@ -41,6 +41,10 @@ const VOICE_TIMEOUT: Duration = Duration::from_secs(120);
 /// Their files are fetched first, because we may be unable to dial these members later.
 type Callers = BTreeMap<PublisherId, Option<Rank>>;
 
+/// The epoch of each stored catalog. A round can take minutes, and with a whole [`Derived`] it would
+/// keep the rows of blocked or replaced catalogs in memory for that long.
+type Epochs = BTreeMap<PublisherId, u64>;
+
 /// Backoff state for retrying failed asset downloads.
 #[derive(Debug, Default)]
 struct Retries {
@@ -87,7 +91,7 @@ pub(super) async fn run(assets: Assets, is_steward: bool, stop: CancellationToke
         let mut memberships = assets.store_view.membership_changes();
         let membership = memberships.borrow_and_update().clone();
         let mut catalogs = assets.store_view.changes();
-        let before = catalogs.borrow_and_update().clone();
+        let before = epochs(&catalogs.borrow_and_update());
         let callers = assets.callers().await;
 
         let start = Instant::now();
@@ -183,18 +187,22 @@ impl Turns {
 ///
 /// Blocking a publisher takes effect immediately, even during a fetch. A new member waits for the
 /// next round, unless its catalog was already stored when this round began.
-fn is_urgent_change(before: &MembershipView, now: &MembershipView, catalogs: &Derived) -> bool {
-    let publishers = catalogs.publishers.keys();
-    let mut stored = publishers.filter(|id| catalogs.head(id).is_some());
+fn is_urgent_change(before: &MembershipView, now: &MembershipView, catalogs: &Epochs) -> bool {
+    let mut stored = catalogs.keys();
     !now.only_adds_members(before)
         || stored.any(|id| now.is_member_or_own(id) != before.is_member_or_own(id))
 }
 
-fn has_new_epoch(before: &Derived, now: &Derived) -> bool {
-    before.publishers.keys().any(|id| {
-        let heads = before.head(id).zip(now.head(id));
-        heads.is_some_and(|(before, now)| now.epoch > before.epoch)
-    })
+fn epochs(derived: &Derived) -> Epochs {
+    let ids = derived.publishers.keys();
+    ids.filter_map(|id| Some((*id, derived.head(id)?.epoch)))
+        .collect()
+}
+
+fn has_new_epoch(before: &Epochs, now: &Derived) -> bool {
+    before
+        .iter()
+        .any(|(id, epoch)| now.head(id).is_some_and(|head| head.epoch > *epoch))
 }
 
 /// Waits until a peer connects to us.
