@@ -9,6 +9,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Day, moment_of};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
 use kreisnetz_bundle::{Bundle, BundleReport, Integrity, VerifyError};
+use kreisnetz_entries::lenient::mask_login;
 use kreisnetz_home::Scratch;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{AtomicFile, io_failure, open_file};
@@ -35,12 +36,7 @@ pub(crate) fn is_url(text: &str) -> bool {
 
 /// Refuses an address with `user:password@`, which would not be sent but appear in messages.
 pub(crate) fn require_no_login(url: &str) -> Result<(), Failure> {
-    let authority = url.split('/').nth(2).unwrap_or_default();
-    // A slash in the password ends the authority early, and leaves it with an invalid port.
-    let has_bad_port = authority
-        .split_once(':')
-        .is_some_and(|(_, port)| port.parse::<u16>().is_err());
-    if authority.contains('@') || (has_bad_port && url.contains('@')) {
+    if mask_login(url).is_some() {
         return Err(Failure::new(ErrorCode::ImportInvalid).detail("login"));
     }
     Ok(())

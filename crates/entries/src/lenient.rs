@@ -146,6 +146,18 @@ pub fn ascii_url(text: &str) -> String {
     url::Url::parse(text).map_or_else(|_| text.to_owned(), String::from)
 }
 
+/// If `url` has `user:password@`, returns it with `…@` in that place, so that a message can show it.
+pub fn mask_login(url: &str) -> Option<String> {
+    let (scheme, rest) = url.split_at(url.find("://").map_or(0, |index| index + 3));
+    let (_, after_login) = rest.rsplit_once('@')?;
+    let authority = rest.split('/').next().unwrap_or_default();
+    // A slash in the password ends the authority early, and leaves it with an invalid port.
+    let has_bad_port = authority
+        .split_once(':')
+        .is_some_and(|(_, port)| port.parse::<u16>().is_err());
+    (authority.contains('@') || has_bad_port).then(|| format!("{scheme}…@{after_login}"))
+}
+
 /// Parses a boolean in German or English.
 pub fn boolean(text: &str) -> Option<bool> {
     match text.trim().to_lowercase().as_str() {

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AdoptRequest, KnownRequest, Warning};
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::lenient::ascii_url;
+use kreisnetz_entries::lenient::{ascii_url, mask_login};
 use kreisnetz_entries::product::names_resemble;
 use kreisnetz_entries::reference::{Reference, from_page_url};
 use kreisnetz_entries::vocabulary::Stage;
@@ -200,7 +200,7 @@ fn parse_url(input: &str) -> Result<Option<String>, Failure> {
         } else {
             Err(Failure::new(ErrorCode::Usage)
                 .detail("product_url")
-                .with("value", input))
+                .with("value", mask_login(input).as_deref().unwrap_or(input)))
         };
     }
 

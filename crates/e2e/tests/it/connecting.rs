@@ -146,6 +146,20 @@ fn password_in_an_address_is_not_repeated() {
         assert!(output.stderr.contains("a password"), "{}", output.stderr);
         assert!(!output.stderr.contains("geheim"), "{}", output.stderr);
     }
+
+    let node = &town.nodes[0];
+    node.write_draft(
+        "portal",
+        &format!("kind = 'service'\ntitle = 'Portal'\nurl = '{url}'\n"),
+    );
+    let draft = node.home.join("drafts/portal.toml");
+    for output in [
+        node.run(&["adopt", url, "--title", "Portal", "--yes"]),
+        node.run(&["publish", draft.to_str().unwrap(), "--yes"]),
+    ] {
+        assert!(output.stderr.contains("http://…@127"), "{output:?}");
+        assert!(!output.stderr.contains("geheim"), "{output:?}");
+    }
 }
 
 #[test]

@@ -111,7 +111,14 @@ impl<'a> Check<'a> {
             _ => return,
         };
         if !ok {
-            self.report(error_slug, [("actual", value.to_owned())]);
+            let masked = match shape {
+                Shape::Url => crate::lenient::mask_login(value),
+                _ => None,
+            };
+            self.report(
+                error_slug,
+                [("actual", masked.unwrap_or_else(|| value.to_owned()))],
+            );
         }
     }
 
