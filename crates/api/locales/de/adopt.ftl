@@ -15,6 +15,7 @@ adopt-next = Weiter: kreisnetz nachnutzungen
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
 adopt-recorded = Version { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht
+adopt-saved = Im Ordner { $to } abgelegt
 adopt-version = Version
 adopt-version-private = bleibt auf diesem Rechner und in seinen Sicherungen
 adopt-would-fetch =

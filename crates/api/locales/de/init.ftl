@@ -7,6 +7,7 @@ init-group = Gruppe { $group } des Schlüssels:
 init-group-wrong = Die Eingabe stimmt nicht überein. Mit der Eingabetaste sehen Sie den Schlüssel noch einmal.
 init-home = Ordner
 init-keys = Schlüssel erzeugt; Prüfziffern { $digits }
+init-keys-kept = Schlüssel beibehalten; Prüfziffern { $digits }
 init-name = Name der Gemeinde:
 init-network = Netz „{ $name }“, Prüfziffern der Satzung: { $digits }
 init-next = Weiter: { $commands }

@@ -506,6 +506,7 @@ site-done = Website nach { $folder } geschrieben: { $files } Dateien, { $size }
 site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordner auf einen beliebigen Webserver. Nach Änderungen exportieren Sie erneut.
 
 site-omitted = Wegen eines ausgeblendeten Eintrags fehlen im signierten Bündel der Website dessen Katalog und die Kataloge, die auf dessen Bürgschaften beruhen: { $names }. Ihre Seiten bleiben erhalten; wer sich nur mit der Website verbindet, erhält sie nicht.
+solution-issuer = Herausgeber: { $vendor }
 solution-last-activity = zuletzt geändert am { $day }
 solution-licence = Lizenz { $licence }
 solution-mirror = { $source }, übernommen von { $name }

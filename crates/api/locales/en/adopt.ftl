@@ -15,6 +15,7 @@ adopt-next = Next: kreisnetz adoptions
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
 adopt-recorded = Version { $version } recorded on this machine; nothing was published
+adopt-saved = Saved in { $to }
 adopt-version = Version
 adopt-version-private = stays on this machine and in its backups
 adopt-would-fetch =

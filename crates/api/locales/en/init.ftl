@@ -7,6 +7,7 @@ init-group = Group { $group } of the key:
 init-group-wrong = That does not match. Press Enter to see the key again, and correct your copy.
 init-home = Home
 init-keys = Keys made; check digits { $digits }
+init-keys-kept = Keys kept; check digits { $digits }
 init-name = Name of the municipality:
 init-network = Network "{ $name }", check digits of its charter: { $digits }
 init-next = Next: { $commands }

@@ -489,6 +489,7 @@ site-done = Wrote the site to { $folder }: { $files } files, { $size }
 site-next = Open index.html in that folder, or copy the folder to any web server. Export again after changes.
 
 site-omitted = Because you have hidden an entry, the site's signed bundle omits its catalog, and those that need its vouches: { $names }. Their pages stay, but nobody who connects to the site alone gets them.
+solution-issuer = Issued by: { $vendor }
 solution-last-activity = last changed on { $day }
 solution-licence = licence { $licence }
 solution-mirror = { $source }, copied by { $name }

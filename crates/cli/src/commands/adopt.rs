@@ -330,6 +330,9 @@ pub(super) fn render(
             args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
         out.push_str(&marked_line(screen, Mark::Success, files_key, &msg_args));
     }
+    if let Some(to) = &data.to {
+        out += &marked_line(screen, Mark::Success, "adopt-saved", &args!["to" => to]);
+    }
 
     if let Some(version) = &data.version
         && !data.version_public

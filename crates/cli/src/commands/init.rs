@@ -178,7 +178,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     session.print(&response, |response, screen| {
         match &response.data.application {
             Some(application) if result.unchanged => render_application(application, screen),
-            _ => render(response, screen),
+            _ => render(&response.data, result.unchanged, screen),
         }
     })?;
     if let Some(application) = &response.data.application
@@ -378,18 +378,22 @@ fn require_no_member(session: &Session<'_>, county: &str) -> Result<(), Failure>
     }
 }
 
-/// Renders the new identity and the next steps.
-fn render(response: &ApiResponse<InitData>, screen: &Screen) -> String {
-    let data = &response.data;
+/// Renders the identity and the next steps.
+fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
     // A dry run generates no keys, and therefore no check digits.
     if data.check_digits.is_empty() {
         return render_plan(data, screen);
     }
 
+    let key = if is_unchanged {
+        "init-keys-kept"
+    } else {
+        "init-keys"
+    };
     let mut out = marked_line(
         screen,
         Mark::Success,
-        "init-keys",
+        key,
         &args!["digits" => &data.check_digits],
     );
     out.push_str(&render_charter(data, screen));

@@ -9,14 +9,19 @@ use kreisnetz_entries::vocabulary::STATE;
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
 
-/// Formats the vendor of a product, or returns an empty string.
+/// Formats the vendor of a product or the issuer of a document, or returns an empty string.
 pub fn vendor(language: Language, entry: &Entry) -> String {
     let vendor = entry
         .product
         .as_ref()
         .and_then(|product| product.vendor.as_ref());
+    let key = if entry.is_document() {
+        "solution-issuer"
+    } else {
+        "solution-vendor"
+    };
     vendor
-        .map(|vendor| language.text("solution-vendor", &args!["vendor" => vendor]))
+        .map(|vendor| language.text(key, &args!["vendor" => vendor]))
         .unwrap_or_default()
 }
 

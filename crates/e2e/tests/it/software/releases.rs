@@ -67,7 +67,7 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
     };
     let is_warned = || adopter.run(&["status"]).stdout.contains("recall");
     wait_version(adopter, REF, "1.0.0");
-    adopt("--stage operation --to alt").ok();
+    assert_says(&adopt("--stage operation --to alt").ok(), &["Saved in alt"]);
     sh(town.folder(), "echo unser >>alt/README.md");
 
     recall(publisher, "=1.0.0").ok();
