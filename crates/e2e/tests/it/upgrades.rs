@@ -13,6 +13,7 @@ use std::path::PathBuf;
 
 use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, UNREACHABLE_RELAY, USE};
 use crate::proposals::approve_guide;
+use crate::software::{self, assert_says, sh};
 use crate::town::{Node, wait_for};
 
 #[test]
@@ -50,6 +51,26 @@ fn home_of_each_release_runs_with_its_keys_and_memory() {
         assert_eq!(download(&node, &format!("{ADOPTED}@1.0.0")), "1.0.0");
         assert_keeps_own_work(&node);
         assert!(!node.log().contains("mail_lost"), "{}", node.log());
+    }
+}
+
+#[test]
+fn software_documents_and_services_of_each_release_stay_whole() {
+    for fixture in Fixture::except(&["0.10.0.tar.gz"]) {
+        let mut node = fixture.home();
+        node.start();
+        node.wait_ready();
+
+        let saved = software::download(&node, software::REF);
+        sh(saved.path(), "test -x install.sh; test -L LIESMICH.md");
+        let shown = node.run(&["show", software::REF, "--json"]).ok();
+        assert_says(&shown, &["Erste Fassung.", "Unsicher"]);
+
+        node.wait_hits("Schöpfwerk", &["uelzen/regeln"]);
+        let joinable = node
+            .run(&["list", "all", "--where", "availability=joinable"])
+            .ok();
+        assert_says(&joinable, &["uelzen/raeume"]);
     }
 }
 

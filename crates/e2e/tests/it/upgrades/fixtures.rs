@@ -10,6 +10,7 @@ use regex::Regex;
 use crate::compromised_keys::{publish_asset, wait_version};
 use crate::kinds::publish_every_kind;
 use crate::proposals::{enable_editors_and_approvers, submit_guide};
+use crate::software::{FIRST_RELEASE, checkout, run, sh};
 use crate::town::{Node, Town, wait_for};
 
 const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/releases");
@@ -39,11 +40,17 @@ pub(super) struct Fixture(Town);
 
 impl Fixture {
     pub(super) fn all() -> impl Iterator<Item = Self> {
-        let archives: Vec<_> = fs::read_dir(RELEASES).unwrap().collect();
+        Self::except(&[])
+    }
+
+    pub(super) fn except(names: &[&str]) -> impl Iterator<Item = Self> {
+        let archives: Vec<_> = fs::read_dir(RELEASES)
+            .unwrap()
+            .map(|archive| archive.unwrap().path())
+            .filter(|archive| !names.iter().any(|name| archive.ends_with(name)))
+            .collect();
         assert!(!archives.is_empty());
-        archives
-            .into_iter()
-            .map(|archive| Self::unpack(&archive.unwrap().path()))
+        archives.into_iter().map(|archive| Self::unpack(&archive))
     }
 
     fn unpack(archive: &Path) -> Self {
@@ -102,6 +109,7 @@ fn write_fixture_of_this_release() {
 
     let folder = town.folder().join("fixture");
     fs::create_dir(&folder).unwrap();
+    share(&town);
     work(&town.nodes[0], &town.nodes[1], &folder);
     export(&town.nodes[0], &folder);
     raise_alarm(&mut town);
@@ -126,6 +134,36 @@ fn write_fixture_of_this_release() {
             ".",
         ],
     );
+}
+
+/// Publishes what 0.10.0 could not: two releases from git with the recall of one, a document with its
+/// words, and a service that others can join.
+fn share(town: &Town) {
+    let uelzen = &town.nodes[0];
+    let source = checkout(town);
+    sh(&source, "git checkout -q v1.0.0");
+    run(uelzen, &source, FIRST_RELEASE).ok();
+    sh(&source, "git checkout -q main");
+    run(uelzen, &source, "publish . --yes").ok();
+    run(
+        uelzen,
+        &source,
+        "recall deichwart --versions =1.0.0 --reason Unsicher --yes",
+    )
+    .ok();
+
+    let folder = town.folder();
+    fs::write(folder.join("regeln.txt"), "Schöpfwerk").unwrap();
+    run(
+        uelzen,
+        folder,
+        "publish regeln.txt --summary Regeln --licence none --yes",
+    )
+    .ok();
+
+    let service = include_str!("../../../../../config/service.toml");
+    fs::write(folder.join("raeume.toml"), service).unwrap();
+    run(uelzen, folder, "publish raeume.toml --yes").ok();
 }
 
 /// Gives Uelzen entries of every kind, a pinned version, a proposal and a bought product.
