@@ -111,10 +111,10 @@ pub const PENDING_UNKNOWN_MAX: usize = 192;
 /// Maximum number of concurrent dials.
 pub const PENDING_OUT_MAX: usize = 32;
 
-/// Maximum number of inbound connections. The configuration can lower it.
+/// Maximum number of inbound connections.
 pub const CONNECTIONS_IN_MAX: u32 = 128;
 
-/// Maximum number of outbound connections. The configuration can lower it.
+/// Maximum number of outbound connections.
 pub const CONNECTIONS_OUT_MAX: u32 = 48;
 
 /// Maximum number of connections per peer.

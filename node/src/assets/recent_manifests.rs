@@ -1,5 +1,5 @@
-//! The manifests that were read last. Saving a folder requests each of its files in turn, and must
-//! not decode the manifest for each.
+//! The manifests that were read last. A client may request the files of an asset one by one, and
+//! the manifest must not be decoded for each.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};

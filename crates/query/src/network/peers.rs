@@ -9,7 +9,7 @@ use crate::sources::running_node::Connectivity;
 use crate::{Context, Query};
 
 /// Every running node renews its head once a week. Two more days allow for a weekend.
-const SILENT_AFTER_SECONDS: u64 = 9 * 24 * 60 * 60;
+const UNHEARD_SECONDS_MAX: u64 = 9 * 24 * 60 * 60;
 
 impl Query for PeersRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<PeersData> {
@@ -44,7 +44,7 @@ impl QueryView {
             }
             let last_heard = known.last_signed().max(contacts.get(id).copied());
             if network.unreached_members.contains(id)
-                || last_heard.is_some_and(|at| self.now.since(at) > SILENT_AFTER_SECONDS)
+                || last_heard.is_some_and(|at| self.now.since(at) > UNHEARD_SECONDS_MAX)
             {
                 silent.push(SilentMember {
                     publisher: self.membership.publisher(known),
