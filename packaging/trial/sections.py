@@ -135,7 +135,8 @@ def monitoring(text):
     sh(f"rm -r ~{ADMIN}/.local/share/kreisnetz")
     restart()
     for metric in sh(r"grep -o 'kreisnetz_\w*' /usr/share/kreisnetz/alerts.yml").split():
-        expect(f"# TYPE {metric} ", f"{CURL} http://127.0.0.1:8481/metrics")
+        # OpenMetrics declares a counter without the suffix of its sample.
+        expect(f"# TYPE {metric.removesuffix('_total')} ", f"{CURL} http://127.0.0.1:8481/metrics")
 
 @section("Encrypting the signing key")
 def credential(text):
@@ -177,7 +178,8 @@ def several_counties(text):
 def everyday(text):
     text.commands.remove("sudo kreisnetz new asset")  # It would wait in the editor.
     sh("sed '/^files = /,/^]/d' /srv/celle/heidehelfer.toml >termine.toml; kreisnetz publish termine.toml --yes")
-    text.run(SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer", TASK="ehrenamt")
+    sh("echo 'Vereine melden ihre Termine bis zum Monatsende.' >merkblatt.txt")
+    text.run(PATH="merkblatt.txt", SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer", TASK="ehrenamt")
     sh("find /tmp/adopted -type f | grep .")
 
 @section("Many uses at once")
