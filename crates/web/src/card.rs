@@ -103,9 +103,18 @@ impl Card {
             .map(|licence| labels::licence(language, licence.as_untrusted()));
         let price = costs::headline(language, prices)
             .or_else(|| costs::expected(language, prices, entry.publisher_name()));
+        // Without a yearly price, the headline has the one-off price already.
+        let once = match &prices.once {
+            Some(once) if prices.year.is_some() => {
+                let (amount, source) = costs::figure(language, once);
+                format!("{amount} · {source}")
+            }
+            _ => String::new(),
+        };
         let facts = [
             ("web-card-use", usage),
             ("web-costs", price.unwrap_or_default()),
+            ("cost-column-once", once),
             ("label-licence", licence.unwrap_or_default()),
         ];
         let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());

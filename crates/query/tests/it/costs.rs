@@ -3,7 +3,9 @@
 use kreisnetz_api::{Price, PriceRange, TaskRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_testworld::entries::{county, product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::entries::{
+    adoption, asset, county, product_use, tree, with_envelope, with_field,
+};
 use kreisnetz_testworld::phrases::assert_contains;
 use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
 use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
@@ -250,5 +252,21 @@ fn estimate_of_nothing_hides_no_other_estimate() {
         }
         let page = product_page(&world);
         assert_contains(&page, &["5.000 €</b> im Jahr · geschätzt von"]);
+    }
+}
+
+#[test]
+fn card_names_the_one_off_price_once() {
+    for costs in [
+        json!({ "yearly": 10_000, "once": 9_000_000 }),
+        json!({ "once": 9_000_000 }),
+    ] {
+        let mut world = world(&[]);
+        world.publish(UELZEN, vec![asset("kuubu", "kuubu", "1.0")]);
+        let used = adoption("nutzung", &world.entry_ref(UELZEN, "kuubu"), "operation");
+        world.publish(COESFELD, vec![with_field(used, "costs", tree(&costs))]);
+
+        let page = page_in("de", &world, 9, "/tasks/ehrenamt");
+        assert_eq!(page.matches("<dd>90.000").count(), 1, "{page}");
     }
 }
