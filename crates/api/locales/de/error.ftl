@@ -87,7 +87,7 @@ error-files_incomplete-not_held = Eine Datei fehlt auf diesem Knoten oder ist be
 
 error-hash_mismatch = Der Inhalt weicht vom signierten ab
 error-hash_mismatch-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
-error-hash_mismatch-backup = { $path }: { $why }
+error-hash_mismatch-backup = Die Sicherung { $path } ist beschädigt oder unvollständig
 error-hash_mismatch-catalog = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-hash_mismatch-checksum = Die Dateiliste des Herausgebers nennt eine falsche Prüfsumme (SHA-256); die Dateien werden nicht herausgegeben
 error-hash_mismatch-connect_bundle = { $file } enthält keinen gültigen Katalog; nichts wurde gespeichert

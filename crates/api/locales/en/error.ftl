@@ -87,7 +87,7 @@ error-files_incomplete-not_held = a file is missing or damaged on this node
 
 error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
-error-hash_mismatch-backup = { $path }: { $why }
+error-hash_mismatch-backup = the backup { $path } is damaged or incomplete
 error-hash_mismatch-catalog = the catalog in { $file } fails verification
 error-hash_mismatch-checksum = the publisher's list of files has an incorrect SHA-256; the files are refused
 error-hash_mismatch-connect_bundle = { $file } contains no valid catalog; nothing was stored

@@ -195,6 +195,8 @@ fn rejects_corrupt_backup() {
         assert!(!empty.home.join("store.redb").exists());
     };
     refused(&archive[..archive.len() / 2], 20, "hash_mismatch");
+    let said = node.run(&["backup", "verify", bad.to_str().unwrap(), "--lang", "de"]);
+    assert!(said.stderr.contains("beschädigt"), "{}", said.stderr);
     let mut altered = archive.clone();
     let offset = archive
         .windows(5)
