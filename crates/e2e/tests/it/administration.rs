@@ -35,6 +35,27 @@ fn init_explains_wrong_answers_until_one_is_right() {
 }
 
 #[test]
+fn second_init_says_that_it_kept_the_keys() {
+    let town = Town::unfounded(0);
+    let stade = town.visitor("stade");
+    let words = [
+        "init",
+        "--found",
+        "--county",
+        "stade",
+        "--contact",
+        "it@stade.example",
+        "--sheet",
+        &stade.sheet(),
+        "--yes",
+    ];
+    for is_repeated in [false, true] {
+        let said = stade.run(&words).ok().stdout;
+        assert_eq!(said.contains("Keys kept"), is_repeated, "{said}");
+    }
+}
+
+#[test]
 fn lone_founder_passes_the_doctor() {
     let town = Town::founded(1);
     town.nodes[0].run(&["doctor"]).ok();

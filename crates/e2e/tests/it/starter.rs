@@ -101,6 +101,8 @@ fn starter_content_is_not_the_countys_work() {
     let page = read("entries/uelzen/verzeichnis-dorffunk/index.html");
     assert!(page.contains("Hersteller: Fraunhofer IESE") && page.contains("openCode"));
     assert!(!page.contains("Von <a"), "{page}");
+    let guide = read("entries/uelzen/verzeichnis-regionalstrategie-daseinsvorsorge/index.html");
+    assert!(guide.contains("Herausgeber: Hochschule"), "{guide}");
     assert!(!read("publishers/uelzen/index.html").contains("verzeichnis-"));
 
     // The charter of a town has the testnet's name.
