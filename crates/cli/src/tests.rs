@@ -677,6 +677,23 @@ fn commands_in_the_operating_manual_are_valid() {
 }
 
 #[test]
+fn guide_for_staff_names_only_existing_labels() {
+    let locale = Path::new(env!("CARGO_MANIFEST_DIR")).join("../api/locales/de");
+    let messages: String = std::fs::read_dir(locale)
+        .unwrap()
+        .map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap())
+        .collect();
+    let guide = include_str!("../../../docs/de/anleitung.md");
+
+    let bold = guide.split("**").skip(1).step_by(2);
+    // A whole sentence in bold is a warning.
+    for label in bold.filter(|text| !text.ends_with('.')) {
+        let words: Vec<_> = label.split_whitespace().collect();
+        assert!(messages.contains(&words.join(" ")), "{label}");
+    }
+}
+
+#[test]
 fn withdraw_examples_in_the_manual_have_a_reason() {
     let manual = include_str!("../../../docs/everyday-work.md");
     let example = regex::Regex::new(r"`(?:sudo )?(?:kreisnetz )?withdraw [^`]+`").unwrap();
