@@ -106,8 +106,7 @@ impl Card {
         // Without a yearly price, the headline has the one-off price already.
         let once = match &prices.once {
             Some(once) if prices.year.is_some() => {
-                let (amount, source) = costs::figure(language, once);
-                format!("{amount} · {source}")
+                costs::figure_line(language, costs::Period::Implied, once)
             }
             _ => String::new(),
         };

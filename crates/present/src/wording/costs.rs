@@ -82,11 +82,16 @@ pub fn figure(language: Language, price: &Price) -> (String, String) {
     }
 }
 
-/// Formats the first price that users state, such as "3.900–5.100 € im Jahr · 2 Kreise".
+/// Formats a [`figure`] as one line, such as "3.900–5.100 € im Jahr · 2 Kreise".
+pub fn figure_line(language: Language, period: Period, price: &Price) -> String {
+    let (amount, source) = figure(language, price);
+    format!("{} · {source}", period.append_to(language, amount))
+}
+
+/// Formats the first price that users state.
 pub fn headline(language: Language, costs: &CostSummary) -> Option<String> {
     let (period, price) = prices(costs).next()?;
-    let (amount, source) = figure(language, price);
-    Some(format!("{} · {source}", period.append_to(language, amount)))
+    Some(figure_line(language, period, price))
 }
 
 /// Formats a range of amounts, or the one amount if its ends are equal.
