@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ApiResponse, PublishData, PublishRequest, Publisher};
+use kreisnetz_api::{ApiResponse, Operation, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -254,7 +254,7 @@ fn is_outdated(failure: &Failure) -> bool {
     failure.code() == ErrorCode::ExpectationFailed
 }
 
-/// Stores the files of `plan`, and saves what is needed to undo it.
+/// Prepares the blob store for `plan`, and saves what is needed to undo it.
 fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
     for (slug, (manifest, folder)) in &plan.set.files {
         let folder = folder.as_deref().unwrap_or(Path::new(""));
@@ -262,6 +262,15 @@ fn prepare_signing(sources: &PlanSources, plan: &Plan) -> Result<(), Failure> {
             .files
             .import_from(plan.view.own(), folder, slug, manifest)?;
     }
+
+    for change in &plan.set.changes {
+        if change.op() == Operation::Withdraw {
+            sources
+                .files
+                .prepare_withdrawal(plan.view.own(), change.slug());
+        }
+    }
+
     if plan.set.origin != Origin::Undo {
         undo::save(sources, &plan.set);
     }

@@ -55,10 +55,6 @@ impl Handler for UndoRequest {
 impl Handler for WithdrawRequest {
     async fn handle(self, node: &Node) -> ApiResult<PublishData> {
         node.home.require_publisher()?;
-        // Until a round has seen their entry, new files count as unsigned and outlast an erasure.
-        if !self.dry_run {
-            node.assets.tidy(node.is_steward()).await;
-        }
         let response = node.authoring.withdraw(self).await?;
         node.erase_copies().await;
         Ok(response)

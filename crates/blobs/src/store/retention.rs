@@ -9,6 +9,7 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::Arc;
 
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::{Digest, PublisherId};
 use rustix::fs::statvfs;
@@ -129,6 +130,24 @@ impl BlobStore {
             return Ok(());
         }
         self.update(&mut records, id, |kept, _| kept.retention = next)
+    }
+
+    /// Turns all requested file sets of an entry into [`Purpose::Own`].
+    pub fn mark_own(&self, publisher: PublisherId, slug: &Slug) -> Result<(), WriteError> {
+        let mut records = lock(&self.kept);
+        let requested: Vec<Digest> = records
+            .iter()
+            .filter(|(_, kept)| kept.set.publisher == publisher && kept.set.slug == *slug)
+            .filter(|(_, kept)| matches!(kept.retention.purpose, Purpose::Requested { .. }))
+            .map(|(id, _)| *id)
+            .collect();
+
+        for id in &requested {
+            self.update(&mut records, id, |kept, _| {
+                kept.retention.purpose = Purpose::Own;
+            })?;
+        }
+        Ok(())
     }
 
     /// Records that all bytes of `blobs` were received for a file set.

@@ -329,6 +329,35 @@ fn erased_document_takes_its_words_along() {
 }
 
 #[test]
+fn erasure_deletes_files_that_were_just_published_or_downloaded() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    // A round of housekeeping between two steps hides the fault, so one entry is not enough.
+    for number in 0..5 {
+        let slug = format!("regeln-{number}");
+        let file = town.folder().join(format!("{slug}.txt"));
+        let file = file.to_str().unwrap();
+        for text in ["Quirlbeck", "Frau Quirlbeck"] {
+            fs::write(file, format!("{text} {number}")).unwrap();
+            node.run(&["publish", file, "--summary=Regeln", "--licence=none", "-y"])
+                .ok();
+        }
+
+        let reference = format!("uelzen/{slug}");
+        let saved = town.folder().join(&slug);
+        node.run(&["download", &reference, "--to", saved.to_str().unwrap()])
+            .ok();
+        node.withdraw(&slug, "personal-data");
+    }
+
+    let blobs = node.home.join("blobs");
+    wait_for("the erasure", || {
+        let traces = find_on_disk(node, "Quirlbeck");
+        !traces.iter().any(|path| path.starts_with(&blobs))
+    });
+}
+
+#[test]
 fn replaced_text_leaves_the_index_files() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
