@@ -139,12 +139,17 @@ impl Assets {
         selection: &FileSelection,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
+        // Own files that are requested count as unsigned, and would outlast a withdrawal.
+        let purpose = if asset.subject.0 == self.store_view.membership().own {
+            Purpose::Own
+        } else {
+            Purpose::REQUESTED
+        };
+
         let deadline = Instant::now() + self.spread_time_left(&asset.subject.0);
         let mut pause = RETRY_INTERVAL;
         loop {
-            let result = self
-                .fetch(asset, selection, Purpose::REQUESTED, progress)
-                .await;
+            let result = self.fetch(asset, selection, purpose, progress).await;
             let has_no_holder = result
                 .as_ref()
                 .is_err_and(|failure| failure.code() == ErrorCode::NoHolder);

@@ -344,10 +344,22 @@ fn erasure_deletes_files_that_were_just_published_or_downloaded() {
         }
 
         let reference = format!("uelzen/{slug}");
-        let saved = town.folder().join(&slug);
-        node.run(&["download", &reference, "--to", saved.to_str().unwrap()])
-            .ok();
-        node.withdraw(&slug, "personal-data");
+        let download = || {
+            let saved = tempfile::tempdir().unwrap();
+            node.run(&[
+                "download",
+                &reference,
+                "--to",
+                saved.path().to_str().unwrap(),
+            ])
+        };
+        download().ok();
+        std::thread::scope(|scope| {
+            let withdrawal = scope.spawn(|| node.withdraw(&slug, "personal-data"));
+            while !withdrawal.is_finished() {
+                download();
+            }
+        });
     }
 
     let blobs = node.home.join("blobs");

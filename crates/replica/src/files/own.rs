@@ -39,9 +39,9 @@ impl OwnFiles {
 
     /// Lets all files of an entry follow its withdrawal, which is about to be signed. Blocking.
     ///
-    /// Files that were just published or downloaded look like those that wait for a signature,
-    /// which outlast a withdrawal for an hour. That delay is all that a failure costs, so it does
-    /// not stop the withdrawal.
+    /// Files that were just published look like those that wait for a signature, which outlast a
+    /// withdrawal for an hour. That delay is all that a failure costs, so it does not stop the
+    /// withdrawal.
     pub fn prepare_withdrawal(&self, own: PublisherId, slug: &Slug) {
         if let Err(error) = self.store.mark_own(own, slug) {
             tracing::error!(event = "files_not_settled", %error, "failed to prepare files for their withdrawal");
