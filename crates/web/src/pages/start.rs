@@ -170,7 +170,12 @@ fn busiest_fields<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldOfWork<'a>> 
 
 /// Returns a word that staff would type for the most common task of `field` with something to reuse.
 fn example(ui: &Ui<'_>, field: &FieldOfWork<'_>) -> Option<Link> {
-    let task = task::by_id(&field.tasks.iter().find(|task| task.has_reusable)?.id)?;
+    let task = field
+        .tasks
+        .iter()
+        .filter(|task| task.has_reusable)
+        .filter_map(|task| task::by_id(&task.id))
+        .find(|task| !task.is_general())?;
     let word = match ui.language.tag() {
         "de" => task.words().next()?,
         tag => task.term.label(tag),
