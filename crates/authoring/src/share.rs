@@ -196,16 +196,33 @@ impl Share {
             .with("names", enumerate(&paths)))
     }
 
-    /// Returns the first file at the top of the folder whose name in lower case `is_wanted`.
+    /// Returns the files at the top of the folder whose name in lower case `is_wanted`.
+    fn top_files(&self, is_wanted: impl Fn(&str) -> bool) -> impl Iterator<Item = &str> {
+        let paths = self.files.iter().flatten().map(String::as_str);
+        paths.filter(move |path| !path.contains('/') && is_wanted(&path.to_lowercase()))
+    }
+
+    /// Returns the one of [`Self::top_files`] with the shortest name.
     fn top_file(&self, is_wanted: impl Fn(&str) -> bool) -> Option<&str> {
-        let names = self
-            .files
-            .iter()
-            .flatten()
-            .filter(|path| !path.contains('/') && is_wanted(&path.to_lowercase()));
-        names
+        self.top_files(is_wanted)
             .min_by_key(|name| (name.len(), *name))
-            .map(String::as_str)
+    }
+
+    /// Returns the licence that all licence files name. If they differ, only the author knows
+    /// whether they are alternatives or cover different parts.
+    fn licence(&self) -> Option<String> {
+        let is_licence = |name: &str| {
+            ["licen", "copying", "lizenz"]
+                .iter()
+                .any(|start| name.starts_with(start))
+        };
+        let mut named = self
+            .top_files(is_licence)
+            .map(|name| evidence::licence(&self.read(name)?));
+        let first = named.next()??;
+        named
+            .all(|other| other.as_ref() == Some(&first))
+            .then_some(first)
     }
 
     fn read(&self, name: &str) -> Option<String> {
@@ -280,21 +297,17 @@ impl Share {
             evidence::without_extension(&self.name)
         };
         if self.looks_like_software() {
-            let read = |start| self.read(self.top_file(|name| name.starts_with(start))?);
-            let (title, summary) = evidence::title_and_summary(&read("readme").unwrap_or_default());
+            let readme = self
+                .top_file(|name| name.starts_with("readme"))
+                .and_then(|name| self.read(name));
+            let (title, summary) = evidence::title_and_summary(&readme.unwrap_or_default());
             let (name, version) = evidence::split_version(stem);
             stem = name;
             suggest("type", Some(AssetType::Software.value().to_owned()));
             suggest("title", title);
             suggest("summary", summary);
             suggest("version", version.map(str::to_owned));
-            suggest(
-                "licence",
-                ["licen", "copying", "lizenz"]
-                    .into_iter()
-                    .find_map(read)
-                    .and_then(|text| evidence::licence(&text)),
-            );
+            suggest("licence", self.licence());
         }
         suggest("title", Some(evidence::title_of_name(stem)));
 
