@@ -54,6 +54,7 @@ help-command-adopt =
     Ohne --stage bekunden Sie zunächst nur Interesse. Ein erneuter Aufruf ändert
     nur die genannten Angaben und bestätigt den laufenden Betrieb. Eine ältere
     Version geben Sie so an: uelzen/heidehelfer@2.0.0
+    Ihre Kosten gehen nur bei Einführung und Betrieb in den Preisvergleich ein.
 
     Ein Produkt ohne Eintrag nennen Sie mit --title und --vendor, auf Wunsch auch
     mit seiner Webseite. Ohne --stage gilt es, wie ein Dokument, als in Betrieb.
@@ -456,7 +457,8 @@ help-command-withdraw =
     kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
 
     Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
-    Rückruf, rechtlich oder Personenbezug ändern.
+    Rückruf, rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
+    Muster und --all übergehen, was bereits zurückgezogen ist.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
                            oder Zusammenlegung

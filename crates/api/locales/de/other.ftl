@@ -168,7 +168,7 @@ document-pages =
 document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
-document-searchable = Der Text wird überall durchsuchbar, auch schwarz überdeckte Stellen. Zahl der Suchwörter: { $value }.
+document-searchable = Der Text wird überall durchsuchbar, auch schwarz überdeckte Stellen. Bei langen Texten werden nur die häufigsten Wörter erfasst. Zahl der Suchwörter: { $value }.
 document-searchable-how = --dry-run zeigt sie; --searchable=nein verzichtet darauf (im Entwurf: searchable = false).
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
 document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
@@ -369,6 +369,7 @@ leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weiter
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 
 licence-proprietary = proprietär
+licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
 like-closest = Vergleich für { $county }. Kein Mitglied ist nach Einwohnerzahl und Dichte ähnlich. Am nächsten kommen: { $names }.
 like-nobody = Vergleich für { $county }. Bisher hat kein vergleichbarer Kreis etwas eingetragen.
 like-similar = Vergleich für { $county }. Nach Einwohnerzahl und Dichte ähnlich sind: { $names }.

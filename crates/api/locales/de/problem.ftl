@@ -282,7 +282,7 @@ problem-version_newer = Version { $value } ist neuer als { $known }, die neueste
 problem-version_older = { $actual } ist älter als die veröffentlichte Version { $before }; sie würde diese ersetzen und anderen als neu angeboten
 problem-version_public = damit wird die eingesetzte Version öffentlich, und nach einem Rückruf sehen alle, ob Sie betroffen sind; lassen Sie die Version weg
 problem-version_unknown = „{ $value }“ ist keine Version des Standards
-problem-words_outdated = Bitte prüfen Sie Kurzbeschreibung und Beschreibung; dort stehen noch Wörter aus der früheren Fassung: { $names }
+problem-words_outdated = Bitte prüfen Sie Kurzbeschreibung und Beschreibung; diese Wörter stammen möglicherweise noch aus der früheren Fassung: { $names }
 problem-words_shortened = Der Text wird nur zum Teil oder gar nicht durchsuchbar, weil der dafür vorgesehene Platz in Ihrem Katalog ausgeschöpft ist
 problem-wrong_type =
     Erwartet ist { $expected ->

@@ -336,7 +336,6 @@ web-licence-not-open = Bedingungen beim Herausgeber erfragen
 web-licence-open-data = frei nutzbar; die Quelle ist anzugeben
 web-licence-permissive = frei nutzbar und veränderbar
 web-licence-public-domain = frei, ohne Bedingungen
-web-licence-unstated = nicht angegeben; Bedingungen beim Herausgeber erfragen
 
 web-licences = Quellen und Lizenzen von Schrift, Karte und Wörterbuch
 web-like-button = Anzeigen

@@ -52,7 +52,8 @@ help-command-adopt =
     kreisnetz adopt REF: publish a signed statement that your county uses an entry
 
     The initial stage defaults to interest. Running it again changes only the
-    values you give, and confirms that the entry is still in operation.
+    values you give, and confirms that the entry is still in operation. Your costs
+    count towards its price only during introduction and operation.
 
     For a product that has no entry, give --title and --vendor, and its website if
     you like. Its stage, like a document's, defaults to operation.
@@ -447,7 +448,8 @@ help-command-withdraw =
     kreisnetz withdraw SLUG…: withdraw entries, also by a pattern such as 'alt-*'
 
     A note with the reason stays public. You can later change the reason to recall,
-    legal or personal-data.
+    legal or personal-data. Give the exact slug for that: patterns and --all skip
+    what is already withdrawn.
 
       --reason CODE        mistake, replaced, legal, recall, personal-data, merged
       --all                everything but your profile, node, vouches and recalls

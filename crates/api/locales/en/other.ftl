@@ -150,7 +150,7 @@ document-pages =
 document-replace = Is this a new version of one of your entries? You can also type its slug.
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
-document-searchable = The text becomes searchable everywhere, also text under a black box. Distinct words: { $value }.
+document-searchable = The text becomes searchable everywhere, also text under a black box. Of a long text, only the most frequent words are taken. Distinct words: { $value }.
 document-searchable-how = --dry-run shows them; --searchable=no declines (in a draft: searchable = false).
 document-summary = Summary, or - for none [{ $default }]:
 document-task = Which task is it for? Type a German keyword to find others.
@@ -352,6 +352,7 @@ leave-go-on = This is your last publication. It is handed over to the other memb
 leave-title = { $name } leaves the network; its entries and vouches stay
 
 licence-proprietary = proprietary
+licence-unstated = not stated; ask the publisher for the terms
 like-closest = No member resembles { $county } in population and density. The closest are: { $names }.
 like-nobody = No county that can be compared with { $county } has listed anything yet.
 like-similar = These counties resemble { $county } in population and density: { $names }.

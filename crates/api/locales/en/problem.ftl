@@ -276,6 +276,6 @@ problem-version_newer = version { $value } is newer than { $known }, the newest 
 problem-version_older = { $actual } is older than the published { $before }; it would replace that, and be offered to adopters as new
 problem-version_public = this publishes the version in use, so after a recall everybody sees whether you are affected; leave out the version
 problem-version_unknown = "{ $value }" is not a version of the standard
-problem-words_outdated = check the summary and the description; they still have words of the earlier edition: { $names }
+problem-words_outdated = check the summary and the description; these words may be left over from the earlier edition: { $names }
 problem-words_shortened = the list of words was shortened or left out, because those of your documents already fill a third of your catalog
 problem-wrong_type = { $actual } given, { $expected } expected

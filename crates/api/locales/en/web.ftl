@@ -340,7 +340,6 @@ web-licence-not-open = ask the publisher for the terms
 web-licence-open-data = free to use, with attribution
 web-licence-permissive = free to use and to change
 web-licence-public-domain = free, without conditions
-web-licence-unstated = not stated; ask the publisher for the terms
 
 web-licences = Sources and licences of font, map and thesaurus
 web-like-button = Show

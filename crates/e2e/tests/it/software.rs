@@ -100,6 +100,36 @@ fn assert_refused(output: &CommandOutput, phrases: &[&str]) {
 }
 
 #[test]
+fn licence_is_suggested_only_if_its_files_agree() {
+    let town = Town::started(1);
+    let source = checkout(&town);
+    let preview = |script: &str| {
+        sh(&source, script);
+        sh(&source, "git add --all; git commit -qm Lizenz");
+        let line = "publish . --version 2.0 --allow-secret template.env --dry-run";
+        run(&town.nodes[0], &source, line)
+    };
+
+    let agreeing = preview("echo Apache License, Version 2.0 | tee LICENSE COPYING").ok();
+    assert_says(&agreeing, &["Apache-2.0"]);
+    let differing = preview("echo BSD 3-Clause License >LICENSE-BSD");
+    assert_refused(&differing, &["--licence"]);
+}
+
+#[test]
+fn show_points_out_a_missing_licence() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    run(
+        node,
+        &checkout(&town),
+        &FIRST_RELEASE.replace("MIT", "none"),
+    )
+    .ok();
+    assert_says(&node.run(&["show", REF]).ok(), &["Licence not stated"]);
+}
+
+#[test]
 fn checkout_arrives_as_its_commit() {
     let town = Town::started(2);
     let source = checkout(&town);

@@ -136,6 +136,9 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
         &fields::body(data),
         &["licence"],
     ));
+    if let Some(advice) = labels::missing_licence(language, &data.entry) {
+        facts.push(Fact::new(language, "label-licence", advice));
+    }
     facts.extend(fields::fields_of_use(language, &data.body));
 
     facts.extend(usage_and_costs(language, data));

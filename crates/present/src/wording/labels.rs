@@ -165,6 +165,12 @@ pub fn mirror(language: Language, entry: &Entry) -> String {
     })
 }
 
+/// Returns the advice for an asset that states no licence.
+pub fn missing_licence(language: Language, entry: &Entry) -> Option<String> {
+    let is_missing = entry.kind == "asset" && entry.licence.is_none();
+    is_missing.then(|| language.say("licence-unstated"))
+}
+
 /// Formats the licence that a directory states, such as "Lizenz MIT (Angaben aus …, ungeprüft)".
 pub fn mirrored_licence(language: Language, name: &UntrustedText, mirror: &Mirror) -> String {
     let name = licence(language, name.as_untrusted());

@@ -1,7 +1,7 @@
 //! Kind-specific fields of an entry, with references rendered as links.
 
 use kreisnetz_api::{Entry, ShowData};
-use kreisnetz_present::wording::{Fact, costs, fields, solution};
+use kreisnetz_present::wording::{Fact, costs, fields, labels, solution};
 use serde_json::Value;
 
 use crate::links::external_host;
@@ -93,8 +93,7 @@ fn explain_licence(ui: &Ui<'_>, entry: &Entry, details: &mut Vec<Detail>) {
     {
         detail.lines.push(vec![Span::plain(&meaning)]);
     }
-    if entry.kind == "asset" && entry.licence.is_none() {
-        let unstated = ui.say("web-licence-unstated");
+    if let Some(unstated) = labels::missing_licence(ui.language, entry) {
         details.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
     }
 }
