@@ -41,7 +41,7 @@ long:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel:
     matrix:
-      - PART: [attacks, seeds, pilot, fuzz, upgrade, package]
+      - PART: [types, attacks, seeds, pilot, fuzz, upgrade, package]
   script:
     - .ci/prepare debootstrap systemd-container
     - .ci/long $PART

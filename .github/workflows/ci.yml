@@ -62,7 +62,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [attacks, seeds, pilot, fuzz, upgrade, package]
+        part: [types, attacks, seeds, pilot, fuzz, upgrade, package]
     container:
       # The package is built on Debian 12.
       image: rust:1.95-bookworm

@@ -37,17 +37,24 @@ pub enum BuildError {
 }
 
 /// Returns the path of the binary, building it if necessary. Reports progress on stderr.
-pub fn find_or_build() -> Result<PathBuf, BuildError> {
+pub(crate) fn find_or_build() -> Result<PathBuf, BuildError> {
+    find_or_build_with(&[])
+}
+
+/// Returns the path of the binary. If it must be built, it gets these Cargo `features`.
+pub fn find_or_build_with(features: &[&str]) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {
         Some(path) => check_prebuilt(PathBuf::from(path)),
-        None => build(),
+        None => build(features),
     }
 }
 
 /// Builds a development binary for key generation, or returns `None` if `binary` already is one.
 /// Release builds refuse to generate keys from a seed.
 pub(crate) fn keygen_binary(binary: &Path, home: &Path) -> Result<Option<PathBuf>, BuildError> {
-    is_release_build(binary, home).then(build).transpose()
+    is_release_build(binary, home)
+        .then(|| build(&[]))
+        .transpose()
 }
 
 /// Returns whether `binary` is a release build. Release builds reject all `KREISNETZ_TEST_`
@@ -95,9 +102,10 @@ fn check_prebuilt(path: PathBuf) -> Result<PathBuf, BuildError> {
     found.ok_or(BuildError::Missing(path))
 }
 
-fn build() -> Result<PathBuf, BuildError> {
+fn build(features: &[&str]) -> Result<PathBuf, BuildError> {
     let output = cargo()
         .args(["build", "--package", PACKAGE])
+        .args(["--features", &features.join(",")])
         .arg("--message-format=json-render-diagnostics")
         .args(PROGRESS_ONLY)
         .current_dir(workspace_root())

@@ -4,6 +4,7 @@ use std::process::ExitCode;
 
 /// The global allocator. Unlike the system allocator, jemalloc returns memory to the OS after load
 /// peaks.
+#[cfg(feature = "jemalloc")]
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 

@@ -4,10 +4,6 @@
 
 use std::process::ExitCode;
 
-/// The same allocator as in `crates/cli/src/main.rs`.
-#[global_allocator]
-static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
-
 fn main() -> ExitCode {
     kreisnetz_api::embed_messages!();
     kreisnetz_cli::main()

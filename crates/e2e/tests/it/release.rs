@@ -1,4 +1,4 @@
-//! Signing and verifying a release, with throw-away keys. Needs `ssh-keygen`.
+//! Packaging, signing and verifying a release, with throw-away keys.
 
 use std::process::Command;
 
@@ -65,5 +65,23 @@ fn release_needs_two_maintainer_signatures() {
     ] {
         let error = verify_after(steps).unwrap_err();
         assert!(error.contains(refusal), "{steps}: {error}");
+    }
+}
+
+#[test]
+fn packaging_refuses_a_program_without_jemalloc() {
+    let folder = tempfile::tempdir().unwrap();
+    let packaging = concat!(env!("CARGO_MANIFEST_DIR"), "/../../packaging");
+
+    for script in ["build-deb", "build-tar"] {
+        let output = Command::new(format!("{packaging}/{script}"))
+            .arg(env!("CARGO_BIN_EXE_kreisnetz-e2e"))
+            .arg(folder.path())
+            .output()
+            .unwrap();
+
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success(), "{script}");
+        assert!(stderr.contains("--features jemalloc"), "{stderr}");
     }
 }

@@ -30,7 +30,8 @@ impl Stage {
             .map_err(Failure::AttackerSetup)?;
         Ok(Self {
             terminal,
-            binary: binary::find_or_build()?,
+            // The limits on memory apply to the program as it is packaged.
+            binary: binary::find_or_build_with(&["jemalloc"])?,
             length: Duration::from_secs(seconds),
             runtime,
         })
