@@ -42,6 +42,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::Notify;
 use tracing_subscriber::util::SubscriberInitExt;
 
@@ -246,7 +247,7 @@ async fn shut_down(node: Node, storage_thread: StorageThread) -> Result<(), Fail
     let failure = node.supervisor.join().await;
     // The storage thread ends once all its handles are gone.
     drop(node);
-    match tokio::task::spawn_blocking(move || storage_thread.join()).await {
+    match spawn_blocking(move || storage_thread.join()).await {
         // A storage error takes precedence, since it is the cause of any other failure.
         Ok(Ok(result)) => result?,
         _ => return Err(Failure::internal("the storage thread failed")),

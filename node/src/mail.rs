@@ -29,7 +29,7 @@ use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace, searches};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_query::{MailError, MailProblem, QueryView};
-use tokio::task::spawn_blocking;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 

@@ -4,6 +4,7 @@ use std::io::Read;
 
 use kreisnetz_authoring::files::pictures::{Encoded, INPUT_BYTES_MAX, reencode};
 pub(crate) use kreisnetz_query::PictureRole as Role;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::Semaphore;
 
 /// Allows one conversion at a time in the whole process.
@@ -23,7 +24,7 @@ pub(crate) fn media_type(name: &str) -> &'static str {
 pub(crate) async fn convert(source: impl Read + Send + 'static, role: Role) -> Option<Encoded> {
     let permit = DECODER.acquire().await.ok()?;
     // The thread continues if this future is dropped, so it owns the permit.
-    let converted = tokio::task::spawn_blocking(move || {
+    let converted = spawn_blocking(move || {
         let _permit = permit;
         let mut bytes = Vec::new();
         let mut source = source.take(INPUT_BYTES_MAX + 1);

@@ -45,6 +45,7 @@ use kreisnetz_query::{Context, HomeView, Query, QueryView};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
+use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_system::clock::Clock;
 use tokio::sync::{Semaphore, watch};
 
@@ -302,7 +303,7 @@ impl Node {
     /// error.
     pub(crate) async fn has_alarm(&self) -> bool {
         let reader = self.store_view.reader.clone();
-        let heads = tokio::task::spawn_blocking(move || reader.foreign_heads()).await;
+        let heads = spawn_blocking(move || reader.foreign_heads()).await;
         !matches!(heads, Ok(Ok(heads)) if heads.count == 0)
     }
 
@@ -320,7 +321,7 @@ impl Node {
         let permit = Arc::clone(&self.readers).acquire_owned().await;
         let permit = permit.map_err(Failure::internal)?;
         let catalogs = QueryView::from_node(&self.store_view, self.clock.now());
-        tokio::task::spawn_blocking(move || {
+        spawn_blocking(move || {
             // The query keeps running if its client disconnects, so it must keep the permit.
             let _permit = permit;
             read(&catalogs)

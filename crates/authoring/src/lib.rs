@@ -57,6 +57,7 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_query::QueryView;
 use kreisnetz_store::StoreReader;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Mutex, watch};
 
 use kreisnetz_replica::derived::{Derived, MembershipView, Suggester};
@@ -300,7 +301,7 @@ impl View {
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
-    tokio::task::spawn_blocking(work)
+    spawn_blocking(work)
         .await
         .map_err(|_| Failure::internal("planning task failed"))?
 }

@@ -26,6 +26,7 @@ use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_replica::derived::Solutions;
 use kreisnetz_replica::storage;
 use kreisnetz_search::{DocumentId, Query, Tier};
+use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_testworld::home::test_home;
 use tempfile::TempDir;
 
@@ -299,7 +300,7 @@ impl TestNode {
             thread,
         } = self;
         drop((authoring, store_view, blobs));
-        tokio::task::spawn_blocking(|| thread.join())
+        spawn_blocking(|| thread.join())
             .await
             .unwrap()
             .unwrap()

@@ -23,6 +23,7 @@ use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_query::describe_file;
 use kreisnetz_replica::bundle::chunks::{ChunkReader, into_failure};
 use kreisnetz_replica::files::hazard_failure;
+use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_web::site::page_of;
 use tokio::sync::watch;
 
@@ -223,7 +224,7 @@ async fn write_folder(
         folder: to.to_owned(),
         written: Arc::clone(&written),
     };
-    let mut write_task = tokio::task::spawn_blocking(move || writer.write(source, &manifest));
+    let mut write_task = spawn_blocking(move || writer.write(source, &manifest));
 
     let mut progress = Progress::start("write", Unit::Bytes, Some(total));
     let result = loop {

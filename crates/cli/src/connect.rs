@@ -5,14 +5,13 @@ use std::pin::pin;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{
-    AnswerSource, ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest,
-};
+use kreisnetz_api::{ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, HomeLock};
 use kreisnetz_node::daemon::Contact;
 use kreisnetz_query::{Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::sleep;
 
 use crate::client::{Client, FromBody};
@@ -163,13 +162,6 @@ pub(super) enum Backend {
 }
 
 impl Backend {
-    pub(super) const fn source(&self) -> AnswerSource {
-        match self {
-            Self::Node(..) => AnswerSource::Node,
-            Self::Store(_) => AnswerSource::Store,
-        }
-    }
-
     /// Runs a read-only query against the node or the store. For other requests, use
     /// [`require_node`].
     pub(super) async fn call<Q>(&self, request: &Q) -> Result<Q::Response, Failure>
@@ -204,7 +196,7 @@ impl Backend {
             return Ok(());
         };
         // The search reports a failure, since the index remembers it.
-        let opening = tokio::task::spawn_blocking(move || index.ensure_open().is_ok());
+        let opening = spawn_blocking(move || index.ensure_open().is_ok());
 
         let total = progress
             .wait_for(|reached| reached.total > 0)

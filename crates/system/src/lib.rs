@@ -1,5 +1,6 @@
 //! Operating system facilities: clock, entropy, memory protection and panic handling.
 
+pub mod blocking;
 pub mod clock;
 pub mod entropy;
 pub mod hardening;

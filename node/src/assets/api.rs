@@ -11,6 +11,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::describe_file;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
 
 use super::Assets;
@@ -139,9 +140,7 @@ impl Assets {
         let assets = self.clone();
         let file = file.clone();
         let open = move || Ok::<_, Failure>((assets.read_verified(&id, &file)?, file.size()));
-        tokio::task::spawn_blocking(open)
-            .await
-            .map_err(Failure::internal)?
+        spawn_blocking(open).await.map_err(Failure::internal)?
     }
 
     /// Verifies a file's checksums and opens it. If the SHA-256 does not match, marks the file set
@@ -180,7 +179,7 @@ impl Assets {
         }
 
         let manifests = self.manifests.clone();
-        let read = tokio::task::spawn_blocking(move || manifests.get(&store, id))
+        let read = spawn_blocking(move || manifests.get(&store, id))
             .await
             .map_err(Failure::internal)?;
         let stored = read.map_err(|error| write_failure(&error))?;
@@ -206,9 +205,7 @@ impl Assets {
             manifest.files().iter().map(file).collect()
         };
 
-        tokio::task::spawn_blocking(list)
-            .await
-            .map_err(Failure::internal)?
+        spawn_blocking(list).await.map_err(Failure::internal)?
     }
 
     pub(crate) fn describe_holders(&self, holders: &BTreeSet<PublisherId>) -> Vec<Publisher> {

@@ -11,6 +11,7 @@ use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_replica::files::{NamedAsset, hazard_failure};
+use kreisnetz_system::blocking::spawn_blocking;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -37,7 +38,7 @@ impl Assets {
             name: asset.reference.replace('/', "-"),
         };
 
-        let checked = tokio::task::spawn_blocking(move || {
+        let checked = spawn_blocking(move || {
             let mut blobs = archive.tree()?.into_iter().map(Blob::from);
             let is_stored = blobs.all(|blob| archive.assets.store.holds(&set, &blob));
             Ok::<_, Failure>(is_stored.then_some(archive))

@@ -24,6 +24,7 @@ use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
 use kreisnetz_net::streams::SyncStream;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{
@@ -105,7 +106,7 @@ pub(super) async fn run(assets: Assets) {
         auditor.schedule.set_connected(connected);
         let planning = assets.clone();
         let start = Instant::now();
-        let planned = tokio::task::spawn_blocking(move || (auditor.plan(&planning), auditor));
+        let planned = spawn_blocking(move || (auditor.plan(&planning), auditor));
         let Ok((round, returned)) = planned.await else {
             return;
         };
@@ -427,7 +428,7 @@ impl Assets {
                 |(blob, group): &(Blob, Range<u64>)| assets.store.slice(blob, group).is_ok();
             assets.is_stored(&sample.set) && sample.piece.as_ref().is_none_or(is_intact)
         };
-        tokio::task::spawn_blocking(check).await.unwrap_or(false)
+        spawn_blocking(check).await.unwrap_or(false)
     }
 
     /// Asks one node to prove that it has the given assets. Returns each asset's index and result.

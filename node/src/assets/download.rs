@@ -14,8 +14,9 @@ use kreisnetz_blobs::{Blob, BlobStore, Gaps, WriteError};
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::files::room_failure;
 use kreisnetz_replica::files::write_failure;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
-use tokio::task::{JoinSet, spawn_blocking};
+use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::session::{self, PeerError};

@@ -11,9 +11,9 @@ use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_system::blocking::spawn_blocking;
 use libp2p::PeerId;
 use tokio::sync::watch;
-use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
 
 use super::download::{Download, Missing};

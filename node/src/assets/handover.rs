@@ -14,6 +14,7 @@ use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::copies::{self, Audit};
 use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::timeout;
 
 use super::copies::{Sample, challenge};
@@ -71,7 +72,7 @@ impl Assets {
     /// Returns our own assets that have no recently confirmed replica.
     pub(crate) async fn uploads(&self) -> Result<Uploads, Failure> {
         let this = self.clone();
-        let assets = tokio::task::spawn_blocking(move || this.read_uploads()).await;
+        let assets = spawn_blocking(move || this.read_uploads()).await;
         let assets = assets
             .map_err(Failure::internal)?
             .ok_or_else(|| Failure::internal("the own assets could not be read"))?;

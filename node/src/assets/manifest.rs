@@ -8,6 +8,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::timeout;
 
 use super::holders::{Holder, first_answer};
@@ -62,7 +63,7 @@ impl Assets {
             return Err(checksum_mismatch());
         }
 
-        let stored = tokio::task::spawn_blocking(move || store.manifest(&id))
+        let stored = spawn_blocking(move || store.manifest(&id))
             .await
             .map_err(Failure::internal)?;
         if let Some(manifest) = stored.map_err(|error| write_failure(&error))? {

@@ -23,6 +23,7 @@ use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
 use kreisnetz_query::{Gallery, Picture};
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
@@ -151,7 +152,7 @@ impl Keeper {
     ) -> Option<T> {
         let mut state = Arc::clone(&self.state).lock_owned().await;
         let assets = self.assets.clone();
-        let changed = tokio::task::spawn_blocking(move || {
+        let changed = spawn_blocking(move || {
             let result = change(&mut state, &assets);
             let error = state.error().map(Failure::to_string);
             assets.picture_error.send_replace(error);
@@ -527,7 +528,7 @@ impl Assets {
         let local = file.clone();
         if self.store.holds(&set, &file.into())
             && let Ok(Ok(Some(bytes))) =
-                tokio::task::spawn_blocking(move || read_complete(&folder, &local)).await
+                spawn_blocking(move || read_complete(&folder, &local)).await
         {
             return Ok(bytes);
         }

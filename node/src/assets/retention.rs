@@ -30,6 +30,7 @@ use kreisnetz_query::FilesStatus;
 use kreisnetz_replica::derived::{Derived, Subject, copies};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::{Instant, sleep};
 
 use super::Assets;
@@ -131,7 +132,7 @@ pub(super) async fn hide_removed(assets: Assets) {
     loop {
         let checking = assets.clone();
         let start = Instant::now();
-        let hidden = tokio::task::spawn_blocking(move || checking.hide()).await;
+        let hidden = spawn_blocking(move || checking.hide()).await;
         if hidden.is_err() {
             return;
         }
@@ -164,9 +165,7 @@ impl Assets {
             let mut known = assets.cache.lock().unwrap_or_else(PoisonError::into_inner);
             assets.settle(&mut known, is_steward, is_gc_due)
         };
-        tokio::task::spawn_blocking(round)
-            .await
-            .map_err(Failure::internal)?
+        spawn_blocking(round).await.map_err(Failure::internal)?
     }
 
     /// Returns the data for the checks on files.

@@ -7,7 +7,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Blob;
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
-use tokio::task::spawn_blocking;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::sleep;
 
 use super::Assets;

@@ -19,6 +19,7 @@ use kreisnetz_net::streams::SyncStream;
 use kreisnetz_net::translate;
 use kreisnetz_protocol::limits::{TRANSFER_FRAME_BYTES_MAX, TRANSFER_LISTS_PER_TEN_SECONDS};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
+use kreisnetz_system::blocking::spawn_blocking;
 use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -191,10 +192,9 @@ impl FileServer {
         };
 
         let store = Arc::clone(&self.store);
-        let response =
-            tokio::task::spawn_blocking(move || build_response(&store, guest.is_none(), &request))
-                .await
-                .map_err(|_| StreamError::Closed)?;
+        let response = spawn_blocking(move || build_response(&store, guest.is_none(), &request))
+            .await
+            .map_err(|_| StreamError::Closed)?;
         Ok(Some(PreparedResponse {
             response,
             _slot: Some(slot),

@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use kreisnetz_api::health::Component;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
@@ -19,8 +20,7 @@ pub(super) async fn watch_space(node: Node, stop: CancellationToken) {
     loop {
         let disk = node.disk_space.clone();
         let reserve = node.settings().loaded.config.node.reserve.bytes();
-        let check =
-            tokio::task::spawn_blocking(move || (disk.resize_reserve(reserve), disk.level()));
+        let check = spawn_blocking(move || (disk.resize_reserve(reserve), disk.level()));
         let Ok((restored, space)) = check.await else {
             return;
         };

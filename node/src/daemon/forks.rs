@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
-use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use crate::service::Node;

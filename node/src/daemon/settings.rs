@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::service::{Node, Settings, SharedSettings};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -43,7 +44,7 @@ pub(super) async fn reload_on_request(reloader: Reloader, stop: CancellationToke
 
         notifier.reloading();
         let running = Arc::clone(&settings.borrow());
-        let Ok(read) = tokio::task::spawn_blocking(move || running.loaded.reload()).await else {
+        let Ok(read) = spawn_blocking(move || running.loaded.reload()).await else {
             return;
         };
 

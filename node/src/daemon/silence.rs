@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_system::clock::Clock;
 
 /// Interval for checking which publishers are inactive.
@@ -14,7 +15,7 @@ const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 pub(super) async fn forward_silent_peers(book: AddressBook, network: NetworkHandle, clock: Clock) {
     loop {
         let reading = book.clone();
-        let silent = tokio::task::spawn_blocking(move || reading.silent_peers(clock.now()));
+        let silent = spawn_blocking(move || reading.silent_peers(clock.now()));
         let Ok(silent) = silent.await else { return };
         if network.set_silent(silent).await.is_err() {
             return;

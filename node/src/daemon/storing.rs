@@ -16,6 +16,7 @@ use kreisnetz_net::storing::{Examined, StoreJob, StoreSource};
 use kreisnetz_protocol::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX};
 use kreisnetz_protocol::{DeltaFrames, ResponseFrames, SmallDelta, StoreOutcome, StoreRead};
 use kreisnetz_store::{DeltaStream as StoredDelta, ReadError};
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
@@ -353,7 +354,7 @@ impl StoreSource for CatalogServer {
         let source = self.clone();
         async move {
             let (sender, mut frames) = mpsc::channel(FRAMES_AHEAD);
-            let request = tokio::task::spawn_blocking(move || source.read(request, &sender));
+            let request = spawn_blocking(move || source.read(request, &sender));
             while let Some(frame) = frames.recv().await {
                 sink.send(&frame).await?;
             }

@@ -6,6 +6,7 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkWriter};
+use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::http::reply::{Reply, octet_stream};
 
@@ -46,7 +47,7 @@ pub(crate) fn stream(
 ) -> Reply {
     let (sender, receiver) = chunks::channel();
     let mut writer = ChunkWriter::new(sender);
-    tokio::task::spawn_blocking(move || {
+    spawn_blocking(move || {
         let _permit = permit;
         if let Err(failure) = write(&mut writer) {
             writer.fail(failure);

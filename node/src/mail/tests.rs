@@ -7,6 +7,7 @@ use kreisnetz_api::{Check, InboxItem, Level};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{Config, Sources, load_without_files};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_system::blocking::spawn_blocking;
 use serde_json::json;
 
 use super::compose::{Composer, body};
@@ -291,7 +292,7 @@ async fn password_is_never_sent_in_cleartext() {
     });
     config.mail.password_file = file.path().to_owned();
     assert_eq!(send(&config, PATIENCE).await, Some("no_starttls"));
-    let commands = tokio::task::spawn_blocking(|| commands.into_iter().collect::<Vec<_>>());
+    let commands = spawn_blocking(|| commands.into_iter().collect::<Vec<_>>());
     assert_eq!(commands.await.unwrap(), ["EHLO kreis.example"]);
     config.mail.tls = false;
     assert_eq!(send(&config, PATIENCE).await, Some("cleartext"));

@@ -10,6 +10,7 @@ use kreisnetz_api::{
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 use kreisnetz_replica::bundle::{Export, Importer};
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::runtime::Handle;
 
 use super::Node;
@@ -37,7 +38,7 @@ impl Node {
         let runtime = Handle::current();
 
         // The import continues with the data it has received even if the caller disconnects.
-        let data = tokio::task::spawn_blocking(move || {
+        let data = spawn_blocking(move || {
             let bundle = Importer::open(&store_view.reader, bundle)?;
             // Apply the charter first, because it determines which catalogs are accepted.
             let has_new_charter = match bundle.charter() {

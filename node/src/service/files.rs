@@ -9,6 +9,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::Slug;
 use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
 
 use super::{Handler, Node};
@@ -78,7 +79,7 @@ impl Node {
     pub(crate) async fn open_content(&self, request: ContentRequest) -> Result<Archive, Failure> {
         let asset = self.asset(request.reference, request.entry).await?;
         let archive = self.assets.archive(&asset).await?;
-        tokio::task::spawn_blocking(move || archive.verify().map(|()| archive))
+        spawn_blocking(move || archive.verify().map(|()| archive))
             .await
             .map_err(Failure::internal)?
     }

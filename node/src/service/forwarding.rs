@@ -10,8 +10,8 @@ use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::network_view;
 use kreisnetz_replica::storage::throttle;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Mutex, watch};
-use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 

@@ -8,6 +8,7 @@ use kreisnetz_api::{
 use kreisnetz_catalog::CHAIN_BYTES_MAX;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_home::policy::{self, Decision};
+use kreisnetz_system::blocking::spawn_blocking;
 
 use super::{BODY_BYTES_MAX, Handler, Node};
 
@@ -76,7 +77,7 @@ async fn lapsing_members(
 ) -> Result<Vec<Publisher>, Failure> {
     let path = policy::path(&node.home);
     let view = node.store_view.clone();
-    let lapsing = tokio::task::spawn_blocking(move || {
+    let lapsing = spawn_blocking(move || {
         let (policy, _) = policy::plan(&path, &key, decision)?;
         let change = |register: &mut Register| register.set_policy(policy);
         Ok::<_, Failure>(view.membership().lapsing(&view.derived(), change))
@@ -92,7 +93,7 @@ async fn apply_decision(node: &Node, key: String, decision: Decision) -> Result<
     // written, it must also be applied.
     let applying = tokio::spawn(async move {
         let decide = move || policy::decide(&path, &key, decision);
-        let policy = tokio::task::spawn_blocking(decide).await;
+        let policy = spawn_blocking(decide).await;
         storage.admit(policy.map_err(Failure::internal)??).await
     });
     applying.await.map_err(Failure::internal)??;

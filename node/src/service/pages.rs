@@ -10,6 +10,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_home::config::Web;
 use kreisnetz_query::{Offer, PublicView, PublicViews, QueryView};
 use kreisnetz_replica::files::AssetFiles;
+use kreisnetz_system::blocking::spawn_blocking;
 
 use super::Node;
 use crate::assets::Assets;
@@ -114,7 +115,7 @@ impl Node {
     ) -> Result<T, Failure> {
         let views = Arc::clone(views);
         let local = QueryView::from_node(&self.store_view, self.clock.now());
-        tokio::task::spawn_blocking(move || read(&views.of(local)?))
+        spawn_blocking(move || read(&views.of(local)?))
             .await
             .map_err(Failure::internal)?
     }

@@ -6,6 +6,7 @@ use kreisnetz_blobs::Purpose;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::{AssetFiles, OwnFiles};
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
 
 use super::Node;
@@ -78,7 +79,5 @@ async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), 
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
-    tokio::task::spawn_blocking(work)
-        .await
-        .map_err(Failure::internal)?
+    spawn_blocking(work).await.map_err(Failure::internal)?
 }

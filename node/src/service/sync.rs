@@ -19,9 +19,9 @@ use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView};
+use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_system::clock::day_of;
 use tokio::sync::OwnedMutexGuard;
-use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep};
 
 use super::{Handler, Node, stopping};

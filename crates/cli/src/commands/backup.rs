@@ -16,6 +16,7 @@ use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_present::wording::text::format_list;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
+use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::connect::{Backend, open};
 use crate::invocation::{Invocation, block_on};
@@ -203,7 +204,7 @@ fn create_spool(target: &Path) -> Result<File, Failure> {
 
 async fn fill_spool(spool: &File, reader: ChunkReader) -> Result<(), Failure> {
     let writer = spool.try_clone().map_err(Failure::internal)?;
-    tokio::task::spawn_blocking(move || copy_to_file(reader, writer))
+    spawn_blocking(move || copy_to_file(reader, writer))
         .await
         .map_err(Failure::internal)?
 }

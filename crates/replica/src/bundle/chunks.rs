@@ -132,20 +132,22 @@ pub fn into_failure(error: io::Error, context: &str) -> Failure {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use kreisnetz_system::blocking::spawn_blocking;
+
     use super::*;
 
     #[tokio::test]
     async fn data_written_before_an_error_is_still_readable() {
         let (sender, chunks) = channel();
         let (mut writer, mut reader) = (ChunkWriter::new(sender), ChunkReader::new(chunks));
-        let writing = tokio::task::spawn_blocking(move || {
+        let writing = spawn_blocking(move || {
             let written: Vec<u8> = (0..1_000_000_u32).map(|number| number as u8).collect();
             writer.write_all(&written).unwrap();
             writer.flush().unwrap();
             writer.fail(ErrorCode::StoreDamaged.into());
             written
         });
-        let reading = tokio::task::spawn_blocking(move || {
+        let reading = spawn_blocking(move || {
             let mut bytes = Vec::new();
             let error = reader.read_to_end(&mut bytes).unwrap_err();
             (bytes, into_failure(error, "reading"))
@@ -162,10 +164,9 @@ mod tests {
         let (sender, chunks) = channel();
         drop(chunks);
         let mut writer = ChunkWriter::new(sender);
-        let written =
-            tokio::task::spawn_blocking(move || writer.write_all(&vec![0; 2 * CHUNK_BYTES]))
-                .await
-                .unwrap();
+        let written = spawn_blocking(move || writer.write_all(&vec![0; 2 * CHUNK_BYTES]))
+            .await
+            .unwrap();
         assert_eq!(written.unwrap_err().kind(), io::ErrorKind::BrokenPipe);
     }
 }

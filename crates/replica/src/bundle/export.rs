@@ -9,6 +9,7 @@ use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
 use kreisnetz_identity::{Identity, PublisherId};
 use kreisnetz_store::{DeltaStream, ReadError, StoreReader};
+use kreisnetz_system::blocking::spawn_blocking;
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 
@@ -54,7 +55,7 @@ pub fn start_export(
     let publishers = plan.publishers.clone();
     let for_backup = plan.for_backup;
 
-    tokio::task::spawn_blocking(move || {
+    spawn_blocking(move || {
         let written = catch_silently(|| {
             write_bundle(&reader, &charter, &publishers, for_backup, &mut writer)
         });

@@ -11,6 +11,7 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{HeadInspection, StoreReader};
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 
 use super::command::{Command, Put, PutIdentity};
@@ -105,8 +106,7 @@ impl StorageHandle {
             let _permit = self.verifying.acquire().await.map_err(|_| StorageStopped)?;
             let reader = self.reader.clone();
             let charter = Arc::clone(&self.membership.borrow().charter);
-            tokio::task::spawn_blocking(move || verify(&reader, &charter, *delta).map(Box::new))
-                .await
+            spawn_blocking(move || verify(&reader, &charter, *delta).map(Box::new)).await
         };
         match verified {
             Ok(Ok(checked)) => {

@@ -18,6 +18,7 @@ use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::desk::{Rejection, Submission, User};
+use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_web::Outcome;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
@@ -158,7 +159,7 @@ async fn upload(
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
     let path = name.clone();
-    let opened = tokio::task::spawn_blocking(move || node.proposals().open_upload(&id, &path));
+    let opened = spawn_blocking(move || node.proposals().open_upload(&id, &path));
     match opened.await {
         Ok(Ok((file, size))) => files::named(download::reply(file, size, &headers, permit), &name),
         _ => StatusCode::NOT_FOUND.into_response(),
@@ -167,7 +168,7 @@ async fn upload(
 
 /// `GET /edit/proposals/{id}/pictures/{name}`.
 async fn picture(State(node): State<Node>, Path((id, name)): Path<(String, String)>) -> Reply {
-    let opened = tokio::task::spawn_blocking(move || node.proposals().open_upload(&id, &name));
+    let opened = spawn_blocking(move || node.proposals().open_upload(&id, &name));
     let Ok(Ok((file, _))) = opened.await else {
         return StatusCode::NOT_FOUND.into_response();
     };

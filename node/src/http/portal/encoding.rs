@@ -10,6 +10,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_identity::Digest;
+use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::http::reply::{self, Reply};
 
@@ -69,7 +70,7 @@ async fn encode_response(request_headers: &HeaderMap, response: Reply) -> Result
         let plain = body.clone();
         let Gzipped(compressed) = match head.extensions.remove() {
             Some(compressed) => compressed,
-            None => tokio::task::spawn_blocking(move || Gzipped::compress(&plain))
+            None => spawn_blocking(move || Gzipped::compress(&plain))
                 .await
                 .map_err(Failure::internal)?
                 .map_err(Failure::internal)?,

@@ -7,6 +7,7 @@ use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use futures::stream;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_system::blocking::spawn_blocking;
 use tokio::io::AsyncReadExt;
 
 use crate::http::reply::Reply;
@@ -23,7 +24,7 @@ pub(super) async fn reply(path: Result<Option<PathBuf>, Failure>) -> Reply {
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
 
-    let opened = tokio::task::spawn_blocking(move || {
+    let opened = spawn_blocking(move || {
         let path = path?;
         let file = kreisnetz_home::open_file(&path).ok()?;
         let size = file.metadata().ok()?.len();

@@ -11,6 +11,7 @@ use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, terminal};
 use kreisnetz_home::{AtomicFile, PLAIN_MODE};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
+use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::bundle_file::{self, VerifiedBundle};
 use crate::connect::open;
@@ -74,8 +75,7 @@ async fn receive(
         let counter = Arc::clone(&counter);
         move |catalogs: u64| counter.store(catalogs, Ordering::Relaxed)
     };
-    let task =
-        tokio::task::spawn_blocking(move || bundle_file::receive(reader, target, on_progress));
+    let task = spawn_blocking(move || bundle_file::receive(reader, target, on_progress));
     let writing = async { task.await.map_err(Failure::internal)? };
 
     let progress = Progress::start("export", Unit::Items, (total > 0).then_some(total));

@@ -12,6 +12,7 @@ use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
 use kreisnetz_home::{Home, LockFile, PLAIN_MODE, io_failure, open_file, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
+use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::connect::node_or_embedded;
 use crate::render::layout::{marked_line, message_line};
@@ -39,9 +40,7 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
 
     let owner = home.clone();
     let writing = move || owner.as_user(&folder, || write(archive, &folder));
-    let (data, record) = tokio::task::spawn_blocking(writing)
-        .await
-        .map_err(Failure::internal)??;
+    let (data, record) = spawn_blocking(writing).await.map_err(Failure::internal)??;
     replace(&home.site_record(), PLAIN_MODE, &record)?;
     node.stop()?;
 

@@ -11,6 +11,7 @@ use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequ
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
+use kreisnetz_system::blocking::spawn_blocking;
 use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;
@@ -95,7 +96,7 @@ async fn print(
     sha256: String,
     warnings: &[Warning],
 ) -> Result<(), Failure> {
-    let spooled = tokio::task::spawn_blocking(move || spool(reader, &sha256))
+    let spooled = spawn_blocking(move || spool(reader, &sha256))
         .await
         .map_err(Failure::internal)??;
     let output = &mut session.output;
@@ -112,7 +113,7 @@ async fn save(
 ) -> Result<(), Failure> {
     let to = target.to_owned();
     let home = kreisnetz_home::Home::new(session.home());
-    tokio::task::spawn_blocking(move || home.as_user(&to, || write(reader, &sha256, &to)))
+    spawn_blocking(move || home.as_user(&to, || write(reader, &sha256, &to)))
         .await
         .map_err(Failure::internal)?
 }

@@ -11,6 +11,7 @@ use futures::{FutureExt, StreamExt};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_authoring::desk::{Rejection, Submission, Upload};
 use kreisnetz_authoring::proposals::{ReceivedFile, safe_file_name};
+use kreisnetz_system::blocking::spawn_blocking;
 use multer::{Field, Multipart};
 use tokio::runtime::Handle;
 use tokio::time::timeout;
@@ -49,7 +50,7 @@ pub(super) async fn read(
     let runtime = Handle::current();
     let mut stream = request.into_body().into_data_stream();
 
-    let reading = tokio::task::spawn_blocking(move || {
+    let reading = spawn_blocking(move || {
         let started = Instant::now();
         let mut received = 0;
         let mut body = || {
