@@ -754,7 +754,7 @@ fn keep_version(
         return Ok(AdoptedVersion { about, name });
     }
 
-    // If a successor county's entry has the same version and files, the adoption moves to it
+    // If a new identity's entry has the same version and files, the adoption moves to it
     // automatically.
     let is_copy = load_entry(sources, &about)?.is_some_and(|before| {
         name.as_deref().or(before.content_version()) == offered

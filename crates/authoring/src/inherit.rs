@@ -1,5 +1,4 @@
-//! `publish --from`: copies the entries of a predecessor county or an earlier identity into our
-//! catalog.
+//! `publish --from`: copies the entries of our county's earlier identity into our catalog.
 //!
 //! Entries are copied in their signed form, so dangling references do not block the copy. The
 //! copies list the same files, which the node fetches before signing.
@@ -33,8 +32,6 @@ struct Outcome {
     entries: Vec<(Subject, Entry)>,
     /// The entries that could not be copied.
     skipped: Vec<String>,
-    /// Whether our new identity has different predecessor or successor counties than the old one.
-    lost_lineage: bool,
 }
 
 impl<N: Announce> Authoring<N> {
@@ -58,9 +55,6 @@ impl<N: Announce> Authoring<N> {
         if !outcome.skipped.is_empty() {
             response = response.warn("not_taken_over", Some(outcome.skipped.join(", ")));
         }
-        if outcome.lost_lineage {
-            response = response.warn("lineage_lost", None);
-        }
 
         Ok((response, outcome.entries))
     }
@@ -81,7 +75,6 @@ fn plan(
         reader: &sources.store_view.reader,
         own,
         old,
-        is_successor: old.identity.ags() != own.identity.ags(),
         today: sources.clock.today().to_string(),
         seq: next.seq,
         copied: BTreeMap::new(),
@@ -94,25 +87,12 @@ fn plan(
 
     let Copier {
         mut change_set,
-        mut outcome,
-        is_successor,
+        outcome,
         ..
     } = copier;
-    outcome.lost_lineage = !is_successor && !has_our_lineage(&view, old);
 
     change_set.changes.sort_by(|a, b| a.slug().cmp(b.slug()));
     Ok((Plan::new(sources, view.clone(), next, change_set)?, outcome))
-}
-
-/// Whether `old` names the same predecessor and successor counties as we do.
-fn has_our_lineage(view: &View, old: &KnownPublisher) -> bool {
-    let succession = &view.derived.succession;
-    let old = old.identity.publisher();
-    let own = view.own();
-    succession.successors(&old) == succession.successors(&own)
-        && succession
-            .predecessors(&old)
-            .eq(succession.predecessors(&own))
 }
 
 /// Looks up the publisher whose entries are to be copied. If `name` is our own name, returns our
@@ -133,31 +113,17 @@ fn resolve_source<'v>(
         return previous_identity(view, own, name);
     }
 
-    let (id, old) = resolved.map_err(|error| naming_failure(name, error))?;
-    if is_earlier_identity(view, own, old) || view.derived.successors(id).any(|id| id == view.own())
-    {
+    let (_, old) = resolved.map_err(|error| naming_failure(name, error))?;
+    if is_earlier_identity(view, own, old) {
         return Ok(old);
     }
 
-    // Half a declared succession is a merger of counties in progress. Anything else is most likely
-    // the handover of a solution.
-    let succession = &view.derived.succession;
-    let is_half_declared = |old_ags, own_ags| {
-        succession.successors(&id).contains(&own_ags)
-            || succession
-                .predecessors(&view.own())
-                .any(|ags| ags == old_ags)
-    };
     Err(match old.identity.ags().zip(own.identity.ags()) {
         Some((old_ags, own_ags)) if old_ags == own_ags => {
             source_failure(ErrorCode::NotFound, "old_catalog", name)
         }
-        Some((old_ags, own_ags)) if is_half_declared(old_ags, own_ags) => {
-            source_failure(ErrorCode::Usage, "not_successor", name)
-                .with("old", old_ags)
-                .with("own", own_ags)
-        }
-        _ => source_failure(ErrorCode::Usage, "no_succession", name)
+        // Most likely the user wants to take over one solution, so the hint explains that.
+        _ => source_failure(ErrorCode::Usage, "other_county", name)
             .with("old", old.slug())
             .with("own", own.slug()),
     })
@@ -207,8 +173,6 @@ struct Copier<'a> {
     reader: &'a StoreReader,
     own: &'a KnownPublisher,
     old: &'a KnownPublisher,
-    /// Whether the entries come from a predecessor county rather than from our own former identity.
-    is_successor: bool,
     today: String,
     /// Sequence number of the head to be signed.
     seq: u64,
@@ -224,7 +188,6 @@ impl Copier<'_> {
     /// were already copied.
     fn select(&mut self, named: &[String]) -> Result<BTreeMap<Slug, (EntryRef, Entry)>, Failure> {
         let old = self.old.identity.publisher();
-        let copies = self.existing_copies()?;
 
         let mut selected = BTreeMap::new();
         let mut unknown: Vec<&String> = named.iter().collect();
@@ -235,14 +198,16 @@ impl Copier<'_> {
             let slug = leaf.slug();
             unknown.retain(|name| *name != slug.as_str());
             let is_selected = named.is_empty() || named.iter().any(|name| name == slug.as_str());
-            if let Some(own_slug) = copies.get(slug) {
-                if let Some((new, copy)) = self.live_entry(self.own, own_slug)? {
+            // A withdrawn copy counts too, so that it is not made again.
+            let own_leaf = self.reader.leaf(&self.view.own(), slug);
+            if own_leaf.map_err(read_failure)?.is_some() {
+                if let Some((new, copy)) = self.live_entry(self.own, slug)? {
                     if is_selected {
                         self.outcome.entries.push(((old, slug.clone()), copy));
                     }
                     self.copied.insert(slug.clone(), (reference, new));
                 }
-            } else if is_selected && self.is_transferable(&entry, !named.is_empty()) {
+            } else if is_selected && self.is_transferable(&entry) {
                 selected.insert(slug.clone(), (reference, entry));
             }
         }
@@ -254,42 +219,17 @@ impl Copier<'_> {
         }
     }
 
-    /// Returns the entries that have already been copied, as a map from original slug to our slug.
-    ///
-    /// If the source is our own previous identity, every entry in our catalog counts as a copy.
-    /// Withdrawn copies are included, so that they are not made again.
-    fn existing_copies(&self) -> Result<BTreeMap<Slug, Slug>, Failure> {
-        let own = self.view.own();
-        let succession = &self.view.derived.succession;
-        let leaves = self.reader.leaves(&own).map_err(read_failure)?;
-        let copies = leaves.iter().filter_map(|leaf| {
-            let slug = leaf.slug().clone();
-            if !self.is_successor {
-                return Some((slug.clone(), slug));
-            }
-            let named = succession.continuation_target(&(own, slug.clone()))?;
-            (named.ags() == self.old.identity.ags()).then(|| (named.slug().clone(), slug))
-        });
-        Ok(copies.collect())
-    }
-
-    fn is_transferable(&self, entry: &Entry, is_named: bool) -> bool {
+    fn is_transferable(&self, entry: &Entry) -> bool {
         let derived = &self.view.derived;
-        let subject = (self.old.identity.publisher(), entry.slug().clone());
         match entry.kind() {
             Some(kind) if schema::of(kind).singleton => false,
-            // The vouches of a merged county remain valid, so copies would count twice.
-            Some(Kind::Vouch) => !self.is_successor,
-            // Another successor has already copied this entry.
-            _ if derived.is_continued(&subject) && !is_named => false,
-            Some(Kind::Adoption) => {
-                Adoption::from_entry(subject.0, 0, entry).is_some_and(|adoption| {
+            Some(Kind::Adoption) => Adoption::from_entry(self.old.identity.publisher(), 0, entry)
+                .is_some_and(|adoption| {
                     let about = derived.resolve_subject(&adoption.target);
                     let mut adoptions = derived.adoptions_of(&about).into_iter();
                     about.0 != self.view.own()
                         && adoptions.all(|adoption| adoption.adopter != self.view.own())
-                })
-            }
+                }),
             _ => true,
         }
     }
@@ -344,9 +284,8 @@ impl Copier<'_> {
 
     fn copy(&mut self, old: &EntryRef, entry: &Entry) -> Result<(), Failure> {
         let writer = self.own.writer();
-        let copy = self
-            .free_slug(old.slug())?
-            .and_then(|slug| Entry::parse(&self.rewrite(old, entry, &slug).encode()).ok())
+        let copy = Entry::parse(&self.rewrite(entry).encode())
+            .ok()
             .filter(|copy| {
                 copy.conformance_with(ValidationContext::default().with_author(&writer))
                     == Conformance::Conforming
@@ -366,30 +305,9 @@ impl Copier<'_> {
         Ok(())
     }
 
-    /// Picks an unused slug for our copy of the entry `old`. Returns `None` if none is free, or if
-    /// we have withdrawn an earlier copy.
-    fn free_slug(&self, old: &Slug) -> Result<Option<Slug>, Failure> {
-        let prefixed = format!("{}-{old}", self.old.stable_slug()).parse().ok();
-        for slug in std::iter::once(old.clone()).chain(prefixed) {
-            let leaf = self.reader.leaf(&self.view.own(), &slug);
-            match leaf.map_err(read_failure)? {
-                Some(leaf) if leaf.entry().is_none() => break,
-                None if self.copied.values().all(|(_, new)| *new.slug() != slug) => {
-                    return Ok(Some(slug));
-                }
-                _ => {}
-            }
-        }
-        Ok(None)
-    }
-
-    fn rewrite(&self, old: &EntryRef, entry: &Entry, slug: &Slug) -> Tree {
+    fn rewrite(&self, entry: &Entry) -> Tree {
         let mut root = self.repin(entry.root());
-        root.insert("slug", Tree::from(slug.as_str()));
         root.insert("modified", Tree::from(self.today.as_str()));
-        if self.is_successor {
-            root.insert("continues", old.clone().with_pin(None).to_tree());
-        }
         Tree::Map(root)
     }
 

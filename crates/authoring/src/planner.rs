@@ -1,6 +1,6 @@
 //! The one validation: converts drafts into entries, and collects the changes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use jiff::civil::Date;
@@ -16,7 +16,6 @@ use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Level};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{LocalNode, ProductKey, Slug};
-use kreisnetz_identity::Ags;
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
 
@@ -46,7 +45,6 @@ pub(crate) struct Planner<'a> {
     pub(crate) uses: Uses,
     next: Position,
     node: Option<LocalNode>,
-    predecessors: BTreeSet<Ags>,
     /// The entries that were accepted so far. Later drafts may refer to them.
     accepted: BTreeMap<Slug, Entry>,
     /// The files that came with the draft being checked.
@@ -80,7 +78,6 @@ impl<'a> Planner<'a> {
             .clone();
         Ok(Self {
             uses: Uses::new(sources.all_published(Kind::Adoption)?),
-            predecessors: view.derived.predecessor_ags(),
             node: sources.this_node(),
             set: ChangeSet::default(),
             accepted: BTreeMap::new(),
@@ -567,10 +564,6 @@ impl Context for Planner<'_> {
 
     fn content(&self) -> draft::Content {
         self.content.clone()
-    }
-
-    fn predecessors(&self) -> &BTreeSet<Ags> {
-        &self.predecessors
     }
 
     fn local_node(&self) -> Option<&LocalNode> {

@@ -65,12 +65,10 @@ pub(crate) fn plan(
         set.withdraw(&leaf, sources.published(&slug)?, reason);
         set.warnings
             .extend(unexplained_warning(&view, &slug, reason));
-        let remaining = if is_erasure(reason) {
-            originals_warning(sources, &view, &slug)?
-        } else {
-            predecessor_warning(&view, &slug)
-        };
-        set.warnings.extend(remaining);
+        if is_erasure(reason) {
+            set.warnings
+                .extend(originals_warning(sources, &view, &slug)?);
+        }
     }
 
     if is_erasure(reason) {
@@ -159,17 +157,12 @@ fn matches(pattern: &str, slug: &str) -> bool {
         .is_some()
 }
 
-/// Returns a warning if our predecessor or previous identity still publishes the erased entry.
+/// Returns a warning if our previous identity still publishes the erased entry.
 fn originals_warning(
     sources: &PlanSources,
     view: &View,
     slug: &Slug,
 ) -> Result<Option<Warning>, Failure> {
-    let continued = view
-        .derived
-        .succession
-        .continuation_target(&(view.own(), slug.clone()));
-    let continued = continued.map(|named| (named.publisher(), named.slug()));
     let own = view
         .derived
         .publisher(&view.own())
@@ -180,12 +173,12 @@ fn originals_warning(
         });
 
     let mut names = Vec::new();
-    for (id, slug) in twins.map(|(id, _)| (*id, slug)).chain(continued) {
-        let leaf = sources.store_view.reader.leaf(&id, slug);
+    for (id, known) in twins {
+        let leaf = sources.store_view.reader.leaf(id, slug);
         let is_live = leaf
             .map_err(read_failure)?
             .is_some_and(|leaf| leaf.entry().is_some());
-        if is_live && let Some(known) = view.derived.publisher(&id) {
+        if is_live {
             names.push(format!("{}/{slug}", known.slug()));
         }
     }
@@ -198,16 +191,4 @@ fn unexplained_warning(view: &View, slug: &Slug, reason: &str) -> Option<Warning
     let mut recalls = view.derived.recalls_of(&subject, &view.membership);
     (reason == RECALL && !recalls.any(|recall| recall.affects(None)))
         .then(|| Warning::new("recall_unexplained", Some(slug.to_string())))
-}
-
-/// Returns a warning if withdrawing our copy makes a predecessor's entry visible again.
-fn predecessor_warning(view: &View, slug: &Slug) -> Option<Warning> {
-    let own = (view.own(), slug.clone());
-    let named = view.derived.succession.continuation_target(&own)?;
-    let name = format!(
-        "{}/{}",
-        view.derived.publisher(&named.publisher())?.slug(),
-        named.slug()
-    );
-    (view.derived.resolve(named) == own).then(|| Warning::new("predecessor_returns", Some(name)))
 }

@@ -367,7 +367,7 @@ impl<'a> Resolver<'a> {
             return self.resolve_unpinned(reference, kinds);
         }
 
-        // The target of `continues` may have been withdrawn or deleted.
+        // An entry of 0.11 or earlier can have `continues`, whose target may be gone by now.
         if *path == Path::from_key("continues") {
             return self.continued_before(reference).ok_or(error);
         }
@@ -517,9 +517,7 @@ fn check_schema(
     failed: &[Path],
 ) -> Vec<Issue> {
     let author = context.author();
-    let validation = ValidationContext::default()
-        .with_author(&author)
-        .with_predecessors(context.predecessors());
+    let validation = ValidationContext::default().with_author(&author);
 
     let mut issues = schema::check(schema, root, validation);
     issues.retain(|issue| !failed.iter().any(|path| issue.path().is_within(path)));

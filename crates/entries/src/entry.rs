@@ -363,7 +363,7 @@ impl Entry {
     }
 
     /// Returns the predecessor county's entry that this entry continues.
-    pub fn continues(&self) -> Option<EntryRef> {
+    pub(crate) fn continues(&self) -> Option<EntryRef> {
         EntryRef::from_map(self.root.map("continues")?)
     }
 

@@ -29,9 +29,7 @@ pub(crate) mod tolerant;
 pub(crate) mod value;
 mod vouch;
 
-use std::collections::BTreeSet;
-
-use kreisnetz_identity::{Ags, Class};
+use kreisnetz_identity::Class;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use check::check;
@@ -269,7 +267,6 @@ pub struct ValidationContext<'a> {
     author: Option<&'a Writer>,
     /// Whether the entry was received from a peer, which relaxes some rules.
     is_reader: bool,
-    predecessors: Option<&'a BTreeSet<Ags>>,
 }
 
 impl<'a> ValidationContext<'a> {
@@ -277,14 +274,6 @@ impl<'a> ValidationContext<'a> {
     pub const fn with_author(self, author: &'a Writer) -> Self {
         Self {
             author: Some(author),
-            ..self
-        }
-    }
-
-    /// Sets the five-digit codes of former counties that are still accepted as valid.
-    pub const fn with_predecessors(self, predecessors: &'a BTreeSet<Ags>) -> Self {
-        Self {
-            predecessors: Some(predecessors),
             ..self
         }
     }

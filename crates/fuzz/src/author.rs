@@ -1,7 +1,6 @@
 //! A stub context for resolving drafts. In this context, every reference resolves and every file
 //! exists.
 
-use std::collections::BTreeSet;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::Slug;
@@ -10,12 +9,11 @@ use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
-use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
+use kreisnetz_identity::{Class, Digest, PublisherId};
 
 /// A stub context in which drafts are resolved on behalf of a fixed county.
 #[derive(Debug, Default)]
 pub struct Author {
-    predecessors: BTreeSet<Ags>,
 }
 
 impl Context for Author {
@@ -48,7 +46,4 @@ impl Context for Author {
         vec![ManifestFile::new(path.clone(), 1_000, [7; 32], [8; 32])]
     }
 
-    fn predecessors(&self) -> &BTreeSet<Ags> {
-        &self.predecessors
-    }
 }

@@ -11,7 +11,7 @@ use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{Slug, county};
-use kreisnetz_identity::{Ags, Class};
+use kreisnetz_identity::Class;
 
 use super::entries::CREATED;
 use super::world::{COESFELD, LUECHOW, UELZEN, World};
@@ -114,10 +114,5 @@ impl Context for Author<'_> {
 
     fn files(&self, _: &Slug, path: &SafePath) -> Vec<ManifestFile> {
         vec![ManifestFile::new(path.clone(), 1000, [1; 32], [2; 32])]
-    }
-
-    fn predecessors(&self) -> &BTreeSet<Ags> {
-        static NONE: BTreeSet<Ags> = BTreeSet::new();
-        &NONE
     }
 }

@@ -101,7 +101,7 @@ impl Standing {
         } else if self.is_live || self.is_unsigned || self.is_publicly_adopted {
             Audience::Everybody
         } else if self.is_former {
-            // A successor takes the files over with `publish --from`.
+            // The county's new identity takes the files over with `publish --from`.
             Audience::Members
         } else {
             Audience::Nobody

@@ -18,7 +18,7 @@ from schemathesis.cli import schemathesis as cli
 # Prefixes of the reasons (`context.detail`, or else the slug) for which a request that matches the schema may get status 400.
 BEYOND_SCHEMA = (
     # The outcome depends on the catalogs or the charter.
-    "ambiguous", "charter_", "compare_kinds", "compare_same", "no_succession", "not_adoptable", "not_successor", "own_entry",
+    "ambiguous", "charter_", "compare_kinds", "compare_same", "not_adoptable", "other_county", "own_entry",
     "document", "paper_kind", "publiccode_", "stage", "vouch_",
     # One field or request requires or excludes another.
      "missing_input", "product_", "recall_",

@@ -323,8 +323,8 @@ help-command-publish =
       --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            alle Einträge und Nutzungen jährlich bestätigen
-      --from KREIS         die Einträge eines Rechtsvorgängers oder Ihrer früheren
-                           Identität übernehmen; PFAD wählt dann Einträge aus
+      --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
+                           PFAD wählt dann Einträge aus
 
     Läuft kein Knoten, übergibt der Befehl Änderung und Dateien selbst.
 help-command-recall =

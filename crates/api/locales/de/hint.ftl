@@ -441,12 +441,11 @@ hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Stadt …, Zweck
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-new_kind = verwenden Sie kreisnetz bearbeiten county, kreisnetz bearbeiten node, kreisnetz bürgen oder kreisnetz rückruf
-hint-usage-no_succession =
+hint-usage-other_county =
     um eine Lösung zu übernehmen, laden Sie ihre Dateien: kreisnetz herunterladen { $old }/NAME
     veröffentlichen Sie sie als eigenen Eintrag: kreisnetz neu Lösung
     danach trägt { $name } mit kreisnetz bearbeiten NAME ein: successor = "{ $own }/NAME"
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
-hint-usage-not_successor = { $name } veröffentlicht im Eintrag county successors = ["{ $own }"], Sie in Ihrem predecessors = ["{ $old }"]
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
 hint-usage-publiccode = das kann nur der Herausgeber ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
 hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }

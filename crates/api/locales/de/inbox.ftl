@@ -26,7 +26,6 @@ inbox-what-answer = Antwort
 inbox-what-blocked = gesperrt
 inbox-what-charter = Satzung geändert
 inbox-what-confirm_due = Bestätigung fällig
-inbox-what-continued = fortgeführt
 inbox-what-discontinued = eingestellt
 inbox-what-files_changed = Dateien geändert
 inbox-what-handed_over = Nachfolger benannt

@@ -12,7 +12,6 @@ notice-charter =
 notice-charter-address = Adressen von { $party } aktualisiert
 notice-charter-advice = Wenn Sie damit nicht gerechnet haben, rufen Sie einen Treuhänder an.
 notice-charter-more = { $count } weitere
-notice-continued = { $name } führt { $entry } als Rechtsnachfolger fort. Unsere Nachnutzung zählt jetzt dort.
 notice-discontinued = { $name } hat { $entry } eingestellt.
 notice-erased = Der Herausgeber hat { $ref } zur Löschung zurückgezogen ({ $reason }). kreisnetz blendet die Dateien aus und löscht sie, sobald Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie gespeichert oder weitergegeben haben, etwa mit nachnutzen --to angelegte Ordner.
 notice-files_changed = Die Dateien von { $entry } wurden geändert, die Version { $version } aber nicht. Bitte fragen Sie den Herausgeber, bevor Sie sie einspielen.

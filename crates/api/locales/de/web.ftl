@@ -389,7 +389,6 @@ web-news-label-all_clear = Entwarnung
 web-news-label-answer = Antwort
 web-news-label-blocked = Gesperrt
 web-news-label-confirm_due = Bestätigung fällig
-web-news-label-continued = Vom Rechtsnachfolger fortgeführt
 web-news-label-discontinued = Eingestellt
 web-news-label-files_changed = Dateien geändert
 web-news-label-handed_over = Nachfolger benannt

@@ -316,8 +316,8 @@ help-command-publish =
       --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm once a year that all entries and uses hold
-      --from COUNTY        take the entries of a predecessor, or of your county's
-                           previous identity; PATH then selects slugs
+      --from COUNTY        take the entries of your county's previous identity;
+                           PATH then selects slugs
 
     If no node runs, the command itself hands the change and its files over.
 help-command-recall =

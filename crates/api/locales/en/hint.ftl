@@ -441,12 +441,11 @@ hint-usage-name_alike = choose a name that includes your legal form: Stadt …, 
 hint-usage-name_invalid = use 3 to 100 characters in Latin script, on one line
 hint-usage-nearest = did you mean "{ $nearest }"?
 hint-usage-new_kind = use kreisnetz edit county, kreisnetz edit node, kreisnetz vouch or kreisnetz recall
-hint-usage-no_succession =
+hint-usage-other_county =
     to take over a solution, get its files: kreisnetz download { $old }/SLUG
     publish it as your own entry: kreisnetz new asset
     then { $name } adds this with kreisnetz edit SLUG: successor = "{ $own }/SLUG"
     all its users get a message with the command that follows it
-hint-usage-not_successor = { $name } publishes successors = ["{ $own }"] in its entry county, and you publish predecessors = ["{ $old }"] in yours
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
 hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } shows the current fields
 hint-usage-publiccode_mirrored = the maker's file is at { $repository }

@@ -26,7 +26,6 @@ inbox-what-answer = answer
 inbox-what-blocked = blocked
 inbox-what-charter = charter changed
 inbox-what-confirm_due = confirmation due
-inbox-what-continued = continued
 inbox-what-discontinued = discontinued
 inbox-what-files_changed = files changed
 inbox-what-handed_over = handed over

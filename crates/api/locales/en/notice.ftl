@@ -12,7 +12,6 @@ notice-charter =
 notice-charter-address = addresses of { $party } updated
 notice-charter-advice = If you did not expect this, call a trustee.
 notice-charter-more = { $count } more
-notice-continued = { $name } continues { $entry } as the legal successor. Our adoption now counts there.
 notice-discontinued = { $name } has discontinued { $entry }.
 notice-erased = Its publisher has withdrawn { $ref } for deletion ({ $reason }). The node hides the files, and deletes them when you end the adoption. Delete the copies that you saved or passed on too, such as folders written by adopt --to.
 notice-files_changed = The files of { $entry } have changed, but its version is still { $version }. Please ask the publisher before you install them.

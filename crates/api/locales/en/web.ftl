@@ -393,7 +393,6 @@ web-news-label-all_clear = All-clear
 web-news-label-answer = Answer
 web-news-label-blocked = Blocked
 web-news-label-confirm_due = Confirmation due
-web-news-label-continued = Continued by a successor
 web-news-label-discontinued = Discontinued
 web-news-label-files_changed = Files changed
 web-news-label-handed_over = Handed over

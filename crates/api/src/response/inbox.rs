@@ -64,7 +64,6 @@ pub struct InboxItem {
     /// - the violated rule
     /// - the last day of maintenance or of a contract
     /// - the day of an inactive publisher's last signature
-    /// - the entry that a successor county took over
     /// - the source of a block, `charter` or `policy`
     /// - the check digits of an applicant
     /// - the number of a version of the charter
@@ -129,8 +128,6 @@ pub enum InboxKind {
     PublisherSilent,
     /// The publisher of an adopted entry has named another entry as its successor.
     HandedOver,
-    /// An adopted entry has moved to the county that succeeded its publisher.
-    Continued,
     /// The county behind an adopted entry now publishes under a new identity.
     NewIdentity,
     /// An adopted entry was recalled, but the version that this county uses is not affected.
@@ -193,7 +190,6 @@ impl InboxKind {
             Self::MaintenanceEnding => "maintenance_ending",
             Self::PublisherSilent => "publisher_silent",
             Self::HandedOver => "handed_over",
-            Self::Continued => "continued",
             Self::NewIdentity => "new_identity",
             Self::Revised => "revised",
             Self::ConfirmDue => "confirm_due",

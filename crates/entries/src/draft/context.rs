@@ -1,9 +1,6 @@
 //! The lookups that a caller must provide to resolve a draft.
 
-use std::collections::BTreeSet;
-
 use jiff::civil::Date;
-use kreisnetz_identity::Ags;
 
 use super::Content;
 use crate::entry::{Entry, EntryRef, Writer};
@@ -47,9 +44,6 @@ pub trait Context {
     fn content(&self) -> Content {
         Content::default()
     }
-
-    /// Returns the five-digit codes of former counties.
-    fn predecessors(&self) -> &BTreeSet<Ags>;
 
     /// Returns the local node's peer id and addresses. They override the values written in the
     /// draft of the `node` entry.

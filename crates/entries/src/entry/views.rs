@@ -3,7 +3,7 @@
 //! Views do not rely on the schema: a field that is missing or has another type is `None`.
 
 use jiff::civil::Date;
-use kreisnetz_identity::{Ags, Digest, Signature};
+use kreisnetz_identity::{Digest, Signature};
 
 use super::EntryRef;
 use crate::ProductKey;
@@ -125,20 +125,6 @@ impl<'a> CountyView<'a> {
         confirmed_on: date;
         /// Returns the day on which the publisher left the network.
         left: date;
-    }
-
-    /// Returns the official codes of the former counties that were merged into this one.
-    pub fn predecessors(&self) -> impl Iterator<Item = Ags> {
-        self.0
-            .texts("predecessors")
-            .filter_map(|ags| ags.parse().ok())
-    }
-
-    /// Returns the official codes of the counties that replace this one after a merger or a split.
-    pub fn successors(&self) -> impl Iterator<Item = Ags> {
-        self.0
-            .texts("successors")
-            .filter_map(|ags| ags.parse().ok())
     }
 }
 

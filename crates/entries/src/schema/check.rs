@@ -6,7 +6,6 @@
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use kreisnetz_identity::Ags;
 
 use super::issue::PathStep;
 use super::{Field, Issue, Path, Presence, Schema, ValidationContext, envelope, mirror, slug};
@@ -112,18 +111,6 @@ impl<'a> Check<'a> {
     /// after the entry's `modified` date.
     pub(super) fn latest_past_date(&self) -> Option<Date> {
         self.modified?.checked_add(1.day()).ok()
-    }
-
-    /// Returns whether `ags` is the code of a current or former county.
-    ///
-    /// Accepts any code if the context has no list of former counties. This is the case for
-    /// received entries, whose validity must not depend on other catalogs.
-    pub(super) fn is_known_ags(&self, ags: Ags) -> bool {
-        crate::county::by_ags(ags).is_some()
-            || self
-                .context
-                .predecessors
-                .is_none_or(|former| former.contains(&ags.county()))
     }
 
     /// Whether the body field at the dotted `path` contains the author's own id.

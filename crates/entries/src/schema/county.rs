@@ -28,15 +28,17 @@ pub(super) const COUNTY: Schema = Schema {
         Field::optional(
             "predecessors",
             Shape::list(&Shape::CountyAgs, 16),
-            "Rechtsvorgänger, amtliche Schlüssel",
-            "predecessors, official keys",
-        ),
+            "Rechtsvorgänger, amtliche Schlüssel; wird nicht mehr verwendet",
+            "predecessors, official keys; no longer used",
+        )
+        .set_by_command(),
         Field::optional(
             "successors",
             Shape::list(&Shape::CountyAgs, 16),
-            "Rechtsnachfolger, amtliche Schlüssel",
-            "successors, official keys",
-        ),
+            "Rechtsnachfolger, amtliche Schlüssel; wird nicht mehr verwendet",
+            "successors, official keys; no longer used",
+        )
+        .set_by_command(),
         FILES,
         MANIFEST,
         Field::optional(

@@ -223,8 +223,8 @@ pub fn envelope(schema: &Schema) -> Vec<Field> {
         Field::optional(
             "continues",
             Shape::Ref(Targets::Any),
-            "Fortführung von, Eintrag eines Rechtsvorgängers",
-            "continues, an entry of a predecessor county",
+            "Fortführung von, Eintrag eines Rechtsvorgängers; wird nicht mehr verwendet",
+            "continues, an entry of a predecessor county; no longer used",
         )
         .set_by_command(),
         Field::required(

@@ -296,7 +296,7 @@ impl<'a> Check<'a> {
     fn ags(&mut self, value: &str) {
         match value.parse() {
             Err(_) => self.report(slug::BAD_AGS, [("actual", value.to_owned())]),
-            Ok(ags) if !self.is_known_ags(ags) => {
+            Ok(ags) if crate::county::by_ags(ags).is_none() => {
                 self.report(slug::UNKNOWN_AGS, [("actual", value.to_owned())])
             }
             Ok(_) => {}

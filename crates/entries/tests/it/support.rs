@@ -1,6 +1,6 @@
 //! A fake draft context with test publishers, references and files.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use jiff::civil::{Date, date};
 use kreisnetz_entries::draft::{Context, Draft, Problem, RefError, Resolved};
@@ -9,7 +9,7 @@ use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::{LocalNode, Slug};
-use kreisnetz_identity::{Ags, Class, Digest, PublisherId};
+use kreisnetz_identity::{Class, Digest, PublisherId};
 
 /// Publication date of all examples.
 pub(crate) const TODAY: Date = date(2026, 11, 23);
@@ -19,7 +19,6 @@ pub(crate) struct Author {
     pub(crate) writer: Writer,
     pub(crate) today: Date,
     pub(crate) published: BTreeMap<String, Entry>,
-    pub(crate) predecessors: BTreeSet<Ags>,
     /// Size reported for every file, in bytes.
     pub(crate) file_size: u64,
     /// Sequence number to report for the latest version of every referenced entry.
@@ -57,7 +56,6 @@ fn author(writer: Writer) -> Author {
         writer,
         today: TODAY,
         published: BTreeMap::new(),
-        predecessors: BTreeSet::new(),
         file_size: 1000,
         newest_seq: 17,
         node: None,
@@ -104,10 +102,6 @@ impl Context for Author {
         } else {
             vec![file]
         }
-    }
-
-    fn predecessors(&self) -> &BTreeSet<Ags> {
-        &self.predecessors
     }
 
     fn local_node(&self) -> Option<&LocalNode> {

@@ -58,9 +58,7 @@ pub fn text(language: Language, item: &InboxItem) -> Option<String> {
                 args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
             Some(language.text("notice-erased", &values))
         }
-        InboxKind::PublisherReturned | InboxKind::Continued | InboxKind::NewIdentity => {
-            Some(event(language, item))
-        }
+        InboxKind::PublisherReturned | InboxKind::NewIdentity => Some(event(language, item)),
         what if what.is_loss_of_support() => Some(format!(
             "{} {}",
             event(language, item),

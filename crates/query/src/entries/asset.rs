@@ -43,7 +43,7 @@ impl QueryView {
             digest.or(adopted_digest)
         };
 
-        // The adopted version may belong to a predecessor or an earlier identity.
+        // The adopted version may belong to an earlier identity.
         let is_adopted_version = digest.is_some() && digest == adopted_digest;
         let (known, slug) = if is_adopted_version
             && let Some(adoption) = adoption

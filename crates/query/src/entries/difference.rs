@@ -10,7 +10,7 @@ use crate::resolve::ResolvedEntry;
 use kreisnetz_replica::derived::in_use;
 
 /// Bookkeeping fields excluded from the diff.
-const IGNORED: [&str; 3] = ["continues", "modified", "v"];
+const IGNORED: [&str; 2] = ["modified", "v"];
 
 impl QueryView {
     /// Returns the changed fields and the releases since we adopted the entry.

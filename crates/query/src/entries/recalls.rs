@@ -274,13 +274,7 @@ impl QueryView {
 
             let version = self.own_version(adoption)?;
             let name = version.as_ref().map(UntrustedText::as_untrusted);
-            let mut recalls = self.find_recalls(subject, name, lang)?;
-            // A predecessor can still withdraw the original of an entry that has moved.
-            if adoption.target != *subject && self.membership.is_member_or_own(&adoption.target.0) {
-                recalls.extend(self.recall_by_withdrawal(&adoption.target)?);
-            }
-
-            for recall in recalls {
+            for recall in self.find_recalls(subject, name, lang)? {
                 items.push(self.adopter_message(recall, adoption, version.as_ref(), lang)?);
             }
         }

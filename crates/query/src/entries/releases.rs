@@ -143,7 +143,7 @@ impl QueryView {
     ) -> Result<Option<Change>, Failure> {
         let entry = &live.entry;
         let before = match self.adopted_entry(adoption)? {
-            // A successor's copy differs from the original in any case.
+            // A new identity's copy differs from the original in any case.
             Some(before) if adoption.target == live.subject() => {
                 Some(before.read(&live.known.writer()).entry)
             }

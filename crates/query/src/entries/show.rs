@@ -141,7 +141,7 @@ impl QueryView {
         relative_size(county, self.own().ok()?)
     }
 
-    /// Warns if `reference` could also mean something other than `found`, or if the entry has moved,
+    /// Warns if `reference` could also mean something other than `found`, or if the entry has
     /// changed its files or been recalled.
     fn add_entry_warnings(
         &self,
@@ -157,21 +157,6 @@ impl QueryView {
                 .map(ToString::to_string)
                 .collect();
             response = response.warn("other_matches", Some(names.join(", ")));
-        }
-
-        let publisher = found.known.identity.publisher();
-        let named = self.subject(&self.qualify(reference))?;
-        if named.0 != publisher && self.membership.is_member_or_own(&named.0) {
-            response = response.warn("continued", Some(self.qualified_name(&named.0, &named.1)));
-        }
-
-        let successors: Vec<String> = self
-            .derived
-            .successors(publisher)
-            .filter_map(|id| Some(self.derived.publisher(&id)?.slug()))
-            .collect();
-        if !successors.is_empty() {
-            response = response.warn("succeeded", Some(successors.join(", ")));
         }
 
         if self.has_changed_files(found)? {

@@ -173,7 +173,6 @@ impl QueryView {
 
             if let Some(found) = self.exportable_entry(known, leaf.slug())?
                 && is_funded_by(&found.entry, programme)
-                && !self.derived.is_continued(&found.subject())
                 // A data portal would list a mirror as this publisher's work.
                 && found.entry.mirror().is_none()
             {

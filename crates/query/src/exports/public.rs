@@ -33,14 +33,12 @@ use crate::{Gallery, QueryView};
 
 /// The warnings that are safe to show on the public page. Other warnings could reveal details about
 /// this node.
-const WARNINGS: [&str; 8] = [
-    "continued",
+const WARNINGS: [&str; 6] = [
     "entry_broken",
     "field_hidden",
     "mirror_delisted",
     "mirrored",
     "newer_version",
-    "succeeded",
     "unknown_kind",
 ];
 

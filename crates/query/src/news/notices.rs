@@ -127,29 +127,13 @@ impl QueryView {
         Ok(losses.into_iter().map(to_notice).collect())
     }
 
-    /// Returns the notice that the entry has moved to a new identity or to another county.
+    /// Returns the notice that the entry has moved to a new identity.
     fn move_notice(&self, used: &LiveAdoption<'_>, lang: &str) -> InboxItem {
-        let (former_id, former_slug) = &used.adoption.target;
-        let former_ags = match self.derived.publisher(former_id) {
-            Some(known) => known.identity.ags(),
-            None => {
-                let own = (used.adoption.adopter, used.adoption.slug.clone());
-                let row = self.derived.model.row(&own);
-                row.and_then(|row| row.about.first()?.ags())
-            }
-        };
-        let (kind, reason) = if former_ags == used.live.known.identity.ags() {
-            (InboxKind::NewIdentity, None)
-        } else {
-            let former = self.qualified_name(former_id, former_slug);
-            (InboxKind::Continued, Some(former))
-        };
-
         InboxItem {
-            // Without `--update`, `adopt` moves the adoption to the successor's entry only if the
+            // Without `--update`, `adopt` moves the adoption to the new entry only if the
             // version is unchanged.
             next: format!("kreisnetz adopt {}", used.live.reference()),
-            ..self.live_notice(kind, used, used.changed, reason, lang)
+            ..self.live_notice(InboxKind::NewIdentity, used, used.changed, None, lang)
         }
     }
 
@@ -362,7 +346,6 @@ impl QueryView {
             one.stage() != Stage::Ended
                 && adopter != self.membership.own
                 && !solution.is_made_by(one.known)
-                && self.derived.successors(adopter).next().is_none()
         });
         counted.sort_by_key(|one| one.class(today));
 

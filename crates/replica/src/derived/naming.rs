@@ -80,7 +80,7 @@ impl MembershipView {
         }
     }
 
-    /// Resolves a name through the official county list, or else as a predecessor or a short name.
+    /// Resolves a name through the official county list, or else as a short name.
     fn resolve_by_county_list<'d>(
         &self,
         derived: &'d Derived,
@@ -101,9 +101,8 @@ impl MembershipView {
                 slugs: slugs.into_iter().map(str::to_owned).collect(),
             }),
             Err(CountyError::NotFound { nearest }) => {
-                let found = self.find_preferring_members(derived, |known| {
-                    declares_predecessor(derived, known, name) || known.claim().is_short_name(name)
-                });
+                let found = self
+                    .find_preferring_members(derived, |known| known.claim().is_short_name(name));
                 at_most_one(found)?.ok_or_else(|| NamingError::Unknown {
                     nearest: nearest.map(str::to_owned),
                 })
@@ -134,13 +133,6 @@ impl MembershipView {
 fn has_slug(known: &KnownPublisher, slug: &str) -> bool {
     slug.strip_prefix(&known.stable_slug())
         .is_some_and(|rest| rest.is_empty() || known.has_exact_slug(slug))
-}
-
-/// Whether `name` is the AGS of one of the publisher's declared predecessors.
-fn declares_predecessor(derived: &Derived, known: &KnownPublisher, name: &str) -> bool {
-    let publisher = known.identity.publisher();
-    let mut former = derived.succession.predecessors(&publisher);
-    county::parse_ags(name).is_some_and(|ags| former.any(|former| former == ags.county()))
 }
 
 fn at_most_one(

@@ -38,7 +38,7 @@ pub struct ReadModel {
     /// The rows that refer to each entry.
     by_target: RowLists<Subject>,
     by_key: RowLists<Key>,
-    /// The targets of those rows whose references a merger or a new identity has redirected.
+    /// The targets of those rows whose references a new identity has redirected.
     redirected: EntryMap<Box<[Subject]>>,
 }
 

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use kreisnetz_entries::ProductKey;
-use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
@@ -43,12 +42,11 @@ impl<'a> Solutions<'a> {
         }
     }
 
-    /// Whether `row` is a member's or ours, is not blocked, and has not moved to a successor.
+    /// Whether `row` is a member's or ours, and is not blocked.
     pub fn is_visible(self, row: &Row) -> bool {
         // No blocked publisher is a member, so only the entry itself can be blocked.
         self.membership.is_member_or_own(row.publisher())
             && !self.membership.blocks_entry(&row.subject)
-            && !self.derived.is_continued(&row.subject)
     }
 
     pub fn rows_with(self, key: &Key) -> impl Iterator<Item = &'a Row> + use<'a> {
@@ -355,19 +353,14 @@ impl<'a> Solution<'a> {
         voices.len()
     }
 
-    /// Whether `known` belongs to the county or partner that offers the entry, or the entry that it
-    /// continues. No member is the maker of a product.
+    /// Whether `known` belongs to the county or partner that offers the entry. No member is
+    /// the maker of a product.
     pub fn is_made_by(&self, known: &KnownPublisher) -> bool {
         let SolutionId::Entry(subject) = &self.id else {
             return false;
         };
-        let derived = self.all.derived;
-        let continued = derived.succession.continuation_target(subject);
-        let mut makers = std::iter::once(subject.0).chain(continued.map(EntryRef::publisher));
-        makers.any(|id| {
-            let maker = derived.publisher(&id);
-            maker.is_some_and(|maker| maker.voice() == known.voice())
-        })
+        let maker = self.all.derived.publisher(&subject.0);
+        maker.is_some_and(|maker| maker.voice() == known.voice())
     }
 }
 

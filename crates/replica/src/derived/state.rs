@@ -6,12 +6,12 @@ use std::sync::Arc;
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::Head;
 use kreisnetz_entries::entry::EntryRef;
-use kreisnetz_identity::{Ags, PublisherId, Timestamp, Verified};
+use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
-use super::succession::Resolver;
+use super::resolver::Resolver;
 use super::{
     Adoption, KnownPublisher, MembershipView, PrivateVersions, ReadModel, Recall, Recalls, Row,
-    Subject, Succession, Vouches,
+    Subject, Vouches,
 };
 
 /// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
@@ -41,10 +41,8 @@ pub struct Derived {
     pub vouches: Vouches,
     /// The entries that can only be read by a newer version of this program.
     pub unsupported: BTreeSet<Subject>,
-    /// The publishers' declared predecessors and successors.
-    pub succession: Succession,
-    /// Members' entries that have moved to the successor of their publisher.
-    pub(super) continued: BTreeSet<Subject>,
+    /// The membership by which references are redirected. `None` until [`Self::redirect`] is called.
+    pub(super) membership: Option<Arc<MembershipView>>,
 }
 
 impl Derived {
@@ -110,84 +108,43 @@ impl Derived {
         }
     }
 
-    /// Returns the AGS codes of all declared predecessors.
-    pub fn predecessor_ags(&self) -> BTreeSet<Ags> {
-        let publishers = self.succession.publishers();
-        publishers
-            .flat_map(|publisher| self.succession.predecessors(publisher))
-            .collect()
-    }
-
-    const fn resolver(&self) -> Resolver<'_> {
+    fn resolver(&self) -> Resolver<'_> {
         Resolver {
-            succession: &self.succession,
+            membership: self.membership.as_deref(),
             publishers: &self.publishers,
         }
     }
 
-    /// Returns the entry that `reference` points to, following county mergers and identity changes.
+    /// Returns the entry that `reference` points to, under its publisher's current identity.
     pub fn resolve(&self, reference: &EntryRef) -> Subject {
-        self.resolver().resolve_reference(reference)
+        self.resolver().resolve(reference)
     }
 
-    /// Returns the current publisher and slug of an entry, taking county mergers and identity
-    /// changes into account.
-    pub fn resolve_subject(&self, subject: &Subject) -> Subject {
-        let (publisher, slug) = self.resolver().resolve(subject.0, None, &subject.1);
-        (publisher, slug.clone())
-    }
-
-    /// Whether a successor of the publishing county has taken over the entry.
-    pub fn is_continued(&self, subject: &Subject) -> bool {
-        self.continued.contains(subject)
-    }
-
-    /// Returns the successors of `county`. A succession counts only if both sides declare it.
-    pub fn successors(&self, county: PublisherId) -> impl Iterator<Item = PublisherId> {
-        self.resolver().successors(county)
-    }
-
-    /// Returns every entry that another entry names as its predecessor, even if the predecessor's
-    /// publisher has not agreed.
-    fn continuation_targets(&self) -> impl Iterator<Item = Subject> {
-        self.succession.continuation_targets().map(|named| {
-            let publisher = self
-                .resolver()
-                .current_identity(named.publisher(), named.ags());
-            (publisher, named.slug().clone())
-        })
+    /// Returns `subject` under its publisher's current identity.
+    pub fn resolve_subject(&self, (publisher, slug): &Subject) -> Subject {
+        (
+            self.resolver().current_identity(*publisher, None),
+            slug.clone(),
+        )
     }
 
     /// Re-resolves all references after a membership change.
     pub fn redirect(&mut self, membership: &MembershipView) {
-        self.succession.set_membership(membership);
+        self.membership = Some(Arc::new(membership.clone()));
+        let resolver = Resolver {
+            membership: Some(membership),
+            publishers: &self.publishers,
+        };
+        self.model.redirect(|named| resolver.resolve(named));
         self.relink();
     }
 
-    /// Re-resolves the references that the last changes may have affected.
+    /// Links the recalls to the entries that they concern.
     pub(crate) fn relink(&mut self) {
-        if self.succession.take_change() {
-            self.follow_succession();
-        }
         self.recalls = self.recalls.linked(|about| self.resolve(about));
     }
 
-    fn follow_succession(&mut self) {
-        self.succession.index_continuations(&self.publishers);
-        self.continued = self
-            .continuation_targets()
-            .filter(|entry| self.resolve_subject(entry) != *entry)
-            .collect();
-
-        let resolver = Resolver {
-            succession: &self.succession,
-            publishers: &self.publishers,
-        };
-        self.model
-            .redirect(|named| resolver.resolve_reference(named));
-    }
-
-    /// Returns the entry that `row` adopts, following mergers and identity changes.
+    /// Returns the entry that `row` adopts, following a change of identity.
     pub fn adopted_by<'a>(&'a self, row: &'a Row) -> Option<&'a Subject> {
         let adoption = row.adoption.as_ref()?;
         let redirected = self.model.redirected_targets(row).and_then(<[_]>::first);
@@ -243,8 +200,7 @@ impl Derived {
         recalls.iter().map(Arc::as_ref).filter(move |recall| {
             let entry = &recall.entry;
             !membership.blocks(entry)
-                && (entry.0 == publisher
-                    || (membership.is_member_or_own(&entry.0) && !self.is_continued(entry)))
+                && (entry.0 == publisher || membership.is_member_or_own(&entry.0))
         })
     }
 }

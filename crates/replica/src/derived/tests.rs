@@ -104,9 +104,6 @@ enum Content {
     Adoption,
     Service,
     Report,
-    Continuation,
-    Merger,
-    NoMerger,
     Withdrawal,
 }
 
@@ -124,16 +121,7 @@ struct Step {
 fn step() -> impl Strategy<Value = Step> {
     use Content::*;
     let contents = [
-        Asset,
-        ProductUse,
-        Mirror,
-        Adoption,
-        Service,
-        Report,
-        Continuation,
-        Merger,
-        NoMerger,
-        Withdrawal,
+        Asset, ProductUse, Mirror, Adoption, Service, Report, Withdrawal,
     ];
     let place = || (0..PUBLISHERS.len(), 0..SLUGS.len());
     let content = prop::sample::select(contents.to_vec());
@@ -165,11 +153,6 @@ impl Step {
             Content::Adoption => adoption(name, &about, "operation"),
             Content::Service => service_on(name, &about, "operation"),
             Content::Report => evaluation(name, &[&about]),
-            Content::Continuation => {
-                with_envelope(asset(name, "Portal", "2"), "continues", about.to_tree())
-            }
-            Content::Merger => return Some(self.merger()),
-            Content::NoMerger => return Some(county(90_000)),
             Content::Withdrawal => {
                 let own = (node.world.id(PUBLISHERS[self.publisher]), slug(name));
                 return node
@@ -181,15 +164,6 @@ impl Step {
         };
         Some(for_task(change, TASKS[self.task]))
     }
-
-    /// Declares the publisher's side of Uelzen's merger into another county.
-    fn merger(&self) -> Change {
-        let (field, other) = match PUBLISHERS[self.publisher] {
-            UELZEN | UELZEN_RIVAL => ("successors", COESFELD),
-            _ => ("predecessors", UELZEN),
-        };
-        with_field(county(90_000), field, tree(&json!([other])))
-    }
 }
 
 proptest! {
@@ -197,14 +171,11 @@ proptest! {
 
     #[test]
     fn updated_model_equals_a_rebuilt_one(
-        is_merged: bool,
         steps in prop::collection::vec(step(), 1..40),
     ) {
         let mut node = Node::new();
-        let merger = |publisher| Step { publisher, content: Content::Merger, ..steps[0].clone() };
-        let first = if is_merged { vec![merger(0), merger(1)] } else { Vec::new() };
 
-        for step in first.iter().chain(&steps) {
+        for step in &steps {
             let Some(change) = step.change(&node) else {
                 continue;
             };
@@ -213,7 +184,6 @@ proptest! {
             prop_assert_eq!(&node.derived.model, &expected.model);
             let cached = node.cached();
             prop_assert!(cached.model.rows().eq(expected.model.rows()));
-            prop_assert_eq!(&node.derived.continued, &expected.continued);
         }
     }
 }

@@ -19,7 +19,6 @@ use serde::{Deserialize, Serialize};
 
 use super::cache::{self, Fingerprint, Parts};
 use super::known_publisher::ISSUED_MAX;
-use super::succession::Lineage;
 use super::{Derived, KnownPublisher, Postdated, Recall, Row, Subject};
 use kreisnetz_home::Home;
 use kreisnetz_home::store::read_failure;
@@ -124,13 +123,7 @@ fn combine(mut catalogs: Vec<ScannedCatalog>, reader: &StoreReader) -> Result<De
     for catalog in catalogs {
         let publisher = id(&catalog);
         for (slug, statement) in catalog.statements {
-            apply(
-                &catalog.known,
-                &(publisher, slug),
-                statement,
-                &mut derived,
-                reader,
-            )?;
+            apply(&catalog.known, &(publisher, slug), statement, &mut derived);
         }
     }
     Ok(derived)
@@ -270,13 +263,7 @@ fn signing_times(
 }
 
 /// Updates `derived` after `subject` has changed to `statement`.
-fn apply(
-    known: &KnownPublisher,
-    subject: &Subject,
-    statement: Statement,
-    derived: &mut Derived,
-    reader: &StoreReader,
-) -> Result<(), Failure> {
+fn apply(known: &KnownPublisher, subject: &Subject, statement: Statement, derived: &mut Derived) {
     let Statement {
         is_unsupported,
         vouch,
@@ -297,16 +284,14 @@ fn apply(
     }
 
     if subject.1.as_str() == Kind::County.name() {
-        update_county(known, subject.0, entry.as_ref(), derived, reader)?;
+        update_county(subject.0, entry.as_ref(), derived);
     }
-    update_continues(known, subject, derived, reader)?;
     derived.vouches.set(subject, vouch.map(|vouch| *vouch));
     derived.recalls.set(
         subject,
         entry.and_then(|entry| Recall::from_entry(subject.0, &entry)),
     );
     derived.set_row(subject, row.map(|row| *row));
-    Ok(())
 }
 
 /// Of a former member, only the profile, the vouches and the recalls that concern an adopter count.
@@ -323,49 +308,14 @@ fn outlives_membership(entry: &Entry, derived: &Derived) -> bool {
 }
 
 /// Updates `derived` after the `county` entry of `publisher` has changed to `entry`.
-fn update_county(
-    known: &KnownPublisher,
-    publisher: PublisherId,
-    entry: Option<&Entry>,
-    derived: &mut Derived,
-    reader: &StoreReader,
-) -> Result<(), Failure> {
+fn update_county(publisher: PublisherId, entry: Option<&Entry>, derived: &mut Derived) {
     let county = entry.and_then(|entry| entry.county());
-    let lineage = county
-        .as_ref()
-        .map(Lineage::from_county)
-        .unwrap_or_default();
-    if derived.succession.set_lineage(publisher, lineage) {
-        // A `continues` field counts only while its publisher declares a predecessor.
-        for leaf in reader.leaves(&publisher).map_err(read_failure)? {
-            update_continues(known, &(publisher, leaf.slug().clone()), derived, reader)?;
-        }
-    }
-
     let has_left = county.is_some_and(|county| county.left().is_some());
     let confirmed_on = county.and_then(|county| county.confirmed_on());
     derived.publishers.entry(publisher).and_modify(|known| {
         known.confirmed_on = confirmed_on;
         known.has_left = has_left;
     });
-    Ok(())
-}
-
-/// Reads the `continues` field of the entry `subject`, and records the entry it points to as the
-/// predecessor.
-fn update_continues(
-    known: &KnownPublisher,
-    subject: &Subject,
-    derived: &mut Derived,
-    reader: &StoreReader,
-) -> Result<(), Failure> {
-    let entry = match derived.succession.predecessors(&subject.0).next() {
-        Some(_) => readable_entry(known, subject, reader)?,
-        None => None,
-    };
-    let target = entry.and_then(|(_, entry)| entry.continues());
-    derived.succession.set_continues(subject, target);
-    Ok(())
 }
 
 /// Applies a stored catalog update to `derived`. [`Derived::relink`] must follow.

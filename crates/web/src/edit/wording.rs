@@ -61,7 +61,7 @@ impl Wording<'_> {
             _ if is_table_part && !matches!(field.shape, Shape::List { .. }) => None,
             Shape::Ags => Some(ui.say("edit-place")),
             Shape::List {
-                element: Shape::Ags | Shape::CountyAgs,
+                element: Shape::Ags,
                 ..
             } => Some(format!("{} {}", ui.say("edit-place"), ui.say("edit-lines"))),
             Shape::List { element, .. } if is_multiline(element) => Some(ui.say("edit-lines")),

@@ -189,7 +189,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             version_changes(ui, &item.reference)?,
             command("web-command-update"),
         ]),
-        InboxKind::Continued | InboxKind::NewIdentity => Some(vec![command("web-command-adopt")]),
+        InboxKind::NewIdentity => Some(vec![command("web-command-adopt")]),
         InboxKind::ConfirmDue | InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
             ui.say("web-news-command"),
             [item.next.clone()],

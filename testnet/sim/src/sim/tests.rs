@@ -268,7 +268,7 @@ fn small_network_survives_a_decade() {
     let run = |seed| setup.run(seed, || ()).unwrap();
     let reports: Vec<Report> = (0..3).map(run).collect();
     for figure in [
-        "mergers",
+        "departures",
         "new identities",
         "thefts ended by recovery",
         "thefts from silent counties",

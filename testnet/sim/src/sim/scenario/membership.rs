@@ -42,13 +42,13 @@ pub(crate) struct DecadePlan {
     pub(crate) periods_per_year: u64,
     /// Rate at which nodes go offline permanently.
     pub(crate) silent: u64,
-    pub(crate) mergers: u64,
+    pub(crate) departures: u64,
     pub(crate) lost_sheets: u64,
     /// Rate at which nodes are restored from a snapshot.
     pub(crate) restores: u64,
     /// Rate at which signing keys are stolen.
     pub(crate) thefts: u64,
-    /// Maximum number of incidents of each type per period. The types are mergers, lost root keys,
+    /// Maximum number of incidents of each type per period. The types are departures, lost root keys,
     /// restores and thefts. Every incident makes all nodes reconcile, which is expensive to
     /// simulate.
     pub(crate) incidents_max: usize,

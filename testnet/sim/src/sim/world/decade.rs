@@ -35,8 +35,8 @@ struct Decade<'a> {
     replaced: Vec<NodeId>,
     /// Identities that the trustees have been asked to block.
     to_block: BTreeSet<NodeId>,
-    /// Counties that were merged into another county during the current period.
-    merged: Vec<NodeId>,
+    /// Counties that leave at the end of the current period.
+    leaving: Vec<NodeId>,
 }
 
 pub(super) fn run(
@@ -51,7 +51,7 @@ pub(super) fn run(
         broken: Vec::new(),
         replaced: Vec::new(),
         to_block: BTreeSet::new(),
-        merged: Vec::new(),
+        leaving: Vec::new(),
     };
     decade.store_first_files()?;
 
@@ -109,7 +109,7 @@ impl Decade<'_> {
         }
         self.block_publishers()?;
 
-        self.merge()?;
+        self.leave()?;
         self.operators.expect_members()?;
         self.clean_up()
     }
@@ -434,12 +434,12 @@ impl Decade<'_> {
         Ok(())
     }
 
-    /// Simulates mergers of counties.
-    fn merge(&mut self) -> Result<(), Violation> {
+    /// Lets counties leave. Another county publishes their assets as its own.
+    fn leave(&mut self) -> Result<(), Violation> {
         let mut running = self.operators.running();
-        self.merged = self.draw_incidents(self.plan.mergers, &running);
-        running.retain(|node| !self.merged.contains(node));
-        for old in self.merged.clone() {
+        self.leaving = self.draw_incidents(self.plan.departures, &running);
+        running.retain(|node| !self.leaving.contains(node));
+        for old in self.leaving.clone() {
             let own = self.operators.catalog(old, old)?;
             self.operators.recover(old, &own)?;
             let continued = own.assets().filter_map(|asset| {
@@ -448,7 +448,7 @@ impl Decade<'_> {
             });
             if let Some(successor) = self.operators.rng.pick(&running) {
                 self.operators.world.submit(*successor, continued);
-                self.operators.world.count("mergers", 1);
+                self.operators.world.count("departures", 1);
             }
         }
         Ok(())
@@ -466,7 +466,7 @@ impl Decade<'_> {
         }
         world.keep_files(observer, self.plan.files_per_gib);
 
-        for node in std::mem::take(&mut self.merged) {
+        for node in std::mem::take(&mut self.leaving) {
             self.operators.stop_node(node);
             self.operators.world.node_mut(node).signer = None;
         }

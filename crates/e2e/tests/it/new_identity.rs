@@ -1,7 +1,6 @@
-//! Tests the manual's recipes for a merger and for a new identity. Also tests confirming that
+//! Tests the manual's recipe for a new identity. Also tests confirming that
 //! entries are current.
 
-use std::cell::RefCell;
 use std::fs;
 
 use serde_json::Value;
@@ -36,7 +35,6 @@ fn run(node: &Node, words: &[String]) -> crate::town::CommandOutput {
     let mut command = node.command(&words.iter().map(String::as_str).collect::<Vec<_>>());
     command
         .args(["--yes", "--json"])
-        .env("VISUAL", format!("cp {}", node.draft("county")))
         .current_dir(node.home.parent().unwrap());
     command.output().unwrap().into()
 }
@@ -52,138 +50,6 @@ fn assert_editable(node: &Node, slug: &str) {
     for list in ["changes", "problems"] {
         assert_eq!(plan["data"][list].as_array().unwrap().len(), 0, "{plan}");
     }
-}
-
-#[test]
-fn one_county_absorbs_another() {
-    let mut town = Town::started(3);
-    let [old, successor, adopter] = &mut town.nodes[..] else {
-        unreachable!()
-    };
-    write_asset(old, 4, 1000);
-    old.publish_service("rufbus", "Rufbus Uelzen");
-    successor.publish_service("rufbus", "Rufbus Wendland");
-    adopter.publish_service("markt", "Marktplatz");
-    adopt_in_operation(adopter, "uelzen/kuubu");
-    adopt_in_operation(old, "coesfeld/markt");
-    successor.wait_title("uelzen/nachnutzung-markt", "Marktplatz in Uelzen");
-    let early = ["publish", "--from", "uelzen", "--yes", "--json"];
-    successor.run(&early).fails(2, "usage");
-
-    let manual =
-        fs::read_to_string(format!("{}/../../{MANUAL}", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    for node in [&*old, &*successor] {
-        let (_, row) = manual.split_once(&format!("| {} | `", node.slug)).unwrap();
-        let draft = node.text_of("county");
-        node.write_draft(
-            "county",
-            &format!("{draft}\n{}\n", row.split('`').next().unwrap()),
-        );
-    }
-    let file = old.home.with_extension("cbor");
-    let file = file.to_str().unwrap();
-    old.run(&[
-        "charter",
-        "propose",
-        "--remove-trustee",
-        "uelzen",
-        "-o",
-        file,
-    ])
-    .ok();
-    for node in [&*successor, &*adopter] {
-        node.run(&["charter", "sign", file, "--sheet", &node.sheet(), "--yes"])
-            .ok();
-    }
-    old.run(&["charter", "take", file, "--yes"]).ok();
-    let recipe = Recipe::load(MANUAL, "One county absorbs another").replace("SHEET", &old.sheet());
-    let old = RefCell::new(old);
-    recipe.run(|county, words| {
-        if words[0] == "leave" {
-            old.borrow_mut().stop();
-        }
-        if county == "uelzen" {
-            run(&old.borrow(), &words).ok();
-        } else {
-            wait_for("Uelzen's consent", || {
-                data(successor, &["show", "uelzen/county"])["body"]["successors"].is_array()
-            });
-            run(successor, &words).ok();
-        }
-    });
-    let old = old.into_inner();
-    assert!(!old.home.join("keys/signing.key").exists());
-    assert_editable(successor, "kuubu");
-
-    let epoch = |node| data(node, &["show", "uelzen/county"])["signed"]["epoch"].as_u64();
-    wait_for("the last head", || epoch(adopter) > Some(1));
-    wait_for("one hit", || {
-        adopter.search("kuubu") == ["luechow-dannenberg/kuubu"]
-    });
-    let shown = data(adopter, &["show", "uelzen/kuubu"]);
-    assert_eq!(shown["ref"], "luechow-dannenberg/kuubu");
-    assert_eq!(shown["adopters"]["confirmed"], 1);
-    assert_eq!(
-        data(adopter, &["show", "uelzen/rufbus"])["ref"],
-        "luechow-dannenberg/uelzen-rufbus"
-    );
-    let users = data(adopter, &["show", "markt"])["adopters_list"].take();
-    let users = users.as_array().unwrap().iter();
-    let users: Vec<_> = users.map(|user| &user["publisher"]["slug"]).collect();
-    assert_eq!(users, ["luechow-dannenberg"]);
-    assert!(messages(adopter).contains(&"continued".into()));
-
-    // The adopter fetches the old version by its old reference, then updates to the successor's
-    // version.
-    let draft = successor.text_of("kuubu");
-    successor.write_draft("kuubu", &draft.replace("2.1.0", "3.0.0"));
-    let files = format!("{}/kuubu", successor.drafts());
-    successor.run(&["download", "kuubu", "--to", &files]).ok();
-    successor.publish();
-    wait_for("the new version", || {
-        messages(adopter).contains(&"new_version".into())
-    });
-    assert_eq!(
-        data(adopter, &["adopt", "uelzen/kuubu", "--yes"])["version"],
-        "2.1.0"
-    );
-    assert_eq!(
-        data(adopter, &["adopt", "uelzen/kuubu", "--update", "--yes"])["version"],
-        "3.0.0"
-    );
-    assert!(
-        messages(adopter)
-            .iter()
-            .all(|what| what == "adoption" || what == "charter")
-    );
-    assert!(
-        data(successor, &early[..4])["changes"]
-            .as_array()
-            .unwrap()
-            .is_empty()
-    );
-
-    let erase = [
-        "withdraw",
-        "kuubu",
-        "--reason",
-        "personal-data",
-        "--dry-run",
-    ];
-    let warnings = successor.run(&erase).ok().stderr;
-    assert!(
-        warnings.contains("does not erase uelzen/kuubu"),
-        "{warnings}"
-    );
-
-    // The old recovery sheet can still be used to withdraw an old entry.
-    old.recover(&[]).ok();
-    old.start();
-    old.wait_responsive();
-    old.withdraw("kuubu", "recall");
-    wait_for("the recall", || {
-        adopter.run(&["show", "uelzen/kuubu@2.1.0"]).code != 0
-    });
 }
 
 #[test]
@@ -249,6 +115,16 @@ fn new_identity_inherits_entries() {
     wait_for("one hit", || adopter.search("kuubu") == ["celle/kuubu"]);
     adopter.run(&["adopt", "celle/kuubu", "--yes"]).ok();
     assert!(messages(adopter).is_empty());
+
+    let erase = [
+        "withdraw",
+        "kuubu",
+        "--reason",
+        "personal-data",
+        "--dry-run",
+    ];
+    let warnings = new.run(&erase).ok().stderr;
+    assert!(warnings.contains("does not erase celle"), "{warnings}");
 }
 
 #[test]
