@@ -38,7 +38,6 @@ pub mod search;
 pub mod show;
 mod status;
 mod sync;
-pub(crate) mod synonyms;
 #[cfg(test)]
 mod tests;
 mod trust;

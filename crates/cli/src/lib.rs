@@ -111,14 +111,13 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
         return commands::completions::complete(process);
     }
 
-    let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
-    // `config edit` fails with a hint, but `config edit --help` shows the help of `config`.
-    let wants_command_help = wants_help && commands::find_command(&process.args).is_some();
-    if !wants_command_help {
-        process.args = commands::synonyms::resolve(&process.args)
-            .inspect_err(|_| invocation::try_drop_root(process))?;
+    let has_command = !commands::positionals(&process.args).is_empty();
+    let is_version_flag = |word: &&mut String| matches!(word.as_str(), "--version" | "-V");
+    if !has_command && let Some(flag) = process.args.iter_mut().find(is_version_flag) {
+        "version".clone_into(flag);
     }
 
+    let wants_help = process.has_arg(&["-h", "--help", "--hilfe", "-help", "-?", "/?"]);
     let command = commands::find_command(&process.args);
     if wants_help {
         return pager::run(process, Some("help"), |process| {

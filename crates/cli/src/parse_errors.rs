@@ -6,18 +6,16 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::config::nearest;
 
-use crate::commands::list::View;
-use crate::commands::{GRAMMAR, find_command, positionals, synonyms};
-use crate::shell::shell_quote;
+use crate::commands::{GRAMMAR, find_command};
 
 /// Converts a clap error into a `Failure`. `words` are the arguments without the program name.
 pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
     let command = find_command(words);
     let failure = match error.kind() {
-        ErrorKind::InvalidSubcommand => invalid_subcommand(error, command, words),
+        ErrorKind::InvalidSubcommand => unknown_command(&invalid_command(error, words), command),
         ErrorKind::UnknownArgument => {
             let argument = context_text(error, ContextKind::InvalidArg);
-            unknown_argument(&argument, command, words)
+            unknown_argument(&argument, command)
         }
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             missing("COMMAND")
@@ -59,21 +57,6 @@ fn missing(what: &str) -> Failure {
     usage("missing").with("missing", what.trim_matches(['<', '>', '[', ']', '.', ',']))
 }
 
-/// Returns the error for a word that is no command. Suggests `show` if it is an entry reference.
-fn invalid_subcommand(error: &clap::Error, command: Option<&str>, words: &[String]) -> Failure {
-    let first = positionals(words).first().map(|index| &words[*index]);
-    if command.is_none()
-        && let Some(reference) = first
-        && reference.contains('/')
-    {
-        return Failure::new(ErrorCode::UnknownCommand)
-            .with("command", reference)
-            .hint("use")
-            .with("instead", format!("show {}", shell_quote(reference)));
-    }
-    unknown_command(&invalid_command(error, words), command)
-}
-
 fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     let action = command.map(|command| format!("{command} {name}"));
     let candidates: Vec<String> = match command {
@@ -91,99 +74,24 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
     }
 }
 
-/// Returns the command line without an unknown `flag`. For example, `show --county uelzen` becomes
-/// `show uelzen`.
-fn without_flag(flag: &str, command: &str, words: &[String]) -> Option<String> {
-    let mut words = words.iter().flat_map(|word| word.splitn(2, '='));
-    words.find(|word| *word == flag && flag.starts_with('-'))?;
-    let value = words.next()?;
-    let is_county = ["--county", "--kreis", "--landkreis"].contains(&flag);
-    match command {
-        "compare" if is_county => Some(format!("compare COUNTY {}", shell_quote(value))),
-        "show" | "list" if is_county => Some(format!("show {}", shell_quote(value))),
-        _ if actions(command).iter().any(|action| action == value) => {
-            Some(format!("{command} {value}"))
-        }
-        _ => None,
-    }
-}
-
-fn unknown_argument(argument: &str, command: Option<&str>, words: &[String]) -> Failure {
-    if let Some(line) = command.and_then(|command| without_flag(argument, command, words)) {
-        return usage("unknown_flag")
-            .with("flag", argument)
-            .hint("nearest")
-            .with("nearest", format!("kreisnetz {line}"));
-    }
+fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
     if argument.starts_with('-') {
         return unknown_flag(argument, command);
     }
     match command {
         // If the command has subcommands, treat the extra word as an unknown subcommand.
         Some(command) if !actions(command).is_empty() => unknown_command(argument, Some(command)),
-        _ => extra_argument(argument, command),
+        _ => usage("extra").with("value", argument),
     }
 }
 
 fn unknown_flag(argument: &str, command: Option<&str>) -> Failure {
     let name = argument.split('=').next().unwrap_or(argument);
     let failure = usage("unknown_flag").with("flag", name);
-    match suggestion_for_flag(name, command) {
+    match nearest(name, flags(command).into_iter()) {
         Some(suggestion) => failure.hint("nearest").with("nearest", suggestion),
         None => failure,
     }
-}
-
-/// Returns the flag or command line that the user may have meant by the unknown flag `name`.
-fn suggestion_for_flag(name: &str, command: Option<&str>) -> Option<String> {
-    let word = name.trim_start_matches('-');
-    let is_list = View::by_name(word).is_some() || ["installed", "upgradable"].contains(&word);
-    if is_list && matches!(command, Some("list" | "search" | "show")) {
-        return Some(format!("kreisnetz list {word}"));
-    }
-    if word == "output" && command.is_some_and(has_output_flag) {
-        return Some("-o".to_owned());
-    }
-    if let Some(flag) = similar_flag(name, command) {
-        return Some(flag);
-    }
-    // Properties such as open source are searchable as words.
-    if word.len() > 2 && matches!(command, Some("search" | "list")) {
-        return Some(format!("kreisnetz search WORDS {}", shell_quote(word)));
-    }
-    None
-}
-
-fn has_output_flag(command: &str) -> bool {
-    let Some(command) = GRAMMAR.find_subcommand(command) else {
-        return false;
-    };
-    command
-        .get_arguments()
-        .any(|flag| flag.get_short() == Some('o'))
-}
-
-/// Returns the flag of `command` that `name` is a synonym or a typo of.
-fn similar_flag(name: &str, command: Option<&str>) -> Option<String> {
-    let flags = flags(command);
-    let synonym =
-        synonyms::flag(name).and_then(|own| flags.iter().find(|flag| *flag == own).cloned());
-    synonym.or_else(|| nearest(name, flags.into_iter()))
-}
-
-fn extra_argument(argument: &str, command: Option<&str>) -> Failure {
-    let failure = usage("extra").with("value", argument);
-    let word = shell_quote(argument);
-    let meant = match command {
-        Some("init") if argument.contains(':') => format!("connect {word}"),
-        Some("init") => format!("init --county {word}"),
-        Some("status") => format!("show {word}"),
-        Some("invite") => "invite".to_owned(),
-        _ => return failure,
-    };
-    failure
-        .hint("nearest")
-        .with("nearest", format!("kreisnetz {meant}"))
 }
 
 fn invalid_value(error: &clap::Error) -> Failure {

@@ -185,6 +185,20 @@ fn rejects_unknown_command() {
 }
 
 #[test]
+fn aliases_name_their_command() {
+    for (alias, command) in [
+        ("ls", "list"),
+        ("find", "search"),
+        ("info", "show"),
+        ("Zurückziehen", "withdraw"),
+    ] {
+        let matches = parse(&[alias, "x"].map(str::to_owned)).unwrap();
+        assert_eq!(matches.subcommand_name(), Some(command));
+    }
+    assert_eq!(piped(&["--version"]).out, piped(&["version"]).out);
+}
+
+#[test]
 fn reports_node_not_running() {
     let home = stopped_home();
     for language in ["en", "de"] {

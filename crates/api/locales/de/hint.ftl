@@ -328,77 +328,10 @@ hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
 hint-unknown_command = kreisnetz hilfe
 hint-unknown_command-actions = kreisnetz hilfe { $parent }
-hint-unknown_command-approve =
-    wer auf Aufnahme wartet: kreisnetz aufnahme
-    für einen Kreis bürgen: kreisnetz bürgen KREIS
-hint-unknown_command-check =
-    den Knoten prüfen: kreisnetz diagnose
-    Ihre Dateien prüfen: kreisnetz veröffentlichen DATEI --dry-run
-    ein Bündel prüfen: kreisnetz importieren DATEI --dry-run
-hint-unknown_command-contact = der Eintrag nennt die zuständige Stelle: kreisnetz zeige EINTRAG
-hint-unknown_command-create =
-    einen Eintrag anlegen: kreisnetz neu ART
-    einen Eintrag ändern: kreisnetz bearbeiten NAME
-    Dateien veröffentlichen: kreisnetz veröffentlichen DATEI
-hint-unknown_command-diff =
-    zwei Einträge nebeneinander: kreisnetz vergleiche EINTRAG EINTRAG
-    was ein Kreis anbietet und nutzt: kreisnetz zeige KREIS
-    was ähnliche Kreise nutzen: kreisnetz liste andere
-    Änderungen seit Ihrer Nachnutzung: kreisnetz zeige EINTRAG --diff
-    Ihre unveröffentlichten Änderungen: kreisnetz veröffentlichen --dry-run
-hint-unknown_command-fetch =
-    die Kataloge erstmals abrufen: kreisnetz verbinden EINLADUNG
-    die Dateien eines Eintrags speichern: kreisnetz herunterladen EINTRAG
-hint-unknown_command-follow =
-    die letzten Änderungen in den Katalogen: kreisnetz liste neueste
-    für Nachrichten zu einem Eintrag Interesse bekunden: kreisnetz nachnutzen EINTRAG
-hint-unknown_command-install =
-    die Dateien eines Eintrags speichern: kreisnetz herunterladen EINTRAG
-    die Nachnutzung durch Ihren Kreis melden: kreisnetz nachnutzen EINTRAG
-hint-unknown_command-join =
-    die Kataloge lesen, ohne Konto: kreisnetz verbinden EINLADUNG
-    mit Ihrem Kreis beitreten und veröffentlichen: kreisnetz einrichten
-hint-unknown_command-leave =
-    eine Anmeldung gibt es nicht; den Knoten anhalten: sudo systemctl stop kreisnetz
-    einen eigenen Eintrag entfernen: kreisnetz zurückziehen NAME
-    mit Ihrem Kreis aus dem Netz austreten: kreisnetz austreten
-hint-unknown_command-log =
-    die letzten Änderungen in den Katalogen: kreisnetz liste neueste
-    die Versionen eines Eintrags: kreisnetz zeige EINTRAG --versions
-    das Protokoll des Knotens, mit dem Paket: journalctl -u kreisnetz
 hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
-hint-unknown_command-push =
-    Dateien signieren und veröffentlichen: kreisnetz veröffentlichen DATEI
-    einen Eintrag anlegen: kreisnetz neu ART
-hint-unknown_command-rate = Erfahrungen veröffentlichen Sie als Evaluation: kreisnetz neu Bericht
-hint-unknown_command-remove =
-    einen eigenen Eintrag zurückziehen: kreisnetz zurückziehen NAME
-    eine Nachnutzung beenden: kreisnetz nachnutzen EINTRAG --stage beendet
-hint-unknown_command-restart =
-    mit dem Paket: sudo systemctl restart kreisnetz
-    sonst Strg+C und erneut kreisnetz starten
-hint-unknown_command-restore =
-    aus einer Sicherung: kreisnetz sicherung zurückspielen DATEI
-    nach Verlust oder Diebstahl des Schlüssels: kreisnetz wiederherstellen
 hint-unknown_command-search =
     danach suchen: kreisnetz suche { $command }
     alle Befehle: kreisnetz hilfe
-hint-unknown_command-start =
-    den Knoten im Vordergrund starten: kreisnetz starten
-    mit dem Paket: sudo systemctl start kreisnetz
-    den Katalog im Browser öffnen: kreisnetz seite
-hint-unknown_command-stop =
-    mit dem Paket: sudo systemctl stop kreisnetz
-    Strg+C beendet einen Knoten im Vordergrund
-hint-unknown_command-update =
-    die Kataloge aktualisieren: kreisnetz abgleichen
-    zur neuen Version eines Eintrags wechseln: kreisnetz nachnutzen EINTRAG --update
-    Änderungen am eigenen Eintrag: kreisnetz bearbeiten NAME
-hint-unknown_command-upgrade =
-    neuere Versionen Ihrer Nachnutzungen: kreisnetz nachnutzungen --newer
-    zu einer davon wechseln: kreisnetz nachnutzen EINTRAG --update
-    das Programm selbst aktualisiert Ihre Paketverwaltung
-hint-unknown_command-use = verwenden Sie: kreisnetz { $instead }
 
 hint-unknown_field = wählen Sie aus den genannten Feldern
 

@@ -328,77 +328,10 @@ hint-too_large-file = check that it is the right file
 hint-too_large-response = request fewer entries at a time
 hint-unknown_command = kreisnetz help
 hint-unknown_command-actions = kreisnetz help { $parent }
-hint-unknown_command-approve =
-    to list who waits for admission: kreisnetz pending
-    to vouch for one of them: kreisnetz vouch COUNTY
-hint-unknown_command-check =
-    the node: kreisnetz doctor
-    your files: kreisnetz publish FILE --dry-run
-    a bundle: kreisnetz import FILE --dry-run
-hint-unknown_command-contact = the entry names whom to ask: kreisnetz show REF
-hint-unknown_command-create =
-    to write an entry: kreisnetz new KIND
-    to change one: kreisnetz edit NAME
-    to publish files: kreisnetz publish FILE
-hint-unknown_command-diff =
-    two entries side by side: kreisnetz compare REF REF
-    what a county offers and uses: kreisnetz show COUNTY
-    what similar counties use: kreisnetz list others
-    changes since your adoption: kreisnetz show REF --diff
-    what your files would change: kreisnetz publish FILE --dry-run
-hint-unknown_command-fetch =
-    to get the catalogs for the first time: kreisnetz connect INVITATION
-    to save the files of an entry: kreisnetz download REF
-hint-unknown_command-follow =
-    latest changes to the catalogs: kreisnetz list newest
-    to get news about an entry, declare your interest: kreisnetz adopt REF
-hint-unknown_command-install =
-    to save the files of an entry: kreisnetz download REF
-    to declare that your county uses it: kreisnetz adopt REF
-hint-unknown_command-join =
-    to read the catalogs, without an account: kreisnetz connect INVITATION
-    to join with your county and publish: kreisnetz init
-hint-unknown_command-leave =
-    there is no login; to stop the node: sudo systemctl stop kreisnetz
-    to remove one of your entries: kreisnetz withdraw NAME
-    to leave the network with your county: kreisnetz leave
-hint-unknown_command-log =
-    latest changes to the catalogs: kreisnetz list newest
-    versions of an entry: kreisnetz show REF --versions
-    the node's log, with the package: journalctl -u kreisnetz
 hint-unknown_command-nearest = did you mean "{ $nearest }"?
-hint-unknown_command-push =
-    to sign and publish files: kreisnetz publish FILE
-    to write an entry: kreisnetz new KIND
-hint-unknown_command-rate = experience is published as an evaluation: kreisnetz new report
-hint-unknown_command-remove =
-    to withdraw one of your entries: kreisnetz withdraw NAME
-    to end an adoption: kreisnetz adopt REF --stage ended
-hint-unknown_command-restart =
-    with the package: sudo systemctl restart kreisnetz
-    otherwise press Ctrl-C and repeat kreisnetz run
-hint-unknown_command-restore =
-    from a backup: kreisnetz backup restore FILE
-    after a lost or stolen key: kreisnetz recover
 hint-unknown_command-search =
     to search for it: kreisnetz search { $command }
     all commands: kreisnetz help
-hint-unknown_command-start =
-    to run the node in the foreground: kreisnetz run
-    with the package: sudo systemctl start kreisnetz
-    to open the catalog in a browser: kreisnetz web
-hint-unknown_command-stop =
-    with the package: sudo systemctl stop kreisnetz
-    Ctrl-C stops a node that you started with kreisnetz run
-hint-unknown_command-update =
-    to refresh the catalogs: kreisnetz sync
-    to move to an entry's new version: kreisnetz adopt REF --update
-    to change your own entry: kreisnetz edit NAME
-hint-unknown_command-upgrade =
-    to list newer versions of what you use: kreisnetz adoptions --newer
-    to move to one: kreisnetz adopt REF --update
-    the program itself is upgraded by your package manager
-hint-unknown_command-use = use: kreisnetz { $instead }
 
 hint-unknown_field = choose from the fields that are listed
 

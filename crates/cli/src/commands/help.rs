@@ -7,7 +7,7 @@ use kreisnetz_api::health::CheckId;
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_entries::task;
 
-use super::{GRAMMAR, command_names, find_command, synonyms};
+use super::{GRAMMAR, command_names, find_command};
 use crate::invocation::{Invocation, try_drop_root};
 use crate::output::Output;
 use crate::process::Process;
@@ -45,16 +45,7 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8,
         topic => topic,
     });
     let topic = topic.or(args.all.then_some("all"));
-    if help_text(topic, Language::English).is_ok() {
-        return print(invocation.process, topic);
-    }
-
-    let words = synonyms::resolve(&args.topic)?;
-    let topic = match words.as_slice() {
-        [first, second, ..] if first == "help" => Some(second),
-        _ => words.first(),
-    };
-    print(invocation.process, topic.map(String::as_str))
+    print(invocation.process, topic)
 }
 
 /// Prints the help for `topic`. Works even if the arguments or settings are invalid.
@@ -302,7 +293,7 @@ mod tests {
                     let words: Vec<_> = words
                         .map(|found| found.extract::<1>().1[0].to_owned())
                         .collect();
-                    let parsed = crate::commands::parse(&synonyms::resolve(&words).unwrap());
+                    let parsed = crate::commands::parse(&words);
                     let parsed = parsed.unwrap_or_else(|error| panic!("{line}: {error}"));
                     assert_eq!(parsed.subcommand_name(), Some(name), "{line}");
                 }

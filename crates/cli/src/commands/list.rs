@@ -33,7 +33,7 @@ const OVERVIEW_ROWS: u64 = 3;
 const OVERVIEW_TOPICS: usize = 6;
 
 #[derive(clap::Parser, Debug)]
-#[command(name = "list", alias = "liste")]
+#[command(name = "list", aliases = ["liste", "auflisten", "ls"])]
 pub(super) struct ListArgs {
     #[command(flatten)]
     query: Query,

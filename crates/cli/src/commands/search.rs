@@ -27,7 +27,7 @@ const FACET_HEIGHT_MIN: usize = 36;
 const HITS_MIN: usize = 3;
 
 #[derive(clap::Parser, Debug)]
-#[command(name = "search", aliases = ["suche", "suchen", "finden"])]
+#[command(name = "search", aliases = ["suche", "suchen", "finden", "find"])]
 pub(super) struct SearchArgs {
     #[command(flatten)]
     query: Query,

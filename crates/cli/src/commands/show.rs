@@ -52,7 +52,7 @@ const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
 const FACT_CHARS_STEP: usize = 10;
 
 #[derive(clap::Parser, Debug)]
-#[command(name = "show", aliases = ["zeige", "zeigen", "anzeigen"])]
+#[command(name = "show", aliases = ["zeige", "zeigen", "anzeigen", "info", "view"])]
 pub(super) struct ShowArgs {
     #[arg(value_name = "REF")]
     reference: String,

@@ -76,7 +76,7 @@ fn read_only_user_can_connect_search_and_sync() {
     }
     let bare = reader.run(&["show", "lotse", "--json"]).ok().json();
     assert_eq!(bare["data"]["ref"], "uelzen/lotse");
-    assert!(reader.run(&["whoami"]).ok().stdout.contains("heide"));
+    assert!(reader.run(&["show", "self"]).ok().stdout.contains("heide"));
     let files = names(&reader.home);
     assert!(!files.iter().any(|name| name.contains("key")), "{files:?}");
     assert_eq!(invitation(&reader), invitation(uelzen));

@@ -12,9 +12,7 @@ use kreisnetz_entries::text::slugify;
 
 use crate::args::Global;
 use crate::commands::list::VIEWS;
-use crate::commands::{
-    GRAMMAR, command_names, find_command, flag_with_value, help, parse, synonyms,
-};
+use crate::commands::{GRAMMAR, command_names, flag_with_value, help, parse};
 use crate::connect::open;
 use crate::invocation::{Invocation, block_on};
 use crate::process::Process;
@@ -84,13 +82,6 @@ pub(super) fn find(process: &mut Process<'_>) -> Vec<String> {
     let current = words.pop().filter(|word| word != "=").unwrap_or_default();
     words.retain(|word| word != "=");
     process.args = words.clone();
-
-    if find_command(&words).is_none() {
-        // `info` alone is `status`, so resolve synonyms as if the argument were complete.
-        words.push("_".to_owned());
-        words = synonyms::resolve(&words).unwrap_or(words);
-        words.pop();
-    }
 
     // Only the part after `--flag=` or after the last comma is completed.
     let mut after_flag = 0;
