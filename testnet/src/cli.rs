@@ -87,12 +87,6 @@ pub(crate) struct Demo {
     /// Stop the network after the demo. The exit code is 0 only if all steps passed.
     #[arg(long)]
     pub(crate) exit: bool,
-    /// Continue with a tour of more features.
-    ///
-    /// The tour shows a 200 MB transfer under faults, a block, and the ten
-    /// characteristics of the Smarte.Land.Regionen programme.
-    #[arg(long)]
-    pub(crate) tour: bool,
 }
 
 /// Arguments of the `attack` command.
@@ -211,7 +205,7 @@ mod tests {
         for line in [
             "up",
             "up --nodes 400 --seed 7",
-            "demo --tour --exit",
+            "demo --exit",
             "status --json",
             "logs",
             "logs uelzen --follow",

@@ -1,20 +1,16 @@
-//! The `demo` command: a story on real nodes, and an optional tour of further features.
+//! The `demo` command: a story on real nodes.
 //!
 //! Steps print the human-readable output of commands and check their JSON output.
 
 mod cast;
-mod characteristics;
 mod checks;
 mod forgery;
 mod founding;
 mod future;
 mod newcomer;
 mod pages;
-mod products;
 mod recall;
 mod showcase;
-mod tour;
-mod transfer;
 mod trustees;
 
 use crate::failure::Failure;
@@ -26,7 +22,7 @@ use crate::{cli, counties, interrupt, logs, up};
 use cast::AUTHOR;
 
 const SEED: u64 = 42;
-/// Maximum number of terminal rows that the demo may print, not counting the tour.
+/// Maximum number of terminal rows that the demo may print.
 const ROWS_MAX: usize = 100;
 const OPENING: [&str; 2] = [
     "With kreisnetz, a county without funding adopts what others have built, with no central operator.\n\
@@ -67,9 +63,6 @@ fn tell(story: &mut Story, options: &cli::Demo) -> Result<(), Failure> {
     future::run(story)?;
 
     let story_rows = step::rows(story.text(OPENING[0], OPENING[1])) + story.rows();
-    if options.tour {
-        tour::run(story)?;
-    }
     let ending = pages::ending(story)?;
     if !options.exit {
         story.terminal.line(&ending);

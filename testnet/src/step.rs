@@ -13,8 +13,6 @@ use crate::wait::{STALL_MAX, retry};
 
 /// Terminal width that the demo assumes.
 const COLUMNS: usize = 100;
-/// Maximum number of output lines shown per command.
-const LINES_MAX: usize = 18;
 
 /// A demo in progress, with its network and terminal.
 #[derive(Debug)]
@@ -101,11 +99,6 @@ impl Story {
         }
     }
 
-    /// Runs a command on a county's node, and prints the command and the start of its output.
-    pub(crate) fn show(&self, county: &str, arguments: &[&str]) -> Result<(), StepError> {
-        self.show_lines(county, arguments, LINES_MAX)
-    }
-
     /// Prints a command without running it. A path is shortened to its last part.
     pub(crate) fn show_command(&self, county: &str, arguments: &[&str]) {
         let words: Vec<&str> = arguments.iter().map(|word| without_folder(word)).collect();
@@ -117,7 +110,7 @@ impl Story {
         self.print(&self.terminal.paint(Tone::Faint, &line));
     }
 
-    /// Like [`Self::show`], with a maximum number of output lines.
+    /// Runs a command on a county's node, and prints the command and the start of its output.
     pub(crate) fn show_lines(
         &self,
         county: &str,
@@ -156,10 +149,10 @@ impl Story {
         }
     }
 
-    /// Copies the drafts in the content's `folder` to the county's own drafts.
-    pub(crate) fn copy_drafts(&self, folder: &str, county: &str) -> Result<(), Failure> {
+    /// Copies the county's example content to its own drafts.
+    pub(crate) fn copy_drafts(&self, county: &str) -> Result<(), Failure> {
         let drafts = self.member(county)?.home.join(DRAFTS);
-        for draft in content::load_drafts(folder)? {
+        for draft in content::load_drafts(county)? {
             draft.copy_to(&drafts)?;
         }
         Ok(())

@@ -64,7 +64,7 @@ pub(super) fn set_up(story: &mut Story, county: &str) -> Result<(), StepError> {
 
     let index = story.network.find(county)?;
     join::start(&mut story.network, index)?;
-    story.copy_drafts(county, county)?;
+    story.copy_drafts(county)?;
     story.node(county)?.publish(STALL_MAX)?;
     Ok(())
 }

@@ -2,15 +2,12 @@
 
 use serde_json::Value;
 
-use super::cast::{AUTHOR, OTHER_TRUSTEES, READER};
+use super::cast::OTHER_TRUSTEES;
 use super::checks::expect_eq;
 use crate::failure::Failure;
+use crate::status;
 use crate::step::{StepError, Story};
 use crate::wait::STALL_MAX;
-use crate::{join, status};
-
-/// The county that the tour admits, and then blocks.
-const HIJACKED: &str = "celle";
 
 /// Lets `voucher` vouch for `county` as soon as the request has arrived.
 pub(super) fn vouch(story: &Story, voucher: &str, county: &str) -> Result<(), StepError> {
@@ -78,30 +75,4 @@ pub(super) fn change_charter(
             Ok(node.poll_until(&["charter", "show"], STALL_MAX, is_taken)?)
         })?;
     Ok(())
-}
-
-/// Admits a county and blocks it, both without the founder.
-pub(super) fn block(story: &mut Story) -> Result<String, StepError> {
-    let founder = story.network.find(AUTHOR)?;
-    story.network.stop(&[founder])?;
-    let index = join::add(&mut story.network, HIJACKED)?;
-    admit(story, HIJACKED)?;
-
-    let reader = story.node(READER)?;
-    let profile = format!("{HIJACKED}/county");
-    reader.poll_until(&["show", &profile], STALL_MAX, |_| Ok(()))?;
-    let publisher = format!("{}/", story.member(HIJACKED)?.publisher);
-    join::remove(&mut story.network, index)?;
-
-    change_charter(story, &["--block", HIJACKED], &OTHER_TRUSTEES)?;
-    reader.poll_until(&["show", &publisher], STALL_MAX, |shown| {
-        expect_eq(&shown["publisher"]["admission"], "blocked")
-    })?;
-    story.network.start(&[founder])?;
-    Ok(story
-        .text(
-            "Two of the three trustees have signed, and every node hides Celle's catalog.",
-            "Zwei der drei Treuhänder haben signiert, und alle Knoten blenden den Katalog von Celle aus.",
-        )
-        .to_owned())
 }

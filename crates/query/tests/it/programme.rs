@@ -4,6 +4,7 @@ use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::{CompareRequest, Freshness, SearchRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
+use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{adoption, asset, county, evaluation, put, with_envelope};
 use kreisnetz_testworld::scenarios::reports::{with_trial, world};
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World, references};
@@ -24,6 +25,98 @@ fn found(world: &World, days: u64, request: SearchRequest) -> (String, u64) {
         references(&response).join(" "),
         response.data.hidden_expired,
     )
+}
+
+/// The ten points of Smarte.Land.Regionen, as the README lists them.
+#[test]
+fn demo_content_has_each_point_of_the_programme() {
+    let world = demo::world();
+    let view = world.view(demo::DAYS);
+    let facet = |facet: &str| SearchRequest {
+        facet: vec![facet.to_owned()],
+        ..SearchRequest::default()
+    };
+    let kind = |kind: &str| SearchRequest {
+        kind: vec![kind.to_owned()],
+        ..SearchRequest::default()
+    };
+    let adopted = SearchRequest {
+        min_adopters: Some(1),
+        ..kind("asset")
+    };
+
+    for (request, expected) in [
+        (facet("region=model-region"), "uelzen/county"),
+        (
+            facet("type=participation"),
+            "bernkastel-wittlich/buergerbus-umfrage",
+        ),
+        (
+            facet("type=strategy"),
+            "vorpommern-greifswald/digitalstrategie",
+        ),
+        (
+            facet("type=training-material"),
+            "coesfeld/klickmut-lernmaterial",
+        ),
+        (
+            facet("type=trial"),
+            "vorpommern-greifswald/heidehelfer-erprobung",
+        ),
+        (facet("availability=joinable"), "coesfeld/raumkauz"),
+        (adopted, "coesfeld/raumkauz-software"),
+        (kind("offer"), "bernkastel-wittlich/hospitation-buergerbus"),
+        (facet("type=evaluation"), "coesfeld/evaluation-heidehelfer"),
+        (kind("programme"), "uelzen/heimat-2-0"),
+    ] {
+        let request = SearchRequest {
+            limit: Some(100),
+            ..request
+        };
+        let response = view.search(&request).unwrap();
+        let found = references(&response);
+        assert!(found.contains(&expected), "{expected}: {found:?}");
+    }
+}
+
+#[test]
+fn demo_content_links_the_points_of_the_programme() {
+    let world = demo::world();
+    for (reference, list, expected) in [
+        (
+            "bernkastel-wittlich/tourenspatz",
+            "/reports_list",
+            "bernkastel-wittlich/buergerbus-umfrage",
+        ),
+        (
+            "vorpommern-greifswald/digitalstrategie",
+            "/tasks_list/0/solutions",
+            "uelzen/heidehelfer",
+        ),
+        (
+            "coesfeld/klickmut-lernmaterial",
+            "/related_list",
+            "coesfeld/klickmut-werkstatt",
+        ),
+        (
+            "uelzen/heidehelfer",
+            "/reports_list",
+            "vorpommern-greifswald/heidehelfer-erprobung",
+        ),
+        ("coesfeld/dienstedeck", "/related_list", "coesfeld/raumkauz"),
+        (
+            "bernkastel-wittlich/hospitation-buergerbus",
+            "/tasks_list/0/solutions",
+            "bernkastel-wittlich/tourenspatz-software",
+        ),
+    ] {
+        let shown = json!(show(&world, reference));
+        let items = shown.pointer(list).and_then(Value::as_array).unwrap();
+        assert!(
+            items.iter().any(|item| item["ref"] == expected),
+            "{reference}: {items:?}"
+        );
+    }
 }
 
 #[test]
