@@ -677,8 +677,13 @@ fn select_version(
             if let Some(pin) = reference.pin() {
                 version.name = Some(pin.version().to_owned());
             }
+            let subject = (publisher, reference.slug().clone());
+            let recalled = reason == RECALL
+                || view
+                    .derived
+                    .is_recalled(&subject, version.name.as_deref(), &view.membership);
             let mut target = AdoptionTarget::load(sources, version, is_public)?;
-            target.recalled = reason == RECALL;
+            target.recalled = recalled;
             return Ok(target);
         }
     };

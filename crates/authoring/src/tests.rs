@@ -895,13 +895,14 @@ fn own_entry(node: &TestNode, slug: &str) -> Entry {
         .unwrap()
 }
 
-async fn recall(node: &TestNode, slug: &str) {
-    let withdraw = WithdrawRequest {
-        slugs: vec![slug.into()],
-        reason: "recall".into(),
-        ..WithdrawRequest::default()
+/// Signs a withdrawal with the reason `recall`, as 0.11 did.
+async fn recall_by_withdrawal(node: &TestNode, slug: &str) {
+    let view = node.authoring.sources.view();
+    let command = kreisnetz_replica::storage::PublishCommand {
+        changes: vec![kreisnetz_testkit::withdraw(slug, "recall")],
+        based_on: view.rank(),
     };
-    node.authoring.withdraw(withdraw).await.unwrap();
+    node.authoring.sign(command).await.unwrap();
 }
 
 #[tokio::test]
@@ -1297,7 +1298,7 @@ async fn recording_an_upgrade_publishes_nothing() {
 async fn reusing_a_recalled_entry_requires_an_override() {
     let [uelzen, luechow] = with_bus().await;
     adopt(&luechow, "uelzen/buergerbus", |_| {}).await.unwrap();
-    recall(&uelzen, "buergerbus").await;
+    recall_by_withdrawal(&uelzen, "buergerbus").await;
     uelzen.replicate_to(&luechow).await;
     let found = |found: Vec<String>| found.contains(&"uelzen/buergerbus".to_owned());
     assert!(

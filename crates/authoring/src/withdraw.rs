@@ -9,7 +9,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{RECALL, is_erasure};
+use kreisnetz_replica::derived::is_erasure;
 
 use crate::mirror::is_from;
 use crate::plan::{ChangeSet, Plan, has_form};
@@ -51,7 +51,7 @@ pub(crate) fn plan(
     let mut set = ChangeSet::default();
     for (slug, leaf) in select(sources, &view, request)? {
         // Allow changing the reason to a permanent one. Otherwise an attacker with a stolen key could
-        // block a recall by withdrawing the entry first.
+        // prevent an erasure by withdrawing the entry first.
         if let Content::Withdrawn { reason: earlier } = leaf.content()
             && (!is_permanent(reason) || earlier == reason)
         {
@@ -63,8 +63,6 @@ pub(crate) fn plan(
         }
 
         set.withdraw(&leaf, sources.published(&slug)?, reason);
-        set.warnings
-            .extend(unexplained_warning(&view, &slug, reason));
         if is_erasure(reason) {
             set.warnings
                 .extend(originals_warning(sources, &view, &slug)?);
@@ -183,12 +181,4 @@ fn originals_warning(
         }
     }
     Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
-}
-
-/// Returns a warning if an entry is withdrawn as recalled, but no recall explains why.
-fn unexplained_warning(view: &View, slug: &Slug, reason: &str) -> Option<Warning> {
-    let subject = (view.own(), slug.clone());
-    let mut recalls = view.derived.recalls_of(&subject, &view.membership);
-    (reason == RECALL && !recalls.any(|recall| recall.affects(None)))
-        .then(|| Warning::new("recall_unexplained", Some(slug.to_string())))
 }

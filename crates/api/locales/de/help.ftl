@@ -457,11 +457,11 @@ help-command-withdraw =
     kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
 
     Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
-    Rückruf, rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
-    Muster und --all übergehen, was bereits zurückgezogen ist.
+    rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
+    Muster und --all übergehen, was bereits zurückgezogen ist. Vor einer
+    fehlerhaften Lösung warnen Sie mit kreisnetz rückruf.
 
-      --reason GRUND       Irrtum, ersetzt, rechtlich, Rückruf, Personenbezug
-                           oder Zusammenlegung
+      --reason GRUND       Irrtum, ersetzt, rechtlich oder Personenbezug
       --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
       --source QUELLE      alle aus dieser Quelle gespiegelten Einträge
 

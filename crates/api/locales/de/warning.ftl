@@ -45,7 +45,6 @@ warning-proposal_damaged = Der Vorschlag { $where } ist nicht lesbar und fehlt i
 warning-recall_covers = von den bekannten Versionen betrifft der Rückruf { $where }
 warning-recall_covers_fix = der Rückruf von { $where } gilt auch für eine korrigierte Fassung. Um sie auszunehmen, veröffentlichen Sie sie unter neuer Nummer, etwa mit --version 2, rufen nur die früheren zurück (--versions "<2" oder "=1.0") und ziehen den weiter gefassten Rückruf zurück
 warning-recall_not_current = Die veröffentlichte Version { $where } ist von diesem Rückruf nicht erfasst; bitte prüfen Sie, ob das so gemeint ist
-warning-recall_unexplained = Nennen Sie den Grund; erst dann werden auch Kreise gewarnt, die den Eintrag nur als Produkt führen: kreisnetz rückruf { $where } --reason TEXT
 warning-recalled = { $where } wurde vom Herausgeber ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
 warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Vorschläge führen Sie zuerst aus: kreisnetz backup restore DATEI
 warning-recover_file_older = Statt des Katalogs aus der Datei wird ein neuerer Stand verwendet. Wurde der Schlüssel entwendet, ergänzen Sie --stolen; dann gilt die Datei.

@@ -447,11 +447,11 @@ help-command-web =
 help-command-withdraw =
     kreisnetz withdraw SLUG…: withdraw entries, also by a pattern such as 'alt-*'
 
-    A note with the reason stays public. You can later change the reason to recall,
-    legal or personal-data. Give the exact slug for that: patterns and --all skip
-    what is already withdrawn.
+    A note with the reason stays public. You can later change the reason to legal
+    or personal-data. Give the exact slug for that: patterns and --all skip what is
+    already withdrawn. To warn the users of a faulty entry, use kreisnetz recall.
 
-      --reason CODE        mistake, replaced, legal, recall, personal-data, merged
+      --reason CODE        mistake, replaced, legal or personal-data
       --all                everything but your profile, node, vouches and recalls
       --source NAME        all entries mirrored from this source
 

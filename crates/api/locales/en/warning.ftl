@@ -45,7 +45,6 @@ warning-proposal_damaged = The proposal { $where } cannot be read and is not lis
 warning-recall_covers = of the known releases, this recall covers { $where }
 warning-recall_covers_fix = the recall of { $where } covers a corrected version too. To exempt it, publish it under a new number, such as --version 2, recall only the earlier ones with --versions "<2" or "=1.0", and withdraw the wider recall
 warning-recall_not_current = this recall does not cover the published version { $where }; please check that this is intended
-warning-recall_unexplained = give the reason; only then are counties warned that list it only as a product: kreisnetz recall { $where } --reason TEXT
 warning-recalled = { $where } was RECALLED by its publisher: stop using it until you have asked the publisher
 warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and proposals, first run: kreisnetz backup restore FILE
 warning-recover_file_older = A newer copy of the catalog is used instead of the one in the file. If the key was stolen, add --stolen to start from the file.

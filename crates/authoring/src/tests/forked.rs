@@ -89,12 +89,7 @@ async fn outdated_draft_does_not_overwrite_merged_changes() {
 #[tokio::test]
 async fn recalled_entry_is_not_republished_by_accident() {
     let (here, there, base) = clones().await;
-    let recall = WithdrawRequest {
-        slugs: vec!["buergerbus".into()],
-        reason: "recall".into(),
-        ..WithdrawRequest::default()
-    };
-    there.authoring.withdraw(recall).await.unwrap();
+    super::recall_by_withdrawal(&there, "buergerbus").await;
     there.replicate_to(&here).await;
     let plain = here.publish_on(&base, true).await.unwrap();
     assert_eq!(outcome(&plain), (0, vec!["draft_withdrawn"]));

@@ -650,7 +650,11 @@ fn warns_when_downloading_from_a_recalled_entry() {
     };
     assert!(!save().stderr.contains("RECALLED"));
     publisher
-        .run(&["withdraw", "kuubu", "--reason", "recall", "--yes"])
+        .run(&["recall", "kuubu", "--reason", "Unsicher", "--yes"])
         .ok();
     wait_for("the warning", || save().stderr.contains("RECALLED"));
+
+    publisher.withdraw("kuubu", "mistake");
+    wait_for("the withdrawal", || adopter.title(REF).is_none());
+    assert!(save().stderr.contains("RECALLED"));
 }

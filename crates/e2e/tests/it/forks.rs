@@ -46,7 +46,7 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
     uelzen.start();
     uelzen.wait_ready();
     uelzen.publish_service("lotse", "Erster Lotse");
-    uelzen.withdraw("raeume", "recall");
+    uelzen.withdraw("raeume", "legal");
     luechow.start();
     luechow.wait_ready();
     wait_same_head(&[uelzen, luechow]);
@@ -84,7 +84,7 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
         node.start();
         node.wait_ready();
         let shown = node.run(&["show", "uelzen/raeume", "--json"]);
-        assert!(shown.stdout.contains("\"recall\""), "{shown:?}");
+        assert!(shown.stdout.contains("\"legal\""), "{shown:?}");
         wait_for("the pair of heads", || {
             node.publisher("uelzen")["conflict"]["seq"] == lost[0]
         });

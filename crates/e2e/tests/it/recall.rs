@@ -136,11 +136,19 @@ fn recall_notice_can_be_issued_after_withdrawal() {
     let withdraw =
         |reason| publisher.run(&["withdraw", REF, "--reason", reason, "--yes", "--json"]);
     withdraw("replaced").fails(4, "withdrawn");
-    assert!(withdraw("recall").ok().json()["data"]["undo"].is_null());
-    withdraw("recall").fails(4, "withdrawn");
+    withdraw("recall").fails(2, "usage");
+    publisher
+        .run(&["recall", REF, "--reason", "Unsicher", "--yes"])
+        .ok();
     wait_for("the recall", || {
         messages(adopter).contains(&"recall".into())
     });
+    adopter
+        .run(&["adopt", REF, "--stage", "introduction", "--yes", "--json"])
+        .fails(5, "recalled");
+
+    assert!(withdraw("legal").ok().json()["data"]["undo"].is_null());
+    withdraw("legal").fails(4, "withdrawn");
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn recovery_key_restores_a_deleted_node() {
     let adopted = "luechow-dannenberg/rufbus";
     uelzen.wait_title(adopted, "Rufbus");
     uelzen.run(&["adopt", adopted, "--yes"]).ok();
-    uelzen.withdraw("raeume", "recall");
+    uelzen.withdraw("raeume", "legal");
     wait_for("catalog and files at the neighbour", || {
         has_all_files(luechow) && luechow.title("uelzen/raeume").is_none()
     });
@@ -70,7 +70,7 @@ fn recovery_key_restores_a_deleted_node() {
     coesfeld.wait_title("uelzen/lotse", "Lotse");
     wait_for("the files at the third county", || has_all_files(coesfeld));
     let shown = coesfeld.run(&["show", "uelzen/raeume", "--json"]);
-    assert!(shown.stdout.contains("\"recall\""), "{shown:?}");
+    assert!(shown.stdout.contains("\"legal\""), "{shown:?}");
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn recovery_reverts_changes_made_by_a_key_thief() {
     thief.start();
     thief.wait_ready();
     thief.publish_service("falsch", "Fälschung");
-    thief.withdraw("raeume", "recall");
+    thief.withdraw("raeume", "legal");
     wait_for("the thief's catalog", || {
         neighbour.title("uelzen/falsch").is_some() && neighbour.title("uelzen/raeume").is_none()
     });

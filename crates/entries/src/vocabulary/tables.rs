@@ -299,16 +299,24 @@ pub const SUPPORT_FORM: Vocabulary = Vocabulary {
     ],
 };
 
-pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
+/// The reasons that a signed withdrawal can have.
+pub const TOMBSTONE_REASON: Vocabulary = Vocabulary {
     name: "withdraw-reason",
     terms: &[
         term("mistake", "Irrtum", "mistake"),
         term("replaced", "ersetzt", "replaced"),
         term("legal", "rechtlich", "legal"),
-        term("recall", "Rückruf", "recall"),
         term("personal-data", "Personenbezug", "personal data"),
+        // Only 0.11 and earlier wrote these.
+        term("recall", "Rückruf", "recall"),
         term("merged", "Zusammenlegung", "merger"),
     ],
+};
+
+/// The reasons that a new withdrawal can have.
+pub const WITHDRAW_REASON: Vocabulary = Vocabulary {
+    terms: TOMBSTONE_REASON.terms.split_at(4).0,
+    ..TOMBSTONE_REASON
 };
 
 /// Maintenance arrangements for an asset.
@@ -373,7 +381,7 @@ pub const ALL: &[&Vocabulary] = &[
     &RECOMMENDATION,
     &STAGE,
     &SUPPORT_FORM,
-    &WITHDRAW_REASON,
+    &TOMBSTONE_REASON,
     &STATE,
     &MAINTENANCE,
     &SOFTWARE_TYPE,

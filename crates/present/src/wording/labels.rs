@@ -9,7 +9,7 @@ use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_entries::vocabulary::{REL, Vocabulary, WITHDRAW_REASON};
+use kreisnetz_entries::vocabulary::{REL, TOMBSTONE_REASON, Vocabulary};
 
 use super::text::{join_nonempty, line};
 
@@ -125,7 +125,7 @@ pub fn withdrawal(language: Language, value: &str) -> String {
     if value == "blocked" {
         return language.say("withdrawal-blocked");
     }
-    term(&WITHDRAW_REASON, language, value)
+    term(&TOMBSTONE_REASON, language, value)
 }
 
 /// Formats an amount in euros, omitting zero cents.

@@ -112,7 +112,7 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
 
     publish(2, "studie", EVALUATION)?;
     adopt(0, &format!("{}/karte", members[1].slug), &[])?;
-    run(1, &["withdraw", "karte", "--reason", "recall"])?;
+    run(1, &["recall", "karte", "--reason", "Unsicher"])?;
 
     let node = node(victims, 0);
     node.poll_until(&["inbox"], TIMEOUT, |inbox| {
