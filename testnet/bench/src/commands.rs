@@ -55,10 +55,10 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     let indexed = begun.elapsed();
 
     let [narrow, wide] = entries::extreme_tasks();
-    let used = &node.call(&["search", "--kind", "product"])?["items"];
-    let reference = |place: usize| used[place]["ref"].as_str().context("two products");
+    let used = &node.call(&["search", "--kind", "asset", "--sort", "adopters"])?["items"];
+    let reference = |place: usize| used[place]["ref"].as_str().context("two assets");
     let (one, other) = (reference(0)?, reference(1)?);
-    let name = entries::title_words(1, 1, 0);
+    let name = entries::title_words(1, 0, 0);
     let word = name
         .split(' ')
         .max_by_key(|word| word.len())
@@ -96,7 +96,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
         "/tasks",
         &format!("/tasks/{}", narrow.id()),
         &format!("/tasks/{}", wide.id()),
-        &format!("/{one}"),
+        &format!("/entries/{one}"),
         "/entries",
         &format!("/entries?q={}", wide.id()),
         &format!("/entries?q={word}"),

@@ -45,7 +45,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     let sizes = given.sizes()?;
     let git = GitServer::start(folder, &sizes)?;
     let (_node, invitation) = serve(folder, &sizes)?;
-    let query = entries::title_words(1, 1, 0);
+    let query = entries::title_words(1, 0, 0);
     let [_, task] = entries::extreme_tasks();
     let mut rows = Vec::new();
     for run in 0..given.runs {
@@ -56,7 +56,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
         let (second_search_seconds, _) = timed(reader.command(&["search", &query]))?;
 
         let found = reader.call(&["search", &query])?;
-        ensure!(found["items"][0]["kind"] == "product", "found {found}");
+        ensure!(found["items"][0]["kind"] == "asset", "found {found}");
         let total = reader.call(&["status"])?["replica"]["records"].as_u64();
         ensure!(
             total == Some(given.entries() as u64),
@@ -130,7 +130,7 @@ fn load_and_search(clone: &Path, query: &str) -> anyhow::Result<()> {
             let text = |field: &str| entry[field]["de"].as_str();
             insert.execute((
                 path.to_str(),
-                text("title").or(entry["body"]["product"]["name"].as_str()),
+                text("title"),
                 text("summary"),
                 text("description").or(entry["body"]["words"].as_str()),
             ))?;

@@ -1,24 +1,53 @@
 //! Generates the entries for the benchmarks: what the counties of a whole country use and offer.
 //!
-//! Of every 105 entries of a catalog, 100 are uses of a product, one for each of 100 tasks, and five
-//! are assets. The first tasks have two products and the last about 90, which makes about 2,000.
-//! Within a task, the first product has the most users. Names and texts are random words.
+//! Of every 105 entries of a catalog, five are assets, and 100 adopt another county's asset, one for
+//! each of 100 tasks. The first tasks have two assets and the last about 90, which makes 2,000.
+//! Within a task, the first asset has the most users. Names and texts are random words.
+//!
+//! A country of fewer than 400 counties lacks some of the assets that it adopts.
+
+use std::ops::Range;
+use std::sync::LazyLock;
 
 use kreisnetz_entries::task::{self, Task};
+use kreisnetz_identity::PublisherId;
 use serde::Serialize;
+
+use crate::publisher::{Publisher, network_id};
 
 /// Every entry with a multiple of this number is an asset.
 const ASSET_EVERY: usize = 21;
 const TASKS: usize = 100;
-/// Each task has this many times the products of the task before it.
-const PRODUCTS_GROWTH: f64 = 1.046;
-const VENDORS: u64 = 500;
+/// Each task has this many times the assets of the task before it.
+const ASSETS_GROWTH: f64 = 1.046;
+/// The catalogs from 1 to this number offer the adopted assets.
+const COUNTIES: usize = 400;
+const ASSETS: usize = 5 * COUNTIES;
 const PROVIDERS: u64 = 40;
 /// Number of distinct words in the generated texts. It is chosen to be realistic, because
 /// vocabulary size affects the cost of indexing.
 const VOCABULARY: u64 = 20_000;
 const SENTENCE_WORDS: u64 = 12;
 pub(crate) const DAY: &str = "2026-01-15";
+
+static PUBLISHERS: LazyLock<Vec<PublisherId>> = LazyLock::new(|| {
+    (1..=COUNTIES)
+        .map(|catalog| Publisher::new(catalog, network_id()).signer.publisher())
+        .collect()
+});
+
+/// The assets of each task. They are numbered through the country: first the first asset of each
+/// county, then the second, and so on.
+static TASK_ASSETS: LazyLock<Vec<Range<usize>>> = LazyLock::new(|| {
+    let mut ranges = Vec::new();
+    let mut start = 0;
+    for task in 0..TASKS {
+        let end = start + ASSETS_GROWTH.powi(task as i32) as usize + 1;
+        ranges.push(start..end);
+        start = end;
+    }
+    ranges
+});
 
 /// A localized text that only has a German version.
 #[derive(Serialize)]
@@ -53,13 +82,11 @@ enum Body {
         maintenance: Maintenance,
     },
     Adoption {
+        about: About,
         costs: Costs,
         stage: &'static str,
-        product: Product,
         provider: String,
-        procurement: &'static str,
         confirmed_on: &'static str,
-        contract_until: String,
     },
 }
 
@@ -75,9 +102,9 @@ struct Costs {
 }
 
 #[derive(Serialize)]
-struct Product {
-    name: String,
-    vendor: String,
+struct About {
+    slug: String,
+    publisher: PublisherId,
 }
 
 pub(crate) const fn kind(number: usize) -> &'static str {
@@ -101,17 +128,14 @@ pub(crate) fn json(catalog: usize, number: usize) -> serde_json::Result<Vec<u8>>
     serde_json::to_vec(&generate(catalog, number, 0))
 }
 
-/// Returns a search query that matches only this version of an asset, or this product.
+/// Returns a search query that matches only this version of an asset.
 pub(crate) fn title_words(catalog: usize, number: usize, version: u64) -> String {
     let entry = generate(catalog, number, version);
-    let title = match entry.body {
-        Body::Adoption { product, .. } => product.name,
-        Body::Asset { .. } => entry.title.map(|title| title.de).unwrap_or_default(),
-    };
+    let title = entry.title.map(|title| title.de).unwrap_or_default();
     title.split(' ').take(3).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the task with the fewest products, and the one with the most.
+/// Returns the task with the fewest assets, and the one with the most.
 pub(crate) fn extreme_tasks() -> [&'static Task; 2] {
     [&task::all()[0], &task::all()[TASKS - 1]]
 }
@@ -120,16 +144,21 @@ fn generate(catalog: usize, number: usize, version: u64) -> Entry {
     let mut random = Random(version << 52 | (catalog as u64) << 40 | (number as u64) << 16);
     let (body, task, title, description) = if kind(number) == "asset" {
         let body = Body::Asset {
-            r#type: "guide",
-            licence: "CC-BY-4.0",
+            r#type: "software",
+            licence: "EUPL-1.2",
             privacy: "none",
             maintenance: Maintenance { r#type: "internal" },
         };
-        let task = (catalog + number) % TASKS;
+        let task = task_of_asset(catalog, number);
         (body, task, Some(random.text(40)), Some(random.text(800)))
     } else {
         let index = number - number / ASSET_EVERY - 1;
-        (adoption(index, &mut random), index % TASKS, None, None)
+        (
+            adoption(catalog, index, &mut random),
+            index % TASKS,
+            None,
+            None,
+        )
     };
     Entry {
         v: 1,
@@ -147,27 +176,38 @@ fn generate(catalog: usize, number: usize, version: u64) -> Entry {
     }
 }
 
+fn task_of_asset(catalog: usize, number: usize) -> usize {
+    let asset = (number / ASSET_EVERY * COUNTIES + catalog.saturating_sub(1)) % ASSETS;
+    let task = TASK_ASSETS
+        .iter()
+        .position(|assets| assets.contains(&asset));
+    task.unwrap_or(TASKS - 1)
+}
+
 /// Returns a county's use with the given index.
-#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
-fn adoption(index: usize, random: &mut Random) -> Body {
-    let products = PRODUCTS_GROWTH.powi((index % TASKS) as i32) + 1.0;
+fn adoption(catalog: usize, index: usize, random: &mut Random) -> Body {
+    let assets = &TASK_ASSETS[index % TASKS];
     let share = (random.next() % 1_000) as f64 / 1_000.0;
-    let rank = (share.powi(3) * products) as u64;
-    let mut product = Random((index as u64) << 32 | rank | 1 << 63);
-    let name = product.text(18);
+    let mut rank = (share.powi(3) * assets.len() as f64) as usize;
+    // No county can adopt its own asset.
+    if (assets.start + rank) % COUNTIES + 1 == catalog {
+        rank = (rank + 1) % assets.len();
+    }
+
+    // A larger catalog goes on to further assets, so that it adopts none twice.
+    let asset = index / TASKS * ASSETS + assets.start + rank;
+    let price = 10 + Random(asset as u64).next() % 500;
     Body::Adoption {
+        about: About {
+            slug: slug(asset / COUNTIES * ASSET_EVERY),
+            publisher: PUBLISHERS[asset % COUNTIES],
+        },
         costs: Costs {
-            yearly: (10 + product.next() % 500) * (5_000 + random.next() % 10_000),
+            yearly: price * (5_000 + random.next() % 10_000),
         },
         stage: "operation",
-        product: Product {
-            name,
-            vendor: Random(product.next() % VENDORS).text(16),
-        },
         provider: Random(random.next() % PROVIDERS).text(24),
-        procurement: "tender",
         confirmed_on: DAY,
-        contract_until: format!("{}-12-31", 2027 + random.next() % 5),
     }
 }
 
@@ -237,13 +277,25 @@ mod tests {
     }
 
     #[test]
-    fn a_country_has_few_common_products_and_many_rare_ones() {
-        let mut users = BTreeMap::<String, usize>::new();
-        for catalog in 0..400 {
-            for number in (0..105).filter(|number| kind(*number) == "adoption") {
-                *users.entry(title_words(catalog, number, 0)).or_default() += 1;
+    fn a_country_has_few_common_assets_and_many_rare_ones() {
+        let mut users = BTreeMap::<_, usize>::new();
+        for catalog in 1..=COUNTIES {
+            for number in 0..105 {
+                let entry = generate(catalog, number, 0);
+                if let Body::Adoption { about, .. } = entry.body {
+                    assert_ne!(about.publisher, PUBLISHERS[catalog - 1]);
+                    *users
+                        .entry((about.publisher, about.slug, entry.tasks))
+                        .or_default() += 1;
+                }
             }
         }
+        for (publisher, adopted, tasks) in users.keys() {
+            let catalog = 1 + PUBLISHERS.iter().position(|id| id == publisher).unwrap();
+            let number = (0..105).find(|number| slug(*number) == *adopted).unwrap();
+            assert_eq!(generate(catalog, number, 0).tasks, *tasks);
+        }
+
         let mut users: Vec<_> = users.into_values().collect();
         users.sort_unstable();
         assert_eq!(users.iter().sum::<usize>(), 40_000);

@@ -6,15 +6,14 @@ use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init_with};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;
-use kreisnetz_identity::{NetworkId, PublisherId, Timestamp};
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::Store;
 use kreisnetz_system::clock::Clock;
 use kreisnetz_system::entropy::Entropy;
 
 use crate::catalogs::Sizes;
-use crate::publisher::Publisher;
+use crate::publisher::{NETWORK, Publisher, network_id};
 
-const NETWORK: &str = "compare";
 /// Number of catalogs stored per transaction when filling a home.
 const JOBS_IN_FLIGHT_MAX: usize = 8;
 
@@ -45,10 +44,6 @@ pub(crate) fn make(folder: &Path, county: &str) -> anyhow::Result<Home> {
         &mut NonInteractive,
     )?;
     Ok(Home::new(root))
-}
-
-pub(crate) fn network_id() -> NetworkId {
-    NetworkId::derive(NETWORK, &[7; 16])
 }
 
 /// Returns a charter with `founders` as the initial members.

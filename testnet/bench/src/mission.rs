@@ -1,8 +1,9 @@
 //! A second country, which fits the mission: each county has 15 uses, five assets or services, and 20
 //! documents with their words.
 //!
-//! The uses are those of the first country. All other texts are German words from the thesaurus, whose
-//! frequency follows Zipf's law, with the short words as the common ones.
+//! The uses, and the assets that they adopt, are those of the first country. All other texts are
+//! German words from the thesaurus, whose frequency follows Zipf's law, with the short words as the
+//! common ones.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -62,8 +63,8 @@ enum Body {
 }
 
 pub(crate) fn change(catalog: usize, number: usize) -> Option<Change> {
-    if number < USES {
-        return crate::catalogs::change(catalog, number + 1, 0);
+    if let Some(original) = in_first_country(number) {
+        return crate::catalogs::change(catalog, original, 0);
     }
     let entry = generate(catalog, number);
     Some(Change::Put {
@@ -74,10 +75,21 @@ pub(crate) fn change(catalog: usize, number: usize) -> Option<Change> {
 }
 
 pub(crate) fn json(catalog: usize, number: usize) -> serde_json::Result<Vec<u8>> {
-    if number < USES {
-        entries::json(catalog, number + 1)
+    if let Some(original) = in_first_country(number) {
+        entries::json(catalog, original)
     } else {
         serde_json::to_vec(&generate(catalog, number))
+    }
+}
+
+/// Returns the number that an entry has in the first country, if it is taken from there.
+const fn in_first_country(number: usize) -> Option<usize> {
+    if number < USES {
+        Some(number + 1)
+    } else if number == USES + SERVICES {
+        Some(0)
+    } else {
+        None
     }
 }
 

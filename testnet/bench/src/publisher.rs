@@ -5,6 +5,12 @@ use kreisnetz_entries::county::{self, County};
 use kreisnetz_identity::{FIRST_EPOCH, NetworkId, Signer, Timestamp, Verified};
 use kreisnetz_testkit::{identity, prefixed_key, signer};
 
+pub(crate) const NETWORK: &str = "compare";
+
+pub(crate) fn network_id() -> NetworkId {
+    NetworkId::derive(NETWORK, &[7; 16])
+}
+
 /// A publisher's signer and latest head.
 pub(crate) struct Publisher {
     pub(crate) signer: Signer,
