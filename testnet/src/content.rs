@@ -48,12 +48,6 @@ pub fn load_drafts(county: &str) -> Result<Vec<Draft>, ContentError> {
     Ok(drafts)
 }
 
-/// Returns the path of the county's list of bought software, if it has one.
-pub(crate) fn inventory(county: &str) -> Option<PathBuf> {
-    let path = folder().join(format!("inventories/{county}.csv"));
-    path.is_file().then_some(path)
-}
-
 /// Returns the content directory, which has a subdirectory per county.
 pub(crate) fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("content")

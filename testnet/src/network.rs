@@ -142,17 +142,9 @@ impl Network {
 
     /// Publishes all example content. Drafts that refer to other counties come last.
     pub(crate) fn publish_content(&self) -> Result<(), Failure> {
-        for (index, member) in self.testnet.nodes.iter().enumerate() {
-            let node = self.node(member);
-            if index == 0 {
-                node.json_retrying(&["publish", "--starter", "--yes"], STALL_MAX)?;
-            }
-            if let Some(path) = content::inventory(&member.slug) {
-                node.json_retrying(
-                    &["adopt", "--csv", &path.to_string_lossy(), "--yes"],
-                    STALL_MAX,
-                )?;
-            }
+        if let Some(first) = self.testnet.nodes.first() {
+            self.node(first)
+                .json_retrying(&["publish", "--starter", "--yes"], STALL_MAX)?;
         }
 
         let mut counts = self.publish(&self.all(), |draft| !draft.has_foreign_references())?;
@@ -282,18 +274,6 @@ fn log_start(log: &Path, variables: &[(&str, &str)]) -> io::Result<()> {
         .mode(0o600)
         .open(log)?;
     writeln!(log, "{START_MARKER} {}", variables.join(" "))
-}
-
-/// Returns the extra environment variables with which a node was last started.
-pub(crate) fn last_start_env(member: &Member) -> Result<String, Failure> {
-    let log = std::fs::read(member.log()).map_err(Failure::at_file(member.log()))?;
-    let log = String::from_utf8_lossy(&log);
-    let last = log
-        .lines()
-        .rev()
-        .find_map(|line| line.split_once(START_MARKER));
-    let (_, variables) = last.unwrap_or_default();
-    Ok(variables.trim().to_owned())
 }
 
 /// Waits until the node's port is free.

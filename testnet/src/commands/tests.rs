@@ -62,12 +62,12 @@ fn county_joins_and_catches_up_after_partition() {
 
     network.partition(&[0, index]).unwrap();
     network.advance_days(400).unwrap();
-    let product = ["adopt", "https://nextcloud.com", "--title", "Nextcloud"];
+    let draft = crate::content::folder().join("uelzen/dateihafen.toml");
     run(
         &node(network, "uelzen"),
-        &[&product[..], &["--yes"]].concat(),
+        &["publish", draft.to_str().unwrap(), "--yes"],
     );
-    let show = ["show", "uelzen/nutzung-nextcloud"];
+    let show = ["show", "uelzen/dateihafen"];
     let shown = wait_for(&node(network, "heidekreis"), &show);
     wait_for_status(network, "peers", [1; 4]);
     assert!(node(network, "coesfeld").json(&show, STALL_MAX).is_err());

@@ -46,10 +46,8 @@ fn folders_match_demo_counties() {
             .collect()
     };
     let mut folders = named(&folder());
-    for step in ["carry", "inventories"] {
-        assert!(folders.remove(step), "missing folder of demo step {step}");
-        assert!(named(&folder().join(step)).is_subset(&slugs), "{step}");
-    }
+    assert!(folders.remove("carry"));
+    assert!(named(&folder().join("carry")).is_subset(&slugs));
     assert_eq!(folders, slugs);
 }
 
@@ -178,10 +176,16 @@ fn detects_drafts_that_refer_to_other_counties() {
         waiting,
         [
             "coesfeld/evaluation-heidehelfer",
+            "coesfeld/mitnutzung-dateihafen",
+            "coesfeld/nachnutzung-aktenwerk",
+            "coesfeld/unterlagen-dateihafen",
+            "bernkastel-wittlich/mitnutzung-dateihafen",
+            "bernkastel-wittlich/nachnutzung-aktenwerk",
             "bernkastel-wittlich/nachnutzung-raumkauz",
             "bernkastel-wittlich/raumkauz",
             "bernkastel-wittlich/tourenspatz-erprobung",
             "loerrach/mitnutzung-raumkauz",
+            "neustadt-a-d-waldnaab/nachnutzung-aktenwerk",
             "vorpommern-greifswald/heidehelfer",
             "vorpommern-greifswald/heidehelfer-erprobung",
             "vorpommern-greifswald/nachnutzung-heidehelfer",
