@@ -182,14 +182,15 @@ def everyday(text):
     text.run(PATH="merkblatt.txt", SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer", TASK="ehrenamt")
     sh("find /tmp/adopted -type f | grep .")
 
-@section("Many uses at once")
-def many_uses(text):
-    sh("kreisnetz adopt https://aktenplan.example.org --title Aktenplan --yes")
-    text.run(NAME="aktenplan")
+@section("Solutions from outside the network")
+def outside(text):
+    sh("kreisnetz publish --starter --yes")
+    text.run()
 
 @section("What counties use for a task")
 def tasks(text):
-    sh("kreisnetz adopt --title Terminplaner --vendor Beispiel --task terminvergabe --yes")
+    sh("kreisnetz publish --starter --yes")
+    sh("kreisnetz adopt verzeichnis-dorffunk --stage operation --task terminvergabe --yes")
     text.run(TASK="terminvergabe")
 
 @section("Questions")

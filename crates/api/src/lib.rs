@@ -55,7 +55,6 @@ pub use response::handover::*;
 pub use response::inbox::*;
 pub use response::init::*;
 pub use response::invitation::*;
-pub use response::known::*;
 pub use response::overview::*;
 pub use response::own_entries::*;
 pub use response::peers::*;

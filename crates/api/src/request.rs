@@ -22,7 +22,7 @@ use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
     CharterOperation, CharterRequest, CompareData, FetchLine, HandoverData, ImportData, InboxData,
     OverviewData, PeersData, PendingData, PublishData, PublisherData, ReachData, SearchData,
-    ShowData, StatusData, SyncData, TrustData, UsesCsv, VersionData, VouchData,
+    ShowData, StatusData, SyncData, TrustData, VersionData, VouchData,
 };
 
 // A row is `Request => Response, route;`. Its doc comment is the summary in the OpenAPI document.
@@ -53,8 +53,6 @@ endpoints! {
         /// Lists the unread messages.
         InboxRequest => ApiResponse<InboxData>, Route::get("/v1/inbox");
 
-        /// Suggests a task for a product, and the known solutions that it may be.
-        KnownRequest => ApiResponse<crate::KnownData>, Route::get("/v1/known");
         /// Lists the known peers.
         PeersRequest => ApiResponse<PeersData>, Route::get("/v1/peers");
         /// Lists the publishers that this county vouches for.
@@ -95,9 +93,7 @@ endpoints! {
         DraftRequest => ApiResponse<DraftText>, Route::post("/v1/draft");
         /// Returns this county's own assets as drafts.
         AssetDraftsRequest => ApiResponse<AssetDrafts>, Route::post("/v1/draft/assets").body(Body::None);
-        /// Returns this county's uses as CSV.
-        UsesCsvRequest => ApiResponse<UsesCsv>, Route::post("/v1/adoptions/csv").body(Body::None);
-        /// Validates drafts, uses or a software directory, and publishes the changes.
+        /// Validates drafts or a software directory, and publishes the changes.
         PublishRequest => ApiResponse<PublishData>, Route::post("/v1/publish"),
             check: |request| unless_dry_run(request.dry_run, &["list", "mine"]);
         /// Reverts the last publication.
@@ -493,7 +489,6 @@ pub struct ImportRequest {
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
-    pub uses: Option<UsesInput>,
     pub mirror: Option<MirrorInput>,
     /// Whether to mirror the solutions and products that are built into the program.
     pub starter: bool,
@@ -573,21 +568,6 @@ pub struct DraftRequest {
     pub slug: String,
 }
 
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct UsesCsvRequest {}
-
-/// Uses in the layout that `/v1/adoptions/csv` returns.
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct UsesInput {
-    /// The name under which problems are reported.
-    pub path: String,
-    pub text: String,
-    /// Language of the problems, `de` or `en`.
-    pub lang: Option<String>,
-}
-
 /// All `publiccode.yml` files of a public software directory.
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -663,34 +643,22 @@ pub struct AcknowledgeRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["ref"]))]
 pub struct AdoptRequest {
-    /// The entry (`county/slug[@version or @seq]`) or the product (`product/VENDOR/NAME`) to
-    /// adopt, or the URL of the product that `title` names.
-    ///
-    /// May be omitted if `title` is given.
+    /// The entry to adopt (`county/slug[@version or @seq]`), or this county's use of a product.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Name of the product.
-    pub title: Option<String>,
-    /// Maker of the product.
-    pub vendor: Option<String>,
-    /// One sentence that describes what the product is for.
+    /// One sentence that describes what the county uses it for.
     pub summary: Option<String>,
     /// Ids or labels of up to three tasks. Replaces the previous list.
     #[schemars(transform = like("e-akte"))]
     pub tasks: Vec<String>,
     /// The organisation that operates or supplies the solution.
     pub provider: Option<String>,
-    #[schemars(transform = one_of(vocabulary::PROCUREMENT.values()))]
-    pub procurement: Option<String>,
-    /// Last day of the contract, as an unparsed date.
-    #[schemars(transform = like("2028-12-31"))]
-    pub contract_until: Option<String>,
 
     /// Stage of the adoption. Defaults to the current stage.
     ///
-    /// A new adoption starts at `interest` for an entry, and at `operation` for a third-party
-    /// product.
+    /// A new adoption starts at `interest`, or at `operation` for a document.
     #[schemars(transform = one_of(vocabulary::STAGE.values()))]
     pub stage: Option<String>,
     #[schemars(transform = one_of(vocabulary::OPERATING_MODEL.values()))]
@@ -816,15 +784,3 @@ pub struct AliveRequest {}
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OpenApiRequest {}
-
-/// Request to look up a product in the catalogs.
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct KnownRequest {
-    pub name: String,
-    /// Address of the product's web page or repository.
-    pub url: Option<String>,
-    pub vendor: Option<String>,
-    /// What the product is used for, in German.
-    pub purpose: Option<String>,
-}

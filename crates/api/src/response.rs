@@ -21,7 +21,6 @@ pub(super) mod handover;
 pub(super) mod inbox;
 pub(super) mod init;
 pub(super) mod invitation;
-pub(super) mod known;
 pub(super) mod overview;
 pub(super) mod own_entries;
 pub(super) mod peers;

@@ -1,4 +1,4 @@
-//! `adopt`: declares that this county uses another publisher's entry or an outside product.
+//! `adopt`: declares that this county uses another publisher's entry, or a mirror.
 //!
 //! This module only signs the adoption. The node fetches the files beforehand.
 
@@ -35,6 +35,8 @@ pub(crate) struct Selection {
     pub(crate) before: Option<Entry>,
     /// The values that a new adoption starts with.
     pub(crate) defaults: Values,
+    /// The field `product` of a new adoption of a mirror.
+    pub(crate) product: Option<Table>,
     /// `county/slug` of the entry and its version, unless the request is about a product.
     pub(crate) entry: Option<(String, AdoptionTarget)>,
 }
@@ -69,8 +71,8 @@ struct AdoptedVersion {
 }
 
 pub(crate) struct PlannedAdoption {
-    pub(crate) slug: Slug,
-    pub(crate) adoption: Entry,
+    slug: Slug,
+    adoption: Entry,
     entry: Option<(String, AdoptionTarget)>,
 }
 
@@ -82,8 +84,7 @@ impl<N: Announce> Authoring<N> {
     ///
     /// # Errors
     ///
-    /// - `usage` if the entry is our own
-    /// - `missing_input` if a product has no name
+    /// - `usage` if the entry is our own work
     /// - `not_found`, `withdrawn`, `recalled`, `ambiguous`, `not_admitted`, and the errors of
     ///   [`publish`](Self::publish)
     pub async fn adopt(&self, request: AdoptRequest) -> Result<ApiResponse<AdoptData>, Failure> {
@@ -274,15 +275,11 @@ fn values(request: &AdoptRequest) -> Values {
         has_amount.then_some("")
     };
     let flags = [
-        ("product.name", &request.title),
-        ("product.vendor", &request.vendor),
         ("summary.de", &request.summary),
         ("description.de", &request.note),
         ("stage", &request.stage),
         ("provider", &request.provider),
         ("operating_model", &request.operating_model),
-        ("procurement", &request.procurement),
-        ("contract_until", &request.contract_until),
         ("costs.once", &request.cost_once),
         ("costs.yearly", &request.cost_year),
         ("costs.estimate", &estimate.map(str::to_owned)),
@@ -325,7 +322,7 @@ pub(crate) fn plan(
 
 /// Adds the adoption of `selection` to the plan. If it `confirms` the use, it gets today's date even
 /// if nothing else changes.
-pub(crate) fn add(
+fn add(
     planner: &mut Planner<'_>,
     request: &AdoptRequest,
     selection: Selection,
@@ -337,6 +334,7 @@ pub(crate) fn add(
     let Selection {
         before,
         defaults,
+        product,
         entry,
     } = selection;
 
@@ -344,18 +342,12 @@ pub(crate) fn add(
     for (name, value) in defaults {
         values.entry(name).or_insert(value);
     }
-    if let Some((name, _)) = &entry
-        && form_values::parts(&values, "product").next().is_some()
-    {
-        planner
-            .set
-            .warnings
-            .push(Warning::new("product_ignored", Some(name.clone())));
-        values.retain(|name, _| !form_values::is_within(name, "product"));
-    }
 
     let mut fields = planner.fields(before.as_ref());
     form_values::patch(Kind::Adoption, &mut fields, &values);
+    if let Some(product) = product {
+        fields.insert("product".into(), product.into());
+    }
     if let Some((_, target)) = &entry {
         target.set_fields(&sources.store_view.reader, &mut fields);
     }
@@ -371,9 +363,6 @@ pub(crate) fn add(
         Some(before) => before.slug().clone(),
         None => planner.slug_for(&fields)?,
     };
-    if before.is_none() && entry.is_none() {
-        product::suggest(planner, &values);
-    }
     let checked = planner.check_fields(slug.as_str(), &slug, &fields, folder)?;
     let Some(adoption) = checked.entry.clone() else {
         return Err(crate::planner::invalid(checked.problems));
@@ -449,16 +438,12 @@ fn left_behind(view: &View, before: Option<&Entry>, about: &EntryRef) -> Vec<War
     warnings
 }
 
-/// Finds the product or the entry that `request` is about.
+/// Finds what `request` adopts, and our adoption of it.
 pub(crate) fn select(
     planner: &Planner<'_>,
     request: &AdoptRequest,
     values: &Values,
 ) -> Result<Selection, Failure> {
-    if let Some(selection) = product::find(planner, request, values)? {
-        return Ok(selection);
-    }
-
     let sources = planner.sources;
     let view = &planner.view;
     let input = request.reference.as_str();
@@ -470,6 +455,9 @@ pub(crate) fn select(
     let reference: Reference = input.parse().map_err(|_| malformed())?;
     if reference.publisher().is_none() && sources.published(reference.slug())?.is_none() {
         return Err(malformed());
+    }
+    if let Some(selection) = product::select(planner, &reference, request, values)? {
+        return Ok(selection);
     }
 
     let (subject, known) = resolve_provider(view, &reference, input, request)?;
@@ -510,6 +498,7 @@ pub(crate) fn select(
     }
     Ok(Selection {
         defaults,
+        product: None,
         entry: Some((name, target)),
         before,
     })

@@ -1,6 +1,6 @@
 //! Writes the county's own catalog. The signed catalog is the only copy of an entry.
 //!
-//! Files, flags, forms and CSV rows all become drafts. `Planner` validates them and collects the
+//! Files, flags and forms all become drafts. `Planner` validates them and collects the
 //! changes in a `Plan`, which is previewed and then signed by `Authoring::apply`. Vouches, recalls
 //! and withdrawals add their changes to a plan directly.
 
@@ -21,7 +21,6 @@ mod node_entry;
 pub mod owner;
 mod plan;
 mod planner;
-mod privacy;
 pub mod proposals;
 pub mod publiccode;
 mod publish;
@@ -31,7 +30,6 @@ pub mod starter;
 #[cfg(test)]
 mod tests;
 pub mod undo;
-mod uses_csv;
 mod vouch;
 mod withdraw;
 

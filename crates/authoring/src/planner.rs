@@ -15,7 +15,7 @@ use kreisnetz_entries::path::{SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::{self, Level};
 use kreisnetz_entries::text::slugify;
-use kreisnetz_entries::{LocalNode, ProductKey, Slug};
+use kreisnetz_entries::{LocalNode, Slug};
 use kreisnetz_replica::derived::KnownPublisher;
 use toml::Table;
 
@@ -26,7 +26,7 @@ use crate::{PlanSources, View, draft_text, files};
 mod documents;
 mod references;
 mod releases;
-pub(crate) mod uses;
+mod uses;
 
 /// Maximum length of a generated slug, excluding any numeric suffix.
 const STEM_MAX: usize = 56;
@@ -425,20 +425,6 @@ impl<'a> Planner<'a> {
         self.free_slug(&self.slug_words(fields))
     }
 
-    /// Whether a new entry with these fields would take the place of a retired one. Only the slug
-    /// remains of that, so this compares slugs.
-    pub(crate) fn would_revive(&self, fields: &Table) -> Result<bool, Failure> {
-        for slug in numbered_slugs(&self.slug_words(fields)) {
-            if self.sources.leaf(&slug)?.is_none() {
-                break;
-            }
-            if self.is_retired(&slug)? {
-                return Ok(true);
-            }
-        }
-        Ok(false)
-    }
-
     /// Returns the words from which the slug of a new entry is derived.
     fn slug_words(&self, fields: &Table) -> String {
         let text = |key: &str, part: &str| {
@@ -456,7 +442,7 @@ impl<'a> Planner<'a> {
         match (title, about) {
             (Some(title), _) => title.to_owned(),
             (None, Some(about)) => format!("nachnutzung {}", about.slug()),
-            (None, None) => uses::slug_name(text("product", "name").unwrap_or_default()),
+            (None, None) => format!("nutzung {}", text("product", "name").unwrap_or_default()),
         }
     }
 
@@ -534,10 +520,6 @@ impl Context for Planner<'_> {
         kinds: &[&str],
     ) -> Result<EntryRef, draft::RefError> {
         self.find(reference, kinds)
-    }
-
-    fn entry_for(&self, product: &ProductKey, kinds: &[&str]) -> Option<Reference> {
-        self.find_product(product, kinds)
     }
 
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile> {

@@ -1,6 +1,7 @@
 //! Reads references from the URLs of web pages. A URL is never fetched, so any host will do.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_entries::lenient::mask_login;
 use kreisnetz_entries::reference::from_page_url;
 use percent_encoding::percent_decode_str;
 
@@ -31,17 +32,6 @@ pub(crate) fn reference(text: &str) -> Result<Option<String>, Failure> {
         Some(found) if found.len() > 1 => Err(not_an_entry(text)),
         found => Ok(found.and_then(|mut found| found.pop())),
     }
-}
-
-/// Returns the URL in `text` if it is an external link rather than a link to a catalog entry.
-///
-/// A `ref` query parameter identifies an entry only if it looks like `county/slug`, because other
-/// websites use `ref` for tracking.
-pub(crate) fn outside(text: &str) -> Option<&str> {
-    let url = without_brackets(text);
-    let is_entry =
-        from_page_url(url).is_some() || query_references(url).iter().any(|to| to.contains('/'));
-    (url.contains("://") && !is_entry).then_some(url)
 }
 
 /// Returns the publisher's name if `text` is the URL of a publisher's page.
@@ -89,7 +79,7 @@ fn without_brackets(text: &str) -> &str {
 fn not_an_entry(text: &str) -> Failure {
     Failure::new(ErrorCode::Usage)
         .detail("page_url")
-        .with("value", text)
+        .with("value", mask_login(text).as_deref().unwrap_or(text))
 }
 
 #[cfg(test)]
@@ -121,19 +111,6 @@ mod tests {
             publisher("https://x/publishers/uelzen?lang=de"),
             Some("uelzen")
         );
-    }
-
-    #[test]
-    fn distinguishes_product_urls_from_entry_urls() {
-        let product = "https://vendor.example/product?ref=newsletter";
-        assert_eq!(outside(&format!("<{product}>")), Some(product));
-        for text in [
-            "https://kreis.example/entries/uelzen/kuubu",
-            "https://kreis.example/map?ref=uelzen%2Fkuubu",
-            "uelzen/kuubu",
-        ] {
-            assert_eq!(outside(text), None, "{text}");
-        }
     }
 
     #[test]

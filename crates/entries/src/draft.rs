@@ -153,7 +153,7 @@ impl Draft {
         let mut unresolved = |_: &Path, _: &Reference, _: &[&str]| Err(RefError::NotFound);
         let lowered = self
             .kind()
-            .map(|kind| Lowering::new(&mut unresolved, None).entry(&self.source, schema::of(kind)));
+            .map(|kind| Lowering::new(&mut unresolved).entry(&self.source, schema::of(kind)));
         lowered
             .and_then(|lowered| lowered.root.map("body").cloned())
             .unwrap_or_default()
@@ -189,7 +189,7 @@ impl Draft {
                 found.push((path.clone(), reference.clone()));
                 Err(RefError::NotFound)
             };
-            Lowering::new(&mut record, None).entry(&self.source, schema::of(kind));
+            Lowering::new(&mut record).entry(&self.source, schema::of(kind));
         }
         found
     }
@@ -289,8 +289,7 @@ impl Draft {
         let mut resolve = |path: &Path, reference: &Reference, kinds: &[&str]| {
             resolver.resolve(path, reference, kinds)
         };
-        let mut lowered =
-            Lowering::new(&mut resolve, Some(context)).entry(&self.source, schema::of(kind));
+        let mut lowered = Lowering::new(&mut resolve).entry(&self.source, schema::of(kind));
 
         if let Some(version) = resolver.older_version
             && let Some(Tree::Map(body)) = lowered.root.get_mut("body")

@@ -45,7 +45,7 @@ pub fn date(text: &str) -> Option<Date> {
     Date::new(year, month, day.parse().ok()?).ok()
 }
 
-pub fn month_from_name(name: &str) -> Option<i8> {
+fn month_from_name(name: &str) -> Option<i8> {
     let name = text::slugify(name);
     let matches_name = |month: &&str| name.len() >= 3 && month.starts_with(&name);
     (1..)

@@ -4,8 +4,6 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::text::slugify;
-
 /// Legal forms, in lower case and without full stops.
 const LEGAL_FORMS: &str = "ag aör bv co cokg corp eg ev gbr ggmbh gmbh (haftungsbeschränkt) inc \
     kdör kg kgaa llc ltd mbh ohg se ug";
@@ -105,45 +103,6 @@ fn unescape(part: &str) -> String {
     text
 }
 
-/// Splits a name into its words, without case, accents and punctuation.
-pub fn words(name: &str) -> Vec<String> {
-    slugify(name)
-        .split_terminator('-')
-        .map(str::to_owned)
-        .collect()
-}
-
-/// Whether an author who writes one name may mean the other: all of it occurs there, as whole words.
-/// This only makes suggestions.
-pub fn names_resemble(one: &str, other: &str) -> bool {
-    one_contains_other(&words(one), &words(other))
-}
-
-/// Whether two vendors differ only in legal form or additional words, like `Nord` and `Nord Systeme AG`.
-pub fn vendors_resemble(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other].map(|vendor| {
-        let parts = vendor.split(is_separator);
-        let kept = parts.filter(|part| !is_legal_form(&part.to_lowercase()));
-        kept.flat_map(words).collect::<Vec<_>>()
-    });
-    one_contains_other(&one, &other)
-}
-
-fn one_contains_other(one: &[String], other: &[String]) -> bool {
-    has_run(one, &other.concat()) || has_run(other, &one.concat())
-}
-
-/// Whether consecutive `words` spell `letters`.
-fn has_run(words: &[String], letters: &str) -> bool {
-    (0..words.len()).any(|start| {
-        let mut rest = Some(letters);
-        words[start..].iter().any(|word| {
-            rest = rest.and_then(|rest| rest.strip_prefix(word.as_str()));
-            rest == Some("")
-        })
-    })
-}
-
 fn is_gap(c: char) -> bool {
     c.is_whitespace() || matches!(c, '-' | '\u{2010}'..='\u{2015}')
 }
@@ -201,18 +160,6 @@ mod tests {
             assert_ne!(other, product);
         }
         assert_ne!(key("C#", ""), key("C++", ""));
-    }
-
-    #[test]
-    fn resemblance_needs_whole_words() {
-        for name in ["OK Jus", "okjus 2", "AKDB OK.JUS Web"] {
-            assert!(names_resemble("OK.JUS", name), "{name}");
-        }
-        for name in ["OK.FIS", "OK.Justiz", "?"] {
-            assert!(!names_resemble("OK.JUS", name), "{name}");
-        }
-        assert!(vendors_resemble("Nord GmbH", "Nord Systeme AG"));
-        assert!(!vendors_resemble("Nord GmbH", "Nordlicht GmbH"));
     }
 
     #[test]

@@ -77,23 +77,11 @@ impl Vocabulary {
             let first = found.next()?;
             found.next().is_none().then_some(first)
         };
-        let without_details = || {
-            const DETAILS: [&str; 7] = ["(", "§", " nach ", " gem", " mit ", " ohne ", " über "];
-            if self.name != PROCUREMENT.name {
-                return None;
-            }
-            let end = DETAILS
-                .iter()
-                .filter_map(|detail| label.find(detail))
-                .min()?;
-            self.by_label(&label[..end])
-        };
 
         self.term(label)
             .or_else(|| self.terms.iter().find(|term| term.words().any(is_wanted)))
             .or_else(by_synonym)
             .or_else(by_part)
-            .or_else(without_details)
     }
 
     /// Returns the value or label most similar to `text`, if it is close enough to suggest.
@@ -157,27 +145,6 @@ mod tests {
             LEVEL.by_label("Kreis").map(|term| term.value),
             Some("county")
         );
-    }
-
-    #[test]
-    fn accepts_common_procurement_terms() {
-        for (text, value) in [
-            ("EU-weite Ausschreibung", Some("tender")),
-            ("freihändig", Some("tender")),
-            (
-                "Verhandlungsvergabe ohne Teilnahmewettbewerb",
-                Some("tender"),
-            ),
-            ("Direktvergabe (§ 14 UVgO)", Some("direct-award")),
-            ("Vergabe ohne Ausschreibung", None),
-            ("(offen)", None),
-        ] {
-            assert_eq!(
-                PROCUREMENT.by_label(text).map(|term| term.value),
-                value,
-                "{text}"
-            );
-        }
     }
 
     #[test]

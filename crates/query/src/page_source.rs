@@ -8,7 +8,6 @@ use kreisnetz_api::{
     UntrustedText,
 };
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
-use kreisnetz_api::{KnownData, KnownRequest};
 use kreisnetz_entries::ProductKey;
 
 use crate::{Context, Gallery, Query, QueryView};
@@ -35,8 +34,6 @@ pub trait PageSource {
     fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData>;
     /// Equivalent to `kreisnetz status`.
     fn status(&self, request: &StatusRequest) -> ApiResult<StatusData>;
-    /// Returns suggestions for somebody who records a product.
-    fn known(&self, request: &KnownRequest) -> ApiResult<KnownData>;
 
     /// Returns up to `limit` open requests, newest first and one per county.
     fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure>;
@@ -123,10 +120,6 @@ impl PageSource for Context<'_> {
     }
 
     fn status(&self, request: &StatusRequest) -> ApiResult<StatusData> {
-        request.run(self)
-    }
-
-    fn known(&self, request: &KnownRequest) -> ApiResult<KnownData> {
         request.run(self)
     }
 

@@ -311,9 +311,9 @@ async function remainingTasks (entry) {
   assert(!(await clara.text()).includes('Wohngeldantrag online'))
 
   await clara.page.goto('/edit/use?q=Kfz-Meister')
-  await clara.press('Ein gekauftes Produkt eintragen')
-  await clara.fill({ Hersteller: 'Beispiel GmbH', 'Aufgabe 1': 'Kfz-Zulassung' })
-  await clara.check('product')
+  await clara.press('Einen Dienst eintragen')
+  await clara.fill({ 'Aufgabe 1': 'Kfz-Zulassung' })
+  await clara.check('bought')
   await clara.press('Weiter zur Vorschau')
   await publish()
 

@@ -103,9 +103,12 @@ fn form_action(ui: &Ui<'_>, segments: &[&str]) -> Option<Action> {
     };
 
     Some(match *segments {
-        ["new", kind] => new(layout::writable(kind)?),
+        // A use begins with the choice of an entry.
+        ["new", kind] if kind != Kind::Adoption.name() => new(layout::writable(kind)?),
         ["answer"] => new(Kind::Offer),
-        ["use"] => solution::action(ui, ui.parameter("ref")?),
+        ["use"] => Action::Use {
+            reference: ui.parameter("ref")?.to_owned(),
+        },
         ["entries", slug, ref task @ ..] => {
             let slug = slug.to_owned();
             match task {

@@ -2,8 +2,8 @@
 
 use kreisnetz_api::{
     AcknowledgeData, AcknowledgeRequest, AdoptData, AdoptRequest, ApiResult, AssetDrafts,
-    AssetDraftsRequest, FetchRequest, PublishData, PublishRequest, RecallRequest, UsesCsv,
-    UsesCsvRequest, VouchData, VouchRequest, WithdrawRequest,
+    AssetDraftsRequest, FetchRequest, PublishData, PublishRequest, RecallRequest, VouchData,
+    VouchRequest, WithdrawRequest,
 };
 use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
@@ -35,13 +35,6 @@ impl Handler for AssetDraftsRequest {
     async fn handle(self, node: &Node) -> ApiResult<AssetDrafts> {
         node.home.require_publisher()?;
         node.authoring.asset_drafts().await
-    }
-}
-
-impl Handler for UsesCsvRequest {
-    async fn handle(self, node: &Node) -> ApiResult<UsesCsv> {
-        node.home.require_publisher()?;
-        node.authoring.uses_csv().await
     }
 }
 

@@ -23,7 +23,7 @@ BEYOND_SCHEMA = (
     # One field or request requires or excludes another.
      "missing_input", "product_", "recall_",
     # Grammars and limits that the schema only approximates.
-    "address", "amount", "contract_until", "mirror_source", "query_bytes", "query_filters", "query_words", "reference", "slug",
+    "address", "amount", "mirror_source", "query_bytes", "query_filters", "query_words", "reference", "slug",
 )
 # Flags of the fields whose valid values form an open set or depend on another field.
 OPEN_FIELDS = ("--kind", "--land", "--licence", "--where", "--since")

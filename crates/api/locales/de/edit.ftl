@@ -92,7 +92,6 @@ edit-hint-county-contact = Eine Stelle wie „Fachdienst Digitalisierung“, kei
 edit-hint-description = Bitte nennen Sie keine Personen.
 edit-hint-files = Etwa die Anleitung als PDF und Bildschirmfotos (PNG oder JPEG). Alle Dateien werden öffentlich.
 edit-hint-licence = Die Lizenz lässt sich später ergänzen. Bis dahin müssen andere Kreise nachfragen.
-edit-hint-product-name = Ohne Versionsnummer. Ein Modul tragen Sie als eigenes Produkt ein.
 edit-hint-recall-reason = Was ist das Problem, und was sollen die Kreise tun? Höchstens 500 Zeichen.
 edit-hint-recall-versions = Zum Beispiel: 2.0, 2.1. Ohne Angabe gilt der Rückruf für alle Versionen.
 edit-hint-release-version = Zum Beispiel 2.0 oder 2026.
@@ -109,7 +108,6 @@ edit-hint-vouch-county = Der Name aus der Bitte um Bürgschaft. Er ist hier erst
 edit-hits = Bitte wählen Sie einen Treffer:
 edit-home = Zur Übersicht
 
-edit-intro-adoption = Auch für kostenlose Software, zu der es hier noch keinen Eintrag gibt.
 edit-intro-all-clear = Damit ist der Rückruf aufgehoben. Die gewarnten Kreise erhalten eine Nachricht.
 edit-intro-asset = Beginnen Sie mit der Datei. Bei einem Dokument werden die übrigen Angaben danach vorgeschlagen.
 edit-intro-close = Die Frage erscheint dann nicht mehr unter den offenen Fragen. Sie bleibt mit ihren Antworten lesbar.
@@ -283,7 +281,6 @@ edit-problem-missing = Diese Angabe fehlt noch.
 edit-problem-no_german = Bitte geben Sie den Text auch auf Deutsch an.
 edit-problem-no_licence_file = Bitte laden Sie die Lizenz als Datei der Art „Lizenztext“ hoch.
 edit-problem-number_range = Bitte schreiben Sie eine Zahl von { $least } bis { $limit }.
-edit-problem-one_of = Bitte nennen Sie einen Namen.
 edit-problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus. Bitte tragen Sie sie unter „Kontakt“ ein.
 edit-problem-place = „{ $actual }“ ist nicht eindeutig. Schreiben Sie etwa „Landkreis Uelzen“ oder den amtlichen Schlüssel.
 edit-problem-reference = Bitte suchen Sie den Eintrag und wählen Sie einen Treffer, oder entfernen Sie die Angabe.
@@ -333,18 +330,16 @@ edit-return-label = Was soll geändert werden?
 edit-return-now = Zurückgeben
 
 edit-row = { $label } { $number }
-edit-same = Meinen Sie { $value }?
-edit-same-accept = Ja, so eintragen
 edit-save = Zwischenspeichern
 edit-saved = Ihre Angaben sind gespeichert. Sie finden den Vorschlag unter „Beitragen“ wieder.
 edit-search-hint = Suchen Sie nach dem Titel und wählen Sie dann einen Treffer.
 
-edit-solution = Um welche Lösung oder welches Produkt geht es?
+edit-solution = Um welche Lösung geht es?
 edit-solution-hint = Suchen Sie nach dem Namen und wählen Sie einen Treffer.
-edit-solution-missing = Steht es nicht in der Liste?
+edit-solution-missing = Steht sie nicht in der Liste? Ein gekauftes Produkt können Sie als eigenen Dienst beschreiben.
 edit-solution-more = Dies sind nur die ersten Treffer. Weitere finden Sie über die Suche nach dem Namen.
-edit-solution-none = Dazu wurde nichts gefunden.
 
+edit-solution-none = Dazu wurde nichts gefunden. Ein gekauftes Produkt können Sie als eigenen Dienst beschreiben.
 edit-start = Was möchten Sie beitragen?
 
 edit-state-in-progress = in Bearbeitung
@@ -366,10 +361,9 @@ edit-task-solution = Eine Lösung anbieten
 edit-task-solution-text = Wir haben Software, eine Vorlage oder einen Leitfaden, den andere Kreise übernehmen können.
 edit-task-suggested = Bitte prüfen Sie diesen Vorschlag:
 edit-task-use = Interesse oder Nutzung melden
-edit-task-use-text = Wir nutzen ein gekauftes Produkt oder die Lösung eines anderen Kreises, interessieren uns dafür oder haben die Nutzung beendet.
+edit-task-use-text = Wir nutzen eine Lösung aus dem Katalog, interessieren uns dafür oder haben die Nutzung beendet.
 
 edit-text-unchanged = Der Text ist unverändert. Ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
-edit-title-adoption = Ein gekauftes Produkt eintragen
 edit-title-all-clear = Entwarnung geben
 edit-title-answer = Antworten
 edit-title-asset = Eine Lösung anbieten

@@ -56,17 +56,12 @@ help-command-adopt =
     Version geben Sie so an: uelzen/heidehelfer@2.0.0
     Ihre Kosten gehen nur bei Einführung und Betrieb in den Preisvergleich ein.
 
-    Ein Produkt ohne Eintrag nennen Sie mit --title und --vendor, auf Wunsch auch
-    mit seiner Webseite. Ohne --stage gilt es, wie ein Dokument, als in Betrieb.
+    Ein Dokument gilt ohne --stage als in Betrieb. Ein gekauftes Produkt ohne
+    Eintrag beschreiben Sie als Dienst: kreisnetz neu Dienst
 
-      --title NAME         Name des Produkts
-      --vendor NAME        Hersteller
       --task AUFGABE       wofür Sie es nutzen; alle nennt: kreisnetz hilfe aufgaben
       --summary TEXT       was es bei Ihnen leistet, in einem Satz
       --provider NAME      Dienstleister, der es betreibt oder liefert
-      --procurement ART    Inhouse-Vergabe, Kooperation, Rahmenvertrag,
-                           Direktauftrag, Ausschreibung oder Verhandlungsvergabe
-      --contract-until TAG Ende des Vertrags
       --stage STUFE        Interesse, Einführung, Betrieb oder beendet
       --operating-model M  Eigenbetrieb, "kommunaler IT-Dienstleister",
                            "Mitnutzung beim anbietenden Kreis", EfA-Anschluss,
@@ -82,12 +77,9 @@ help-command-adopt =
       --publish-version[=nein]  die sonst private Version veröffentlichen
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
-      --csv DATEI          viele auf einmal; Vorlage: kreisnetz nachnutzungen -o
 help-command-adoptions =
     kreisnetz nachnutzungen: was Ihr Kreis nachnutzt
 
-      -o DATEI.csv         alle für Excel und LibreOffice speichern; Änderungen
-                           einlesen: kreisnetz nachnutzen --csv DATEI.csv
       --newer              nur solche mit einer neueren Version
       --stage STUFE        nur auf dieser Stufe
 help-command-backup =
@@ -471,7 +463,7 @@ help-examples-acknowledge =
 help-examples-adopt =
     kreisnetz nachnutzen uelzen/heidehelfer
     kreisnetz nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200
-    kreisnetz nachnutzen --title TEVIS --vendor Kommunix --task terminvergabe
+    kreisnetz nachnutzen uelzen/verzeichnis-dorffunk
 help-examples-adoptions =
     kreisnetz nachnutzungen --newer
 help-examples-backup =

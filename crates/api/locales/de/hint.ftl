@@ -151,14 +151,10 @@ hint-missing_input-network =
     für den Beitritt bei einem Mitglied eine Einladung anfordern, dann zuerst: kreisnetz verbinden EINLADUNG
     stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
     ein neues Netz gründen: kreisnetz init --found
-hint-missing_input-product_source = nennen Sie seine Webseite oder den Hersteller: kreisnetz nachnutzen ADRESSE --title NAME, oder --vendor HERSTELLER
-hint-missing_input-product_title = nennen Sie ihn: kreisnetz nachnutzen { $ref } --title NAME
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
-hint-missing_input-spreadsheet =
-    um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
-    um genutzte Software zu melden: kreisnetz adopt --csv DATEI
+hint-missing_input-spreadsheet = um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
 hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen

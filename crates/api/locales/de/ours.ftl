@@ -59,7 +59,6 @@ ours-proposal = Vorschlag
 ours-proposal-text = Eingereicht am { $value }. Der Vorschlag wartet auf die Freigabe.
 ours-request = Offene Frage
 ours-request-text = Bitte schließen Sie die Frage, sobald sie beantwortet ist.
-ours-same = Dasselbe Produkt?
 ours-show-all = Alle { $value } anzeigen
 ours-still-right = Stimmt noch
 ours-task = Aufgabe fehlt

@@ -38,9 +38,6 @@ warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig 
 warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Herausgebers ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
 warning-other_matches = So heißt auch ein Produkt: { $where }
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv; siehe kreisnetz status
-warning-product_ignored = { $where } ist ein Eintrag des Netzes; --title und --vendor gelten nur für Produkte ohne Eintrag und wurden nicht übernommen
-warning-product_known = Meinen Sie eine Lösung, die andere schon eingetragen haben? Ansehen: kreisnetz zeige { $where }. Stattdessen diese eintragen: kreisnetz nachnutzen { $where }
-warning-product_similar = Ihr Kreis hat bereits eine ähnliche Nutzung angegeben: { $where }. Ist dasselbe Produkt gemeint, ändern Sie besser diese: kreisnetz nachnutzen { $where }
 warning-proposal_damaged = Der Vorschlag { $where } ist nicht lesbar und fehlt in der Liste. Siehe: kreisnetz status
 warning-recall_covers = von den bekannten Versionen betrifft der Rückruf { $where }
 warning-recall_covers_fix = der Rückruf von { $where } gilt auch für eine korrigierte Fassung. Um sie auszunehmen, veröffentlichen Sie sie unter neuer Nummer, etwa mit --version 2, rufen nur die früheren zurück (--versions "<2" oder "=1.0") und ziehen den weiter gefassten Rückruf zurück
@@ -62,7 +59,5 @@ warning-site_date = Der neueste Katalog auf dieser Website wurde am { $where } s
 warning-site_legal = Der Website fehlt der Link zum Impressum oder zur Datenschutzerklärung. Setzen Sie web.legal_notice und web.privacy_statement und exportieren Sie erneut, bevor sie ins Internet geht.
 warning-sync_left_out = Diese Version von kreisnetz kann nicht alle Kataloge oder nicht die neueste Satzung lesen; bitte eine neuere Version installieren
 warning-sync_undelivered = Diese Kataloge fehlen oder sind veraltet, weil kein Knoten sie geliefert hat: { $where }
-warning-task_missing = Wofür nutzen Sie es? Ergänzen Sie --task, damit andere es finden. Die Aufgaben: kreisnetz hilfe aufgaben
-warning-task_suggested = Wofür nutzen Sie es? Passt diese Aufgabe, ergänzen Sie: --task { $where }
 warning-undo_publication = Rückgängig gemacht wird die letzte Änderung an: { $where }
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt

@@ -92,7 +92,6 @@ edit-hint-county-contact = An office such as “Digital services”, not a perso
 edit-hint-description = Please name no persons.
 edit-hint-files = For example the manual as a PDF and screenshots (PNG or JPEG). All files become public.
 edit-hint-licence = The licence can be added later. Until then, others have to ask us.
-edit-hint-product-name = Without a version number. A module is a product of its own.
 edit-hint-recall-reason = What is the problem, and what should the counties do? Up to 500 characters.
 edit-hint-recall-versions = For example: 2.0, 2.1. If left empty, the recall applies to all versions.
 edit-hint-release-version = For example 2.0 or 2026.
@@ -109,7 +108,6 @@ edit-hint-vouch-county = The name in the request to vouch. It is known here only
 edit-hits = Please choose a hit:
 edit-home = Back to the overview
 
-edit-intro-adoption = Also for free software that has no entry here yet.
 edit-intro-all-clear = This lifts the recall. The counties that were warned are notified.
 edit-intro-asset = Begin with the file. For a document, the other details are then suggested.
 edit-intro-close = The question then no longer appears among the open ones. It stays readable with its answers.
@@ -283,7 +281,6 @@ edit-problem-missing = This is still missing.
 edit-problem-no_german = Please give the text in German too.
 edit-problem-no_licence_file = Please upload the licence as a file of the type “Licence text”.
 edit-problem-number_range = Please write a number from { $least } to { $limit }.
-edit-problem-one_of = Please give a name.
 edit-problem-phone_in_text = “{ $actual }” looks like a telephone number. Please enter it under “Contact”.
 edit-problem-place = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
 edit-problem-reference = Please search for the entry and choose a hit, or remove the value.
@@ -333,18 +330,16 @@ edit-return-label = What should be changed?
 edit-return-now = Return
 
 edit-row = { $label } { $number }
-edit-same = Do you mean { $value }?
-edit-same-accept = Yes, record it as that
 edit-save = Save for later
 edit-saved = Your input has been saved. You will find the proposal under “Contribute”.
 edit-search-hint = Search by title, then choose a hit.
 
-edit-solution = Which solution or product is it about?
+edit-solution = Which solution is it about?
 edit-solution-hint = Search by name and choose a result.
-edit-solution-missing = Is it not in the list?
+edit-solution-missing = Is it not in the list? You can describe what you have bought as a service.
 edit-solution-more = These are only the first results. Search by name to find others.
-edit-solution-none = Nothing was found.
 
+edit-solution-none = Nothing was found. You can describe what you have bought as a service.
 edit-start = What would you like to contribute?
 
 edit-state-in-progress = in progress
@@ -366,10 +361,9 @@ edit-task-solution = Offer a solution
 edit-task-solution-text = We have software, a template or a guide that other counties can reuse.
 edit-task-suggested = Please check this suggestion:
 edit-task-use = Report interest or use
-edit-task-use-text = We use a purchased product or another county’s solution, are interested in it, or have stopped using it.
+edit-task-use-text = We use a solution from the catalog, are interested in it, or have stopped using it.
 
 edit-text-unchanged = The text is unchanged. If your editor is still open, make it wait: EDITOR="code --wait"
-edit-title-adoption = Enter a purchased product
 edit-title-all-clear = Give the all-clear
 edit-title-answer = Answer
 edit-title-asset = Offer a solution

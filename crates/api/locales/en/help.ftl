@@ -55,17 +55,12 @@ help-command-adopt =
     values you give, and confirms that the entry is still in operation. Your costs
     count towards its price only during introduction and operation.
 
-    For a product that has no entry, give --title and --vendor, and its website if
-    you like. Its stage, like a document's, defaults to operation.
+    A document's stage defaults to operation. If you have bought something that
+    has no entry, describe it as a service: kreisnetz new service
 
-      --title NAME         name of the product
-      --vendor NAME        its maker
       --task T             what you use it for; see kreisnetz help tasks
       --summary T          what it does for you, in one sentence
       --provider NAME      who operates or supplies it
-      --procurement P      in-house, cooperation, framework-contract,
-                           direct-award, tender (also a negotiated award)
-      --contract-until DAY end of the contract
       --stage interest|introduction|operation|ended
       --operating-model M  self-hosted, it-provider, joint, saas, efa, none
       --note T             public note
@@ -79,12 +74,9 @@ help-command-adopt =
       --publish-version[=no]  publish the version, which is otherwise private
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
-      --csv FILE           many uses at once, as adoptions -o writes them
 help-command-adoptions =
     kreisnetz adoptions: list your county's adoptions
 
-      -o FILE.csv          save them all for Excel or LibreOffice; to read your
-                           changes in: kreisnetz adopt --csv FILE.csv
       --newer              only those with a newer version available
       --stage S            only those at this stage
 help-command-backup =
@@ -461,7 +453,7 @@ help-examples-acknowledge =
 help-examples-adopt =
     kreisnetz adopt uelzen/heidehelfer
     kreisnetz adopt uelzen/heidehelfer --stage operation --cost-year 1200
-    kreisnetz adopt --title TEVIS --vendor Kommunix --task terminvergabe
+    kreisnetz adopt uelzen/verzeichnis-dorffunk
 help-examples-adoptions =
     kreisnetz adoptions --newer
 help-examples-backup =

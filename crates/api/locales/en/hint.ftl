@@ -151,14 +151,10 @@ hint-missing_input-network =
     to join one, ask a member for an invitation and run first: kreisnetz connect INVITATION
     with a charter file instead: kreisnetz init --network FILE
     to found a new network: kreisnetz init --found
-hint-missing_input-product_source = give its website or its vendor: kreisnetz adopt URL --title NAME, or --vendor VENDOR
-hint-missing_input-product_title = give it: kreisnetz adopt { $ref } --title NAME
 hint-missing_input-question = for a question, give --title and --task
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
-hint-missing_input-spreadsheet =
-    to share it all, say what it is: --type dataset, template or software
-    to report the software that you use: kreisnetz adopt --csv FILE
+hint-missing_input-spreadsheet = to share it all, say what it is: --type dataset, template or software
 hint-moved = publish on the other machine; to move the county back here, stop the node and run: kreisnetz recover
 
 hint-network_mismatch = put the charter back, or use another --home

@@ -59,7 +59,6 @@ ours-proposal = Proposal
 ours-proposal-text = Submitted on { $value } and waiting for approval.
 ours-request = Open question
 ours-request-text = Please close it once it is answered.
-ours-same = Same product?
 ours-show-all = Show all { $value }
 ours-still-right = Still correct
 ours-task = No task

@@ -38,9 +38,6 @@ warning-not_taken_over = not taken over, because they would be invalid in your c
 warning-original_remains = this does not erase { $where }, which may have the same text and files; withdraw that too, with the recovery sheet of its publisher, or ask the trustees to block it
 warning-other_matches = A product has this name too: { $where }
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see kreisnetz status
-warning-product_ignored = { $where } is an entry of the network; --title and --vendor apply only to products without an entry and were not used
-warning-product_known = Do you mean a solution that others already list? See: kreisnetz show { $where }. To record that one instead: kreisnetz adopt { $where }
-warning-product_similar = your county has already stated a similar use: { $where }. If you mean the same product, change that one instead: kreisnetz adopt { $where }
 warning-proposal_damaged = The proposal { $where } cannot be read and is not listed. See: kreisnetz status
 warning-recall_covers = of the known releases, this recall covers { $where }
 warning-recall_covers_fix = the recall of { $where } covers a corrected version too. To exempt it, publish it under a new number, such as --version 2, recall only the earlier ones with --versions "<2" or "=1.0", and withdraw the wider recall
@@ -62,7 +59,5 @@ warning-site_date = The newest catalog on that site was signed on { $where }.
 warning-site_legal = The site links no legal notice or no privacy statement. Before it goes on the internet, set web.legal_notice and web.privacy_statement, and export again.
 warning-sync_left_out = this version of kreisnetz cannot read all catalogs or the newest charter; install a newer version
 warning-sync_undelivered = these catalogs are missing or outdated, because nobody delivered them: { $where }
-warning-task_missing = What is it for? Add --task, so that others find it. The tasks: kreisnetz help tasks
-warning-task_suggested = What is it for? If this task fits, add: --task { $where }
 warning-undo_publication = This reverts the last change to: { $where }
 warning-unknown_kind = { $where }: a kind that this version does not know

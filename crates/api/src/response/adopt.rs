@@ -10,11 +10,10 @@ use crate::{FetchData, File, Publisher, UntrustedText};
 /// An adoption that was signed, or that a dry run would sign.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptData {
-    /// The adopted entry, as `county/slug`. For a third-party product, this is the adoption entry
-    /// itself.
+    /// The adopted entry, as `county/slug`. For a mirror, this is the adoption itself.
     #[serde(rename = "ref")]
     pub reference: String,
-    /// Name of the adopted third-party product, if any.
+    /// Name of the product, if the adoption names one instead of an entry.
     pub product: Option<UntrustedText>,
     /// The version in use, if known.
     pub version: Option<UntrustedText>,

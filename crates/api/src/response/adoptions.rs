@@ -83,14 +83,3 @@ impl AdoptionItem {
 impl Document for AdoptionsData {
     const SCHEMA: &'static str = "kreisnetz.adoptions/1";
 }
-
-/// The uses of this county, for a spreadsheet program.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct UsesCsv {
-    /// RFC 4180 with semicolons and German headings, after a byte order mark.
-    pub text: String,
-}
-
-impl Document for UsesCsv {
-    const SCHEMA: &'static str = "kreisnetz.uses/1";
-}

@@ -51,8 +51,6 @@ pub struct OwnUse {
     pub is_due: bool,
     /// Whether the adoption of a product names no task.
     pub lacks_task: bool,
-    /// A solution with more users that the product may be.
-    pub suggestion: Option<crate::KnownSolution>,
 }
 
 /// The range of yearly prices for each inhabitant, rounded to cents.

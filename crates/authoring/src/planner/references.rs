@@ -1,17 +1,15 @@
 //! Resolves the references in a draft against the stored catalogs and the accepted drafts.
 
+use kreisnetz_entries::Slug;
 use kreisnetz_entries::draft::{Context, RefError};
 use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
-use kreisnetz_entries::{ProductKey, Slug};
 use kreisnetz_identity::{Ags, PublisherId};
-use kreisnetz_replica::derived::{NamingError, Solutions};
+use kreisnetz_replica::derived::NamingError;
 use kreisnetz_replica::storage::referenced_versions;
 use kreisnetz_store::StoreReader;
 
 use super::Planner;
-use super::uses::key_of;
 
 impl Planner<'_> {
     /// Whether the publisher name `name` refers to us.
@@ -112,26 +110,6 @@ impl Planner<'_> {
         let input = reference.to_string();
         let similar = self.view.suggester(self.reader()).references(&input);
         similar.into_iter().next().map_or(error, RefError::Similar)
-    }
-
-    /// Returns our use of `product`, or else the most representative entry that names it.
-    pub(super) fn find_product(&self, product: &ProductKey, kinds: &[&str]) -> Option<Reference> {
-        let is_allowed = |kind: Kind| kinds.is_empty() || kinds.contains(&kind.name());
-        let mut uses = self.uses.all();
-        if is_allowed(Kind::Adoption)
-            && let Some(own) = uses.find(|own| key_of(own).as_ref() == Some(product))
-        {
-            return Some(Reference::new(None, own.slug().clone()));
-        }
-
-        let solutions = Solutions::new(&self.view.derived, &self.view.membership);
-        let rows = solutions.product(product)?.ranked_descriptions();
-        let row = rows
-            .into_iter()
-            .find(|row| row.kind.is_some_and(is_allowed))?;
-        let (publisher, slug) = &row.subject;
-        let name = self.view.derived.publisher(publisher)?.slug();
-        Some(Reference::new(Some(name), slug.clone()))
     }
 
     pub(super) fn find(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError> {

@@ -142,11 +142,6 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
     let folder = sources.upload(&record.summary.id)?;
 
     Ok(match &record.summary.action {
-        Action::New { kind } if kind == Kind::Adoption.name() => {
-            let values = edited(Kind::Adoption, record, target);
-            required(&values, "product.name")?;
-            order_adoption(AdoptRequest::default(), values, folder)
-        }
         Action::Use { reference } => {
             let request = AdoptRequest {
                 reference: reference.clone(),

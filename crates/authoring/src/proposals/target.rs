@@ -51,7 +51,9 @@ impl Target {
         let reader = &sources.store_view.reader;
         let mut target = match action {
             Action::New { kind } => {
-                let is_new = |schema: &&schema::Schema| !schema.singleton;
+                let is_new = |schema: &&schema::Schema| {
+                    !schema.singleton && schema.origin == schema::Origin::Draft
+                };
                 let schema = schema::by_name(kind).filter(is_new);
                 Self {
                     kind: schema.ok_or_else(not_editable)?.name.to_owned(),
@@ -105,7 +107,7 @@ impl Target {
     pub(super) fn title(&self, record: &Record) -> String {
         let inputs: &[&str] = match record.summary.action {
             Action::New { .. } | Action::Change { .. } | Action::Use { .. } => {
-                &["title.de", "title.en", "product.name"]
+                &["title.de", "title.en"]
             }
             Action::Vouch => &["county"],
             Action::Lapsed
@@ -154,7 +156,7 @@ impl Target {
         })
     }
 
-    /// Looks up our adoption of `reference`, which may be an entry or a product.
+    /// Looks up our adoption of `reference`, which may be a mirror.
     fn adoption(planner: &Planner<'_>, reference: &str) -> Result<Self, Failure> {
         let request = AdoptRequest {
             reference: reference.to_owned(),
@@ -164,7 +166,10 @@ impl Target {
         };
         let mut selected = adopt::select(planner, &request, &Values::new())?;
         selected.defaults.remove("stage");
+        let product = selected.product.unwrap_or_default();
+        let name = product.get("name").and_then(toml::Value::as_str);
         Ok(Self {
+            name: name.unwrap_or_default().to_owned(),
             kind: Kind::Adoption.name().to_owned(),
             entry: selected.before,
             defaults: selected.defaults,

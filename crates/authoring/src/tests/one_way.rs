@@ -1,13 +1,11 @@
-//! Flags, forms, files and CSV rows give the same entry, and their previews show all of it.
+//! Flags, forms and files give the same entry, and their previews show all of it.
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::UsesInput;
 use proptest::prelude::*;
 
-use super::proposals::offices;
+use super::proposals::{offices, use_of_mirror};
 use super::*;
-use crate::desk::Action;
 
 /// Returns the values in `tree` by path, except those that the program sets for every entry.
 fn leaves(path: &str, value: &serde_json::Value, found: &mut BTreeMap<String, String>) {
@@ -36,52 +34,23 @@ fn signed_values(entry: &Entry) -> BTreeMap<String, String> {
         .collect()
 }
 
-/// A fact with its name in a form, its heading in CSV, and its value.
-type Fact = (&'static str, &'static str, String);
+/// A fact with its name in a form, and its value.
+type Fact = (&'static str, String);
 
 fn facts() -> impl Strategy<Value = Vec<Fact>> {
-    let fact = |name, heading, pattern: &'static str| {
-        pattern.prop_map(move |value| (name, heading, value))
-    };
+    let fact = |name, pattern: &'static str| pattern.prop_map(move |value| (name, value));
     let optional = [
         fact(
-            "product.vendor",
-            "Hersteller",
-            "(Nord|Süd|Müller & Söhne) (AG|GmbH)",
-        ),
-        fact(
             "summary.de",
-            "Zweck",
             "(Akten|Räume|Bürger\\*innen) (führen|buchen, planen)",
         ),
-        fact(
-            "provider",
-            "Dienstleister",
-            "(Rechenzentrum|Zweckverband) (Heide|Weser-Ems)",
-        ),
-        fact(
-            "operating_model",
-            "Betriebsmodell",
-            "saas|self-hosted|it-provider",
-        ),
-        fact("procurement", "Beschaffung", "Rahmenvertrag|direct-award"),
-        fact(
-            "contract_until",
-            "Vertrag bis",
-            "31\\.12\\.203[0-9]|2028-06-30",
-        ),
-        fact("costs.once", "Kosten einmalig", "[1-9][0-9]{0,5}"),
-        fact(
-            "costs.yearly",
-            "Kosten pro Jahr",
-            "[1-9]\\.[0-9]{3},[0-9]{2}( €)?",
-        ),
-        fact("tasks[0]", "Aufgaben", "rufbus|terminvergabe"),
+        fact("provider", "(Rechenzentrum|Zweckverband) (Heide|Weser-Ems)"),
+        fact("operating_model", "saas|self-hosted|it-provider"),
+        fact("costs.once", "[1-9][0-9]{0,5}"),
+        fact("costs.yearly", "[1-9]\\.[0-9]{3},[0-9]{2}( €)?"),
+        fact("tasks[0]", "rufbus|terminvergabe"),
     ];
-    let required = [
-        fact("product.name", "Produkt", "Wahl[a-zäöüß]{2,9}"),
-        fact("stage", "Status", "operation|Einführung|interest"),
-    ];
+    let required = [fact("stage", "operation|Einführung|interest")];
     (required, optional.map(proptest::option::of)).prop_map(|(required, optional)| {
         required
             .into_iter()
@@ -96,17 +65,15 @@ proptest! {
     #[test]
     fn same_facts_give_the_same_previewed_entry(facts in facts()) {
         let [office] = offices(["uelzen"]);
+        let action = use_of_mirror(&office);
         let node = &office.node;
-        let value = |name: &str| facts.iter().find(|fact| fact.0 == name).map(|fact| fact.2.clone());
+        let value = |name: &str| facts.iter().find(|fact| fact.0 == name).map(|fact| fact.1.clone());
         let flags = AdoptRequest {
-            title: value("product.name"),
-            vendor: value("product.vendor"),
+            reference: "uelzen/spiegel".into(),
             summary: value("summary.de"),
             stage: value("stage"),
             provider: value("provider"),
             operating_model: value("operating_model"),
-            procurement: value("procurement"),
-            contract_until: value("contract_until"),
             cost_once: value("costs.once"),
             cost_year: value("costs.yearly"),
             tasks: value("tasks[0]").into_iter().collect(),
@@ -124,21 +91,18 @@ proptest! {
         let signed = signed_values(&entry);
         let mut previews = vec![shown];
 
-        let lines = facts.iter().map(|(name, _, value)| match *name {
+        let lines = facts.iter().map(|(name, value)| match *name {
             "tasks[0]" => format!("tasks = [{value:?}]\n"),
             name => format!("{name} = {value:?}\n"),
         });
         let fields: String = lines.collect();
-        node.write(&slug, &format!("kind = \"adoption\"\n{fields}"));
-        let headings = facts.iter().map(|(_, heading, _)| *heading).collect::<Vec<_>>().join(";");
-        let row = facts.iter().map(|(_, _, value)| value.as_str()).collect::<Vec<_>>().join(";");
-        let uses = UsesInput { text: format!("{headings}\n{row}"), ..UsesInput::default() };
-        for request in [node.stage(&slug).0, PublishRequest { uses: Some(uses), ..PublishRequest::default() }] {
-            let shown = office.runtime.block_on(node.authoring.publish(PublishRequest { dry_run: true, ..request.clone() })).unwrap().data;
-            office.runtime.block_on(node.authoring.publish(PublishRequest { shown: Some(shown.shown.clone()), ..request })).unwrap();
-            prop_assert_eq!(&take(), &entry);
-            previews.push(shown);
-        }
+        let product = "product = { name = 'Wahlfix', vendor = 'Nord AG' }";
+        node.write(&slug, &format!("kind = \"adoption\"\n{product}\n{fields}"));
+        let (request, _) = node.stage(&slug);
+        let shown = office.runtime.block_on(node.authoring.publish(PublishRequest { dry_run: true, ..request.clone() })).unwrap().data;
+        office.runtime.block_on(node.authoring.publish(PublishRequest { shown: Some(shown.shown.clone()), ..request })).unwrap();
+        prop_assert_eq!(&take(), &entry);
+        previews.push(shown);
         for preview in previews {
             let mut found = BTreeMap::new();
             for field in &preview.changes[0].fields {
@@ -148,8 +112,8 @@ proptest! {
             prop_assert_eq!(&found, &signed);
         }
 
-        let typed: Vec<_> = facts.iter().map(|fact| (fact.0, fact.2.as_str())).collect();
-        let page = office.publish(&Action::New { kind: "adoption".into() }, &typed, &[]);
+        let typed: Vec<_> = facts.iter().map(|fact| (fact.0, fact.1.as_str())).collect();
+        let page = office.publish(&action, &typed, &[]);
         prop_assert_eq!(&take(), &entry);
         for key in signed.keys() {
             prop_assert!(page.changes[0].values_after.keys().any(|name| name.starts_with(key)), "{key}");

@@ -1,157 +1,188 @@
-//! Adoptions of products that have no entry.
+//! Adoptions of mirrors, and old adoptions of products that have none.
+
+use kreisnetz_catalog::Change;
+use kreisnetz_entries::tree::{Tree, TreeMap};
 
 use super::*;
 
-const URL: &str = "https://www.hersteller.example/aktenwerk";
+const MIRROR: &str = "uelzen/spiegel";
+const USE: &str = "nutzung-aktenwerk";
 
-fn titled(title: &str) -> impl FnOnce(&mut AdoptRequest) {
-    move |request| request.title = Some(title.to_owned())
+async fn publish(node: &TestNode, slug: &str, text: &str) -> Result<(), Failure> {
+    node.write(slug, text);
+    node.authoring.publish(node.stage(slug).0).await.map(drop)
 }
 
-#[tokio::test]
-async fn product_needs_only_url_and_name() {
-    let [uelzen] = network(["uelzen"]);
-    let data = adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
-    assert_eq!(data.adoption_ref, "uelzen/nutzung-aktenwerk");
-    let entry = own_entry(&uelzen, "nutzung-aktenwerk");
-    let view = entry.adoption().unwrap();
-    assert_eq!((view.stage(), view.since()), (Stage::Operation, None));
-    assert_eq!(view.operating_model(), None);
-    assert_eq!(entry.product().unwrap().url, Some(URL));
+/// Returns the problem for which the draft `text` is refused.
+async fn refusal(node: &TestNode, slug: &str, text: &str) -> String {
+    let failure = publish(node, slug, text).await.unwrap_err();
+    failure.problems()[0].slug.clone()
 }
 
-#[tokio::test]
-async fn keeps_contract_details_after_product_is_retired() {
-    let [uelzen] = network(["uelzen"]);
-    adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
-    let details = |request: &mut AdoptRequest| {
-        request.provider = Some("Rechenzentrum Nord".to_owned());
-        request.procurement = Some("Rahmenvertrag".to_owned());
-        request.contract_until = Some("31.12.2028".to_owned());
-        request.cost_year = Some("4.800".to_owned());
-    };
-    adopt(&uelzen, URL, details).await.unwrap();
-    let end = |request: &mut AdoptRequest| {
-        request.stage = Some("ended".to_owned());
-    };
-    adopt(&uelzen, "nutzung-aktenwerk", end).await.unwrap();
-    let entry = own_entry(&uelzen, "nutzung-aktenwerk");
-    let view = entry.adoption().unwrap();
-    assert_eq!(view.provider(), Some("Rechenzentrum Nord"));
-    assert_eq!(view.procurement(), Some("framework-contract"));
-    assert_eq!(view.contract_until(), "2028-12-31".parse().ok());
-    assert_eq!(entry.costs().unwrap().yearly(), Some(480_000));
-    assert_eq!(view.since(), Some(clock().today()));
-}
-
-#[tokio::test]
-async fn distinguishes_products_with_the_same_url() {
-    let [uelzen] = network(["uelzen"]);
-    let home = "https://hersteller.example";
-    let first = adopt(&uelzen, home, titled("Kfz")).await.unwrap();
-    let second = adopt(&uelzen, home, titled("Jugend")).await.unwrap();
-    assert_ne!(first.adoption_ref, second.adoption_ref);
-    let failure = adopt(&uelzen, home, |_| {}).await.unwrap_err();
-    let message = failure.message(kreisnetz_api::i18n::Language::English);
-    assert!(message.contains("nutzung-jugend, nutzung-kfz"), "{message}");
-}
-
-#[tokio::test]
-async fn product_needs_a_name() {
-    let [uelzen] = network(["uelzen"]);
-    let unnamed = adopt(&uelzen, URL, |_| {}).await.unwrap_err();
-    assert_eq!(unnamed.code(), ErrorCode::MissingInput);
-    adopt(&uelzen, "", titled("Aktenwerk")).await.unwrap();
-}
-
-#[tokio::test]
-async fn reporting_product_usage_twice_creates_one_entry() {
-    let [uelzen, coesfeld] = network(["uelzen", "coesfeld"]);
-    let with_cost = |request: &mut AdoptRequest| {
-        request.title = Some("Aktenwerk".to_owned());
-        request.cost_year = Some("100".to_owned());
-    };
-    adopt(&uelzen, URL, with_cost).await.unwrap();
-    uelzen.replicate_to(&coesfeld).await;
-    for _ in 0..2 {
-        let data = adopt(&coesfeld, "uelzen/nutzung-aktenwerk", |_| {}).await;
-        assert_eq!(data.unwrap().adoption_ref, "coesfeld/nutzung-aktenwerk");
-    }
-    let entry = own_entry(&coesfeld, "nutzung-aktenwerk");
-    let view = entry.adoption().unwrap();
-    assert_eq!(
-        (view.stage(), entry.costs().is_none()),
-        (Stage::Interest, true)
+pub(super) async fn publish_mirror(node: &TestNode, title: &str, vendor: &str) {
+    let draft = format!(
+        "kind = 'asset'
+        type = 'software'
+        title = '{title}'
+        mirror = {{ source = 'openCode', as_of = 2026-03-01, vendor = '{vendor}' }}"
     );
-    assert_eq!(entry.product().unwrap().url, None);
+    publish(node, "spiegel", &draft).await.unwrap();
 }
 
-fn warnings(response: &ApiResponse<kreisnetz_api::AdoptData>) -> Vec<&str> {
-    let slugs = response
-        .warnings
-        .iter()
-        .map(|warning| warning.slug.as_str());
-    let slugs = slugs.chain(
-        response
-            .data
-            .publication
-            .problems
+/// Signs a use as `adopt --title` of 0.11 did.
+async fn publish_old_use(node: &TestNode) {
+    let texts = |pairs: &[(&str, &str)]| -> TreeMap {
+        pairs
             .iter()
-            .map(|problem| problem.slug.as_str()),
-    );
-    slugs.filter(|slug| slug.starts_with("product_")).collect()
-}
-
-fn request(address: &str, title: &str) -> AdoptRequest {
-    AdoptRequest {
-        reference: address.to_owned(),
-        title: Some(title.to_owned()),
-        ..AdoptRequest::default()
-    }
-}
-
-#[tokio::test]
-async fn sensitive_product_details_are_not_published() {
-    let [uelzen] = network(["uelzen"]);
-    let leaky = request("https://mw.org/?token=SECRET123", "Wiki-1.35.2");
-    let response = uelzen.authoring.adopt(leaky).await.unwrap();
-    assert_eq!(
-        warnings(&response),
-        ["product_name_version", "product_url_shortened"]
-    );
-    let entry = own_entry(&uelzen, "nutzung-wiki");
-    let ours = entry.product().unwrap();
-    assert_eq!((ours.name, ours.url), ("Wiki", Some("https://mw.org/")));
-
-    let own = "https://cloud.landkreis-uelzen.de";
-
-    for refused in [
-        request("https://192.168.1.5/confluence", "Confluence"),
-        request(own, "Cloud"),
-    ] {
-        let failure = uelzen.authoring.adopt(refused).await.unwrap_err();
-        assert_eq!(failure.problems()[0].slug, "product_internal_url");
-    }
-    let own_development = AdoptRequest {
-        vendor: Some("Landkreis Uelzen".to_owned()),
-        ..request(own, "Cloud")
+            .map(|(key, text)| (*key, Tree::from(*text)))
+            .collect()
     };
-    uelzen.authoring.adopt(own_development).await.unwrap();
+    let product = texts(&[("name", "Aktenwerk"), ("url", "https://aktenwerk.example/")]);
+    let mut body = texts(&[
+        ("stage", "operation"),
+        ("procurement", "tender"),
+        ("contract_until", "2028-12-31"),
+    ]);
+    body.insert("product", Tree::Map(product));
+    let mut root = texts(&[
+        ("kind", "adoption"),
+        ("slug", USE),
+        ("issued", "2026-03-01"),
+        ("modified", "2026-03-01"),
+    ]);
+    root.insert("v", Tree::Uint(1));
+    root.insert("body", Tree::Map(body));
+
+    let command = PublishCommand {
+        changes: vec![Change::Put {
+            slug: USE.parse().unwrap(),
+            kind: "adoption".into(),
+            entry: Tree::Map(root).encode(),
+        }],
+        based_on: None,
+    };
+    node.authoring.sign(command).await.unwrap();
+}
+
+fn end(request: &mut AdoptRequest) {
+    request.stage = Some("ended".to_owned());
 }
 
 #[tokio::test]
-async fn similarly_named_products_are_not_merged() {
+async fn adopting_our_own_mirror_signs_its_product() {
     let [uelzen] = network(["uelzen"]);
-    for (address, first, second) in [
-        ("https://microsoft.com", "Windows", "Windows Server"),
-        ("https://jitsi.org", "Jitsi Meet", "Jitsi"),
-    ] {
-        let first = adopt(&uelzen, address, titled(first)).await.unwrap();
-        let response = uelzen.authoring.adopt(request(address, second)).await;
-        let response = response.unwrap();
-        assert_ne!(response.data.adoption_ref, first.adoption_ref);
-        assert_eq!(warnings(&response), ["product_similar"], "{second}");
+    publish_mirror(&uelzen, "Aktenwerk 2.0", "Nord AG").await;
+    adopt(&uelzen, MIRROR, |_| {}).await.unwrap();
+
+    let entry = own_entry(&uelzen, "nutzung-aktenwerk-2-0");
+    let product = entry.product().unwrap();
+    assert_eq!(
+        (product.name, product.vendor),
+        ("Aktenwerk 2.0", Some("Nord AG"))
+    );
+    assert!(entry.about().is_empty());
+}
+
+#[tokio::test]
+async fn mirrors_of_one_product_share_a_use() {
+    let [uelzen, celle] = network(["uelzen", "celle"]);
+    publish_mirror(&uelzen, "Aktenwerk", "Nord AG").await;
+    publish_mirror(&celle, "AKTEN-WERK", "Nord").await;
+    celle.replicate_to(&uelzen).await;
+
+    let first = adopt(&uelzen, MIRROR, |_| {}).await.unwrap();
+    let second = adopt(&uelzen, "celle/spiegel", end).await.unwrap();
+    assert_eq!(first.adoption_ref, second.adoption_ref);
+    let entry = own_entry(&uelzen, USE);
+    assert_eq!(entry.adoption().unwrap().stage(), Stage::Ended);
+    assert_eq!(entry.product().unwrap().name, "Aktenwerk");
+
+    let draft = "kind = 'adoption'\nstage = 'operation'\nabout = 'celle/spiegel'";
+    assert_eq!(refusal(&uelzen, "zweite", draft).await, "use_exists");
+}
+
+#[tokio::test]
+async fn adopt_changes_a_drafted_use_of_a_mirror() {
+    let [uelzen, celle] = network(["uelzen", "celle"]);
+    publish_mirror(&uelzen, "Aktenwerk", "Nord AG").await;
+    uelzen.replicate_to(&celle).await;
+    let draft = "kind = 'adoption'\nstage = 'operation'\nabout = 'uelzen/spiegel'";
+    publish(&celle, "akten", draft).await.unwrap();
+
+    let ended = adopt(&celle, MIRROR, end).await.unwrap();
+    assert_eq!(ended.adoption_ref, "celle/akten");
+}
+
+#[tokio::test]
+async fn product_of_another_vendor_gets_its_own_use() {
+    let [uelzen] = network(["uelzen"]);
+    publish_old_use(&uelzen).await;
+    publish_mirror(&uelzen, "Aktenwerk", "Nord AG").await;
+    let data = adopt(&uelzen, MIRROR, |_| {}).await.unwrap();
+    assert_eq!(data.adoption_ref, "uelzen/nutzung-aktenwerk-2");
+}
+
+#[tokio::test]
+async fn old_use_can_be_changed_withdrawn_and_restored() {
+    let [uelzen] = network(["uelzen"]);
+    publish_old_use(&uelzen).await;
+    let old = uelzen.fields(USE);
+
+    publish(&uelzen, USE, &format!("effort_days = 3\n{old}"))
+        .await
+        .unwrap();
+    adopt(&uelzen, USE, end).await.unwrap();
+    let changed = uelzen.fields(USE);
+    assert_eq!(changed["stage"].as_str(), Some("ended"));
+    assert_eq!(changed["since"].as_str(), Some("2026-11-23"));
+    for key in ["product", "procurement", "contract_until"] {
+        assert_eq!(changed[key], old[key]);
     }
+
+    let request = WithdrawRequest {
+        slugs: vec![USE.into()],
+        reason: "mistake".into(),
+        ..WithdrawRequest::default()
+    };
+    uelzen.authoring.withdraw(request).await.unwrap();
+    uelzen.undo().await.unwrap();
+    assert_eq!(uelzen.fields(USE), changed);
+}
+
+#[tokio::test]
+async fn old_use_gets_no_other_product_or_contract() {
+    let [uelzen] = network(["uelzen"]);
+    publish_old_use(&uelzen).await;
+    let text = uelzen.fields(USE).to_string();
+    for (old, new, problem) in [
+        ("Aktenwerk", "Kassomat", "product_unlisted"),
+        ("2028", "2030", "field_retired"),
+        ("tender", "in-house", "field_retired"),
+    ] {
+        assert_eq!(
+            refusal(&uelzen, USE, &text.replace(old, new)).await,
+            problem
+        );
+    }
+}
+
+#[tokio::test]
+async fn product_without_a_mirror_gets_no_new_use() {
+    let [uelzen, celle] = network(["uelzen", "celle"]);
+    publish_old_use(&uelzen).await;
+    uelzen.replicate_to(&celle).await;
+
+    for reference in [
+        "uelzen/nutzung-aktenwerk",
+        "product/-/aktenwerk",
+        "https://aktenwerk.example/",
+        "",
+    ] {
+        let failure = adopt(&celle, reference, |_| {}).await.unwrap_err();
+        assert_eq!(failure.code(), ErrorCode::Usage, "{reference}");
+    }
+    let draft = "kind = 'adoption'\nstage = 'operation'\nproduct.name = 'Aktenwerk'";
+    assert_eq!(refusal(&celle, USE, draft).await, "product_unlisted");
 }
 
 #[tokio::test]
@@ -190,32 +221,6 @@ async fn renaming_a_mirror_changes_nothing_that_others_said() {
 }
 
 #[tokio::test]
-async fn address_of_a_product_refers_to_a_use_of_it() {
-    let [uelzen, celle] = network(["uelzen", "celle"]);
-    adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
-    uelzen.replicate_to(&celle).await;
-    let report = r#"kind = "report"
-        title = "Ein Jahr Aktenwerk"
-        type = "trial"
-        about = ["product/-/aktenwerk"]"#;
-
-    celle.write("fremd", report);
-    celle.authoring.publish(celle.request()).await.unwrap();
-    adopt(&celle, URL, titled("Aktenwerk")).await.unwrap();
-    let foreign = own_entry(&celle, "fremd").about();
-    celle.write("eigen", report);
-    celle.authoring.publish(celle.request()).await.unwrap();
-    let own = own_entry(&celle, "eigen").about();
-
-    assert_eq!(
-        foreign[0].publisher(),
-        uelzen.authoring.sources.view().own()
-    );
-    assert_eq!(own[0].publisher(), celle.authoring.sources.view().own());
-    assert_eq!(own[0].product().unwrap().name(), "aktenwerk");
-}
-
-#[tokio::test]
 async fn one_amount_does_not_decide_whether_the_other_is_an_estimate() {
     let amounts = |yearly: Option<&'static str>, once: Option<&'static str>, estimate| {
         move |request: &mut AdoptRequest| {
@@ -226,16 +231,16 @@ async fn one_amount_does_not_decide_whether_the_other_is_an_estimate() {
     };
     for estimate in [true, false] {
         let [uelzen] = network(["uelzen"]);
-        adopt(&uelzen, URL, titled("Aktenwerk")).await.unwrap();
+        publish_mirror(&uelzen, "Aktenwerk", "Nord AG").await;
         let yearly = amounts(Some("5000"), None, estimate);
-        adopt(&uelzen, URL, yearly).await.unwrap();
+        adopt(&uelzen, MIRROR, yearly).await.unwrap();
 
         let once = amounts(None, Some("800"), !estimate);
-        let failure = adopt(&uelzen, URL, once).await.unwrap_err();
+        let failure = adopt(&uelzen, MIRROR, once).await.unwrap_err();
         assert_eq!(failure.context()["detail"], "estimate");
 
         let both = amounts(Some("5000"), Some("800"), !estimate);
-        adopt(&uelzen, URL, both).await.unwrap();
+        adopt(&uelzen, MIRROR, both).await.unwrap();
         let entry = own_entry(&uelzen, "nutzung-aktenwerk");
         assert_eq!(entry.costs().unwrap().is_estimate(), !estimate);
     }

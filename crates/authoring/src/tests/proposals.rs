@@ -345,22 +345,27 @@ fn proposals_can_update_a_usage_record() {
 }
 
 #[test]
-fn rejects_proposals_with_invalid_products() {
+fn form_takes_the_product_from_the_mirror() {
     let [office] = offices(["uelzen"]);
-    let product = |url| {
-        [
-            ("product.name", "Wahlfix 5.2.1"),
-            ("product.url", url),
-            ("stage", "operation"),
-        ]
-    };
-    let (_, internal) = office.propose(&new("adoption"), &product("https://10.0.0.7/"), &[]);
-    assert_eq!(errors(&internal), ["product.url"]);
-    office.publish(&new("adoption"), &product("https://wahlfix.de/"), &[]);
+    let action = use_of_mirror(&office);
+    let typed = [("product.name", "Anderes"), ("stage", "operation")];
+    office.publish(&action, &typed, &[]);
     assert_eq!(office.values("nutzung-wahlfix")["product.name"], "Wahlfix");
-    let (_, again) = office.propose(&new("adoption"), &product("https://wahlfix.de/"), &[]);
+    let (_, again) = office.propose(&action, &typed, &[]);
     assert!(again.changes.is_empty(), "the use exists");
+
     office.publish(&change("nutzung-wahlfix"), &[("effort_days", "3")], &[]);
+    assert_eq!(office.values("nutzung-wahlfix")["product.name"], "Wahlfix");
+}
+
+/// Publishes a mirror, and returns the action that adopts it.
+pub(super) fn use_of_mirror(office: &Office) -> Action {
+    office
+        .runtime
+        .block_on(products::publish_mirror(&office.node, "Wahlfix", "Nord AG"));
+    Action::Use {
+        reference: "uelzen/spiegel".into(),
+    }
 }
 
 #[test]
@@ -405,17 +410,10 @@ fn saving_a_closed_proposal_keeps_all_fields() {
 #[test]
 fn forms_accept_what_offices_type() {
     let [office] = offices(["uelzen"]);
+    let action = use_of_mirror(&office);
     let use_of = |name: &str, value: &str| {
         office
-            .propose(
-                &new("adoption"),
-                &[
-                    ("product.name", "Wahlfix"),
-                    ("stage", "operation"),
-                    (name, value),
-                ],
-                &[],
-            )
+            .propose(&action, &[("stage", "operation"), (name, value)], &[])
             .1
     };
     assert_eq!(errors(&use_of("costs.yearly", "1,500")), ["costs.yearly"]);

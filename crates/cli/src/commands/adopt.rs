@@ -1,4 +1,4 @@
-//! `adopt`: declares that this county uses an entry or a product, and fetches the entry's files.
+//! `adopt`: declares that this county uses an entry, and fetches its files.
 
 use std::path::{Path, PathBuf};
 
@@ -7,15 +7,12 @@ use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
 };
-use kreisnetz_entries::vocabulary::{OPERATING_MODEL, PROCUREMENT, STAGE};
+use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
 
-use super::publish::input::Input;
-use super::publish::{finish, sign};
 use crate::args::{Choice, parse_bool, parse_number};
 use crate::asset_files::{export, fetch};
 use crate::client::Client;
 use crate::handover;
-use crate::page_url;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint, undo};
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
@@ -25,30 +22,14 @@ use crate::update;
 #[derive(clap::Parser, Debug)]
 #[command(name = "adopt", alias = "nachnutzen")]
 pub(super) struct AdoptArgs {
-    #[command(flatten)]
-    single: SingleUse,
-    #[arg(long, value_name = "FILE", conflicts_with = "SingleUse")]
-    csv: Option<PathBuf>,
-}
-
-#[derive(clap::Args, Debug)]
-struct SingleUse {
-    #[arg(value_name = "REF", required_unless_present_any = ["title", "csv"])]
-    reference: Option<String>,
-    #[arg(long, value_name = "NAME")]
-    title: Option<String>,
-    #[arg(long, value_name = "NAME")]
-    vendor: Option<String>,
+    #[arg(value_name = "REF")]
+    reference: String,
     #[arg(long, value_name = "T")]
     summary: Option<String>,
     #[arg(long, alias = "aufgabe")]
     task: Vec<String>,
     #[arg(long, value_name = "NAME")]
     provider: Option<String>,
-    #[arg(long, value_name = "P", value_parser = Choice(&PROCUREMENT))]
-    procurement: Option<String>,
-    #[arg(long, value_name = "DAY")]
-    contract_until: Option<String>,
 
     #[arg(long, value_parser = Choice(&STAGE))]
     stage: Option<String>,
@@ -87,22 +68,7 @@ struct Fetched {
     files: FetchData,
 }
 
-pub(super) async fn run(session: &mut Session<'_>, args: AdoptArgs) -> Result<u8, Failure> {
-    match args.csv {
-        Some(path) => adopt_rows(session, &path).await,
-        None => adopt_one(session, args.single).await,
-    }
-}
-
-async fn adopt_rows(session: &mut Session<'_>, path: &Path) -> Result<u8, Failure> {
-    let node = handover::connect(session).await?;
-    let mut input = Input::new(session);
-    input.add_uses(session, path)?;
-    let response = sign(session, &node, &mut input, None).await?;
-    finish(session, node, response, "").await.map(|_| 0)
-}
-
-async fn adopt_one(session: &mut Session<'_>, mut args: SingleUse) -> Result<u8, Failure> {
+pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Result<u8, Failure> {
     let to = args.to.take();
     let mut request = build_request(session, args)?;
 
@@ -156,24 +122,12 @@ async fn adopt_one(session: &mut Session<'_>, mut args: SingleUse) -> Result<u8,
     Ok(0)
 }
 
-fn build_request(session: &mut Session<'_>, args: SingleUse) -> Result<AdoptRequest, Failure> {
-    let reference = match args.reference.as_deref() {
-        None => String::new(),
-        Some(text) => match page_url::outside(text) {
-            Some(url) => url.to_owned(),
-            None => session.reference(text)?,
-        },
-    };
-
+fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequest, Failure> {
     Ok(AdoptRequest {
-        reference,
-        title: args.title,
-        vendor: args.vendor,
+        reference: session.reference(&args.reference)?,
         summary: args.summary,
         tasks: args.task,
         provider: args.provider,
-        procurement: args.procurement,
-        contract_until: args.contract_until,
         stage: args.stage,
         operating_model: args.operating_model,
         note: args.note,

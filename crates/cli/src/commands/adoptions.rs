@@ -1,19 +1,14 @@
 //! `adoptions`: lists this county's adoptions and available updates.
 
-use std::path::PathBuf;
-
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, args, day};
-use kreisnetz_api::{
-    AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day, UsesCsvRequest,
-};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day};
 use kreisnetz_entries::vocabulary::STAGE;
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{labels, notices};
 
 use crate::args::Choice;
-use crate::connect::{node_or_embedded, open};
-use crate::output_file;
+use crate::connect::open;
 use crate::render::layout::{message_line, next_hint};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
@@ -26,15 +21,9 @@ pub(super) struct AdoptionsArgs {
     newer: bool,
     #[arg(long, value_parser = Choice(&STAGE))]
     stage: Option<String>,
-    #[arg(short = 'o', value_name = "FILE.csv", conflicts_with_all = ["newer", "stage"])]
-    file: Option<PathBuf>,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Result<u8, Failure> {
-    if let Some(file) = args.file {
-        return write_csv(session, file).await;
-    }
-
     let request = AdoptionsRequest {
         newer: args.newer,
         stage: args.stage,
@@ -45,20 +34,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
     session.remember_rows("adoptions", items.iter().map(|item| item.reference.clone()));
     session.print(&response, render)?;
     Ok(0)
-}
-
-async fn write_csv(session: &mut Session<'_>, file: PathBuf) -> Result<u8, Failure> {
-    // Excel refuses a CSV file that is named like a workbook.
-    if file
-        .extension()
-        .is_some_and(|extension| !extension.eq_ignore_ascii_case("csv"))
-    {
-        return Err(Failure::new(ErrorCode::Usage).detail("csv_ending"));
-    }
-    let node = node_or_embedded(session).await?;
-    let response = node.call(&UsesCsvRequest {}).await?;
-    let bytes = response.data.text.into_bytes();
-    output_file::write(session, Some(file), bytes, "csv", (response.source, None))
 }
 
 /// Renders one row per adoption, followed by a hint if updates are available.

@@ -74,28 +74,28 @@ fn named_files_are_accessed_with_the_rights_of_the_sudo_user() {
     let (own, foreign) = (town.folder().join("own"), town.folder().join("foreign"));
     for (folder, owner) in [(&own, USER), (&foreign, 0)] {
         fs::create_dir(folder).unwrap();
-        fs::write(folder.join("liste.csv"), "Produkt\nGimp\n").unwrap();
+        fs::write(folder.join("rufbus.toml"), crate::town::service("Rufbus")).unwrap();
         fs::set_permissions(folder, Permissions::from_mode(0o700)).unwrap();
         chown(folder, Some(owner), None).unwrap();
     }
     let node = &mut town.nodes[0];
     node.chown_to(NOBODY);
     node.user = None;
-    let sudo = |[command, flag]: [&str; 2], path: std::path::PathBuf| {
+    let sudo = |words: &[&str], path: std::path::PathBuf| {
         node.run_with(
-            &[command, flag, path.to_str().unwrap(), "--yes"],
+            &[words, &[path.to_str().unwrap(), "--yes"]].concat(),
             &[("SUDO_UID", "1"), ("SUDO_GID", "1")],
         )
         .code
     };
     assert_eq!(
-        [foreign, own.clone()].map(|folder| sudo(["adopt", "--csv"], folder.join("liste.csv"))),
+        [foreign, own.clone()].map(|folder| sudo(&["publish"], folder.join("rufbus.toml"))),
         [14, 0]
     );
-    assert_eq!(sudo(["adoptions", "-o"], own.join("neu.csv")), 0);
+    assert_eq!(sudo(&["export", "bundle", "-o"], own.join("neu.bundle")), 0);
     let owner = |path| std::os::unix::fs::MetadataExt::uid(&fs::metadata(path).unwrap());
     assert_eq!(
-        [own.join("neu.csv"), node.home.join("undo.json")].map(owner),
+        [own.join("neu.bundle"), node.home.join("undo.json")].map(owner),
         [USER, NOBODY]
     );
 }

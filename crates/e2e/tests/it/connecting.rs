@@ -154,7 +154,7 @@ fn password_in_an_address_is_not_repeated() {
     );
     let draft = node.home.join("drafts/portal.toml");
     for output in [
-        node.run(&["adopt", url, "--title", "Portal", "--yes"]),
+        node.run(&["adopt", url, "--yes"]),
         node.run(&["publish", draft.to_str().unwrap(), "--yes"]),
     ] {
         assert!(output.stderr.contains("http://…@127"), "{output:?}");

@@ -147,8 +147,14 @@ fn root_can_run_commands_but_cannot_start_the_node() {
     );
     assert_eq!(file_metadata(&node.home), before, "nothing was written");
 
-    node.run(&["adopt", "https://gimp.org", "--title", "Gimp", "--yes"])
-        .ok();
+    node.run(&[
+        "new",
+        "request",
+        "--title=Drohnen",
+        "--task=ehrenamt",
+        "--yes",
+    ])
+    .ok();
     node.run(&["config", "set", "backup.keep", "5"]).ok();
     for file in ["undo.json", "config.toml"] {
         assert_eq!(

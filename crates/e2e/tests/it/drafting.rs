@@ -255,12 +255,8 @@ fn previews_show_the_contact_from_the_profile() {
     let draft = crate::town::service("Räume");
     node.write_draft("raeume", &draft);
     assert!(shows_contact(&["publish", &node.drafts()]));
-    assert!(shows_contact(&[
-        "adopt",
-        "https://nextcloud.com",
-        "--title",
-        "Nextcloud"
-    ]));
+    node.publish_mirror("nextcloud", "Nextcloud");
+    assert!(shows_contact(&["adopt", "nextcloud"]));
     let contact = r#"contact = { role = "Stabsstelle", email = "info@uelzen.example" }"#;
     node.write_draft("raeume", &(draft + contact));
     assert!(!shows_contact(&["publish", &node.drafts()]));

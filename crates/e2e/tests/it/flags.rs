@@ -30,7 +30,6 @@ const WITH_CATALOGS: &[Row] = &[
     ("compare uelzen/lotse uelzen/raeume", "--only-diff", "-publisher"),
     ("adoptions", "--newer", "-uelzen/raeume"),
     ("adoptions", "--stage ended", "-uelzen/kuubu"),
-    ("adoptions", "-o TMP/adoptions.csv", "+adoptions.csv"),
     ("show uelzen/raeume", "--all", "+Use in Lüchow-Dannenberg"),
     ("adopt uelzen/kuubu -n --json", "--update", "+\"version\":\"2.2.0\""),
     ("export dcat --all", "--format rdfxml", "+<rdf:RDF"),

@@ -86,4 +86,3 @@ mod terminal;
 mod terminal_size;
 mod town;
 mod upgrades;
-mod uses_csv;

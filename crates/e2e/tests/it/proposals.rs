@@ -401,17 +401,20 @@ fn approvals_and_imports_survive_kills() {
         let is_import = round % 2 == 1;
         let before = seq(node);
         let path = format!("/edit/proposals/{round:016x}");
-        let table = format!("Produkt\nRufbus{round}x\nKitaplatz{round}x\n");
-        let file = node.home.with_extension("csv");
+        let folder = node.home.with_extension(format!("round{round}"));
+        fs::create_dir(&folder).unwrap();
+        for name in ["rufbus", "kitaplatz"] {
+            let file = folder.join(format!("{name}{round}x.toml"));
+            fs::write(file, crate::town::service(name)).unwrap();
+        }
         let mut approval = Form::default();
-        fs::write(&file, &table).unwrap();
         if !is_import {
             let form = Form::default()
-                .with("_action", r#"{"type":"new","kind":"adoption"}"#)
-                .with("_kind", "adoption")
-                .with("product.name", &format!("Rufbus{round}x"))
+                .with("_action", r#"{"type":"new","kind":"service"}"#)
+                .with("_kind", "service")
+                .with("title.de", &format!("Rufbus{round}x"))
                 .with("tasks[0]", "rufbus")
-                .with("stage", "operation");
+                .with("state", "operation");
             expect(node, APPROVER, &format!("{path}/form"), Some(&form), 303);
             approval = Form::decision("approve", digest(&expect(node, APPROVER, &path, None, 200)));
         }
@@ -420,7 +423,7 @@ fn approvals_and_imports_survive_kills() {
             let stream = via(node, "login.sock");
             let write = scope.spawn(|| match is_import {
                 true => {
-                    node.run(&["adopt", "--csv", file.to_str().unwrap(), "--yes"])
+                    node.run(&["publish", folder.to_str().unwrap(), "--yes"])
                         .code
                         == 0
                 }
@@ -445,7 +448,7 @@ fn approvals_and_imports_survive_kills() {
         node.spawn();
         node.wait_ready();
         let [is_signed, has_second] = ["rufbus", "kitaplatz"]
-            .map(|name| node.run(&["edit", &format!("nutzung-{name}{round}x")]).code == 0);
+            .map(|name| node.run(&["edit", &format!("{name}{round}x")]).code == 0);
         assert!(
             has_second == (is_signed && is_import) && (is_signed || !is_acknowledged),
             "round {round} lost data"

@@ -239,14 +239,16 @@ fn commands_and_values_can_be_german() {
 }
 
 #[test]
-fn csv_is_previewed_published_and_undone() {
-    let session = Session::start("csv", 1);
+fn use_of_a_mirror_is_previewed_published_and_undone() {
+    let session = Session::start("use_of_a_mirror", 1);
     session.node(UELZEN).publish_service("raeume", "Landräume");
-    let table = "Produkt;Hersteller;Aufgaben;Kosten pro Jahr\nRufbus;Heide GmbH;rufbus;4.800\nKitaplatz;Nord AG;;900\n";
-    std::fs::write(session.node(UELZEN).home.join("drafts/liste.csv"), table).unwrap();
+    session
+        .node(UELZEN)
+        .publish_mirror("kitaplatz", "Kitaplatz");
     for line in [
-        "nachnutzen --csv DRAFTS/liste.csv --dry-run --lang de",
-        "adopt --csv DRAFTS/liste.csv --yes",
+        "adopt https://hersteller.example/kitaplatz --yes",
+        "nachnutzen kitaplatz --cost-year 4.800 --dry-run --lang de",
+        "adopt kitaplatz --stage operation --cost-year 4800 --yes",
         "undo --yes",
         "withdraw --all --reason mistake --dry-run",
     ] {

@@ -13,10 +13,7 @@ use crate::host::list_files;
 use crate::prerequisites::python;
 use crate::town::{Node, Running, Town, free_port, wait_for};
 
-const INVENTORY: &str =
-    "Produkt;Hersteller;Aufgaben;Kosten pro Jahr\nTEVIS 3.php;Kommunix;terminvergabe;4200\n";
-
-/// Founds a network of one without an address, and publishes an inventory and the starter content.
+/// Founds a network of one without an address, and publishes a use and the starter content.
 fn lone_county(town: &Town) -> Node {
     let node = town.visitor("uelzen");
     let found =
@@ -25,9 +22,13 @@ fn lone_county(town: &Town) -> Node {
     let words: Vec<_> = found.split(' ').chain([sheet.as_str()]).collect();
     node.run(&words).ok();
     node.listen();
-    let table = town.folder().join("software.csv");
-    fs::write(&table, INVENTORY).unwrap();
-    node.run(&["adopt", "--csv", table.to_str().unwrap(), "-y"])
+    node.publish_mirror("tevis", "TEVIS 3.php");
+    let details = [
+        "--stage=operation",
+        "--task=terminvergabe",
+        "--cost-year=4200",
+    ];
+    node.run(&[&["adopt", "tevis", "-y"], &details[..]].concat())
         .ok();
     let published = node.run(&["publish", "--starter", "-y"]).ok();
     let said = published.stdout + &published.stderr;
@@ -72,7 +73,7 @@ fn assert_self_contained(site: &Path, files: &BTreeMap<PathBuf, String>) {
 }
 
 #[test]
-fn lone_county_gets_a_register_starter_content_and_a_site() {
+fn lone_county_gets_starter_content_and_a_site() {
     let mut town = Town::unfounded(0);
     let node = lone_county(&town);
     let again = node

@@ -331,10 +331,7 @@ fn any_file_is_shared() {
             &format!("publish {what} --licence none --yes"),
         )
     };
-    assert_refused(
-        &publish("haltestellen.csv"),
-        &["every row", "--type", "adopt --csv"],
-    );
+    assert_refused(&publish("haltestellen.csv"), &["every row", "--type"]);
 
     for (slug, name, flags) in [
         ("haltestellen", "haltestellen.csv", " --type dataset"),

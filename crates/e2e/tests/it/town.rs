@@ -433,6 +433,13 @@ impl Node {
         self.publish()["data"].take()
     }
 
+    /// Publishes a mirror of the product `title`.
+    pub(crate) fn publish_mirror(&self, slug: &str, title: &str) {
+        let fields = "kind = 'asset'\ntype = 'software'\nmirror = { source = 'Verzeichnis', as_of = 2026-03-01 }";
+        self.write_draft(slug, &format!("title = '{title}'\n{fields}"));
+        self.run(&["publish", &self.draft(slug), "--yes"]).ok();
+    }
+
     /// Configures the node to listen on its port and to dial loopback addresses.
     pub(crate) fn listen(&self) {
         let path = self.home.join("config.toml");

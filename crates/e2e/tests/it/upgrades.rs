@@ -167,6 +167,11 @@ fn assert_keeps_own_work(node: &Node) {
     assert!(uses.iter().any(|item| item["title"] == "Deichbuch"));
     assert!(!node.home.join("imports.json").exists());
 
+    node.run(&["adopt", USE, "--stage", "ended", "--yes"]).ok();
+    node.withdraw(USE, "mistake");
+    node.run(&["undo", "--yes"]).ok();
+    assert!(node.text_of(USE).contains("ended"));
+
     approve_guide(node);
     assert_eq!(node.title("uelzen/termine").as_deref(), Some("Termine"));
 }

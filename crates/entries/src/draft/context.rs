@@ -7,7 +7,7 @@ use crate::entry::{Entry, EntryRef, Writer};
 use crate::manifest::ManifestFile;
 use crate::path::SafePath;
 use crate::reference::Reference;
-use crate::{LocalNode, ProductKey, Slug};
+use crate::{LocalNode, Slug};
 
 /// The external data needed to convert a draft into an entry.
 pub trait Context {
@@ -25,12 +25,6 @@ pub trait Context {
     ///
     /// `kinds` lists the allowed kinds. An empty list allows all kinds.
     fn resolve_ref(&self, reference: &Reference, kinds: &[&str]) -> Result<EntryRef, RefError>;
-
-    /// Returns the entry that stands for `product`, since only an entry can be referred to. `kinds`
-    /// is as in [`Self::resolve_ref`].
-    fn entry_for(&self, _product: &ProductKey, _kinds: &[&str]) -> Option<Reference> {
-        None
-    }
 
     /// Returns the files of the entry `slug` that are at or below `path`.
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile>;

@@ -4,7 +4,7 @@
 //! values, euros become cents, and references are resolved. The schema check validates the result.
 //! A value that cannot be converted is replaced by a placeholder, which the check skips.
 
-use super::context::{Context, RefError};
+use super::context::RefError;
 use super::source::{RawValue, Source};
 use crate::county;
 use crate::entry::EntryRef;
@@ -14,7 +14,7 @@ use crate::schema::{Field, Issue, Path, Presence, Schema, SetBy, Shape, envelope
 use crate::task;
 use crate::tree::{Tree, TreeMap};
 use crate::vocabulary::Vocabulary;
-use crate::{ProductKey, lenient, text};
+use crate::{lenient, text};
 
 /// Callback that resolves a reference in a draft. It also receives the path of the field and the
 /// entry kinds that the field may refer to.
@@ -24,8 +24,6 @@ pub(super) type Resolve<'r> =
 /// State used while converting a draft's TOML values into an entry.
 pub(super) struct Lowering<'r> {
     resolve: &'r mut Resolve<'r>,
-    /// Knows the products. Without it, the address of a product is not found.
-    context: Option<&'r dyn Context>,
     issues: Vec<Issue>,
     failed: Vec<Path>,
 }
@@ -49,10 +47,9 @@ enum Converted {
 }
 
 impl<'r> Lowering<'r> {
-    pub(super) fn new(resolve: &'r mut Resolve<'r>, context: Option<&'r dyn Context>) -> Self {
+    pub(super) fn new(resolve: &'r mut Resolve<'r>) -> Self {
         Self {
             resolve,
-            context,
             issues: Vec::new(),
             failed: Vec::new(),
         }
@@ -271,16 +268,8 @@ impl<'r> Lowering<'r> {
         if actual.is_empty() {
             return Converted::Empty;
         }
-        let reference = match ProductKey::from_address(&actual) {
-            Some(product) => self
-                .context
-                .and_then(|context| context.entry_for(&product, kinds))
-                .ok_or(slug::REF_NOT_FOUND),
-            None => actual.parse::<Reference>().map_err(|_| slug::BAD_REF),
-        };
-        let reference = match reference {
-            Ok(reference) => reference,
-            Err(problem) => return self.fail(path, problem, [("actual", actual)]),
+        let Ok(reference) = actual.parse::<Reference>() else {
+            return self.fail(path, slug::BAD_REF, [("actual", actual)]);
         };
         match (self.resolve)(path, &reference, kinds) {
             Ok(found) if reference.pin().is_some() => Converted::Tree(found.to_tree()),

@@ -1,5 +1,5 @@
-//! `adoption`: a publisher's statement that it uses another publisher's entry or an outside
-//! product.
+//! `adoption`: a publisher's statement that it uses another publisher's entry, or the product
+//! that a mirror describes.
 //!
 //! The author is always the adopter; no field can name a third party. An adoption has no title. A
 //! title would quote the adopted entry, and the quote would remain after that entry is erased.
@@ -43,9 +43,10 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::optional(
             "product",
             PRODUCT,
-            "Produkt, wenn es dafür keinen Eintrag gibt",
-            "product, if it has no entry",
-        ),
+            "Produkt; Titel und Hersteller eines gespiegelten Eintrags",
+            "product; the title and the vendor of a mirror",
+        )
+        .set_by_command(),
         Field::required("stage", Shape::Term(&STAGE), "Status", "stage"),
         Field::optional("since", Shape::PastDate, "seit", "since"),
         Field::optional(
@@ -63,15 +64,17 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::optional(
             "procurement",
             Shape::Term(&PROCUREMENT),
-            "Beschaffung",
-            "procurement",
-        ),
+            "Beschaffung; nur in Einträgen bis Version 0.11",
+            "procurement; only in entries of 0.11 and earlier",
+        )
+        .set_by_command(),
         Field::optional(
             "contract_until",
             Shape::Date,
-            "Vertrag bis",
-            "contract until",
-        ),
+            "Vertrag bis; nur in Einträgen bis Version 0.11",
+            "contract until; only in entries of 0.11 and earlier",
+        )
+        .set_by_command(),
         COSTS,
         Field::optional(
             "effort_days",

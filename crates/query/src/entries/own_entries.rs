@@ -27,7 +27,7 @@ impl QueryView {
         let stale: BTreeSet<_> = self.stale_entries(known)?.into_iter().collect();
 
         let mut all = OwnEntries {
-            uses: self.own_uses(lang)?,
+            uses: self.own_uses()?,
             inhabitants: self.inhabitants(known)?,
             ..OwnEntries::default()
         };
@@ -91,10 +91,10 @@ impl QueryView {
         recalls.any(|recall| !recall.is_cleared && recall.versions.is_empty())
     }
 
-    fn own_uses(&self, lang: &str) -> Result<Vec<OwnUse>, Failure> {
+    fn own_uses(&self) -> Result<Vec<OwnUse>, Failure> {
         let mut uses = Vec::new();
         for (subject, adoption) in self.derived.adoptions_by(self.membership.own) {
-            uses.push(self.own_use(subject, adoption, lang)?);
+            uses.push(self.own_use(subject, adoption)?);
         }
         uses.sort_by_cached_key(|own| {
             let title = own.adoption.title.as_untrusted().to_lowercase();
@@ -126,19 +126,9 @@ impl QueryView {
         }))
     }
 
-    fn own_use(
-        &self,
-        subject: &Subject,
-        adoption: &Adoption,
-        lang: &str,
-    ) -> Result<OwnUse, Failure> {
+    fn own_use(&self, subject: &Subject, adoption: &Adoption) -> Result<OwnUse, Failure> {
         let mut item = self.adoption_item(subject, adoption)?;
         item.version = self.version_in_use(adoption)?;
-
-        let suggestion = match &item.product {
-            Some(name) => self.suggestion(subject, name.as_untrusted(), lang)?,
-            None => None,
-        };
 
         Ok(OwnUse {
             lacks_task: adoption.names_product() && item.tasks.is_empty(),
@@ -147,7 +137,6 @@ impl QueryView {
             others_pay: self.others_pay(subject)?,
             contract_until: adoption.contract_until.map(Into::into),
             is_due: self.confirmation_due(adoption).is_some(),
-            suggestion,
         })
     }
 }

@@ -16,7 +16,6 @@ use kreisnetz_api::{
 };
 use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
-use kreisnetz_api::{KnownData, KnownRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::admission::{Policy, Register};
 use kreisnetz_entries::schema::{self, Listing};
@@ -313,10 +312,6 @@ impl PageSource for PublicView {
     }
 
     fn status(&self, _: &StatusRequest) -> ApiResult<StatusData> {
-        Err(ErrorCode::NotFound.into())
-    }
-
-    fn known(&self, _: &KnownRequest) -> ApiResult<KnownData> {
         Err(ErrorCode::NotFound.into())
     }
 

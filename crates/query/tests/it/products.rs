@@ -1,6 +1,6 @@
 //! Outside products: what joins, and what a false claim cannot do.
 
-use kreisnetz_api::{KnownRequest, SearchData, SearchRequest};
+use kreisnetz_api::{SearchData, SearchRequest};
 use kreisnetz_testworld::entries::{adoption, asset, product_use};
 use kreisnetz_testworld::scenarios::products::{
     CELLE, LOERRACH, described, mirror, used, with_false_claims, with_modules, with_products,
@@ -133,32 +133,6 @@ fn facet_count_equals_number_of_filtered_results() {
             );
         }
     }
-}
-
-#[test]
-fn suggests_a_similar_product_and_the_task_that_others_chose() {
-    let view = with_products().view(9);
-    let known = |name: &str, vendor: &str| {
-        let request = KnownRequest {
-            name: name.into(),
-            vendor: Some(vendor.into()),
-            purpose: Some("Mängel melden".into()),
-            url: None,
-        };
-        let known = view.known(&request).unwrap();
-        let references: Vec<_> = known
-            .solutions
-            .into_iter()
-            .map(|solution| solution.reference)
-            .collect();
-        (references, known.task.unwrap())
-    };
-    assert_eq!(known("Allris 4", "CC e-gov").0, ["product/ccegov/allris"]);
-    assert_eq!(
-        known("Allris", "CC e-gov GmbH"),
-        (vec![], "sitzungsdienst".into())
-    );
-    assert_eq!(known("meldoo", "Leanact"), (vec![], "maengelmelder".into()));
 }
 
 #[test]

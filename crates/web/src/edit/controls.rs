@@ -312,7 +312,7 @@ impl<'a> Builder<'a> {
             .collect();
         let mut ids: Vec<&str> = stored.iter().map(|name| self.value(name)).collect();
         if ids.is_empty()
-            && let Some(suggested) = tasks::suggestion(ui, values)
+            && let Some(suggested) = tasks::suggestion(values)
         {
             ids.push(suggested.id());
             control.note = ui.say("edit-task-suggested");

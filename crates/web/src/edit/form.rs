@@ -90,13 +90,11 @@ pub(super) fn blank(
         _ => {}
     }
 
-    prefill::same_product(ui, &mut proposal.values);
     page(editor, &proposal, is_short, &[], 200)
 }
 
 pub(super) fn stored(editor: &Editor<'_>, id: &str) -> Result<Outcome, Failure> {
-    let mut proposal = editor.desk.load(id)?;
-    prefill::same_product(editor.ui, &mut proposal.values);
+    let proposal = editor.desk.load(id)?;
     page(editor, &proposal, editor.is_short(), &[], 200)
 }
 
@@ -159,7 +157,7 @@ pub(super) fn page(
 
     let has_version = subject
         .as_ref()
-        .is_some_and(|data| data.entry.version.is_some());
+        .is_some_and(|data| data.entry.version.is_some() && data.entry.mirror.is_none());
     let is_subject_recalled = subject.as_ref().is_some_and(is_recalled);
     layout.first.retain(|field| match field.name {
         "update" => (has_version || is_short) && proposal.slug.is_some(),

@@ -12,10 +12,7 @@ use kreisnetz_authoring::desk::Action;
 use kreisnetz_authoring::form_values::{draft_fields, field};
 
 /// The parts of tables that forms ask for one by one.
-const PARTS: [&str; 7] = [
-    "product.name",
-    "product.vendor",
-    "product.url",
+const PARTS: [&str; 4] = [
     "costs.yearly",
     "costs.once",
     "costs.estimate",
@@ -90,9 +87,7 @@ impl Layout {
             Kind::Asset if is_new => "files title summary type tasks period licence",
             Kind::Asset => "title summary description tasks state version licence files",
             Kind::Service => "title summary tasks url uses state joinable costs.yearly",
-            Kind::Adoption => {
-                "product.name product.vendor tasks summary stage costs.yearly costs.once contract_until"
-            }
+            Kind::Adoption => "tasks stage costs.yearly costs.once experience",
             Kind::Report => "title type about tasks summary recommendation description files",
             Kind::Request if is_new => "title tasks description",
             Kind::Request => "title tasks description deadline state",
@@ -149,10 +144,10 @@ impl Layout {
         }
     }
 
-    /// Returns the form for the use of an entry or a product that the user has already chosen.
+    /// Returns the form for the use of an entry that the user has already chosen.
     fn use_of_entry() -> Self {
         let mut more = editable(Kind::Adoption);
-        more.retain(|field| !["about", "product"].contains(&field_of(field.name)));
+        more.retain(|field| field.name != "about");
         let mut first = take(&mut more, "tasks stage costs.yearly costs.once experience");
         require(&mut first, "tasks");
         first.extend(["update", "despite_recall"].map(|name| field(name, Shape::Bool, Optional)));

@@ -108,11 +108,7 @@ fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
     let slug = Kind::County.name().to_owned();
     let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
 
-    let mut links = Vec::new();
-    if may_write(class, Kind::Adoption) {
-        links.push(link("edit-title-adoption", "/edit/new/adoption"));
-    }
-    links.push(link("edit-ours", "/ours"));
+    let mut links = vec![link("edit-ours", "/ours")];
     if has_profile {
         links.push(link("edit-profile", "/edit/entries/county"));
         links.push(link(

@@ -6,7 +6,6 @@ use jiff::ToSpan as _;
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Admission, TaskRequest};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::task::answer_title;
 use kreisnetz_present::wording::text::format_list;
 use kreisnetz_present::wording::text::line;
@@ -20,12 +19,7 @@ const REQUEST_MONTHS: i64 = 3;
 pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
     let mut set = |name: &str, value: &str| values.insert(name.to_owned(), value.to_owned());
     if let Some(title) = ui.parameter("title") {
-        let name = if kind == Kind::Adoption {
-            "product.name"
-        } else {
-            "title.de"
-        };
-        set(name, title);
+        set("title.de", title);
     }
     if let Some(subtype) = ui.parameter("type") {
         set("type", subtype);
@@ -37,9 +31,7 @@ pub(super) fn new_entry(ui: &Ui<'_>, kind: Kind, values: &mut Values) {
         set("tasks[0]", task.id());
     }
 
-    if kind == Kind::Adoption {
-        set("stage", Stage::Operation.value());
-    } else if kind == Kind::Request {
+    if kind == Kind::Request {
         let deadline = ui.now.day().date().saturating_add(REQUEST_MONTHS.months());
         set("deadline", &deadline.to_string());
     } else if let Some(reference) = ui.parameter("ref") {
@@ -102,22 +94,6 @@ pub(super) fn task(ui: &Ui<'_>, reference: &str, values: &mut Values) {
         && let Some(id) = response.data.entry.tasks.into_iter().next()
     {
         values.insert("tasks[0]".to_owned(), id);
-    }
-}
-
-/// Copies the name and the vendor of the product in the parameter `same`.
-pub(super) fn same_product(ui: &Ui<'_>, values: &mut Values) {
-    let product = ui
-        .parameter("same")
-        .and_then(|reference| ui.show(reference).ok()?.data.entry.product);
-    if let Some(product) = product
-        && values.contains_key("product.name")
-    {
-        values.insert("product.name".into(), line(&product.name));
-        values.remove("product.vendor");
-        if let Some(vendor) = &product.vendor {
-            values.insert("product.vendor".into(), line(vendor));
-        }
     }
 }
 

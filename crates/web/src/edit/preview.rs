@@ -4,18 +4,15 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, instant, size};
 use kreisnetz_api::{Operation, ProblemLevel, terminal};
-use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::labels;
-use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty};
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
 use super::layout::Layout;
-use super::tasks;
 use super::wording::{self, Wording};
 use super::{form, input, references};
 use crate::links::{Link, encode_segments};
@@ -45,8 +42,6 @@ struct Page<'a> {
     lead: String,
     errors: Vec<String>,
     warnings: Vec<String>,
-    /// The known solutions that a new product may be.
-    suggestions: Vec<Link>,
     comment: Option<String>,
     subject: Option<Link>,
     /// Additional details of the proposal.
@@ -247,7 +242,6 @@ pub(super) fn page(
         lead,
         errors,
         warnings: warnings(ui, &proposal, &preview),
-        suggestions: suggestions(editor, &proposal),
         comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
@@ -349,24 +343,6 @@ impl<'a> Paging<'a> {
         }
         links
     }
-}
-
-fn suggestions(editor: &Editor<'_>, proposal: &Proposal) -> Vec<Link> {
-    let ui = editor.ui;
-    let request = tasks::product(&proposal.values);
-    let known = request.and_then(|request| ui.source.known(&request).ok());
-    let solutions = known.into_iter().flat_map(|known| known.data.solutions);
-
-    let links = solutions.map(|candidate| {
-        let reference = candidate.reference.as_str();
-        let href = match ProductKey::from_address(reference) {
-            Some(_) => editor.form_href(&proposal.summary.id, false, &[("same", reference)]),
-            None => ui.href("/edit/use", [("ref", reference)]),
-        };
-        let note = ui.fill("edit-same", solution::known(ui.language, &candidate));
-        Link::new(ui.say("edit-same-accept"), href).note(note)
-    });
-    links.collect()
 }
 
 fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {

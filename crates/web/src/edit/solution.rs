@@ -3,14 +3,12 @@
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Entry, SearchHit};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::line;
 
 use super::editor::{Editor, Outcome};
 use crate::links::Link;
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::Action;
 
 const HITS_MAX: u64 = 20;
 
@@ -23,8 +21,8 @@ struct Page<'a> {
     solutions: Vec<(Link, String)>,
     /// Whether there are more hits than the page lists.
     has_more: bool,
-    /// URL of the form for reporting an unlisted product.
-    product: String,
+    /// URL of the form for describing what has no entry as a service.
+    service: String,
 }
 
 pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
@@ -42,7 +40,7 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         words,
         solutions: solutions.collect(),
         has_more: total > HITS_MAX,
-        product: ui.href("/edit/new/adoption", [("title", words)]),
+        service: ui.href("/edit/new/service", [("title", words)]),
     };
     Outcome::html(200, &page)
 }
@@ -50,8 +48,7 @@ pub(super) fn page(editor: &Editor<'_>) -> Result<Outcome, Failure> {
 /// Returns the first hits and the number of all. Without `words`, the most used come first.
 fn search(ui: &Ui<'_>, words: &str) -> Result<(Vec<SearchHit>, u64), Failure> {
     let mut request = ui.search_request(HITS_MAX);
-    // A product is found through an adoption of it.
-    let kinds = schema::names(|schema| schema.adoptable || schema.name == Kind::Adoption.name());
+    let kinds = schema::names(|schema| schema.adoptable);
     request.kind = kinds.into_iter().map(str::to_owned).collect();
     words.clone_into(&mut request.q);
     request.sort = words.is_empty().then(|| "adopters".to_owned());
@@ -65,7 +62,7 @@ fn search(ui: &Ui<'_>, words: &str) -> Result<(Vec<SearchHit>, u64), Failure> {
 }
 
 fn can_report_use(ui: &Ui<'_>, entry: &Entry) -> bool {
-    let is_made_by_us = is_own(ui, entry) && entry.product.is_none();
+    let is_made_by_us = is_own(ui, entry) && entry.mirror.is_none();
     entry.is_adoptable() && !is_made_by_us
 }
 
@@ -74,25 +71,6 @@ fn use_link(ui: &Ui<'_>, entry: &Entry) -> Link {
     let href = ui.href("/edit/use", [("ref", entry.reference.as_str())]);
     let source = entry.maker().map(line).unwrap_or_default();
     Link::new(line(&entry.title), href).note(source)
-}
-
-/// Returns the action that creates or updates our adoption of `reference`.
-pub(super) fn action(ui: &Ui<'_>, reference: &str) -> Action {
-    let entry = ui.show(reference).ok().map(|response| response.data.entry);
-    // A mirror names a product too, but is no use of it.
-    let own =
-        entry.filter(|entry| is_own(ui, entry) && entry.product.is_some() && !entry.is_outside());
-    match own
-        .as_ref()
-        .and_then(|entry| entry.reference.split_once('/'))
-    {
-        Some((_, slug)) => Action::Change {
-            slug: slug.to_owned(),
-        },
-        None => Action::Use {
-            reference: reference.to_owned(),
-        },
-    }
 }
 
 fn is_own(ui: &Ui<'_>, entry: &Entry) -> bool {

@@ -1,30 +1,13 @@
 //! The tasks that a form offers: the chosen ones, suggestions, and the whole list.
 
-use kreisnetz_api::KnownRequest;
 use kreisnetz_authoring::desk::Values;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_query::suggest_task;
 
 use crate::ui::Ui;
 
-/// Returns the request for suggestions on the product in a form.
-pub(super) fn product(values: &Values) -> Option<KnownRequest> {
-    let purpose = ["summary.de", "costs.covers.de"]
-        .iter()
-        .find_map(|name| values.get(*name));
-    Some(KnownRequest {
-        name: values.get("product.name")?.clone(),
-        vendor: values.get("product.vendor").cloned(),
-        url: values.get("product.url").cloned(),
-        purpose: purpose.cloned(),
-    })
-}
-
 /// Suggests a task for what has been entered so far.
-pub(super) fn suggestion(ui: &Ui<'_>, values: &Values) -> Option<&'static Task> {
-    if let Some(request) = product(values) {
-        return task::by_id(&ui.source.known(&request).ok()?.data.task?);
-    }
+pub(super) fn suggestion(values: &Values) -> Option<&'static Task> {
     let mut texts = ["title.de", "summary.de", "description.de"].into_iter();
     texts.find_map(|name| suggest_task(values.get(name)?))
 }

@@ -11,7 +11,6 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_present::report::Report;
-use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, truncate_words};
 use kreisnetz_present::wording::{adopters, findings, labels};
 
@@ -223,7 +222,7 @@ fn open_request_row(ui: &Ui<'_>, report: &Report<'_>, entry: &Entry) -> Vec<Cell
     waiting_row(title, ui.say("ours-request"), &ui.say("ours-request-text"))
 }
 
-/// Returns a row if `own` may be a known solution, and one if it names no task.
+/// Returns a row if `own` names no task.
 fn incomplete_use_rows(ui: &Ui<'_>, own: &OwnUse) -> Vec<Vec<Cell>> {
     let reference = &own.adoption.adoption_ref;
     let slug = reference.split_once('/').map_or("", |(_, slug)| slug);
@@ -233,11 +232,6 @@ fn incomplete_use_rows(ui: &Ui<'_>, own: &OwnUse) -> Vec<Vec<Cell>> {
     };
 
     let mut rows = Vec::new();
-    if let Some(known) = &own.suggestion {
-        let title = form_link(("same", known.reference.as_str()));
-        let text = ui.fill("edit-same", solution::known(ui.language, known));
-        rows.push(waiting_row(title, ui.say("ours-same"), &text));
-    }
     if own.lacks_task {
         let title = form_link(("at", "tasks"));
         let text = ui.say("ours-task-text");

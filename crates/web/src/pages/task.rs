@@ -308,7 +308,8 @@ fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {
         actions.push(("print", ui.with_parameter("view", "print")));
     }
     if ui.has_county() {
-        actions.push(("use", ui.form_href("/edit/new/adoption", ("task", id))));
+        let words = kreisnetz_entries::task::label(id, "de");
+        actions.push(("use", ui.form_href("/edit/use", ("q", words))));
     }
     actions
 }

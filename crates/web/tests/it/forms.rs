@@ -185,7 +185,10 @@ fn every_form_is_linked_and_well_formed() {
     for language in LANGUAGES {
         let pages = site.crawl(&["/edit/"], language, |link| link.starts_with("/edit"));
         for kind in writable_kinds().filter(|kind| *kind != Kind::County) {
-            let address = format!("/edit/new/{kind}");
+            let address = match kind {
+                Kind::Adoption => "/edit/use".to_owned(),
+                kind => format!("/edit/new/{kind}"),
+            };
             assert!(pages.contains_key(&address), "no link leads to {address}");
         }
     }
@@ -197,11 +200,11 @@ fn forms_ask_at_most_eight_questions_and_require_four() {
     let mut site = Site::new(&world, 0);
     for kind in writable_kinds() {
         site.desk = Some(FakeDesk::new(kind.name(), Values::new()));
-        for address in [
-            &format!("/edit/new/{kind}"),
-            CHANGE,
-            "/edit/use?ref=uelzen/kuubu",
-        ] {
+        let blank = match kind {
+            Kind::Adoption => "/edit/use?ref=uelzen/kuubu".to_owned(),
+            kind => format!("/edit/new/{kind}"),
+        };
+        for address in [&blank, CHANGE] {
             let page = site.page(address, "de");
             let hidden = [page.all(".fold .field"), page.all(".parts .field")].concat();
             let mut questions = page.all(".field");
@@ -221,12 +224,11 @@ fn forms_ask_at_most_eight_questions_and_require_four() {
 }
 
 #[test]
-fn use_form_asks_for_the_task_and_suggests_one() {
+fn form_suggests_a_task() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0).with_forms();
     let offered = |query: &str| {
-        let page = site.page(&format!("/edit/new/adoption?{query}"), "de");
-        assert!(page.text.contains("Wofür setzen wir es ein?"));
+        let page = site.page(&format!("/edit/new/request?{query}"), "de");
         assert_eq!(page.all("#tasks option").len(), task::all().len());
         let fields: Values = untouched(&page).into_iter().collect();
         fields["tasks[0]"].clone()
@@ -239,38 +241,22 @@ fn use_form_asks_for_the_task_and_suggests_one() {
 }
 
 #[test]
+fn what_has_no_entry_is_described_as_a_service() {
+    let world = World::with_kuubu();
+    let site = Site::new(&world, 0).with_forms();
+    let page = site.page("/edit/use?q=Zweierlei", "de");
+    let link = page.all(".chosen a")[0].attribute("href").unwrap();
+    assert!(link.contains("/edit/new/service?title=Zweierlei"), "{link}");
+}
+
+#[test]
 fn use_form_takes_a_keyword_and_an_estimate() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0).with_forms();
     let typed = [("tasks[0]", "Schlagloch"), ("costs.yearly", "ca. 5000")];
-    let (edit, _) = post(&site, "/edit/new/adoption", &typed);
+    let (edit, _) = post(&site, "/edit/use?ref=uelzen/kuubu", &typed);
     let stored = ["tasks[0]", "costs.yearly", "costs.estimate"].map(|name| &edit.values[name]);
     assert_eq!(stored, ["maengelmelder", "5000", "true"]);
-}
-
-#[test]
-fn preview_offers_the_product_that_others_use() {
-    let mut world = World::with_kuubu();
-    world.publish(
-        UELZEN,
-        vec![product_use("a", "TEVIS", "Kommunix GmbH", None)],
-    );
-    let mut site = Site::new(&world, 2);
-    let draft = json!({ "product": { "name": "Tevis Terminvergabe" }, "stage": "operation" });
-    site.desk = Some(FakeDesk::new("adoption", values_of(Kind::Adoption, draft)));
-    let page = site.page(&format!("/edit/proposals/{ID}"), "de");
-    assert!(
-        page.text
-            .contains("Meinen Sie TEVIS (Kommunix GmbH), genutzt von Uelzen?"),
-        "{}",
-        page.text
-    );
-    let accept = page.all(".notice a")[0].attribute("href").unwrap();
-    let (edit, _) = post(&site, accept, &[]);
-    assert_eq!(
-        [&edit.values["product.name"], &edit.values["product.vendor"]],
-        ["TEVIS", "Kommunix GmbH"]
-    );
 }
 
 #[test]

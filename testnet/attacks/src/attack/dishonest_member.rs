@@ -28,6 +28,7 @@ const STUDIES: [usize; 3] = [425, 200, 425];
 const STUDIES_SHORT: [usize; 3] = [12; 3];
 const SHORT_BELOW: Duration = Duration::from_secs(10);
 const PORTAL: &str = "uelzen/portal";
+const MIRROR: &str = "uelzen/helferboerse";
 /// AGS of the attacker's county.
 const COUNTY: &str = "09374";
 const MUNICIPALITY: &str = "09374111";
@@ -86,15 +87,19 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
         Ok::<_, Failure>(run(index, &["publish", &path.to_string_lossy()])?)
     };
     let adopt = |index: usize, reference: &str, more: &[&str]| {
-        if reference != PRODUCT_URL {
-            node(victims, index).poll_until(&["show", reference], TIMEOUT, |_| Ok(()))?;
-        }
+        node(victims, index).poll_until(&["show", reference], TIMEOUT, |_| Ok(()))?;
         let stage = ["--stage", "operation", "--operating-model", "self-hosted"];
         run(index, &[&["adopt", reference][..], &stage, more].concat())
     };
 
     let portal = software(&format!("Portal für das {WORD}"), REPOSITORY);
     publish(0, "portal", &portal)?;
+    let source = r#"mirror = { source = "Verzeichnis", as_of = 2025-06-30 }"#;
+    publish(
+        0,
+        "helferboerse",
+        &(software(PRODUCT, PRODUCT_URL) + source),
+    )?;
     let map = software("Karte der Spielplätze", "https://code.example/kreis/karte");
     publish(1, "karte", &map)?;
 
@@ -103,11 +108,7 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
         let once = once.to_string();
         let costs = ["--cost-year", &year, "--cost-once", &once];
         adopt(index, PORTAL, &costs)?;
-        adopt(
-            index,
-            PRODUCT_URL,
-            &[&costs[..], &["--title", PRODUCT]].concat(),
-        )?;
+        adopt(index, MIRROR, &costs)?;
     }
 
     publish(2, "studie", EVALUATION)?;

@@ -7,11 +7,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
     ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
-    PublishRequest, UsesInput,
+    PublishRequest,
 };
 use kreisnetz_authoring::share::Share;
 use kreisnetz_authoring::{draft_text, files, mirror, publiccode};
-use kreisnetz_catalog::CATALOG_BYTES_MAX;
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
@@ -156,37 +155,6 @@ impl Input {
         self.problems.extend(problems);
         draft.files = Some(format!("{}/{name}", self.staging));
         self.request.drafts.push(draft);
-        Ok(())
-    }
-
-    /// Adds the rows of a CSV file of uses.
-    pub(crate) fn add_uses(
-        &mut self,
-        session: &mut Session<'_>,
-        path: &Path,
-    ) -> Result<(), Failure> {
-        let name = path.display().to_string();
-        let bytes = session.read(path, CATALOG_BYTES_MAX)?;
-        if bytes.len() as u64 > CATALOG_BYTES_MAX {
-            return Err(Failure::new(ErrorCode::TooLarge)
-                .detail("file")
-                .with("file", name)
-                .with("limit", CATALOG_BYTES_MAX));
-        }
-        match decode(&bytes) {
-            Ok(text) => {
-                self.request.uses = Some(UsesInput {
-                    path: name,
-                    text,
-                    lang: session.lang(),
-                })
-            }
-            Err(error) => {
-                let problem = Problem::with_args(ProblemLevel::Error, &name, "csv_encoding", &[]);
-                self.problems
-                    .push(problem.at(error.line.try_into().ok(), None));
-            }
-        }
         Ok(())
     }
 

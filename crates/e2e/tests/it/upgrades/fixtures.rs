@@ -16,8 +16,6 @@ use crate::town::{Node, Town, wait_for};
 const RELEASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/releases");
 /// The ports in the signed addresses. No other test listens on them.
 const PORTS: [u16; 2] = [14_480, 14_490];
-const TABLE: &str =
-    "Produkt;Hersteller;Aufgaben;Kosten pro Jahr\nDeichbuch;Marsch GmbH;e-akte;4800\n";
 
 pub(super) const UNREACHABLE_RELAY: &str = "127.0.0.1:1";
 pub(super) const ADOPTED: &str = "luechow-dannenberg/karte";
@@ -110,7 +108,7 @@ fn write_fixture_of_this_release() {
     let folder = town.folder().join("fixture");
     fs::create_dir(&folder).unwrap();
     share(&town);
-    work(&town.nodes[0], &town.nodes[1], &folder);
+    work(&town.nodes[0], &town.nodes[1]);
     export(&town.nodes[0], &folder);
     raise_alarm(&mut town);
 
@@ -167,7 +165,7 @@ fn share(town: &Town) {
 }
 
 /// Gives Uelzen entries of every kind, a pinned version, a proposal and a bought product.
-fn work(uelzen: &Node, luechow: &Node, folder: &Path) {
+fn work(uelzen: &Node, luechow: &Node) {
     publish_every_kind(uelzen, luechow);
     publish_asset(uelzen, "daten", "3.0.0");
 
@@ -181,10 +179,9 @@ fn work(uelzen: &Node, luechow: &Node, folder: &Path) {
 
     submit_guide(uelzen);
 
-    let table = folder.join("software.csv");
-    fs::write(&table, TABLE).unwrap();
+    uelzen.publish_mirror("deichbuch", "Deichbuch");
     uelzen
-        .run(&["adopt", "--csv", table.to_str().unwrap(), "--yes"])
+        .run(&["adopt", "deichbuch", "--stage", "operation", "--yes"])
         .ok();
     uelzen
         .run(&["adopt", USE, "--cost-year", "5200", "--yes"])
