@@ -44,7 +44,7 @@ pub struct DerivedData {
     /// Output path; `null` for stdout.
     pub file: Option<String>,
     pub bytes: u64,
-    /// The format, such as `ttl` or `csv`.
+    /// The format, such as `ttl`.
     pub format: String,
     /// The exported text, if no file was given.
     pub content: Option<String>,
