@@ -1,4 +1,4 @@
-//! The node's HTTP servers: the control API, metrics, and the portal for staff and harvesters.
+//! The node's HTTP servers: the control API, metrics, and the portal for staff.
 //!
 //! `serve` enforces each listener's connection limit and the read and write timeouts.
 

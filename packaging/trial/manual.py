@@ -29,7 +29,6 @@ class Section:
     # Lines with the prompt of a county, without that prompt. The process tests in crates/e2e run them.
     recipe: list = field(default_factory=list)
     nginx: str = ""
-    script: str = ""
 
     def run(self, until=None, **placeholders):
         """Types the remaining commands, up to and including the first that contains `until`."""
@@ -62,8 +61,6 @@ def sections():
             found.append(Section(part["heading"]))
         elif part["language"] == "nginx":
             found[-1].nginx += part["block"]
-        elif part["language"] == "sh":
-            found[-1].script += part["block"]
         elif part["language"] == "console":
             found[-1].recipe += re.findall(r"\$ (.*)", part["block"])
         elif part["language"] == "":

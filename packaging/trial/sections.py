@@ -9,7 +9,6 @@ from unittest.mock import patch
 from urllib.parse import urljoin
 
 import centre
-import gitlab
 from county import FOUNDERS, HOST, founder, invitation
 from manual import REPOSITORY
 from service import pid, restart
@@ -106,14 +105,6 @@ def reachable(text):
         text.run()
         restart()
         expect("12D3", f"{CURL} {address}/kreisnetz/1")
-
-@section("Mirroring a software directory")
-def mirroring(text):
-    Path("collect.sh").write_text(text.script)
-    with gitlab.serve() as address:
-        text.run(**{"https://gitlab.opencode.de": address})
-    assert sh("find opencode -type f | sort").split() == [f"opencode/{path}/publiccode.yml" for path in sorted(gitlab.DESCRIBED)]
-    expect("Baumkataster", f"{founder('celle')} search Baumkataster --json | grep -o '\"title.*'")
 
 @section("Mail")
 def mail(text):
@@ -248,13 +239,6 @@ def bundles(text):
     tls = "listen 443 ssl; ssl_certificate /etc/ssl/certs/kreisnetz.pem; ssl_certificate_key /etc/ssl/private/kreisnetz.key;"
     with nginx(f"{tls} root /var/www/html;"):
         text.run(URL=f"https://{HOST}/kreise.bundle")
-
-@section("Data portals")
-def portals(text):
-    text.run()
-    with nginx(text.nginx) as address:
-        for path, status in ("dcat/catalog.ttl", 200), ("status", 404):
-            expect(f"HTTP/1.1 {status}", f"{CURL} {address}/{path}")
 
 @section("The recovery sheet")
 def sheet_in_a_file(text):

@@ -87,9 +87,8 @@ pub(crate) fn after_init(home: &Path, slug: &str) -> Result<Identity, HomeError>
         path: path.clone(),
         source,
     })?;
-    // Without `export_url`, the node's files are not exported as data sets.
     let draft = format!(
-        "kind = \"node\"\ntitle = \"Knoten {slug}\"\nexport_url = \"https://daten.{slug}.example/kreisnetz/\"\nnodes = [{{ peer_id = \"{peer_id}\" }}]\n"
+        "kind = \"node\"\ntitle = \"Knoten {slug}\"\nnodes = [{{ peer_id = \"{peer_id}\" }}]\n"
     );
     write_private(&path.join("node.toml"), draft)?;
 

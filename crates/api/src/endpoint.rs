@@ -175,19 +175,6 @@ pub struct Json(pub Vec<u8>);
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Cbor(pub Vec<u8>);
 
-/// An `application/yaml` response (RFC 9512).
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct Yaml(pub Vec<u8>);
-
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub struct Rdf {
-    pub bytes: Vec<u8>,
-    /// Media type of the requested format.
-    pub media_type: String,
-    /// Number of files omitted for lack of a public URL.
-    pub left_out: usize,
-}
-
 /// Marks a response that streams a bundle of catalogs.
 #[derive(Debug)]
 pub enum Bundle {}

@@ -11,8 +11,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
 use crate::endpoint::{
-    Body, Bundle, Cbor, Concatenated, Download, Endpoint, Json, Method, Rdf, Route, Tar, Visit,
-    Yaml,
+    Body, Bundle, Cbor, Concatenated, Download, Endpoint, Json, Method, Route, Tar, Visit,
 };
 use crate::failure::{ErrorCode, Failure};
 use crate::request::visit_endpoints;
@@ -345,24 +344,6 @@ impl Success for Json {
 impl Success for Cbor {
     fn responses(_: &mut SchemaGenerator) -> Value {
         json!({ "200": raw_response("Deterministic CBOR.", &["application/cbor"]) })
-    }
-}
-
-impl Success for Yaml {
-    fn responses(_: &mut SchemaGenerator) -> Value {
-        json!({ "200": raw_response("A YAML file.", &["application/yaml"]) })
-    }
-}
-
-impl Success for Rdf {
-    fn responses(_: &mut SchemaGenerator) -> Value {
-        let formats = ["text/turtle", "application/rdf+xml"];
-        let mut response = raw_response("RDF in the requested format.", &formats);
-        response["headers"]["kreisnetz-left-out"] = header(
-            "Number of files omitted because they have no public URL.",
-            "integer",
-        );
-        json!({ "200": response })
     }
 }
 

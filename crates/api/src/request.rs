@@ -7,15 +7,13 @@
 //! `usage` or `not_found` if they are invalid. `#[schemars]` attributes only describe these rules in
 //! the OpenAPI document.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kreisnetz_entries::vocabulary;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::endpoint::{
-    Body, Bundle, Cbor, Concatenated, Download, Json, Rdf, Route, Tar, Yaml, endpoints,
-};
+use crate::endpoint::{Body, Bundle, Cbor, Concatenated, Download, Json, Route, Tar, endpoints};
 use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
@@ -44,8 +42,6 @@ endpoints! {
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
         AdoptersRequest => ApiResponse<AdoptersData>, Route::get("/v1/entries/{county}/{slug}/adopters");
-        /// Generates a publiccode.yml from an asset.
-        PubliccodeRequest => Yaml, Route::get("/v1/entries/{county}/{slug}/publiccode");
         /// Compares entries field by field.
         CompareRequest => ApiResponse<CompareData>, Route::get("/v1/compare");
         /// Lists this county's adoptions.
@@ -77,8 +73,6 @@ endpoints! {
         InceptionRequest => Cbor, Route::get("/v1/publishers/{county}/inception");
         /// Returns the encoded entry that has the given digest.
         EntryBytesRequest => Cbor, Route::get("/v1/bytes/{digest}");
-        /// Exports catalogs as RDF.
-        DcatRequest => Rdf, Route::get("/v1/export/dcat").long();
     }
     Operation {
         /// Returns the version of the program.
@@ -370,14 +364,6 @@ pub struct AdoptersRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct PubliccodeRequest {
-    /// The entry, `[county/]slug`.
-    #[serde(rename = "ref")]
-    pub reference: String,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
 pub struct PublisherRequest {
     /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
     pub county: String,
@@ -456,28 +442,6 @@ pub struct ExportRequest {
     pub for_backup: bool,
 }
 
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct DcatRequest {
-    /// RDF format: `ttl` (the default) or `rdfxml`.
-    #[schemars(transform = one_of(["ttl", "rdfxml"]))]
-    pub format: Option<String>,
-    /// Publishers to export. If empty, all searchable catalogs are exported.
-    pub publisher: Vec<String>,
-    /// Only entries of these kinds.
-    #[schemars(transform = like("asset"))]
-    pub kind: Vec<String>,
-    /// Only entries funded by the programme with this reference.
-    #[schemars(transform = entry_ref)]
-    pub programme: Option<String>,
-    /// Only the dataset with this slug.
-    pub slug: Option<String>,
-    /// Pagination cursor: the last slug of the previous page, or empty for the first page.
-    ///
-    /// Requires a single publisher.
-    pub after: Option<String>,
-}
-
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportRequest {
@@ -489,7 +453,6 @@ pub struct ImportRequest {
 #[serde(default, deny_unknown_fields)]
 pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
-    pub mirror: Option<MirrorInput>,
     /// Whether to mirror the solutions and products that are built into the program.
     pub starter: bool,
     /// Whether to confirm that all entries are still accurate.
@@ -566,16 +529,6 @@ impl crate::Document for DraftText {
 pub struct DraftRequest {
     /// Slug of an own entry, optionally prefixed with the county.
     pub slug: String,
-}
-
-/// All `publiccode.yml` files of a public software directory.
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct MirrorInput {
-    /// Name or URL of the directory, 1 to 100 characters.
-    pub source: String,
-    /// The text of each file, by path.
-    pub files: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

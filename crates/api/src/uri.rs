@@ -176,7 +176,7 @@ pub(crate) fn invalid_body(error: serde_json::Error) -> Failure {
 mod tests {
     use super::*;
     use crate::endpoint::{Body, Endpoint, Visit};
-    use crate::{DcatRequest, FileRequest, ReadRequest, SearchRequest, ShowRequest};
+    use crate::{FileRequest, ReadRequest, SearchRequest, ShowRequest};
 
     fn search(query: &str) -> Result<SearchRequest, Failure> {
         SearchRequest::from_uri(&[], query)
@@ -261,8 +261,8 @@ mod tests {
 
     #[test]
     fn value_is_parsed_according_to_field_type() {
-        let request = DcatRequest::from_uri(&[], "after=rufbus").unwrap();
-        assert_eq!(request.after.as_deref(), Some("rufbus"));
+        let request = search("q=115&limit=115").unwrap();
+        assert_eq!((request.q.as_str(), request.limit), ("115", Some(115)));
     }
 
     #[test]

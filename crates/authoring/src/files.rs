@@ -19,7 +19,8 @@ use kreisnetz_entries::schema;
 use kreisnetz_home::{
     FOLDER_MODE, SECRET_MODE, create_folder, io_failure, open_file, read_file, read_prefix, replace,
 };
-use kreisnetz_interop::publiccode::has_personal_data;
+
+use crate::publiccode::has_personal_data;
 
 pub(crate) mod git;
 mod metadata;

@@ -16,7 +16,6 @@ pub mod files;
 pub mod form_values;
 mod inherit;
 pub mod lost_entries;
-pub mod mirror;
 mod node_entry;
 pub mod owner;
 mod plan;

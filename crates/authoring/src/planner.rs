@@ -202,36 +202,6 @@ impl<'a> Planner<'a> {
         Ok(checked)
     }
 
-    /// Like [`Self::check_fields`], but an optional field with a problem for which `is_bad` holds
-    /// keeps its published value. That problem becomes a warning.
-    pub(crate) fn check_pruned(
-        &mut self,
-        label: &str,
-        slug: &Slug,
-        mut fields: Table,
-        is_bad: fn(&Problem) -> bool,
-    ) -> Result<Checked, Failure> {
-        let published = self.fields(self.sources.published(slug)?.as_ref());
-        let mut pruned = Vec::new();
-        loop {
-            let mut checked = self.check_fields(label, slug, &fields, None)?;
-            let mut bad = checked.problems.iter().filter(|problem| is_bad(problem));
-            let prunable = bad
-                .find_map(|problem| Some((prunable_field(problem, &fields, &published)?, problem)));
-            let Some((field, problem)) = prunable else {
-                checked.problems.splice(0..0, pruned);
-                return Ok(checked);
-            };
-
-            fields.remove(field);
-            if let Some(value) = published.get(field) {
-                fields.insert(field.to_owned(), value.clone());
-            }
-
-            pruned.extend(left_out(problem, field));
-        }
-    }
-
     /// Adds a valid draft to the plan. Returns the problems of any draft.
     pub(crate) fn accept(&mut self, checked: Checked) -> Vec<Problem> {
         if let Some(entry) = checked.entry {
@@ -589,13 +559,6 @@ fn left_out(problem: &Problem, field: &str) -> [Problem; 2] {
     };
     let dropped = Problem::with_args(ProblemLevel::Note, &problem.file, "field_left_out", &[]);
     [reason, dropped.with_key(field)]
-}
-
-/// Returns the field that `problem` concerns, if it is optional and differs from the published one.
-fn prunable_field<'p>(problem: &'p Problem, fields: &Table, published: &Table) -> Option<&'p str> {
-    let field = crate::desk::field_of(problem.key.as_deref()?);
-    let is_changed = fields.get(field) != published.get(field);
-    (is_changed && !ESSENTIAL_FIELDS.contains(&field)).then_some(field)
 }
 
 /// Whether `entry` would replace a `published` version that the author of `input` has not seen.

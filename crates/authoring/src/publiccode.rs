@@ -1,21 +1,55 @@
-//! Converts the county's own `publiccode.yml` into a partial draft.
+//! Reads a `publiccode.yml` into the fields of an asset.
+//!
+//! A value that an entry cannot have is named and skipped. Keys for which an entry has no field are
+//! ignored. Contacts are never imported, and no URL is fetched.
+
+mod persons;
+mod reader;
+#[cfg(test)]
+mod tests;
+mod yaml;
 
 use std::path::Path;
 
 use file_format::FileFormat;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::open_beneath;
-use kreisnetz_home::{decode, read_text};
-use kreisnetz_identity::Ags;
-use kreisnetz_interop::publiccode::{Context, Finding, Level, Origin, ParseError, import};
+use kreisnetz_entries::Slug;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::vocabulary::AssetType;
+use toml::{Table, toml};
 
-/// Maximum size of `.git/config`. Larger files are ignored.
-const CONFIG_BYTES_MAX: u64 = 64 * 1024;
-/// Maximum number of files to list from the folder of a publiccode.yml.
-const SIBLINGS_MAX: usize = 2_000;
-/// Maximum depth when scanning the folder that contains a publiccode.yml.
-const SCAN_DEPTH_MAX: usize = 4;
+pub use self::persons::has_personal_data;
+use self::reader::Reader;
+use self::yaml::{Document, Node};
+
+/// The keys whose values are copied as they are, and the fields that take them.
+const COPIED: &[(&str, &str)] = &[
+    ("name", "title.de"),
+    ("applicationSuite", "keywords"),
+    ("url", "repository"),
+    ("softwareVersion", "version"),
+    ("releaseDate", "released"),
+    ("legal.license", "licence"),
+    ("maintenance.type", "maintenance.type"),
+    ("isBasedOn", "software.based_on"),
+    ("platforms", "software.platforms"),
+    ("categories", "software.categories"),
+    ("softwareType", "software.type"),
+    ("intendedAudience.scope", "software.scopes"),
+    ("localisation.availableLanguages", "software.languages"),
+    (
+        "localisation.localisationReady",
+        "software.localisation_ready",
+    ),
+];
+
+/// The languages in which the program shows entries.
+const LANGUAGES: [&str; 2] = ["de", "en"];
+/// Maximum length of a language tag (RFC 5646, section 4.4.1).
+const TAG_BYTES_MAX: usize = 35;
 
 /// Image formats that browsers can display.
 const FORMATS: [FileFormat; 6] = [
@@ -27,53 +61,161 @@ const FORMATS: [FileFormat; 6] = [
     FileFormat::Webp,
 ];
 
-/// Converts the file `name`, whose pictures are in `folder`. Also returns what was not imported.
-///
-/// # Errors
-///
-/// `import_invalid`, with line and column, if the file cannot be parsed.
-pub fn convert(
-    name: &str,
-    bytes: &[u8],
-    folder: &Path,
-    ags: Option<Ags>,
-) -> Result<(DraftText, Vec<Problem>), Failure> {
-    let mut origin = Origin::new(name).with_local_files(list_siblings(folder));
-    if let Some(url) = origin_url(folder) {
-        origin = origin.with_repository(&url);
+/// What a `publiccode.yml` states.
+#[derive(Debug)]
+pub struct Publiccode {
+    /// The fields of a draft. Each text is a table by language, and may lack German.
+    pub fields: Table,
+    /// What was skipped or shortened, in the order of the file.
+    pub problems: Vec<Problem>,
+    file: String,
+    slug: Option<Slug>,
+}
+
+impl Publiccode {
+    /// Reads the `bytes` of `file`, whose pictures are in `folder`.
+    ///
+    /// # Errors
+    ///
+    /// `too_large`, or `import_invalid` if the file is not a YAML mapping within the limits.
+    pub fn read(file: &str, bytes: &[u8], folder: &Path) -> Result<Self, Failure> {
+        let document = Document::parse(file, bytes)?;
+        let root = document.root();
+        let mut reader = Reader::new(file, &root);
+        reader.put(&root, "kind", Kind::Asset.name().into());
+        reader.put(&root, "type", AssetType::Software.value().into());
+
+        for (path, field) in COPIED {
+            reader.copy(&root, path, field);
+        }
+        // The slug follows the name, which a localised name replaces in the title.
+        let name = reader
+            .fields
+            .get("title")
+            .and_then(|title| title.get("de")?.as_str());
+        let slug = name.and_then(Slug::from_name);
+
+        links(&mut reader, &root, "landingURL", "homepage");
+        links(&mut reader, &root, "roadmap", "roadmap");
+        pictures(&mut reader, &root, "logo", "logo", folder);
+        descriptions(&mut reader, &root, folder);
+        state(&mut reader, &root);
+        owner(&mut reader, &root);
+        maintainers(&mut reader, &root);
+        dependencies(&mut reader, &root);
+        standards(&mut reader, &root);
+
+        reader
+            .problems
+            .sort_by_key(|problem| (problem.line, problem.column));
+        Ok(Self {
+            fields: reader.fields,
+            problems: reader.problems,
+            file: file.to_owned(),
+            slug,
+        })
     }
-    let context = Context {
-        ags: ags.map(|ags| ags.to_string()),
-        slug: None,
-    };
 
-    // The standard requires UTF-8, but an editor may have used another encoding.
-    let decoded = decode(bytes).map(String::into_bytes);
-    let parse = |origin: &Origin| {
-        import(decoded.as_deref().unwrap_or(bytes), origin, &context)
-            .map_err(|error| import_error(name, &error))
-    };
-    let named = parse(&origin)?
-        .local_files
-        .into_iter()
-        .map(|file| file.path);
-    let not_pictures = named.filter(|path| !is_picture(folder, path));
-    let imported = parse(&origin.without_files(not_pictures))?;
+    /// Returns a draft that changes only what the file states.
+    pub fn draft(&self) -> DraftText {
+        // Without table headers, a line that the author appends is a field of the entry itself.
+        let lines = self
+            .fields
+            .iter()
+            .map(|(key, value)| format!("{key} = {value}\n"));
+        DraftText {
+            path: self.file.clone(),
+            slug: self.slug.as_ref().map(Slug::to_string),
+            text: lines.collect(),
+            is_partial: true,
+            is_generated: true,
+            ..DraftText::default()
+        }
+    }
+}
 
-    let draft = DraftText {
-        path: name.to_owned(),
-        slug: Some(imported.slug),
-        text: imported.draft,
-        is_partial: true,
-        is_generated: true,
-        ..DraftText::default()
+fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, folder: &Path) {
+    let Some(all) = root.get("description") else {
+        return;
     };
-    let problems = imported
-        .findings
+    let sections: Vec<_> = LANGUAGES
         .into_iter()
-        .map(|finding| problem(name, finding))
+        .filter_map(|language| Some((language, translation(&all, language)?)))
         .collect();
-    Ok((draft, problems))
+    if sections.is_empty() {
+        reader.warn(&all, "publiccode_language", &[]);
+    }
+
+    for (language, section) in &sections {
+        reader.copy(section, "localisedName", &format!("title.{language}"));
+        reader.copy(section, "shortDescription", &format!("summary.{language}"));
+        reader.copy(
+            section,
+            "longDescription",
+            &format!("description.{language}"),
+        );
+        reader.copy(section, "genericName", "keywords");
+        links(reader, section, "documentation", "documentation");
+        links(reader, section, "apiDocumentation", "api");
+        links(reader, section, "videos", "video");
+        pictures(reader, section, "screenshots", "screenshot", folder);
+    }
+
+    // Nothing says which feature translates which, so only one language is read.
+    if let Some((language, section)) = sections.first() {
+        for item in reader.items(section, "features") {
+            if let Some(text) = reader.value(&item, "features") {
+                let mut feature = Table::new();
+                feature.insert((*language).into(), text);
+                reader.put(&item, "features", feature.into());
+            }
+        }
+    }
+}
+
+/// Returns the section for `language`, or else the first for one of its regions, such as `de-DE`.
+fn translation<'a>(sections: &Node<'a>, language: &str) -> Option<Node<'a>> {
+    let is_regional = |tag: &&str| {
+        let primary = tag.split(['-', '_']).next().unwrap_or_default();
+        primary.eq_ignore_ascii_case(language) && tag.len() <= TAG_BYTES_MAX
+    };
+    sections
+        .get(language)
+        .or_else(|| sections.get(sections.keys()?.find(is_regional)?))
+}
+
+fn links<'a>(reader: &mut Reader<'a>, section: &Node<'a>, key: &str, rel: &str) {
+    for item in reader.items(section, key) {
+        if let Some(url) = reader.value(&item, "links.url") {
+            reader.put(&item, "links", toml! { rel = rel url = url }.into());
+        }
+    }
+}
+
+fn pictures<'a>(reader: &mut Reader<'a>, section: &Node<'a>, key: &str, role: &str, folder: &Path) {
+    for item in reader.items(section, key) {
+        let path = item
+            .text()
+            .and_then(|text| SafePath::parse_lenient(text).ok());
+        let Some(path) = path.filter(|path| is_picture(folder, path.as_str())) else {
+            reader.warn(&item, "publiccode_picture", &[]);
+            continue;
+        };
+
+        // An entry lists a file once, even if it is both the logo and a screenshot.
+        let path = path.as_str();
+        let files = reader
+            .fields
+            .get("files")
+            .and_then(|files| files.as_array());
+        let is_listed = files
+            .into_iter()
+            .flatten()
+            .any(|file| file["path"].as_str() == Some(path));
+        if !is_listed {
+            reader.put(&item, "files", toml! { path = path role = role }.into());
+        }
+    }
 }
 
 /// Whether `path` is a visible picture. A publiccode.yml could name any file as its logo.
@@ -85,73 +227,98 @@ fn is_picture(folder: &Path, path: &str) -> bool {
         && format.is_some_and(|format| FORMATS.contains(&format))
 }
 
-/// Returns the URL of the git remote `origin`. Returns `None` unless `folder` is the root of a
-/// repository. Parent folders are not searched, because they may belong to an unrelated repository.
-fn origin_url(folder: &Path) -> Option<String> {
-    let text = read_text(&folder.join(".git/config"), CONFIG_BYTES_MAX).ok()?;
-    let lines = text
-        .lines()
-        .map(str::trim)
-        .skip_while(|line| *line != "[remote \"origin\"]")
-        .skip(1);
-    let mut settings = lines
-        .take_while(|line| !line.starts_with('['))
-        .filter_map(|line| line.split_once('='));
-    settings
-        .find(|(name, _)| name.trim() == "url")
-        .map(|(_, url)| url.trim().to_owned())
+fn state<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
+    let Some(status) = root.get("developmentStatus") else {
+        return;
+    };
+    let state = match status.text().map(str::to_lowercase).as_deref() {
+        Some("concept" | "development" | "beta") => "planned",
+        Some("stable") => "operation",
+        Some("obsolete") => "discontinued",
+        _ => return reader.skip(&status),
+    };
+    reader.put(&status, "state", state.into());
 }
 
-/// Recursively lists the files in `folder` as relative paths. Skips symlinks and hidden folders.
-fn list_siblings(folder: &Path) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut pending = vec![(folder.to_owned(), String::new(), 0)];
-    while let Some((path, prefix, depth)) = pending.pop() {
-        // Treat unreadable folders as empty.
-        let Ok(entries) = std::fs::read_dir(&path) else {
+fn owner<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
+    let owner = reader.find(root, "legal.mainCopyrightOwner");
+    if let Some(owner) = owner.or_else(|| reader.find(root, "legal.repoOwner")) {
+        organisation(reader, &owner, "copyright");
+    }
+}
+
+fn maintainers<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
+    if let Some(contact) = reader.items(root, "maintenance.contacts").first() {
+        reader.note(contact, "publiccode_contacts");
+    }
+
+    let kind = reader
+        .fields
+        .get("maintenance")
+        .and_then(|table| table.get("type")?.as_str());
+    if kind != Some("contract") {
+        return;
+    }
+    // Users rely on the contract that ends last.
+    let contractors = reader.items(root, "maintenance.contractors");
+    let last = contractors
+        .iter()
+        .max_by_key(|contractor| contractor.get("until")?.text());
+    if let Some(contractor) = last {
+        reader.copy(contractor, "until", "maintained_until");
+        if let Some(name) = contractor.get("name") {
+            organisation(reader, &name, "maintenance.by");
+        }
+    }
+}
+
+/// Copies `name` to `field`, unless it may be that of a person.
+fn organisation<'a>(reader: &mut Reader<'a>, name: &Node<'a>, field: &str) {
+    if name.text().is_some_and(persons::names_person) {
+        reader.warn(name, "publiccode_person", &[]);
+    } else if let Some(value) = reader.value(name, field) {
+        reader.put(name, field, value);
+    }
+}
+
+fn standards<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
+    for item in reader.items(root, "supports") {
+        let Some(id) = item.get("id").and_then(|id| id.text()) else {
+            reader.skip(&item);
             continue;
         };
-        for entry in entries.flatten() {
-            let (Ok(kind), Ok(name)) = (entry.file_type(), entry.file_name().into_string()) else {
+        if let Some(value) = reader.convert(&item, id.trim_start_matches("alias:"), "standards") {
+            reader.put(&item, "standards", value);
+        }
+    }
+}
+
+fn dependencies<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
+    for path in [
+        "dependsOn.open",
+        "dependsOn.proprietary",
+        "dependsOn.hardware",
+    ] {
+        for item in reader.items(root, path) {
+            let Some(text) = dependency(&item) else {
+                reader.skip(&item);
                 continue;
             };
-            if kind.is_file() && found.len() < SIBLINGS_MAX {
-                found.push(format!("{prefix}{name}"));
-            } else if kind.is_dir()
-                && depth < SCAN_DEPTH_MAX
-                && !name.starts_with('.')
-                && pending.len() < SIBLINGS_MAX
-            {
-                pending.push((entry.path(), format!("{prefix}{name}/"), depth + 1));
+            if let Some(value) = reader.convert(&item, &text, "software.depends_on") {
+                reader.put(&item, "software.depends_on", value);
             }
         }
     }
-    found
 }
 
-fn import_error(name: &str, refused: &ParseError) -> Failure {
-    let failure = Failure::new(ErrorCode::ImportInvalid)
-        .with("file", name)
-        .detail("line");
-    failure
-        .with("line", refused.line)
-        .with("column", refused.column)
-        .with("reason", &refused.reason)
-}
-
-fn problem(file: &str, finding: Finding) -> Problem {
-    let level = match finding.level {
-        Level::Warning => ProblemLevel::Warning,
-        Level::Note => ProblemLevel::Note,
-    };
-    let args = finding
-        .args
-        .into_iter()
-        .map(|(name, value)| (name.to_owned(), value))
-        .collect();
-    let mut problem =
-        Problem::new(level, file, finding.slug, args).at(Some(finding.line), Some(finding.column));
-    problem.key = Some(finding.key).filter(|key| !key.is_empty());
-    problem.message = problem.text(kreisnetz_api::i18n::Language::English);
-    problem
+/// Returns a text such as `PostgreSQL 14` or `PHP ≥ 8.1`.
+fn dependency(item: &Node<'_>) -> Option<String> {
+    let part = |key| item.get(key)?.text();
+    let mut text = item.text().or_else(|| part("name"))?.to_owned();
+    for (key, sign) in [("version", ""), ("versionMin", "≥ "), ("versionMax", "≤ ")] {
+        if let Some(version) = part(key) {
+            text = format!("{text} {sign}{version}");
+        }
+    }
+    Some(text)
 }

@@ -17,7 +17,7 @@ use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
 use crate::plan::{Origin, Plan};
 use crate::planner::Planner;
-use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, mirror, starter, undo};
+use crate::{Announce, Authoring, PLAN_ATTEMPTS_MAX, PlanSources, blocking, starter, undo};
 
 /// Interval for polling which peers have stored a publication.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -27,7 +27,7 @@ const FIRST_HOLDER_TIMEOUT: Duration = Duration::from_millis(2_500);
 const WAIT_MAX: Duration = Duration::from_secs(60);
 
 impl<N: Announce> Authoring<N> {
-    /// Publishes drafts or a mirror, or only plans the changes in a dry run.
+    /// Publishes drafts or the starter content, or only plans the changes in a dry run.
     ///
     /// If nothing changed, the catalog is signed only if it is due for renewal.
     ///
@@ -282,9 +282,6 @@ pub(crate) fn plan(
 ) -> Result<Plan, Failure> {
     let mut planner = Planner::new(sources, next)?;
     planner.add_drafts(&request.drafts)?;
-    if let Some(input) = &request.mirror {
-        mirror::add(&mut planner, input)?;
-    }
     if request.starter {
         starter::add(&mut planner)?;
     }

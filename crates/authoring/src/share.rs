@@ -18,7 +18,6 @@ use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::text;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES};
 use kreisnetz_home::{Home, decode, io_failure, read_prefix};
-use kreisnetz_identity::Ags;
 use toml::{Table, Value, toml};
 
 use crate::files::git::{self, Checkout};
@@ -26,7 +25,7 @@ use crate::files::remarks::{Remarks, enumerate};
 use crate::files::staging::stage_only;
 use crate::files::tree::Tree;
 use crate::planner::stem;
-use crate::publiccode;
+use crate::publiccode::Publiccode;
 
 const DOCUMENTS: &[&str] = &[
     "pdf", "docx", "doc", "dotx", "odt", "ott", "rtf", "md", "txt", "pptx", "ppt", "odp", "bpmn",
@@ -52,7 +51,6 @@ pub struct Share {
     checkout: Option<Checkout>,
     /// The paths of the files in a folder. `None` for a file.
     files: Option<Vec<String>>,
-    ags: Option<Ags>,
 }
 
 /// What the author says about it.
@@ -69,12 +67,12 @@ pub struct Description {
 }
 
 impl Share {
-    /// Looks at `path` with the user's rights. `ags` is that of the publisher.
+    /// Looks at `path` with the user's rights.
     ///
     /// # Errors
     ///
     /// `import_invalid` for a link, for nothing, and for a folder that has to go as an archive.
-    pub fn open(home: &Home, path: &Path, ags: Option<Ags>) -> Result<Self, Failure> {
+    pub fn open(home: &Home, path: &Path) -> Result<Self, Failure> {
         let label = path.display().to_string();
         let invalid = |detail| {
             Failure::new(ErrorCode::ImportInvalid)
@@ -126,7 +124,6 @@ impl Share {
             name,
             checkout,
             files,
-            ags,
         })
     }
 
@@ -238,11 +235,11 @@ impl Share {
     }
 
     /// Converts a version of the folder's `publiccode.yml`.
-    fn convert(&self, name: &str, bytes: &[u8]) -> Result<Table, Failure> {
-        let (draft, _) = self.home.as_user(&self.path, || {
-            publiccode::convert(name, bytes, &self.path, self.ags)
-        })?;
-        let mut fields: Table = draft.text.parse().map_err(Failure::internal)?;
+    fn convert(&self, name: &str, bytes: &[u8]) -> Result<Publiccode, Failure> {
+        let mut read = self
+            .home
+            .as_user(&self.path, || Publiccode::read(name, bytes, &self.path))?;
+        let fields = &mut read.fields;
         // A county's entry needs a German summary. The English one is a start for that.
         if let Some(summary) = fields.get_mut("summary")
             && summary.get("de").is_none()
@@ -250,10 +247,10 @@ impl Share {
         {
             *summary = english.clone();
         }
-        let mut pictures = take_list(&mut fields, "files");
+        let mut pictures = take_list(fields, "files");
         pictures.retain(|picture| self.has_file(path_of(picture)));
         fields.insert("files".into(), pictures.into());
-        Ok(fields)
+        Ok(read)
     }
 
     fn has_file(&self, path: &str) -> bool {
@@ -276,7 +273,10 @@ impl Share {
         let mut fields = Table::new();
         if let Some(name) = self.top_file(is_publiccode) {
             match self.convert(name, self.read(name).unwrap_or_default().as_bytes()) {
-                Ok(described) => fields = described,
+                Ok(described) => {
+                    fields = described.fields;
+                    problems.extend(described.problems);
+                }
                 Err(_) => problems.push(Problem::with_args(
                     ProblemLevel::Warning,
                     name,
@@ -423,8 +423,8 @@ impl Share {
             .checkout
             .as_ref()?
             .file_at(earlier.commit.as_ref()?, name)?;
-        let old = self.convert(name, &old).ok()?;
-        let mut new = self.convert(name, self.read(name)?.as_bytes()).ok()?;
+        let old = self.convert(name, &old).ok()?.fields;
+        let mut new = self.convert(name, self.read(name)?.as_bytes()).ok()?.fields;
         new.retain(|key, value| old.get(key) != Some(value));
         Some(new)
     }

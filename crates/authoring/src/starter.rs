@@ -4,7 +4,6 @@
 //! counties are equal, and readers show them as one.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
 
 use jiff::civil::{Date, date};
 use kreisnetz_api::ProblemLevel;
@@ -15,7 +14,6 @@ use kreisnetz_entries::draft::Context;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::AssetType;
-use kreisnetz_replica::derived::source_address;
 use serde::Deserialize;
 use toml::{Table, Value, toml};
 
@@ -144,23 +142,6 @@ fn rows(table: &str) -> impl Iterator<Item = csv::Result<Solution>> {
         .quoting(false)
         .from_reader(table.as_bytes())
         .into_deserialize()
-}
-
-/// Returns the name and the maker of the only solution whose source code is at `repository`.
-pub(crate) fn name_of(repository: &str) -> Option<(&'static str, &'static str)> {
-    static ROWS: LazyLock<Vec<(Option<String>, Solution)>> = LazyLock::new(|| {
-        rows(SOLUTIONS)
-            .chain(rows(MORE_SOLUTIONS))
-            .flatten()
-            .map(|row| (source_address(&row.repository), row))
-            .collect()
-    });
-    let wanted = Some(source_address(repository)?);
-    let mut found = ROWS.iter().filter(|(address, _)| *address == wanted);
-    match (found.next(), found.next()) {
-        (Some((_, row)), None) => Some((&row.name, &row.maker)),
-        _ => None,
-    }
 }
 
 impl Solution {

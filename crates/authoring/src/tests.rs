@@ -1027,7 +1027,7 @@ async fn publish_plan_stays_valid_after_address_change() {
     let draft = uelzen.fields("node");
     uelzen.write(
         "node",
-        &format!("export_url = \"https://uelzen.example/\"\n{draft}"),
+        &format!("summary = \"Steht im Kreishaus.\"\n{draft}"),
     );
     let refused = publish(false, Some(plan.shown)).await.unwrap_err();
     assert_eq!(refused.code(), ErrorCode::ExpectationFailed);

@@ -11,7 +11,6 @@ use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::is_erasure;
 
-use crate::mirror::is_from;
 use crate::plan::{ChangeSet, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources, View};
 
@@ -127,7 +126,11 @@ fn matching_content(leaves: &[Leaf], pattern: &str) -> Vec<Leaf> {
 /// Returns the leaves of our mirrors from `source`. Fails if there are none.
 fn mirrors_from(sources: &PlanSources, source: &str) -> Result<Vec<Leaf>, Failure> {
     let mut mirrors = sources.all_published(Kind::Asset)?;
-    mirrors.retain(|entry| is_from(entry, source));
+    let wanted = source.trim().to_lowercase();
+    mirrors.retain(|entry| {
+        let named = entry.mirror().and_then(|mirror| mirror.source());
+        named.is_some_and(|named| named.to_lowercase() == wanted)
+    });
     if mirrors.is_empty() {
         return Err(Failure::new(ErrorCode::NotFound)
             .detail("mirror")

@@ -11,13 +11,12 @@ use std::time::Duration;
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::body::{Body, Bytes, Incoming};
 use hyper::client::conn::http1;
-use hyper::{HeaderMap, Request, Response, header};
+use hyper::{Request, Response, header};
 use hyper_util::rt::TokioIo;
-use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method, Rdf, Yaml};
+use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AliveRequest, ApiResponse};
 use kreisnetz_home::config::LoadedConfig;
-use kreisnetz_node::http::control::LEFT_OUT_HEADER;
 use serde::de::DeserializeOwned;
 use tokio::net::UnixStream;
 use tokio::time::sleep;
@@ -111,7 +110,7 @@ impl Client {
         let result = self
             .exchange(http_request(request)?)
             .await
-            .and_then(|(headers, body)| FromBody::from_body(&headers, body));
+            .and_then(FromBody::from_body);
         let Some(words) = request.check_command() else {
             return result;
         };
@@ -120,10 +119,10 @@ impl Client {
     }
 
     /// Sends a request and reads the complete response.
-    async fn exchange(&self, request: Request<Full<Bytes>>) -> Result<(HeaderMap, Bytes), Failure> {
+    async fn exchange(&self, request: Request<Full<Bytes>>) -> Result<Bytes, Failure> {
         let exchange = async {
-            let (parts, body) = self.send(request).await?.into_parts();
-            Ok((parts.headers, read_body(body).await?))
+            let response = self.send(request).await?;
+            read_body(response.into_body()).await
         };
         self.wait(exchange).await?
     }
@@ -231,42 +230,23 @@ impl Client {
 
 /// A response type that can be decoded from a buffered HTTP body.
 pub trait FromBody: Sized {
-    /// Decodes the response from its headers and body.
+    /// Decodes the response from its body.
     ///
     /// # Errors
     ///
     /// `internal` if the body is malformed.
-    fn from_body(headers: &HeaderMap, body: Bytes) -> Result<Self, Failure>;
+    fn from_body(body: Bytes) -> Result<Self, Failure>;
 }
 
 impl<T: DeserializeOwned> FromBody for ApiResponse<T> {
-    fn from_body(_: &HeaderMap, body: Bytes) -> Result<Self, Failure> {
+    fn from_body(body: Bytes) -> Result<Self, Failure> {
         serde_json::from_slice(&body).map_err(malformed_response)
     }
 }
 
 impl FromBody for Cbor {
-    fn from_body(_: &HeaderMap, body: Bytes) -> Result<Self, Failure> {
+    fn from_body(body: Bytes) -> Result<Self, Failure> {
         Ok(Self(body.into()))
-    }
-}
-
-impl FromBody for Yaml {
-    fn from_body(_: &HeaderMap, body: Bytes) -> Result<Self, Failure> {
-        Ok(Self(body.into()))
-    }
-}
-
-impl FromBody for Rdf {
-    fn from_body(headers: &HeaderMap, body: Bytes) -> Result<Self, Failure> {
-        let text = |name| headers.get(name).and_then(|value| value.to_str().ok());
-        Ok(Self {
-            bytes: body.into(),
-            media_type: text(header::CONTENT_TYPE).unwrap_or_default().to_owned(),
-            left_out: text(LEFT_OUT_HEADER)
-                .and_then(|count| count.parse().ok())
-                .unwrap_or_default(),
-        })
     }
 }
 
@@ -396,8 +376,7 @@ mod tests {
     }
 
     async fn sync(client: &Client) -> Result<Bytes, Failure> {
-        let (_, body) = client.exchange(http_request(&SyncRequest {})?).await?;
-        Ok(body)
+        client.exchange(http_request(&SyncRequest {})?).await
     }
 
     #[tokio::test]

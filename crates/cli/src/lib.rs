@@ -23,7 +23,6 @@ mod handover;
 mod interrupt;
 mod invocation;
 mod output;
-mod output_file;
 mod page_url;
 mod pager;
 mod parse_errors;

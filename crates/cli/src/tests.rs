@@ -9,7 +9,7 @@ use std::path::Path;
 use insta::assert_snapshot;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AnswerSource, ApiResponse, CompareData, InboxData, Moment};
+use kreisnetz_api::{AnswerSource, ApiResponse, CompareData, InboxData, InvitationData, Moment};
 use serde::Serialize;
 use serde_json::{from_value, json};
 use tempfile::TempDir;
@@ -80,19 +80,21 @@ fn respond(uri: &str) -> String {
             )
         }
         "/v1/status" => (503, document(&Failure::new(ErrorCode::NotReady))),
-        _ => {
-            let publisher = query
-                .split('&')
-                .find_map(|pair| pair.strip_prefix("publisher="));
-            let publisher = publisher.unwrap_or("all");
-            (200, format!("<urn:x> a <urn:{publisher}> . # \x1b[31mred"))
+        "/v1/invitation" => {
+            let data = InvitationData {
+                invitation: "\x1b[31mred".to_owned(),
+                network: "testnet".to_owned(),
+                check_digits: String::new(),
+            };
+            (
+                200,
+                document(&ApiResponse::new(data, now(), AnswerSource::Node)),
+            )
         }
+        _ => (404, document(&Failure::new(ErrorCode::NotFound))),
     };
-    let left_out = usize::from(query.contains("publisher=self"));
     let length = body.len();
-    format!(
-        "HTTP/1.1 {status} \r\nkreisnetz-left-out: {left_out}\r\ncontent-length: {length}\r\n\r\n{body}"
-    )
+    format!("HTTP/1.1 {status} \r\ncontent-length: {length}\r\n\r\n{body}")
 }
 
 /// Exit code and output of an invocation.
@@ -363,41 +365,10 @@ fn accepts_flags_before_or_after_command() {
 #[test]
 fn sanitises_content_only_for_terminals() {
     let home = mock_node();
+    assert_eq!(piped_in(&home, &["invite"]).out, "\x1b[31mred\n");
     assert_eq!(
-        piped_in(&home, &["export", "dcat"]).out,
-        "<urn:x> a <urn:self> . # \x1b[31mred"
-    );
-    assert_eq!(
-        invoke_in(home.path(), &["export", "dcat"], &[], "", true).out,
-        "<urn:x> a <urn:self> . # [31mred\n"
-    );
-}
-
-#[test]
-fn dcat_export_defaults_to_own_catalog() {
-    let home = mock_node();
-    let exported = |more: &[&str]| piped_in(&home, &[&["export", "dcat"], more].concat());
-    assert!(exported(&[]).out.contains("urn:self") && exported(&["--all"]).out.contains("urn:all"));
-    assert!(
-        exported(&["--publisher", "coesfeld"])
-            .out
-            .contains("urn:coesfeld")
-    );
-    assert_eq!(exported(&["--publisher", "coesfeld", "--all"]).exit, 2);
-}
-
-#[test]
-fn dcat_export_warns_if_the_export_url_is_missing() {
-    let home = mock_node();
-    let stderr = piped_in(&home, &["export", "dcat"]).err;
-    assert!(
-        stderr.contains("export_url") && stderr.contains(": 1;"),
-        "{stderr}"
-    );
-    assert!(
-        !piped_in(&home, &["export", "dcat", "--all"])
-            .err
-            .contains("export_url")
+        invoke_in(home.path(), &["invite"], &[], "", true).out,
+        "[31mred\n"
     );
 }
 

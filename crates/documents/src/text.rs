@@ -200,7 +200,7 @@ fn list<'a>(words: impl Iterator<Item = &'a str>) -> String {
 
 /// Returns `line` as an entry may quote it, unless it has an address, a long number or markup.
 fn quotable(line: &str) -> Option<String> {
-    let line = clean_line(&line.split_whitespace().collect::<Vec<_>>().join(" ")).text;
+    let line = clean_line(&line.split_whitespace().collect::<Vec<_>>().join(" "));
     let unspaced = line.replace(' ', "");
     let has_long_number = unspaced
         .split(|c: char| !c.is_ascii_digit())

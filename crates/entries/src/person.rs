@@ -12,8 +12,8 @@ mod telephone;
 pub use self::{
     in_text::name_in_text,
     mailbox::{Owner, find_emails, is_email, owner},
-    name::{is_organisation, is_person_name},
-    telephone::{find_digit_runs, find_phone_numbers, is_phone, significant_digits},
+    name::is_person_name,
+    telephone::{find_phone_numbers, is_phone},
 };
 
 /// The reason an email address or role was classified as personal.

@@ -97,12 +97,7 @@ pub fn from_page_url(url: &str) -> Option<String> {
     let segments: Vec<&str> = path.split('/').collect();
     (0..segments.len()).find_map(|start| match &segments[start..] {
         ["entries", county, slug]
-        | [
-            "entries",
-            county,
-            slug,
-            "adopters" | "manifest" | "publiccode",
-        ]
+        | ["entries", county, slug, "adopters" | "manifest"]
         | ["entries", county, slug, "files", ..] => {
             let slug = slug.strip_suffix(".json").unwrap_or(slug);
             Some(format!("{county}/{slug}"))

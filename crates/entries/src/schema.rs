@@ -33,6 +33,7 @@ use kreisnetz_identity::Class;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use check::check;
+pub use check::check_text;
 pub(crate) use envelope::draft_fields;
 pub use envelope::{VERSION, envelope};
 pub use facet::Facet;

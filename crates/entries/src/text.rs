@@ -47,57 +47,37 @@ pub fn normalise(text: &str) -> String {
     text.nfc().collect::<String>().trim().to_owned()
 }
 
-/// Imported text with forbidden characters removed.
-#[derive(Debug, Eq, PartialEq)]
-pub struct Cleaned {
-    /// The cleaned text. It contains only characters that [`check`] accepts.
-    pub text: String,
-    /// Number of characters removed.
-    pub removed: usize,
-}
-
 /// Cleans imported text and collapses each run of whitespace into one space.
-pub fn clean_line(text: &str) -> Cleaned {
-    let mut cleaned = clean(text);
-    cleaned.text = cleaned
-        .text
-        .split_whitespace()
-        .collect::<Vec<_>>()
-        .join(" ");
-    cleaned
+pub fn clean_line(text: &str) -> String {
+    clean(text).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Cleans imported multi-line text and normalises its whitespace.
-pub fn clean_paragraphs(text: &str) -> Cleaned {
-    let mut cleaned = clean(text);
+pub fn clean_paragraphs(text: &str) -> String {
+    let cleaned = clean(text);
     let mut lines: Vec<&str> = Vec::new();
-    for line in cleaned.text.lines().map(str::trim_end) {
+    for line in cleaned.lines().map(str::trim_end) {
         let follows_text = lines.last().is_some_and(|last| !last.is_empty());
         if !line.is_empty() || follows_text {
             lines.push(line);
         }
     }
-    cleaned.text = lines.join("\n").trim().to_owned();
-    cleaned
+    lines.join("\n").trim().to_owned()
 }
 
 /// Normalises text and removes its forbidden characters.
-pub fn clean(text: &str) -> Cleaned {
-    let mut removed = 0;
+pub fn clean(text: &str) -> String {
     let mut kept = String::with_capacity(text.len());
     for c in text.replace("\r\n", "\n").chars() {
         match c {
             c if c == '\n' || LINE_BREAKS.contains(&c) => kept.push('\n'),
             '\t' => kept.push(' '),
             // U+FFFD is left over from an earlier decoding error.
-            c if is_forbidden(c) || c == char::REPLACEMENT_CHARACTER => removed += 1,
+            c if is_forbidden(c) || c == char::REPLACEMENT_CHARACTER => {}
             c => kept.push(c),
         }
     }
-    Cleaned {
-        text: normalise(&kept),
-        removed,
-    }
+    normalise(&kept)
 }
 
 /// Shortens `text` to at most `n` grapheme clusters and `4 * n` bytes, marking a cut with `…`.
@@ -376,25 +356,21 @@ mod tests {
 
     #[test]
     fn cleans_imported_text() {
-        let cleaned = |text: &str, removed| Cleaned {
-            text: text.to_owned(),
-            removed,
-        };
         assert_eq!(
             clean_line("  Ra\u{308}ume\tund\n  Pla\u{308}tze "),
-            cleaned("Räume und Plätze", 0)
+            "Räume und Plätze"
         );
         assert_eq!(
             clean_line("Uel\u{200B}zen\u{202E}\u{0}\u{E000}\u{FEFF}\u{34f}"),
-            cleaned("Uelzen", 6)
+            "Uelzen"
         );
         assert_eq!(
-            clean_line("a\u{200B}\u{308}").text,
+            clean_line("a\u{200B}\u{308}"),
             "ä",
             "normalises after removing the character between letter and accent"
         );
         assert_eq!(
-            clean_paragraphs("Eins  \r\nzwei\n\n\n\n- drei\n").text,
+            clean_paragraphs("Eins  \r\nzwei\n\n\n\n- drei\n"),
             "Eins\nzwei\n\n- drei"
         );
     }

@@ -7,7 +7,6 @@ mod enums;
 pub mod publiccode;
 mod synonyms;
 mod tables;
-pub mod topic;
 
 pub use enums::*;
 pub use tables::*;

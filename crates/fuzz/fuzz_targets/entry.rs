@@ -1,10 +1,8 @@
-//! Fuzzes entry parsing, validation, and the accessors used by search and export.
+//! Fuzzes entry parsing, validation, and the accessors used by search and pages.
 #![no_main]
 
 use kreisnetz_entries::Vouch;
 use kreisnetz_entries::entry::Entry;
-use kreisnetz_identity::PublisherId;
-use kreisnetz_interop::publiccode::export::{ExportContext, export};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(entry) = Entry::parse(bytes) else {
@@ -38,17 +36,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
             .for_each(|peer| drop((peer.addresses(), peer.proof())));
     }
     let _ = (
-        entry.asset().map(|asset| asset.maintenance()),
+        entry.asset().map(|asset| asset.features()),
         entry.files().count(),
         entry.manifest(),
     );
-    let around = ExportContext {
-        id: PublisherId::from_bytes([7; 32]),
-        ags: None,
-        name: "Uelzen",
-        contact: None,
-
-        used_by: &[],
-    };
-    let _ = export(&entry, &around);
 });

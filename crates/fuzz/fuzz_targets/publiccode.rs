@@ -1,13 +1,15 @@
 //! Fuzzes importing `publiccode.yml` files, which can come from any repository.
 #![no_main]
 
+use std::path::Path;
+
+use kreisnetz_authoring::publiccode::{Publiccode, has_personal_data};
 use kreisnetz_entries::draft::Draft;
-use kreisnetz_interop::publiccode::{Context, Origin, has_personal_data, import};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     has_personal_data(bytes);
-    if let Ok(imported) = import(bytes, &Origin::new("publiccode.yml"), &Context::default()) {
-        let draft = Draft::parse(&format!("drafts/{}.toml", imported.slug), &imported.draft);
+    if let Ok(read) = Publiccode::read("publiccode.yml", bytes, Path::new("/nonexistent")) {
+        let draft = Draft::parse("software.toml", &read.draft().text);
         assert!(
             draft.is_ok(),
             "a draft that was made can be read: {draft:?}"

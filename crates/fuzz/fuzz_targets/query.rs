@@ -3,7 +3,7 @@
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::{DcatRequest, ExportRequest, SearchRequest};
+use kreisnetz_api::{ExportRequest, SearchRequest};
 
 fn read<E: Endpoint + PartialEq + std::fmt::Debug>(query: &str) {
     if let Ok(request) = E::from_uri(&[], query) {
@@ -22,6 +22,5 @@ fn read<E: Endpoint + PartialEq + std::fmt::Debug>(query: &str) {
 
 libfuzzer_sys::fuzz_target!(|query: &str| {
     read::<SearchRequest>(query);
-    read::<DcatRequest>(query);
     read::<ExportRequest>(query);
 });

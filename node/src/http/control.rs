@@ -10,7 +10,6 @@ mod routes;
 mod sockets;
 mod streams;
 
-pub use super::reply::LEFT_OUT_HEADER;
 pub(crate) use sockets::Sockets;
 pub use streams::PLAN_HEADER;
 

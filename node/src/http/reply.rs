@@ -1,17 +1,15 @@
 //! Builds HTTP responses from results and errors.
 
 use axum::body::Body;
-use axum::http::{HeaderName, HeaderValue, Response, StatusCode, header};
+use axum::http::{HeaderValue, Response, StatusCode, header};
 use futures::stream;
 use kreisnetz_api::ApiResponse;
-use kreisnetz_api::endpoint::{Cbor, Json, Rdf, Yaml};
+use kreisnetz_api::endpoint::{Cbor, Json};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_replica::bundle::chunks::Chunk;
 use serde::Serialize;
 use tokio::sync::mpsc;
 
-/// Response header with the number of files omitted from an RDF export.
-pub const LEFT_OUT_HEADER: HeaderName = HeaderName::from_static("kreisnetz-left-out");
 const JSON: &str = "application/json";
 /// Value of `Retry-After` on 503 responses.
 const RETRY_AFTER_SECONDS: u64 = 1;
@@ -38,22 +36,6 @@ impl IntoReply for Json {
 impl IntoReply for Cbor {
     fn into_reply(self) -> Reply {
         with_type(StatusCode::OK, "application/cbor", self.0)
-    }
-}
-
-impl IntoReply for Yaml {
-    fn into_reply(self) -> Reply {
-        with_type(StatusCode::OK, "application/yaml", self.0)
-    }
-}
-
-impl IntoReply for Rdf {
-    fn into_reply(self) -> Reply {
-        let mut reply = with_type(StatusCode::OK, &self.media_type, self.bytes);
-        reply
-            .headers_mut()
-            .insert(LEFT_OUT_HEADER, self.left_out.into());
-        reply
     }
 }
 

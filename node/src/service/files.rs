@@ -7,7 +7,6 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
 };
-use kreisnetz_entries::Slug;
 use kreisnetz_replica::files::NamedAsset;
 use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
@@ -57,16 +56,6 @@ impl Node {
     pub(crate) async fn open_file(&self, request: FileRequest) -> Result<(File, u64), Failure> {
         let asset = self.asset(request.reference, request.entry).await?;
         self.assets.open_file(&asset, &request.path).await
-    }
-
-    /// Opens a file of an asset in the own catalog and returns it with its size.
-    pub(crate) async fn open_own_file(
-        &self,
-        slug: Slug,
-        path: String,
-    ) -> Result<(File, u64), Failure> {
-        let asset = self.read(move |catalogs| catalogs.own_asset(&slug)).await?;
-        self.assets.open_file(&asset, &path).await
     }
 
     /// Opens all files of a fully downloaded asset.

@@ -19,11 +19,11 @@ from schemathesis.cli import schemathesis as cli
 BEYOND_SCHEMA = (
     # The outcome depends on the catalogs or the charter.
     "ambiguous", "charter_", "compare_kinds", "compare_same", "not_adoptable", "other_county", "own_entry",
-    "document", "paper_kind", "publiccode_", "stage", "vouch_",
+    "document", "paper_kind", "stage", "vouch_",
     # One field or request requires or excludes another.
      "missing_input", "product_", "recall_",
     # Grammars and limits that the schema only approximates.
-    "address", "amount", "mirror_source", "query_bytes", "query_filters", "query_words", "reference", "slug",
+    "address", "amount", "query_bytes", "query_filters", "query_words", "reference", "slug",
 )
 # Flags of the fields whose valid values form an open set or depend on another field.
 OPEN_FIELDS = ("--kind", "--land", "--licence", "--where", "--since")
@@ -66,7 +66,6 @@ def valid_requests(url, peer):
         "GET /v1/compare": {"query": {"ref": ["uelzen/kuubu", "uelzen/software"]}},
         "GET /v1/entries/{county}/{slug}/content": {"path_parameters": kuubu},
         "GET /v1/entries/{county}/{slug}/files/{path}": {"path_parameters": kuubu | {"path": "daten/eins.txt"}},
-        "GET /v1/entries/{county}/{slug}/publiccode": {"path_parameters": kuubu | {"slug": "software"}},
         "POST /v1/adopt": {"body": {"ref": "uelzen/software", "stage": "interest", "cost_year": "1200"}},
         "POST /v1/charter/file": {"body": {"examine": charter}},
         "POST /v1/fetch": {"body": {"ref": "uelzen/kuubu"}},

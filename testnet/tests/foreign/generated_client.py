@@ -14,7 +14,7 @@ import httpx
 http = httpx.Client(transport=httpx.HTTPTransport(uds=sys.argv[1]), base_url="http://node", timeout=None)
 Path("openapi.json").write_bytes(http.get("/v1/openapi.json").content)
 # The generator knows only JSON, text and plain bytes.
-raw = ["application/cbor", "application/yaml", "application/jsonl", "application/rdf+xml"]
+raw = ["application/cbor", "application/jsonl"]
 config = {"post_hooks": [], "content_type_overrides": dict.fromkeys(raw, "application/octet-stream")}
 Path("config.json").write_text(json.dumps(config))
 options = "--path openapi.json --config config.json --meta none --output-path client --fail-on-warning".split()

@@ -193,14 +193,6 @@ help-command-export =
                            Kreis ohne Netz und für das Archiv
       --publisher KREIS    nur von diesem Kreis; mehrfach möglich
       -o DATEI             Zieldatei; überschreiben mit --yes
-
-      export dcat          Ihr Katalog als RDF für Datenportale (Vorgabe: stdout)
-      --all                alle Kreise; --publisher KREIS wählt einen aus
-      --format ttl|rdfxml  Vorgabe: rdfxml bei -o DATEI.rdf oder .xml, sonst ttl
-      --kind ART           nur diese Arten
-      --programme REF      nur von diesem Programm gefördert
-
-      export publiccode REF   eine Software als publiccode.yml
 help-command-help =
     kreisnetz hilfe [THEMA]: Hilfe zu einem Befehl, Thema oder Fehler
 
@@ -312,7 +304,6 @@ help-command-publish =
       --allow-secret PFAD  trotz vermuteter Zugangsdaten veröffentlichen
       --allow-older        eine ältere Version als die aktuelle veröffentlichen
       --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
-      --source QUELLE      Ordner oder Archiv mit publiccode.yml-Dateien spiegeln
       --wait N             warten, bis N andere Knoten den Stand haben
       --confirm            alle Einträge und Nutzungen jährlich bestätigen
       --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
@@ -495,7 +486,6 @@ help-examples-edit =
 help-examples-export =
     kreisnetz exportieren site website
     kreisnetz exportieren bundle -o kataloge.bundle
-    kreisnetz exportieren dcat -o katalog.ttl
 help-examples-help =
     kreisnetz hilfe suche
     kreisnetz hilfe alle

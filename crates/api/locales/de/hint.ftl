@@ -101,9 +101,6 @@ hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
 hint-import_invalid-charter = ein Mitglied erstellt sie mit: kreisnetz satzung zeigen -o DATEI
 hint-import_invalid-charter_incomplete = nicht unterzeichnen, sondern einen neuen Vorschlag anfordern
 hint-import_invalid-charter_irregular = nicht unterzeichnen; kreisnetz aktualisieren oder einen neuen Vorschlag anfordern
-hint-import_invalid-collection_damaged = laden Sie es erneut herunter, oder entpacken Sie es und geben Sie den Ordner an
-hint-import_invalid-collection_empty = gelesen werden Dateien mit der Endung .yml oder .yaml, aber keine Verknüpfungen und keine versteckten Dateien
-hint-import_invalid-collection_format = legen Sie alle Dateien der Quelle in einen Ordner und geben Sie diesen an
 hint-import_invalid-document_link = geben Sie die Datei selbst an
 hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
@@ -118,6 +115,7 @@ hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen
 hint-import_invalid-login = die Datei mit dem Browser herunterladen, dann: kreisnetz import DATEI
 hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
 hint-import_invalid-no_commit = veröffentlicht wird nur, was eingecheckt ist: git commit
+hint-import_invalid-no_publiccode = prüfen Sie, ob es die richtige Datei ist
 hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
@@ -317,9 +315,6 @@ hint-timeout-unreachable =
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
 
 hint-too_large = kürzen; große Texte gehören in eine Datei einer Lösung
-hint-too_large-collection =
-    zulässig sind { $files } YAML-Dateien mit zusammen { $yaml } MiB, bei Archiven { $packed } MiB gepackt und { $unpacked } MiB entpackt
-    kopieren Sie nur die publiccode.yml-Dateien in einen Ordner und geben Sie diesen an
 hint-too_large-file = prüfen Sie, ob es die richtige Datei ist
 hint-too_large-response = fragen Sie weniger Einträge auf einmal ab
 hint-unknown_command = kreisnetz hilfe
@@ -376,8 +371,6 @@ hint-usage-other_county =
     danach trägt { $name } mit kreisnetz bearbeiten NAME ein: successor = "{ $own }/NAME"
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
-hint-usage-publiccode = das kann nur der Herausgeber ergänzen; die vorhandenen Angaben: kreisnetz zeige { $ref }
-hint-usage-publiccode_mirrored = die Datei des Herstellers finden Sie unter { $repository }
 hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-saved_search = Kürzen Sie die Suchbegriffe oder entfernen Sie eine andere Suche.

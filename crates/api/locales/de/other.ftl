@@ -154,9 +154,6 @@ course-on = { $stage } am { $day }
 course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 
-derived-done = { $file } geschrieben, { $size }
-derived-would = Vorschau: { $file } wird geschrieben, { $size }. Es wurde nichts gespeichert.
-
 document-description = Beschreibung, oder - für keine [wie oben]:
 document-licence = Was dürfen andere damit tun?
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.

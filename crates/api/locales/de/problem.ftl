@@ -1,7 +1,6 @@
 ### Problems in hand-written files. The position and the field are printed before the message.
 
 problem-ags_length = Zu dieser Ebene gehört ein AGS mit { $expected } Ziffern
-problem-alias = Anker und Verweise werden nicht angenommen
 problem-bad_address = „{ $actual }“ ist keine Adresse wie /ip4/203.0.113.10/tcp/4480 oder /dns/kreisnetz.landkreis-x.de/tcp/4480
 problem-bad_ags = „{ $actual }“ ist kein AGS: 5 Ziffern für einen Kreis, 8 für eine Gemeinde, in Anführungszeichen
 problem-bad_date = „{ $actual }“ ist kein Datum zwischen 1990 und 2099; schreiben Sie etwa "01.03.2026" oder 2026-03-01
@@ -18,8 +17,6 @@ problem-bad_spdx_nearest = „{ $actual }“ ist keine SPDX-Kennung; meinten Sie
 problem-bad_url = „{ $actual }“ ist keine http- oder https-Adresse ohne Zugangsdaten und mit höchstens 300 Bytes
 problem-bad_version = „{ $actual }“ ist keine Version: höchstens 40 Zeichen ohne Leerraum, @, # und /
 problem-bases_not_saved = Der Stand der Dateien ließ sich nicht vermerken ({ $detail }); holen Sie den Text vor der nächsten Änderung mit kreisnetz bearbeiten
-problem-category_to_keyword = Die Kategorie „{ $value }“ wurde als Schlagwort übernommen
-problem-characters_removed = { $count } unsichtbare oder Steuerzeichen wurden entfernt
 problem-config_dropped_key = „{ $key }“ ist entfallen und hat keine Wirkung mehr; Sie können die Angabe entfernen
 problem-config_path_too_long = „{ $key }“ ergibt einen Pfad von { $actual } Bytes; ein Socket hat höchstens { $limit }
 problem-config_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
@@ -48,12 +45,7 @@ problem-config_wrong_size = „{ $key }“ ist { $value }; erlaubt: eine Größe
 problem-config_wrong_switch = „{ $key }“ ist { $value }; erlaubt: true oder false
 problem-config_wrong_text = „{ $key }“ ist { $value }; erlaubt: ein Text in Anführungszeichen
 problem-config_wrong_url = „{ $key }“ ist { $value }; erlaubt: eine vollständige Internetadresse, wie https://www.kreis.example/impressum
-problem-contacts_dropped = Weggelassene Kontakte: { $count }; stattdessen gilt das Funktionspostfach des Herausgebers
-problem-contractor_unclear = Der Auftragnehmer ist möglicherweise eine Person; weggelassen oder auf die Organisation gekürzt
-problem-contractor_until_missing = Zum Auftragnehmer fehlt das Vertragsende (until)
-problem-contractors_missing = Zum Vertrag fehlt der Auftragnehmer
 problem-date_in_future = { $actual } liegt in der Zukunft; zulässig ist spätestens { $limit }
-problem-date_invalid = „{ $value }“ ist kein Datum und wurde weggelassen
 problem-dates_out_of_order =
     { $after ->
         [until] Der Beginn muss vor dem Ende liegen
@@ -83,20 +75,13 @@ problem-draft_too_large = Die Datei hat { $actual } Bytes; erlaubt sind höchste
 problem-draft_twice = { $other } beschreibt ebenfalls den Eintrag { $slug }; nennen Sie nur eine der Dateien
 problem-draft_withdrawn = übersprungen, weil { $slug } zurückgezogen wurde; zum erneuten Veröffentlichen nennen Sie diese Datei einzeln
 problem-empty = Das Feld ist leer; füllen Sie es aus oder entfernen Sie die Zeile
-problem-empty_value = Der Wert fehlt
 problem-entry_too_large = { $actual } Bytes; höchstens { $limit }. Die größten Felder: { $largest }
-problem-features_missing = Es sind keine Funktionen genannt
-problem-features_unpaired = Die Sprachfassungen nennen unterschiedlich viele Funktionen; übernommen wurde nur { $language }
 problem-field_left_out = diese Angabe wird nicht übernommen
 problem-field_retired = { $actual } lässt sich nicht mehr angeben; behalten Sie den veröffentlichten Wert oder entfernen Sie die Zeile
 problem-file_metadata = Mit { $path } werden auch diese Angaben aus den Dateieigenschaften öffentlich: { $detail }
 problem-file_missing = Eine Datei oder einen Ordner { $path } gibt es nicht
 problem-file_name = „{ $actual }“ ist kein Kurzname: a bis z, 0 bis 9 und einzelne Bindestriche, höchstens 64
-problem-file_not_beside = „{ $value }“ liegt nicht neben der Datei
-problem-file_not_fetched = „{ $value }“ liegt im Netz und wird nicht geladen
-problem-file_not_taken = „{ $value }“ wurde nicht übernommen: Übernommen werden nur zulässige Bilder, die nicht versteckt sind
 problem-file_of_old_version = die Version ist neu, aber „{ $path }“ bliebe auf dem alten Stand. Fügen Sie die Dateien bei, auch wenn sie unverändert sind: im Formular, neben dem Entwurf oder mit kreisnetz publish PFAD
-problem-file_path_invalid = „{ $value }“ ist kein zulässiger Dateipfad
 problem-file_person = { $path } nennt eine Person und wird nicht veröffentlicht
 problem-file_picture = Das Bild { $path } ist beschädigt oder größer als 50 Megapixel; speichern Sie es verkleinert neu
 problem-file_secret = { $path } enthält möglicherweise ein Kennwort, einen Schlüssel oder ein Zugangstoken
@@ -125,17 +110,10 @@ problem-files_too_many = Es sind { $actual } Dateien; erlaubt sind höchstens { 
 problem-files_uncommitted = nicht eingecheckte Änderungen werden nicht veröffentlicht: { $names }
 problem-files_unnamed = Im Ordner des Eintrags, aber nicht aufgeführt und daher nicht veröffentlicht: { $names }
 problem-files_unsafe = ein Git-Repository oder eine Verknüpfung nach außen könnte niemand speichern; entfernen Sie: { $names }
-problem-findings_more = Weitere Bemerkungen: { $count }
 problem-foreign_recall = zurückrufen lassen sich nur eigene Einträge; zu fremden können Sie eine Rückmeldung veröffentlichen
-problem-fork = Die Software ist eine Abspaltung (Fork): Die Datei liegt unter { $place } und nennt { $url }
-problem-funded_by = Weggelassene Förderer: { $count }
 problem-image_too_large = { $path } hat { $actual } Bytes; ein Bild hat höchstens { $limit }
 problem-issued_after_modified = Die Erstveröffentlichung ist später datiert als die letzte Änderung
 problem-kept_addresses = Wo dieser Knoten erreichbar ist, trägt das Programm selbst ein, aus network.external; entfernen Sie die Zeile
-problem-key_dropped = Dafür gibt es kein Feld; die Angabe wurde weggelassen
-problem-key_not_text = Der Schlüssel ist kein Text
-problem-key_repeated = Der Schlüssel kommt doppelt vor; der erste gilt
-problem-key_unknown = Unbekannter Schlüssel; er wurde weggelassen
 problem-kind_changed = Der Eintrag wurde als { TERM($before, of: "kind") } veröffentlicht; die Art lässt sich nicht mehr ändern
 problem-kind_not_for_class =
     { $actual ->
@@ -143,70 +121,35 @@ problem-kind_not_for_class =
         [municipality] Eine Gemeinde
        *[other] Ein Partner
     } darf Einträge dieser Art nicht schreiben
-problem-language_dropped = Die Sprache { $language } wird nicht unterstützt; diese Texte wurden weggelassen
-problem-language_invalid = „{ $value }“ ist keine Sprache und wurde weggelassen
-problem-language_repeated = Es gibt mehrere Texte in { $language }; es gilt der genau passende, sonst der erste
-problem-licence_alias = „{ $value }“ wurde als { $used } gelesen
-problem-licence_confirm = „{ $value }“ wurde als { $used } gelesen; bitte bestätigen
-problem-licence_deprecated = „{ $value }“ lässt offen, ob spätere Versionen gelten
-problem-licence_file_needed = Für „{ $value }“ ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
-problem-licence_unknown = „{ $value }“ ist keine bekannte Lizenz; offen gelassen
-problem-list_cut = { $count } Einträge; bei { $limit } gekürzt
 problem-list_duplicate = Diese Angabe steht bereits an Position { $first }
 problem-list_too_long = Die Liste enthält { $actual } Angaben; erlaubt sind höchstens { $limit }
-problem-maintenance_renamed = „{ $value }“ wurde als „{ TERM($used, of: "maintenance") }“ übernommen
-problem-maintenance_unknown = Die Art der Wartung „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "maintenance") }“
 problem-manifest_mismatch = Dateien und Liste der Dateien passen nicht zusammen
 problem-manifest_too_large = Die Liste der Dateien hat { $actual } Bytes; höchstens { $limit }
-problem-markup_removed = HTML oder Bilder wurden entfernt
-problem-mirror_ambiguous = nennt denselben Quelltext (url) wie { $other }; welche Datei das Original ist, lässt sich nicht erkennen. Entfernen Sie die Kopie
-problem-mirror_duplicate = beschreibt dieselbe Software wie die bereits übernommene Datei { $other }
-problem-mirror_incomplete = { $lacking ->
-        [name] der Name der Software fehlt (name)
-        [url] die Webadresse des Quelltexts fehlt (url)
-       *[description] eine Beschreibung in einer europäischen Sprache fehlt (shortDescription)
-    }
-problem-mirror_other_source = wird bereits als { $slug } aus { $source } gespiegelt
-problem-mirror_unreadable = { $reason ->
-        [too_large] die Datei ist größer als { $detail } KiB
-        [not_utf8] die Datei ist kein Text in UTF-8
-        [too_deep] die Datei ist tiefer als { $detail } Ebenen verschachtelt
-        [alias] YAML-Anker und -Aliasse sind nicht zulässig
-        [several_documents] die Datei enthält mehrere YAML-Dokumente
-        [not_mapping] die Datei ist leer oder keine publiccode.yml
-       *[not_yaml] kein gültiges YAML ({ $detail })
-    }
 problem-mirror_withdrawn = übersprungen, weil { $slug } zurückgezogen oder gesperrt wurde
 problem-missing = Diese Pflichtangabe fehlt
 problem-name_in_text = „{ $actual }“ sieht nach dem Namen einer Person aus; Einträge sind öffentlich, nennen Sie stattdessen die Stelle
-problem-name_missing = Die Software hat keinen Namen
 problem-no_draft = enthält kein „kind“ und wird nicht als Entwurf gelesen
 problem-no_german = Der deutsche Text (de) ist Pflicht
 problem-no_licence_file = Für eine eigene Lizenz ist eine Datei mit dem Zweck „Lizenztext“ erforderlich
-problem-not_boolean = „{ $value }“ ist weder ja noch nein
-problem-not_list = Eine Liste wurde erwartet
-problem-not_mapping = Schlüssel mit Werten wurden erwartet
-problem-not_text = Ein Text wurde erwartet
 problem-not_utf8 = kein UTF-8; speichern Sie die Datei in der Codierung „UTF-8“
-problem-not_yaml = Die Datei ist kein gültiges YAML: { $detail }
 problem-notes_unchanged = dies sind noch die Neuerungen der Version { $before }; bitte anpassen oder löschen
 problem-number_range = { $actual } liegt nicht zwischen { $least } und { $limit }
 problem-one_of = Genau eines davon ist nötig: { $allowed }
-problem-organisation_agrees = Die Organisation ist der Herausgeber
-problem-organisation_contradicts = „{ $value }“ ist eine andere Organisation als der Herausgeber ({ $ags })
-problem-organisation_silent = Es ist keine Organisation genannt
-problem-organisation_uri_missing = Zur Organisation fehlt die Kennung (uri)
 problem-own_entry = Eigene Einträge lassen sich nicht nachnutzen
-problem-owner_unclear = Der Rechteinhaber ist möglicherweise eine Person und wurde weggelassen
 problem-peer_twice = „{ $actual }“ steht hier zweimal
 problem-person_domain = „{ $actual }“ liegt bei einem Anbieter privater Postfächer; nennen Sie ein Funktionspostfach der Organisation
 problem-person_mailbox = „{ $actual }“ sieht nach dem Postfach einer Person aus; nennen Sie ein Funktionspostfach wie digitalisierung@…
-problem-person_removed = Ersetzte Namen, Adressen oder Nummern von Personen: { $count }
 problem-person_role = „{ $actual }“ nennt eine Person; nennen Sie die Funktion
 problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus; nennen Sie sie nur beim Kontakt
-problem-placeholder = „{ $value }“ ist ein Platzhalter und wurde weggelassen
 problem-product_unlisted = Zu „{ $actual }“ von diesem Hersteller gibt es keinen Eintrag. Wählen Sie einen vorhandenen Eintrag oder beschreiben Sie das gekaufte Produkt als Dienst: kreisnetz neu Dienst
+problem-publiccode_contacts = Kontakte werden nicht in den Eintrag übernommen; dort gilt Ihr Funktionspostfach
+problem-publiccode_language = enthält keinen Abschnitt für Deutsch (de) oder Englisch (en) und wird nicht übernommen
+problem-publiccode_person = nennt möglicherweise eine Person und wird nicht übernommen
+problem-publiccode_picture = wird nicht übernommen; zulässig sind nur Bilder in diesem Ordner, keine versteckten Dateien oder Links
+problem-publiccode_shortened = wird auf { $limit } Zeichen gekürzt
+problem-publiccode_surplus = diese Angabe wird nicht übernommen, weil höchstens { $limit } möglich sind
 problem-publiccode_unused = ist nicht lesbar und liefert keine Vorschläge; den Grund nennt: kreisnetz new publiccode.yml
+problem-publiccode_value = entspricht nicht dem Standard für publiccode.yml und wird nicht übernommen
 problem-ref_ambiguous = „{ $actual }“ steht für mehrere Herausgeber: { $allowed }
 problem-ref_circle = Diese neuen Einträge verweisen gegenseitig aufeinander: { $slugs }
 problem-ref_kind = Der Verweis führt zu einem Eintrag der Art { TERM($actual, of: "kind") }; erlaubt: { TERM($allowed, of: "kind") }
@@ -216,34 +159,24 @@ problem-ref_part = „{ $actual }“ hat keinen solchen Teil
 problem-ref_publisher = Einen Herausgeber von „{ $actual }“ gibt es hier nicht
 problem-ref_version = „{ $actual }“ gibt es nicht in dieser Version
 problem-ref_withdrawn = „{ $actual }“ wurde zurückgezogen
-problem-release_invalid = „{ $value }“ ist keine Version und wurde weggelassen
-problem-scope_unknown = Zu „{ $value }“ gehört kein Handlungsfeld
 problem-set_by_file_name = Dieses Feld ergibt sich aus dem Dateinamen; entfernen Sie die Zeile
 problem-set_by_publish = Dieses Feld wird beim Veröffentlichen ausgefüllt; entfernen Sie die Zeile
-problem-several_documents = Die Datei enthält mehr als ein Dokument
 problem-slug_fixed = Ein Eintrag dieser Art heißt { $expected }
 problem-slug_reserved = Dieser Kurzname ist für die Art { TERM($expected, of: "kind") } reserviert
-problem-software_type_unknown = Unbekannter Typ „{ $value }“; offen gelassen
 problem-spdx_case = „{ $actual }“ schreibt man „{ $nearest }“
-problem-standard_too_long = „{ $value }“ hat mehr als { $limit } Zeichen und wurde weggelassen
 problem-starter_too_large = ausgelassen: Der Startbestand hat { $actual } Einträge, eine Gemeinde darf { $limit } veröffentlichen. Sie sehen ihn, sobald ein Kreis ihn veröffentlicht
-problem-state_unknown = Der Zustand „{ $value }“ ist unbekannt; eingetragen wurde „{ TERM($used, of: "state") }“
 problem-text_character = Das Zeichen { $character } ist nicht erlaubt: keine Steuer-, unsichtbaren oder privaten Zeichen
-problem-text_cut = { $length } Zeichen; bei { $limit } gekürzt
 problem-text_html = Der Text darf kein HTML enthalten
 problem-text_image = Der Text darf keine Bilder enthalten
 problem-text_line_break = Der Text darf keinen Zeilenumbruch enthalten
 problem-text_not_normalised = Der Text liegt nicht in der Unicode-Form NFC vor
 problem-text_not_trimmed = Entfernen Sie die Leerzeichen am Anfang und am Ende
-problem-text_short = { $length } Zeichen; mindestens { $limit } sind nötig
 problem-text_too_long = Der Text hat { $actual } Zeichen; erlaubt sind höchstens { $limit }
 problem-text_too_many_bytes = Der Text hat { $actual } Bytes; erlaubt sind höchstens { $limit }
 problem-toml_backslash = Ein umgekehrter Schrägstrich (\) hat hier eine eigene Bedeutung; schreiben Sie Pfade mit /
 problem-toml_quotes = Hier stehen Anführungszeichen aus der Textverarbeitung („…“); nötig sind gerade: "…"
 problem-toml_syntax = Die Schreibweise ist ungültig (TOML): { $detail }
 problem-toml_unquoted = Setzen Sie die Angabe in Anführungszeichen: "{ $actual }"
-problem-too_deep = Listen und Schlüssel sind zu tief verschachtelt
-problem-too_large = Die Datei ist zu groß: { $bytes } Bytes
 problem-undo_changed = bleibt unverändert, weil der Eintrag inzwischen geändert wurde
 problem-unknown_ags = Zum AGS „{ $actual }“ gibt es keinen Kreis
 problem-unknown_key = Unbekanntes Feld; erlaubt: { $allowed }
@@ -254,16 +187,9 @@ problem-unknown_language = Unbekannte Sprache; erlaubt: { $allowed }
 problem-unknown_task = eine Aufgabe „{ $actual }“ gibt es nicht; die Liste: kreisnetz hilfe aufgaben
 problem-unknown_value = „{ $actual }“ ist nicht erlaubt; erlaubt: { $allowed }
 problem-unknown_value_nearest = „{ $actual }“ ist nicht erlaubt; meinten Sie „{ $nearest }“?
-problem-url_invalid = „{ $value }“ ist keine vollständige http(s)-Adresse und wurde weggelassen
-problem-url_missing = Die Adresse des Quelltexts fehlt
 problem-use_exists = Diese Nutzung ist bereits eingetragen ({ $actual }); ändern Sie stattdessen diesen Eintrag
-problem-used_by = Nutzer laut Herausgeber: { $count }; das ist keine Nachnutzung
-problem-variant = Eine Variante anderer Software ({ $count } genannt)
-problem-version_missing = publiccodeYmlVersion fehlt
-problem-version_newer = Version { $value } ist neuer als { $known }, die neueste hier bekannte
 problem-version_older = { $actual } ist älter als die veröffentlichte Version { $before }; sie würde diese ersetzen und anderen als neu angeboten
 problem-version_public = damit wird die eingesetzte Version öffentlich, und nach einem Rückruf sehen alle, ob Sie betroffen sind; lassen Sie die Version weg
-problem-version_unknown = „{ $value }“ ist keine Version des Standards
 problem-words_outdated = Bitte prüfen Sie Kurzbeschreibung und Beschreibung; diese Wörter stammen möglicherweise noch aus der früheren Fassung: { $names }
 problem-words_shortened = Der Text wird nur zum Teil oder gar nicht durchsuchbar, weil der dafür vorgesehene Platz in Ihrem Katalog ausgeschöpft ist
 problem-wrong_type =

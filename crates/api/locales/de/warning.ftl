@@ -32,7 +32,6 @@ warning-mirror_delisted = Diese Software wird bei { $where } nicht mehr geführt
 warning-mirror_superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft: kreisnetz zeige { $where }
 warning-mirrored = Aus einer öffentlichen Liste übernommen, ungeprüft. Quelle: { $where }
 warning-newer_version = { $where }: benötigt eine neuere Version von kreisnetz und fehlt deshalb in der Suche
-warning-no_export_url = Dateien ohne Abrufadresse wurden weggelassen: { $where }; der Herausgeber kann dafür export_url im Eintrag „node“ eintragen
 warning-not_handed_over = Auf diesem Rechner gespeichert, aber noch kein anderer Knoten hat Ihre letzte Änderung bestätigt. Übergeben Sie sie später: kreisnetz abgleichen
 warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig wären oder ihr Name vergeben ist: { $where }
 warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Herausgebers ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren

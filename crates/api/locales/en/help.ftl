@@ -189,14 +189,6 @@ help-command-export =
                            the file is written
       --publisher COUNTY   only this county; repeatable
       -o FILE              output file; use --yes to overwrite
-
-      export dcat          your catalog as RDF for data portals (default: stdout)
-      --all                all counties; --publisher COUNTY selects one
-      --format ttl|rdfxml  default: rdfxml for -o FILE.rdf or .xml, otherwise ttl
-      --kind KIND          only these kinds
-      --programme REF      only entries funded by this programme
-
-      export publiccode REF   software as publiccode.yml
 help-command-help =
     kreisnetz help [TOPIC]: show help for a command, topic or error code
 
@@ -305,7 +297,6 @@ help-command-publish =
       --allow-secret PATH  publish this file or folder despite suspected secrets
       --allow-older        publish a version that is older than the current one
       --starter            also publish the built-in list of 264 solutions
-      --source NAME        mirror a folder or archive of publiccode.yml files
       --wait N             wait until N other nodes have the new catalog
       --confirm            confirm once a year that all entries and uses hold
       --from COUNTY        take the entries of your county's previous identity;
@@ -485,7 +476,6 @@ help-examples-edit =
 help-examples-export =
     kreisnetz export site website
     kreisnetz export bundle -o catalogs.bundle
-    kreisnetz export dcat -o catalog.ttl
 help-examples-help =
     kreisnetz help search
     kreisnetz help all

@@ -101,9 +101,6 @@ hint-import_invalid-bundle_newer = install the newer kreisnetz
 hint-import_invalid-charter = a member writes one with: kreisnetz charter show -o FILE
 hint-import_invalid-charter_incomplete = do not sign it; ask for a new proposal
 hint-import_invalid-charter_irregular = do not sign it; update kreisnetz or ask for a new proposal
-hint-import_invalid-collection_damaged = download it again, or unpack it and import the folder
-hint-import_invalid-collection_empty = files ending in .yml or .yaml are read; links and hidden files are not
-hint-import_invalid-collection_format = put all files of the source into one folder and import that
 hint-import_invalid-document_link = name the file itself
 hint-import_invalid-document_unreadable = check its name, its size and its permissions
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
@@ -118,6 +115,7 @@ hint-import_invalid-invitation_page = give the address of the public catalog's s
 hint-import_invalid-login = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-mistyped = compare it with the sheet; each group has five characters
 hint-import_invalid-no_commit = only what is committed is published: git commit
+hint-import_invalid-no_publiccode = check that it is the right file
 hint-import_invalid-no_sheet = name the file that kreisnetz init wrote, or leave out --sheet and type the key in
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
@@ -317,9 +315,6 @@ hint-timeout-unreachable =
     take the catalog from a backup or bundle: --from FILE
 
 hint-too_large = make it smaller; large texts belong in a file of an asset
-hint-too_large-collection =
-    the limits are { $files } YAML files with { $yaml } MiB in total, and for an archive { $packed } MiB packed and { $unpacked } MiB unpacked
-    copy only the publiccode.yml files into a folder and import that
 hint-too_large-file = check that it is the right file
 hint-too_large-response = request fewer entries at a time
 hint-unknown_command = kreisnetz help
@@ -376,8 +371,6 @@ hint-usage-other_county =
     then { $name } adds this with kreisnetz edit SLUG: successor = "{ $own }/SLUG"
     all its users get a message with the command that follows it
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
-hint-usage-publiccode = only its publisher can add that; kreisnetz show { $ref } shows the current fields
-hint-usage-publiccode_mirrored = the maker's file is at { $repository }
 hint-usage-read_only = changes are made with the command line: kreisnetz help
 hint-usage-row = search again (numbers are valid for ten minutes), or name the entry as county/name
 hint-usage-saved_search = Shorten the search words, or remove another search.

@@ -11,7 +11,6 @@ label-class = Level
 label-confirmed_on = Confirmed on
 label-costs = Costs
 label-effort_days = Introduction
-label-export_url = Open data
 label-joinable = open to other counties
 label-joinable-service = service open to other counties
 label-licence = Licence

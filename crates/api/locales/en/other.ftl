@@ -136,9 +136,6 @@ course-on = { $stage } on { $day }
 course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
 
-derived-done = { $file } written, { $size }
-derived-would = Would write { $file }, { $size }; nothing was written
-
 document-description = Description, or - for none [as above]:
 document-licence = What may others do with it?
 document-new = A few questions about { $name }. Enter accepts each suggestion.

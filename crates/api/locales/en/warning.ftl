@@ -32,7 +32,6 @@ warning-mirror_delisted = { $where } no longer lists this software.
 warning-mirror_superseded = A member publishes this software in its own name; nothing proves that it is the maker: kreisnetz show { $where }
 warning-mirrored = Copied from a public list, unverified. Source: { $where }
 warning-newer_version = { $where }: needs a newer version of kreisnetz, and is left out of searches
-warning-no_export_url = files left out, because nobody could fetch them: { $where }; an export_url in the entry "node" of their county would include them
 warning-not_handed_over = Saved on this machine, but no other node has confirmed your latest change. Hand it over later: kreisnetz sync
 warning-not_taken_over = not taken over, because they would be invalid in your catalog or their name is taken: { $where }
 warning-original_remains = this does not erase { $where }, which may have the same text and files; withdraw that too, with the recovery sheet of its publisher, or ask the trustees to block it

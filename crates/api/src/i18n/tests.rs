@@ -265,12 +265,6 @@ fn every_diagnostic_has_an_english_message() {
             "{slug} only receives {provided:?}"
         );
     }
-    for slug in kreisnetz_interop::publiccode::FINDING_SLUGS {
-        assert!(
-            english.contains_key(&key_for(slug)),
-            "problem-{slug} is missing"
-        );
-    }
 }
 
 #[test]

@@ -37,23 +37,6 @@ impl Document for SiteData {
     const SCHEMA: &'static str = "kreisnetz.site/1";
 }
 
-/// Result of exporting catalogs to a third-party format.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct DerivedData {
-    pub dry_run: bool,
-    /// Output path; `null` for stdout.
-    pub file: Option<String>,
-    pub bytes: u64,
-    /// The format, such as `ttl`.
-    pub format: String,
-    /// The exported text, if no file was given.
-    pub content: Option<String>,
-}
-
-impl Document for DerivedData {
-    const SCHEMA: &'static str = "kreisnetz.derived/1";
-}
-
 /// A publisher omitted from a bundle.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct SkippedPublisher {

@@ -33,7 +33,7 @@ pub(super) fn find(format: FileFormat, bytes: &[u8]) -> Option<Vec<String>> {
 
     let distinct: BTreeSet<_> = found
         .iter()
-        .map(|value| shorten(&clean_line(value).text, VALUE_CHARS_MAX))
+        .map(|value| shorten(&clean_line(value), VALUE_CHARS_MAX))
         .filter(|value| !value.is_empty())
         .collect();
     Some(distinct.into_iter().collect())

@@ -20,6 +20,7 @@ use kreisnetz_present::wording::task::answer_title;
 use super::publish::input::{self, Input};
 use super::publish::{finish, sign};
 use crate::connect::node_or_embedded;
+use crate::render::problem;
 use crate::session::Session;
 use crate::shell::shell_quote;
 use crate::{handover, interrupt, page_url};
@@ -56,8 +57,13 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     let path = Path::new(kind);
     let draft = match input::extension(path).as_str() {
         "yml" | "yaml" => {
-            let (draft, _problems) = input::convert(session, path)?;
-            draft
+            let read = input::read_publiccode(session, path)?;
+            for found in &read.problems {
+                session
+                    .output
+                    .note(problem::line(found, session.screen).trim_end());
+            }
+            read.draft()
         }
         _ => draft_from_template(session, kind, &args).await?,
     };

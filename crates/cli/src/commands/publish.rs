@@ -38,9 +38,7 @@ pub(super) struct PublishArgs {
     allow_secret: Vec<SafePath>,
     #[arg(long, requires = "paths")]
     allow_older: bool,
-    #[arg(long, value_name = "NAME", conflicts_with = "from", requires = "paths")]
-    source: Option<String>,
-    #[arg(long, conflicts_with_all = ["from", "source"])]
+    #[arg(long, conflicts_with = "from")]
     starter: bool,
     #[arg(long, value_name = "N", value_parser = parse_number)]
     wait: Option<u64>,
@@ -106,8 +104,6 @@ fn add_paths(
         // With `--from`, the arguments are slugs.
         let slugs = args.paths.iter().map(|path| path.display().to_string());
         input.request.slugs = slugs.collect();
-    } else if let Some(source) = &args.source {
-        input.add_mirror(session, &args.paths, source)?;
     } else {
         for path in &args.paths {
             shares.extend(input.add(session, path)?);

@@ -204,7 +204,6 @@ fn county_with_two_identities_is_not_counted_twice() {
         &["search", "LandRäume"],
         &["search", "LandRäume", "--json"],
         &["show", "uelzen/bus", "--all"],
-        &["export", "dcat", "--all"],
     ] {
         let out = uelzen.run(words).ok().stdout;
         assert!(out.contains("umstritten"), "{words:?}: {out}");

@@ -113,8 +113,6 @@ impl MarkedAsset {
              show {county}/ --json
              compare {reference} luechow-dannenberg/bericht
              search --kind asset --json
-             export dcat --all
-             export publiccode {reference}
              export bundle -o OUT/bundle
              backup create OUT"
         );
@@ -151,7 +149,7 @@ impl MarkedAsset {
             "/ /entries /entries.json /entries?kind=adoption /entries/{reference} \
              /entries/{reference}/files /entries/luechow-dannenberg/nachnutzung-kuubu \
              /entries/luechow-dannenberg/bericht /publishers/{county} /publishers/luechow-dannenberg \
-             /new /new.atom /map?ref={reference} /dcat/entry/kuubu.ttl"
+             /new /new.atom /map?ref={reference}"
         );
         let file = format!("/entries/{reference}/files/daten/{name}.txt");
         let mut found = Vec::new();

@@ -32,11 +32,6 @@ const WITH_CATALOGS: &[Row] = &[
     ("adoptions", "--stage ended", "-uelzen/kuubu"),
     ("show uelzen/raeume", "--all", "+Use in Lüchow-Dannenberg"),
     ("adopt uelzen/kuubu -n --json", "--update", "+\"version\":\"2.2.0\""),
-    ("export dcat --all", "--format rdfxml", "+<rdf:RDF"),
-    ("export dcat --all", "--kind offer", "-a dcat:Catalog"),
-    ("export dcat --all", "--programme uelzen/foerderung", "-a dcat:Catalog"),
-    ("export dcat --all", "-o TMP/catalog.ttl", "-@prefix"),
-    ("export dcat --all --json", "-o TMP/catalog.rdf", "+rdfxml"),
     ("config show", "--origin", "+config.toml"),
     ("status", "--color always", "+\x1b["),
     ("status", "KREISNETZ_UI__ACCESSIBLE=true", "+County: "),
@@ -96,8 +91,6 @@ fn assert_effects(town: &Town, node: &Node, rows: &[Row]) {
     }
 }
 
-const PROGRAMME: &str = include_str!("../../../../testnet/content/uelzen/heimat-2-0.toml");
-
 #[test]
 fn flags_affect_the_output() {
     let mut town = Town::started(2);
@@ -105,7 +98,6 @@ fn flags_affect_the_output() {
     write_asset(uelzen, 4, 100);
     uelzen.write_draft("raeume", &service("Räume"));
     uelzen.write_draft("lotse", &service("Lotse"));
-    uelzen.write_draft("foerderung", PROGRAMME);
     uelzen.publish();
     wait_for("the catalog", || neighbour.search("Grillplatz").len() == 2);
     for adoption in [

@@ -26,9 +26,7 @@ fn stalled_requests_are_closed() {
         .map(|_| TcpStream::connect(("127.0.0.1", port)).unwrap())
         .collect();
     for stream in &mut held {
-        stream
-            .write_all(b"GET /dcat/catalog.ttl HTTP/1.1\r\nHost: localh")
-            .unwrap();
+        stream.write_all(b"GET / HTTP/1.1\r\nHost: localh").unwrap();
     }
     let started = Instant::now();
     node.run(&["status"]).ok();
@@ -37,7 +35,7 @@ fn stalled_requests_are_closed() {
         started.elapsed().as_secs_f32()
     );
     wait_for("the web listener to respond", || {
-        get(port, "/dcat/catalog.ttl", &[]).0 == 200
+        get(port, "/", &[]).0 == 200
     });
     println!(
         "the web listener responded after {:.1} s",

@@ -97,21 +97,14 @@ fn responses_have_security_headers_and_right_type() {
     for (path, extra, status, is_page) in [
         ("/", &[][..], 200, true),
         ("/nichts", &[], 404, true),
+        ("/v1/status", &[], 404, true),
         (start.link("app.css"), &[], 200, false),
         ("/", &["-H", "Host: evil.example"], 421, true),
-        (
-            "/dcat/catalog.ttl",
-            &["-H", "Host: evil.example"],
-            421,
-            false,
-        ),
+        ("/entries.json", &["-H", "Host: evil.example"], 421, false),
         ("/", &["-H", "X-Forwarded-For: 203.0.113.7"], 403, true),
         ("/entries/%FF/x/files", &["--compressed"], 400, true),
         ("/contribute", &["-d", "title=x"], 405, true),
-        ("/dcat/catalog.ttl", &["-X", "DELETE"], 405, false),
-        ("/dcat/", &[], 404, false),
-        ("/dcat/../status", &["--path-as-is"], 404, false),
-        ("/dcat/nichts", &["--compressed"], 404, false),
+        ("/entries.json", &["-X", "DELETE"], 405, false),
     ] {
         let response = curl(uelzen, path, extra);
         assert_eq!(

@@ -33,23 +33,6 @@ pub(crate) fn js_client() -> PathBuf {
     folder
 }
 
-/// Returns the folder of real publiccode.yml files.
-pub(crate) fn publiccode_files() -> PathBuf {
-    test_data("publiccode")
-}
-
-pub(crate) fn test_data(name: &str) -> PathBuf {
-    let data = std::env::var_os("TEST_DATA_DIR")
-        .map_or_else(|| in_checkout("../shared/data"), PathBuf::from);
-    let folder = data.join(name);
-    assert!(
-        folder.is_dir(),
-        "{} is missing; set TEST_DATA_DIR",
-        folder.display()
-    );
-    folder
-}
-
 pub(crate) fn require_root() {
     assert!(
         rustix::process::geteuid().is_root(),

@@ -162,7 +162,6 @@ fn public_pages_leak_no_private_data() {
         "/status",
         "/contribute",
         "/edit/",
-        "/dcat/catalog.ttl",
         "/entries?kind=node",
         "/entries/uelzen/node.json",
         "/entries/uelzen/entwurf",
@@ -175,14 +174,6 @@ fn public_pages_leak_no_private_data() {
     }
     let kept = std::fs::read_dir(uelzen.home.join("blobs/kept")).unwrap();
     assert_eq!(kept.count(), 1, "only the own asset is stored");
-
-    // The DCAT catalog is served on the staff port, but exposed to the internet.
-    uelzen.write_draft("raumplan", &software("raumplan"));
-    uelzen.publish_draft("raumplan", &["--yes"]).ok();
-    uelzen.run(&["show", "celle/geheimplan"]).ok();
-    let (_, listed) = get(staff, "/intern/dcat/catalog.ttl", "Host: localhost");
-    assert!(listed.contains("raumplan"), "{listed}");
-    assert!(!listed.contains("geheimplan"), "{listed}");
 
     let pages = crawl(staff, "/intern", &["/status"]);
     assert!(pages["/intern/entries/celle/geheimdienst"].contains("Geheimer Rufbus"));

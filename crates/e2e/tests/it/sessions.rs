@@ -157,7 +157,6 @@ fn mistyped_references_get_suggestions() {
         "adopt raeume --dry-run",
         "adopt uelzen/raume --dry-run",
         "compare raeume uelzen/county",
-        "export publiccode raeume",
         "show uelzen --files",
         "show rufbus",
         "show raeu --json",

@@ -142,7 +142,6 @@ impl<'a> NodeView<'a> {
     }
 
     getters! {
-        export_url: text;
         page: text;
     }
 
@@ -228,7 +227,6 @@ impl<'a> AssetView<'a> {
     getters! {
         /// Returns the licence, an SPDX expression.
         licence: text;
-        copyright: text;
         /// Returns the version. Versions are opaque and have no order.
         version: text;
         released: date;
@@ -247,15 +245,6 @@ impl<'a> AssetView<'a> {
         privacy: text;
         /// Returns what is new in this version.
         release_notes: lang;
-    }
-
-    /// Returns the maintenance type (vocabulary `maintenance`).
-    pub fn maintenance(&self) -> Option<&'a str> {
-        self.0.map("maintenance")?.text("type")
-    }
-
-    pub fn maintainer(&self) -> Option<&'a str> {
-        self.0.map("maintenance")?.text("by")
     }
 
     /// Returns the fields taken from publiccode.yml: platforms, type, categories and so on.

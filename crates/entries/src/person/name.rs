@@ -23,7 +23,7 @@ pub fn is_person_name(name: &str) -> bool {
 }
 
 /// Returns whether `name` contains an organisation or role keyword.
-pub fn is_organisation(name: &str) -> bool {
+fn is_organisation(name: &str) -> bool {
     let lower = name.to_lowercase();
     let registered = [" e. v.", " e.v.", " e.v", " ev"]
         .iter()

@@ -1,10 +1,6 @@
-//! Finds phone numbers in text and normalises them for comparison.
+//! Finds phone numbers in text.
 
 use std::ops::Range;
-
-/// Minimum number of significant digits in a phone number. A lower limit would match years and
-/// version numbers.
-const DIGITS_MIN: usize = 6;
 
 /// Returns whether `text` is an international phone number: `^\+[1-9]\d{6,14}$`.
 pub fn is_phone(text: &str) -> bool {
@@ -17,47 +13,19 @@ pub fn is_phone(text: &str) -> bool {
 
 /// Returns the byte ranges of likely phone numbers in `text`.
 pub fn find_phone_numbers(text: &str) -> Vec<Range<usize>> {
-    let mut found = runs(text, |c| matches!(c, '+' | ' ' | '/' | '-' | '(' | ')'));
+    let mut found = runs(text);
     found.retain(|run| looks_like_phone(&text[run.clone()]));
     found
 }
 
-/// Returns the byte ranges of all digit sequences in `text`, including their separators.
-pub fn find_digit_runs(text: &str) -> Vec<Range<usize>> {
-    runs(text, |c| {
-        matches!(c, '+' | ' ' | '/' | '-' | '(' | ')' | '.')
-    })
-}
-
-/// Returns the digits of a phone `number` without its country code and leading zeros. Returns
-/// `None` if too few digits remain.
-pub fn significant_digits(number: &str) -> Option<String> {
-    let digits: String = number
-        .replace("(0)", "")
-        .chars()
-        .filter(char::is_ascii_digit)
-        .collect();
-    let without_country_code = if number.trim_start().starts_with('+') {
-        digits.get(2..)
-    } else {
-        None
-    };
-    let national = digits
-        .strip_prefix("0049")
-        .or(without_country_code)
-        .unwrap_or(&digits)
-        .trim_start_matches('0');
-    (national.len() >= DIGITS_MIN).then(|| national.to_owned())
-}
-
 /// Returns the byte ranges of the runs of digits and separators in `text`.
-fn runs(text: &str, is_separator: fn(char) -> bool) -> Vec<Range<usize>> {
+fn runs(text: &str) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     let mut run: Option<Range<usize>> = None;
     for (at, c) in text.char_indices() {
         if c.is_ascii_digit() {
             run.get_or_insert(at..at).end = at + 1;
-        } else if c == '+' || !is_separator(c) {
+        } else if !matches!(c, ' ' | '/' | '-' | '(' | ')') {
             found.extend(run.take().filter(|run| !run.is_empty()));
             run = (c == '+').then_some(at..at);
         } else if run.is_none() && c == '(' {
@@ -108,33 +76,6 @@ mod tests {
         ] {
             assert!(find_phone_numbers(text).is_empty(), "{text}");
         }
-    }
-
-    #[test]
-    fn normalises_phone_number_formats() {
-        for text in [
-            "+49 581 820-0123",
-            "0049 581 8200123",
-            "0581/820-0123",
-            "+49 (0)581 8200123",
-            "(0581) 820 01 23",
-        ] {
-            assert_eq!(
-                significant_digits(text).as_deref(),
-                Some("5818200123"),
-                "{text}"
-            );
-        }
-        assert_eq!(significant_digits("2025"), None);
-    }
-
-    #[test]
-    fn finds_numbers_in_text() {
-        let text = "Ruf 0581.820-0123 an, seit 2022.";
-        assert_eq!(
-            found(text, find_digit_runs(text)),
-            ["0581.820-0123", "2022"]
-        );
     }
 
     #[test]

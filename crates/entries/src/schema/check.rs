@@ -8,7 +8,9 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 
 use super::issue::PathStep;
-use super::{Field, Issue, Path, Presence, Schema, ValidationContext, envelope, mirror, slug};
+use super::{
+    Field, Issue, Path, Presence, Schema, Shape, ValidationContext, envelope, mirror, slug,
+};
 use crate::scalar;
 use crate::tree::{Tree, TreeMap};
 use crate::writer::Writer;
@@ -41,6 +43,31 @@ pub(crate) fn check(schema: &Schema, root: &TreeMap, context: ValidationContext<
     }
     drop_repeated_name_warnings(&mut issues);
     issues
+}
+
+/// Returns the rule violations in `text` as a value of `shape`, or as one of its translations. Rules
+/// that need the rest of an entry are skipped.
+pub fn check_text(schema: &Schema, shape: &Shape, text: &str) -> Vec<Issue> {
+    let mut value = Tree::from(text);
+    if matches!(
+        shape,
+        Shape::LangLine { .. } | Shape::LangText { .. } | Shape::Role { .. }
+    ) {
+        value = Tree::Map([("de", value)].into_iter().collect());
+    }
+
+    let empty = TreeMap::default();
+    let mut check = Check {
+        schema,
+        root: &empty,
+        body: &empty,
+        context: ValidationContext::default(),
+        modified: None,
+        path: Path::default(),
+        issues: Vec::new(),
+    };
+    check.value(&value, shape);
+    check.issues
 }
 
 /// Drops the warning for each name that already caused an error.

@@ -113,14 +113,6 @@ pub fn has_custom_licence(expression: &str) -> bool {
     expression.contains("LicenseRef-")
 }
 
-/// Returns the licence in a form that SPDX tools accept.
-pub fn to_spdx(expression: &str) -> &str {
-    match expression {
-        PROPRIETARY => "LicenseRef-proprietary",
-        other => other,
-    }
-}
-
 /// Returns the licence family of an SPDX expression.
 ///
 /// `AND` yields the stricter family, and `OR` the more permissive one. An invalid expression yields

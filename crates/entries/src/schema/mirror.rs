@@ -9,10 +9,10 @@ use crate::tree::TreeMap;
 /// Name of the field that marks an asset as a copy from a public directory.
 pub const KEY: &str = "mirror";
 /// Maximum length of a source name in characters.
-pub const SOURCE_CHARS_MAX: usize = 100;
+const SOURCE_CHARS_MAX: usize = 100;
 
 /// Maximum number of users that a mirror quotes from its source.
-pub const USED_BY_MAX: usize = 200;
+const USED_BY_MAX: usize = 200;
 
 pub(super) const FIELD: Field = Field::optional(
     KEY,
@@ -46,8 +46,8 @@ pub(super) const FIELD: Field = Field::optional(
             "users, according to the source",
         ),
     ]),
-    "gespiegelt; wird von publish --source gesetzt",
-    "mirrored; set by publish --source",
+    "gespiegelt; wird von publish --starter gesetzt",
+    "mirrored; set by publish --starter",
 )
 .set_by_command();
 

@@ -18,14 +18,15 @@ pub(super) const NODE: Schema = Schema {
     continuable: false,
     can_go_stale: false,
     listing: Listing::Hidden,
-    overview: &["nodes", "export_url"],
+    overview: &["nodes"],
     body: &[
         Field::optional(
             "export_url",
             Shape::Url,
-            "öffentliche Adresse der Exporte",
-            "public URL of the exports",
-        ),
+            "Adresse früherer Exporte; wird nicht mehr verwendet",
+            "URL of former exports; no longer used",
+        )
+        .set_by_command(),
         Field::optional("page", Shape::Url, "öffentliche Seite", "public page").set_on_publish(),
         Field::required("nodes", Shape::list(&PEER, NODES_MAX), "Knoten", "nodes"),
     ],

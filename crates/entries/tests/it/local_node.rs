@@ -99,8 +99,11 @@ fn updating_a_node_entry_preserves_title_and_export_url() {
         [(moved_node().peer_id, moved_node().addresses, None)]
     );
     assert_eq!(
-        (corrected.title(), corrected.node().unwrap().export_url()),
-        (entry.title(), entry.node().unwrap().export_url())
+        (
+            corrected.title(),
+            corrected.body().unwrap().text("export_url")
+        ),
+        (entry.title(), entry.body().unwrap().text("export_url"))
     );
     assert_eq!(
         moved_node().update_entry(&corrected, before.today),

@@ -80,8 +80,8 @@ settings! {
         free_min: Size = "1GiB", Text(SIZE), Restart;
     }
 
-    /// The web server. It serves the staff pages, the public page and the catalog export for data
-    /// portals. The staff pages have no login and are only served on the intranet.
+    /// The web server. It serves the staff pages and the public page. The staff pages have no
+    /// login and are only served on the intranet.
     web: Web {
         /// Whether to serve the pages at the address in `listen`.
         enabled: bool = false, Bool, Restart;

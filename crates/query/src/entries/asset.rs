@@ -13,7 +13,7 @@ use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
     /// Looks up an asset and checks that its files may be accessed. The web pages, the control API
-    /// and `adopt` access files only through this function or [`Self::own_asset`].
+    /// and `adopt` access files only through this function.
     ///
     /// `digest` selects a version that we have adopted. The default is the current
     /// version, or the adopted one if `text` names it or its publisher is no longer a member.
@@ -89,25 +89,6 @@ impl QueryView {
             return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
         }
         Ok(entry)
-    }
-
-    /// Looks up an exportable asset in the own catalog. Unlike [`Self::asset`], it does not follow
-    /// the entry to a successor, and its errors contain no suggestions.
-    pub fn own_asset(&self, slug: &Slug) -> Result<NamedAsset, Failure> {
-        let known = self.own()?;
-        let name = format!("{}/{slug}", known.slug());
-        let Some(found) = self.exportable_entry(known, slug)? else {
-            return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
-        };
-        self.check_file_access(known, &found.entry, &name)?;
-        let publisher = known.identity.publisher();
-        Ok(NamedAsset::new(
-            name,
-            publisher,
-            &found.entry,
-            None,
-            self.is_recalled(&found),
-        ))
     }
 
     fn check_file_access(

@@ -7,7 +7,6 @@ mod charter;
 #[allow(unreachable_pub)]
 mod contacts;
 mod costs;
-mod dcat_export;
 mod decision_support;
 mod inbox;
 mod joining;

@@ -1,9 +1,7 @@
 //! Who counts as a user of a solution, under which tasks it stands, and how it is named.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{
-    Adopter, PubliccodeRequest, SearchRequest, ShowRequest, TaskData, TaskRequest,
-};
+use kreisnetz_api::{Adopter, SearchRequest, ShowRequest, TaskData, TaskRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_present::wording::task::user_note;
 use kreisnetz_replica::derived::rows_touched;
@@ -234,12 +232,7 @@ fn name_with_one_match_needs_no_county() {
     assert!(show(&world, "bus").entry.mirror.is_some());
     assert!(compared(&world, &["kuubu", "portal"], "used_by").is_some());
 
-    world.publish(UELZEN, vec![county(90_000)]);
     let view = world.view(9);
-    let export = PubliccodeRequest {
-        reference: "kuubu".into(),
-    };
-    view.publiccode(&export).unwrap();
     let ambiguous = ShowRequest {
         reference: "zweimal".into(),
         ..ShowRequest::default()

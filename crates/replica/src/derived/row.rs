@@ -9,11 +9,11 @@ use kreisnetz_api::facets::{OTHER_KINDS, PRODUCTS};
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::scalar::normalise_url;
 use kreisnetz_entries::schema::{self, Listing, Schema, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, ReportType, State};
 use kreisnetz_identity::{Digest, PublisherId};
-use kreisnetz_interop::publiccode::normalise_url;
 use kreisnetz_search::DocumentId;
 use serde::{Deserialize, Serialize};
 

@@ -184,7 +184,7 @@ fn read(form: &Submission) -> Values {
 
     let mut values = Values::new();
     for (name, value) in typed.chain(picked).filter(|(name, _)| is_plain(name)) {
-        let value = clean(value).text;
+        let value = clean(value);
         if !value.is_empty() {
             values.insert(name.to_owned(), value);
         }

@@ -23,7 +23,7 @@ use crate::http::reply::Reply;
 /// Decides who may read the staff pages.
 #[derive(Clone, Debug)]
 pub(super) struct Access {
-    pub(super) hosts: Hosts,
+    hosts: Hosts,
     /// IP ranges that count as part of the intranet, in addition to the private ranges.
     clients: Vec<IpNet>,
 }
@@ -81,7 +81,7 @@ impl Access {
     }
 }
 
-pub(super) fn host(request: &Request) -> &str {
+fn host(request: &Request) -> &str {
     let value = request.headers().get(header::HOST);
     value
         .and_then(|host| host.to_str().ok())

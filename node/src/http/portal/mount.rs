@@ -58,7 +58,7 @@ async fn forward(State(mount): State<Arc<Mount>>, mut request: Request, next: Ne
 
 fn is_for_programs(path: &str) -> bool {
     let is_file = path.contains("/files/") || path.contains("/read/");
-    path.starts_with("/dcat/") || path.ends_with(".json") && !is_file
+    path.ends_with(".json") && !is_file
 }
 
 /// Replaces the body of an error response with an HTML error page.

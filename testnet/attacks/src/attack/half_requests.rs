@@ -50,7 +50,7 @@ async fn begin(address: SocketAddr, begun: Count) {
     loop {
         if let Ok(mut stream) = TcpStream::connect(address).await
             && stream
-                .write_all(b"GET /dcat/catalog.ttl HTTP/1.1\r\nHost: localh")
+                .write_all(b"GET / HTTP/1.1\r\nHost: localh")
                 .await
                 .is_ok()
         {

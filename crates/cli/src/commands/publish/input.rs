@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    ApiResult, DraftText, LeavesRequest, MirrorInput, Problem, ProblemLevel, PublishData,
-    PublishRequest,
+    ApiResult, DraftText, LeavesRequest, Problem, ProblemLevel, PublishData, PublishRequest,
 };
+use kreisnetz_authoring::publiccode::Publiccode;
 use kreisnetz_authoring::share::Share;
-use kreisnetz_authoring::{draft_text, files, mirror, publiccode};
+use kreisnetz_authoring::{draft_text, files};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
@@ -78,8 +78,7 @@ impl Input {
         path: &Path,
     ) -> Result<Option<Share>, Failure> {
         let home = self.home.clone();
-        let ags = session.config().node.county.parse().ok();
-        let share = |path| Share::open(&home, path, ags).map(Some);
+        let share = |path| Share::open(&home, path).map(Some);
 
         if session.as_user(path, || path.is_dir()) {
             return if self.add_folder(session, path)? {
@@ -101,9 +100,9 @@ impl Input {
             "yml" | "yaml"
                 if name.starts_with("publiccode") || text.contains("publiccodeYmlVersion") =>
             {
-                let (draft, problems) = convert(session, path)?;
-                self.problems.extend(problems);
-                self.add_draft(draft, parent(path))?;
+                let read = read_publiccode(session, path)?;
+                self.add_draft(read.draft(), parent(path))?;
+                self.problems.extend(read.problems);
             }
             "" | "toml" | "txt" if draft_text::is_draft(&text) || name.contains(EDITED_MARK) => {
                 self.add_toml(session, path, false)?
@@ -180,22 +179,6 @@ impl Input {
         self.add_staged(draft, |draft, target| {
             files::stage(&home, draft, folder, target)
         })
-    }
-
-    pub(crate) fn add_mirror(
-        &mut self,
-        session: &Session<'_>,
-        paths: &[PathBuf],
-        source: &str,
-    ) -> Result<(), Failure> {
-        let [path] = paths else {
-            return Err(Failure::new(ErrorCode::Usage).detail("one_input"));
-        };
-        self.request.mirror = Some(MirrorInput {
-            source: source.to_owned(),
-            files: session.as_user(path, || mirror::read(path))?,
-        });
-        Ok(())
     }
 
     /// Sends `request`, and adds the problems that the node cannot know to its answer.
@@ -345,15 +328,13 @@ pub(crate) fn edited_file_name(slug: Option<&str>) -> String {
     format!("{slug}{EDITED_MARK}{}.toml", &token()[..6])
 }
 
-/// Converts a `publiccode.yml`.
-pub(crate) fn convert(
+pub(crate) fn read_publiccode(
     session: &mut Session<'_>,
     path: &Path,
-) -> Result<(DraftText, Vec<Problem>), Failure> {
+) -> Result<Publiccode, Failure> {
     let bytes = session.read(path, DRAFT_BYTES_MAX as u64)?;
-    let ags = session.config().node.county.parse().ok();
     session.as_user(path, || {
-        publiccode::convert(&path.display().to_string(), &bytes, parent(path), ags)
+        Publiccode::read(&path.display().to_string(), &bytes, parent(path))
     })
 }
 
