@@ -456,7 +456,7 @@ fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
     let own = publishers.find(|publisher| publisher.admission == Admission::Own);
     let only_we = own.map(|own| vec![own.name]);
     let entries = data.items.into_iter().filter(|hit| {
-        let is_our_product = hit.entry.is_product() && only_we.as_ref() == Some(&hit.usage.used_by);
+        let is_our_product = hit.entry.is_outside() && only_we.as_ref() == Some(&hit.usage.used_by);
         !hit.entry.is_own() && !is_our_product
     });
     let is_truncated = data.total > HITS_MAX;

@@ -1,7 +1,7 @@
 //! Publisher, entry and file types shared by all responses.
 
-use kreisnetz_entries::schema;
 use kreisnetz_entries::vocabulary::{AssetType, Availability, Stage, State};
+use kreisnetz_entries::{ProductKey, schema};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -139,10 +139,7 @@ pub struct Copies {
     pub checked: Moment,
 }
 
-/// Summary of an entry or of an outside product, as used in lists.
-///
-/// A product has the kind `product` and the reference `product/VENDOR/NAME`. Its summary names its
-/// author. It has no `publisher`, `seq` or `digest`.
+/// Summary of an entry, as used in lists.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Entry {
     /// Reference of the entry, `county/slug`.
@@ -163,10 +160,10 @@ pub struct Entry {
     pub version: Option<UntrustedText>,
     /// Sequence number of the catalog version in which the entry last changed. It restarts at 1
     /// when the publisher replaces its signing key.
-    pub seq: Option<u64>,
+    pub seq: u64,
     /// SHA-256 of the entry's bytes, 64 hex digits.
-    pub digest: Option<String>,
-    pub publisher: Option<Publisher>,
+    pub digest: String,
+    pub publisher: Publisher,
     /// The state of an asset, a service or a request.
     pub state: Option<State>,
     /// The stage of an adoption.
@@ -183,10 +180,10 @@ pub struct Entry {
     /// the software's maker.
     #[serde(default)]
     pub mirror: Option<Mirror>,
-    /// The outside product that this item is, or that this adoption or mirror names.
+    /// The outside product that this adoption or mirror names.
     #[serde(default)]
     pub product: Option<Product>,
-    /// Time of the last signed change. For a product, that of the entry whose spelling is shown.
+    /// Time of the last signed change.
     pub updated: Moment,
     /// Licence as an SPDX expression.
     pub licence: Option<UntrustedText>,
@@ -218,37 +215,27 @@ impl Entry {
             .is_some_and(AssetType::is_document)
     }
 
-    pub fn is_product(&self) -> bool {
-        self.kind == crate::facets::PRODUCTS
-    }
-
     /// Whether this node's publisher has signed the entry.
     pub fn is_own(&self) -> bool {
-        let publisher = self.publisher.as_ref();
-        publisher.is_some_and(|publisher| publisher.admission == Admission::Own)
+        self.publisher.admission == Admission::Own
     }
 
-    /// Whether another member claims the code of the entry's publisher.
-    pub fn is_disputed(&self) -> bool {
-        let publisher = self.publisher.as_ref();
-        publisher.is_some_and(|publisher| publisher.disputed)
-    }
-
-    pub fn publisher_name(&self) -> Option<&UntrustedText> {
-        Some(&self.publisher.as_ref()?.name)
-    }
-
-    /// Returns the publisher, unless the entry is a product or a mirror.
+    /// Returns the publisher, unless the entry is a mirror.
     pub fn author(&self) -> Option<&Publisher> {
         match self.mirror {
             Some(_) => None,
-            None => self.publisher.as_ref(),
+            None => Some(&self.publisher),
         }
+    }
+
+    /// Whether this is a mirror that has to be shown with its publisher. See [`Mirror::contested`].
+    pub fn is_contested(&self) -> bool {
+        self.mirror.as_ref().is_some_and(|mirror| mirror.contested)
     }
 
     /// Whether a county can adopt this entry.
     pub fn is_adoptable(&self) -> bool {
-        self.is_product() || schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
+        schema::by_name(&self.kind).is_some_and(|schema| schema.adoptable)
     }
 
     /// Whether another county can reuse or join it.
@@ -260,17 +247,17 @@ impl Entry {
         self.availability == Some(Availability::Joinable)
     }
 
-    /// Whether this is a product or a mirror, and so not the work of `publisher`.
+    /// Whether this is a mirror, and so not the work of `publisher`.
     pub fn is_outside(&self) -> bool {
-        self.is_product() || self.mirror.is_some()
+        self.mirror.is_some()
     }
 
-    /// Returns the vendor of a product or a mirror, or else the name of the publisher.
+    /// Returns the vendor of a mirror, or else the name of the publisher.
     pub fn maker(&self) -> Option<&UntrustedText> {
         if self.is_outside() {
             self.product.as_ref()?.vendor.as_ref()
         } else {
-            self.publisher_name()
+            Some(&self.publisher.name)
         }
     }
 
@@ -287,11 +274,18 @@ impl Entry {
 /// An outside product.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Product {
-    /// Its address, `product/VENDOR/NAME`.
+    /// For an adoption, `county/slug` of the mirror that stands for the product, if there is one.
     #[serde(rename = "ref")]
-    pub reference: String,
+    pub reference: Option<String>,
     pub name: UntrustedText,
     pub vendor: Option<UntrustedText>,
+}
+
+impl Product {
+    pub fn key(&self) -> ProductKey {
+        let vendor = self.vendor.as_ref().map(UntrustedText::as_untrusted);
+        ProductKey::new(self.name.as_untrusted(), vendor)
+    }
 }
 
 /// The origin of an entry that was copied from a public directory.
@@ -308,6 +302,8 @@ pub struct Mirror {
     /// Whether the public directory no longer lists the software. Delisted entries do not appear in
     /// search results.
     pub delisted: bool,
+    /// Whether lists show a different description of the same product, beside this one or instead of it.
+    pub contested: bool,
     /// The users that the directory names. They count nowhere.
     pub used_by: Vec<UntrustedText>,
 }

@@ -50,17 +50,6 @@ use Values::{Families, Kinds, Laender, Open, Tasks, Terms};
 /// Value of the `kind` facet for unknown entry kinds.
 pub const OTHER_KINDS: &str = "other";
 
-/// Value of the `kind` facet for third-party products.
-pub const PRODUCTS: &str = "product";
-
-/// Whether `word` is the German or English word for [`PRODUCTS`].
-pub fn names_products(word: &str) -> bool {
-    matches!(
-        &*slugify(word),
-        PRODUCTS | "products" | "produkt" | "produkte"
-    )
-}
-
 /// All search facets, with the common ones first.
 pub static FACETS: LazyLock<Vec<Facet>> = LazyLock::new(|| {
     let common = [
@@ -135,7 +124,6 @@ impl Facet {
         let word = word.trim();
         match &self.values {
             Kinds if word == OTHER_KINDS => Some(word.to_owned()),
-            Kinds if names_products(word) => Some(PRODUCTS.to_owned()),
             Kinds => Kind::by_label(word).ok().map(|kind| kind.name().to_owned()),
             Laender => lenient::land(word),
             Terms(vocabularies) => {
@@ -218,8 +206,6 @@ impl Facet {
     /// English otherwise.
     pub fn label(&self, language: &str, value: &str) -> Option<&'static str> {
         match &self.values {
-            Kinds if value == PRODUCTS && language == "de" => Some("Produkt"),
-            Kinds if value == PRODUCTS => Some(PRODUCTS),
             Kinds if value == OTHER_KINDS && language == "de" => Some("Sonstiges"),
             Kinds => value.parse::<Kind>().ok().map(|kind| kind.label(language)),
             Laender => county::all()

@@ -240,7 +240,7 @@ pub struct SearchRequest {
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ShowRequest {
-    /// The entry, `[county/]slug[@version or @seq]`, or the product, `product/VENDOR/NAME` or its name.
+    /// The entry, `[county/]slug[@version or @seq]`, or the title of a mirror.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Whether to include the changes since the version that this county adopted.

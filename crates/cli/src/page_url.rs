@@ -3,7 +3,6 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::lenient::mask_login;
 use kreisnetz_entries::reference::from_page_url;
-use percent_encoding::percent_decode_str;
 
 /// Extracts the entry references from the URL of a web page. Returns `None` if `text` is not a URL.
 ///
@@ -12,9 +11,8 @@ use percent_encoding::percent_decode_str;
 /// `usage` if the URL contains no reference.
 pub(crate) fn references(text: &str) -> Result<Option<Vec<String>>, Failure> {
     let url = without_brackets(text);
-    let in_path = from_page_url(url)
-        .or_else(|| publisher(url).map(|name| format!("{name}/county")))
-        .or_else(|| product(url));
+    let in_path =
+        from_page_url(url).or_else(|| publisher(url).map(|name| format!("{name}/county")));
     let found = match in_path {
         Some(reference) => vec![reference],
         None => query_references(url),
@@ -40,17 +38,6 @@ pub(crate) fn publisher(text: &str) -> Option<&str> {
     let path = url.split(['?', '#']).next()?.trim_end_matches('/');
     let (_, name) = path.rsplit_once("/publishers/")?;
     (!name.contains('/') && from_page_url(url).is_none()).then_some(name)
-}
-
-/// Returns the product's reference if `url` is the URL of a product's page.
-fn product(url: &str) -> Option<String> {
-    if !url.contains("://") {
-        return None;
-    }
-    let path = url.split(['?', '#']).next()?;
-    let (_, address) = path.split_once("/product/")?;
-    let address = percent_decode_str(address).decode_utf8_lossy();
-    Some(format!("product/{address}"))
 }
 
 /// Returns the values of the URL's `ref` query parameters.

@@ -225,18 +225,14 @@ impl Entry {
             return Some(Product {
                 name: product.text("name")?,
                 vendor: product.text("vendor"),
-                url: product.text("url"),
             });
         }
 
-        let asset = self.asset()?;
-        let mirror = self.mirror()?;
+        let mirror = self.asset().and(self.mirror())?;
         let (_, name) = self.title()?.best("de")?;
-        let homepage = self.links().find(|link| link.rel() == Some("homepage"));
         Some(Product {
             name,
             vendor: mirror.vendor(),
-            url: homepage.and_then(|link| link.url()).or(asset.repository()),
         })
     }
 

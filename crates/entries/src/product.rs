@@ -12,7 +12,7 @@ const NO_VENDOR: &str = "-";
 
 /// A product's name and vendor, without case, spaces, hyphens and the vendor's legal form.
 ///
-/// It is displayed as the product's address, `product/VENDOR/NAME`.
+/// It is displayed as `product/VENDOR/NAME`, the form in which a signed reference names it.
 #[derive(Clone, Debug, Deserialize, Eq, Hash, Ord, PartialEq, PartialOrd, Serialize)]
 pub struct ProductKey {
     name: Box<str>,
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn address_needs_no_quotes_in_a_shell() {
+    fn signed_form_escapes_punctuation() {
         let product = key("LOGA (HR)", "P&I AG");
         assert_eq!(product.to_string(), "product/p%26i/loga%28hr%29");
         assert_eq!(

@@ -38,7 +38,7 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, moment_of};
-use kreisnetz_identity::Timestamp;
+use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 
 use kreisnetz_replica::derived::{Derived, MembershipView, Solutions};
@@ -55,6 +55,8 @@ pub struct QueryView {
     blobs: Arc<Path>,
     derived: Arc<Derived>,
     membership: Arc<MembershipView>,
+    /// The publisher that runs this node. A public view keeps it, although its reader is nobody.
+    operator: PublisherId,
     now: Timestamp,
     as_of: Moment,
     source: AnswerSource,
@@ -75,6 +77,7 @@ impl QueryView {
             index,
             blobs,
             derived,
+            operator: membership.own,
             membership,
             now,
             as_of: moment_of(now),
@@ -119,7 +122,7 @@ impl QueryView {
 
     /// Returns the read model as this view's reader may see it.
     fn solutions(&self) -> Solutions<'_> {
-        Solutions::new(&self.derived, &self.membership)
+        Solutions::new(&self.derived, &self.membership).operated_by(&self.operator)
     }
 
     /// Returns the date of the query, in UTC.

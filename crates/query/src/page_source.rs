@@ -8,7 +8,6 @@ use kreisnetz_api::{
     UntrustedText,
 };
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
-use kreisnetz_entries::ProductKey;
 
 use crate::{Context, Gallery, Query, QueryView};
 
@@ -39,13 +38,13 @@ pub trait PageSource {
     fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure>;
     /// Returns this county's entries and waiting proposals.
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
-    /// Returns up to `limit` solutions that a member introduces or operates.
-    fn used_software(
+    /// Returns up to `limit` solutions that a member uses or plans to use.
+    fn uses(
         &self,
         publisher: &str,
         limit: usize,
         language: Language,
-    ) -> Result<Vec<kreisnetz_api::UsedSoftware>, Failure>;
+    ) -> Result<kreisnetz_api::Uses, Failure>;
     /// Returns the stored pictures of an entry. `publisher` is a publisher id.
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
     /// Returns the URL of another publisher's public page. Only the public page needs it.
@@ -70,8 +69,7 @@ impl Context<'_> {
     fn reject_non_members(&self, references: &[impl AsRef<str>]) -> Result<(), Failure> {
         let view = self.catalogs;
         for reference in references {
-            if ProductKey::from_address(reference.as_ref()).is_none()
-                && let Ok((known, _)) = view.parse_reference(reference.as_ref())
+            if let Ok((known, _)) = view.parse_reference(reference.as_ref())
                 && !view
                     .membership
                     .is_member_or_own(&known.identity.publisher())
@@ -140,14 +138,14 @@ impl PageSource for Context<'_> {
         Ok(entries)
     }
 
-    fn used_software(
+    fn uses(
         &self,
         publisher: &str,
         limit: usize,
         language: Language,
-    ) -> Result<Vec<kreisnetz_api::UsedSoftware>, Failure> {
+    ) -> Result<kreisnetz_api::Uses, Failure> {
         self.catalogs
-            .used_software(publisher, limit, language.tag())
+            .describe_uses(publisher, limit, language.tag())
     }
 
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery {
@@ -166,9 +164,6 @@ impl QueryView {
         reference: &str,
         language: Language,
     ) -> Option<UntrustedText> {
-        if let Some(key) = ProductKey::from_address(reference) {
-            return Some(self.name(&self.product(&key).ok()?, language.tag()));
-        }
         let (publisher, slug) = reference.split_once('/')?;
         let (id, _) = self
             .searched()

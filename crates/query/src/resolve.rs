@@ -1,70 +1,23 @@
 //! Resolves names and references to publishers and entries.
 
-use kreisnetz_api::UntrustedText;
-use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
-use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
 use kreisnetz_entries::{Slug, county};
-use kreisnetz_identity::{PublisherId, Timestamp, Verified};
+use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::QueryView;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{
-    KnownPublisher, NamingError, Row, Solution, Subject, Suggester, in_use, is_erasure, recalled,
+    KnownPublisher, NamingError, Row, Subject, Suggester, in_use, is_erasure, recalled,
 };
 
 /// Alias for the local catalog in control API paths.
 pub(crate) const SELF: &str = "self";
-/// Maximum number of products that are listed for an ambiguous name.
-const PRODUCTS_MAX: usize = 20;
-
-/// What a reference names.
-pub enum Resolved<'a> {
-    Entry(Box<ResolvedEntry<'a>>),
-    Product(Product<'a>),
-}
-
-impl<'a> From<ResolvedEntry<'a>> for Resolved<'a> {
-    fn from(found: ResolvedEntry<'a>) -> Self {
-        Self::Entry(Box::new(found))
-    }
-}
-
-impl<'a> Resolved<'a> {
-    pub(crate) fn reference(&self) -> String {
-        match self {
-            Self::Entry(found) => found.reference(),
-            Self::Product(product) => product.key.to_string(),
-        }
-    }
-
-    pub(crate) fn kind_name(&self) -> &str {
-        self.as_entry()
-            .map_or(PRODUCTS, |found| found.entry.kind_name())
-    }
-
-    pub(crate) fn as_entry(&self) -> Option<&ResolvedEntry<'a>> {
-        match self {
-            Self::Entry(found) => Some(found),
-            Self::Product(_) => None,
-        }
-    }
-}
-
-/// An outside product. No entry speaks for it.
-pub struct Product<'a> {
-    pub(crate) solution: Solution<'a>,
-    pub(crate) key: ProductKey,
-    /// The name in the spelling that most counties use.
-    pub(crate) name: UntrustedText,
-    pub(crate) vendor: Option<UntrustedText>,
-    /// When the description with that spelling last changed.
-    pub(crate) updated: Timestamp,
-}
+/// Maximum number of mirrors that are listed for an ambiguous name.
+const MIRRORS_MAX: usize = 20;
 
 /// A live entry with its publisher.
 pub struct ResolvedEntry<'a> {
@@ -276,33 +229,24 @@ impl QueryView {
         Ok(subject.0 != self.membership.own || trusted.is_none())
     }
 
-    /// Resolves `text` to a live entry or a product. A bare name means an own slug, or else the only
-    /// product with that name, or else the only entry with that slug.
-    pub fn find(&self, text: &str) -> Result<Resolved<'_>, Failure> {
-        if let Some(key) = ProductKey::from_address(text) {
-            return self.product(&key);
-        }
+    /// Resolves `text` to a live entry. A bare name means an own slug, or else the only shown mirror
+    /// with that title, or else the only entry with that slug.
+    pub fn find(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let failure = match self.find_entry(text) {
-            Ok(found) => return Ok(found.into()),
-            Err(failure) => failure,
+            Err(failure) if matches!(failure.code(), ErrorCode::NotFound | ErrorCode::Usage) => {
+                failure
+            }
+            result => return result,
         };
-        if !matches!(failure.code(), ErrorCode::NotFound | ErrorCode::Usage) {
-            return Err(failure);
-        }
 
-        match self.products_named(text.trim_start_matches("product/"))[..] {
-            [] => match self.only_entry_named(text) {
-                Some(reference) => Ok(self.find_entry(&reference)?.into()),
-                None => Err(failure),
-            },
-            [key] => self.product(key),
-            ref keys => {
-                let keys = keys.iter().take(PRODUCTS_MAX);
-                let slugs: Vec<String> = keys.map(ToString::to_string).collect();
+        match &self.mirrors_named(text, MIRRORS_MAX)[..] {
+            [] => self.find_entry(&self.only_entry_named(text).ok_or(failure)?),
+            [reference] => self.find_entry(reference),
+            references => {
                 let ambiguous = NamingError::Ambiguous {
-                    slugs: slugs.clone(),
+                    slugs: references.to_vec(),
                 };
-                Err(naming_failure(text, ambiguous).with_suggestions(slugs))
+                Err(naming_failure(text, ambiguous).with_suggestions(references.to_vec()))
             }
         }
     }
@@ -322,14 +266,13 @@ impl QueryView {
             return None;
         }
 
-        let mut rows = self
+        let rows = self
             .searched()
             .filter_map(|(id, _)| self.derived.model.row(&(*id, reference.slug().clone())))
-            .filter(|row| row.has_listed_kind() && self.solutions().is_visible(row));
+            .filter(|row| row.has_listed_kind());
+        let mut rows = self.solutions().shown(rows);
         let first = rows.next()?;
-        // Copies of one description are one match.
-        let content = |row: &Row| row.mirror.as_ref()?.content;
-        if !rows.all(|other| content(other).is_some() && content(other) == content(first)) {
+        if rows.next().is_some() {
             return None;
         }
         let known = self.derived.publisher(first.publisher())?;
@@ -468,6 +411,11 @@ impl QueryView {
     ) -> Result<Option<ResolvedEntry<'_>>, Failure> {
         let found = self.live_entry(subject)?;
         Ok(found.filter(|found| found.status.is_readable() && !found.is_recalled()))
+    }
+
+    pub(crate) fn reference_of(&self, row: &Row) -> String {
+        let (publisher, slug) = &row.subject;
+        self.qualified_name(publisher, slug)
     }
 
     /// Formats an entry's name as `county/slug`.

@@ -24,8 +24,7 @@ use kreisnetz_search::original_spelling;
 
 use self::order::{Order, Ranked, Ranker};
 use self::selection::Selector;
-use crate::resolve::Resolved;
-use crate::search::filters::{Filters, bounded};
+use crate::search::filters::{Filters, PUBLISHER, bounded};
 use crate::search::index::WordMatches;
 use crate::solutions::tasks::suggest_task;
 use crate::{Context, QueryView};
@@ -40,8 +39,6 @@ const RELATED_MAX: usize = 5;
 struct Style<'a> {
     lang: Option<&'a str>,
     words: Option<&'a WordMatches<'a>>,
-    /// Whether to show a publisher's own entry about a product instead of the product.
-    shows_own_words: bool,
 }
 
 impl QueryView {
@@ -68,7 +65,9 @@ impl QueryView {
         let recalled = self.recalled_rows()?;
         let selector = Selector::new(self, &filters, request.all, request.counted_facets);
         let candidates = match &words {
-            Some(words) => self.matching(&words.results, task, &recalled),
+            Some(words) => {
+                self.matching(&words.results, task, self.named_row(&request.q), &recalled)
+            }
             None => self.listed(&recalled, |row| selector.may_count(row)),
         };
         let selection = selector.select(candidates);
@@ -88,7 +87,6 @@ impl QueryView {
         let style = Style {
             lang: request.lang.as_deref(),
             words: words.as_ref(),
-            shows_own_words: !request.publisher.is_empty(),
         };
 
         let signed = || self.searched().filter_map(|(_, known)| known.last_signed());
@@ -118,17 +116,39 @@ impl QueryView {
         Ok(response)
     }
 
+    /// Returns the visible row whose reference is `words`.
+    fn named_row(&self, words: &str) -> Option<&Row> {
+        let (publisher, slug) = words.trim().split_once('/')?;
+        let publisher = self.publisher(publisher).ok()?.identity.publisher();
+        let row = self.derived.model.row(&(publisher, slug.parse().ok()?))?;
+        self.solutions().is_visible(row).then_some(row)
+    }
+
     /// Counts the entries of the network. Every command that states their number uses this, so it
     /// is the length of the list without filters.
     pub fn listed_entries(&self) -> Result<u64, Failure> {
-        self.count_listed(|_| true)
+        self.count_listed(&Filters::default(), |_| true)
     }
 
-    /// Counts those of the [listed entries](Self::listed_entries) that a wanted row describes.
-    pub(crate) fn count_listed(&self, is_wanted: impl Fn(&Row) -> bool) -> Result<u64, Failure> {
-        let filters = Filters::default();
+    /// Counts the entries that a list of what `known` has published contains.
+    pub(crate) fn count_published(&self, known: &KnownPublisher) -> Result<u64, Failure> {
+        let mut filters = Filters::default();
+        filters
+            .facets
+            .insert(PUBLISHER.to_owned(), vec![known.stable_slug()]);
+        // A rival for the same AGS has the same slug.
+        self.count_listed(&filters, |row| {
+            *row.publisher() == known.identity.publisher()
+        })
+    }
+
+    fn count_listed(
+        &self,
+        filters: &Filters,
+        is_wanted: impl Fn(&Row) -> bool,
+    ) -> Result<u64, Failure> {
         let recalled = self.recalled_rows()?;
-        let selector = Selector::new(self, &filters, false, Some(&[]));
+        let selector = Selector::new(self, filters, false, Some(&[]));
         let candidates = self.listed(&recalled, |row| is_wanted(row) && selector.may_count(row));
         Ok(selector.select(candidates).hits.len() as u64)
     }
@@ -140,7 +160,7 @@ impl QueryView {
         limit: usize,
         lang: &str,
     ) -> Result<Vec<SearchHit>, Failure> {
-        let candidates = self.grouped(rows);
+        let candidates = self.candidates(rows);
         let mut ranked = Ranker::new(self, Order::Relevance, false).rank(&candidates);
         ranked.truncate(limit);
 
@@ -167,23 +187,17 @@ impl QueryView {
     ) -> Result<Vec<SearchHit>, Failure> {
         let mut hits = Vec::with_capacity(ranked.len());
         for (rank, one) in (first_rank..).zip(ranked) {
-            let found = if style.shows_own_words {
-                self.live_entry(&one.row.subject)?.map(Resolved::from)
-            } else {
-                self.shown_for(&one.solution, one.row)?
-            };
             // The entry may have been withdrawn since the snapshot was taken.
-            let Some(found) = found else {
+            let Some(found) = self.live_entry(&one.row.subject)? else {
                 continue;
             };
 
-            // A product's snippet would not say whose text it is.
-            let snippet = match (style.words, &found) {
-                (Some(words), Resolved::Entry(_)) => words.snippet(one.row, style.lang)?,
-                _ => None,
+            let snippet = match style.words {
+                Some(words) => words.snippet(one.row, style.lang)?,
+                None => None,
             };
             let mut in_document = Vec::new();
-            if let (Some(words), Resolved::Entry(found)) = (style.words, &found)
+            if let Some(words) = style.words
                 && one.is_mention()
             {
                 let content = file_content(&found.entry);
@@ -198,7 +212,7 @@ impl QueryView {
             hits.push(SearchHit {
                 in_document,
                 usage: self.usage(&found, style.lang.unwrap_or("en"))?,
-                entry: self.summary(&found, style.lang),
+                entry: self.item(&found, style.lang),
                 rank,
                 score: one.score(),
                 snippet: snippet.as_ref().map(|snippet| snippet.text.as_str().into()),

@@ -2,6 +2,7 @@
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use serde_json::{Value, json};
 
@@ -121,7 +122,16 @@ pub fn feedback(slug: &str, about: &EntryRef) -> Change {
     with_about(put(slug, &root), &[about])
 }
 
-/// The use of an outside product. `vendor` may be empty, and `euros` is the yearly amount.
+/// The mirror of a product that has to be bought. Its slug is `verzeichnis-` and its name.
+pub fn product(name: &str, vendor: &str, task: &str) -> Change {
+    let root = json!({
+        "kind": "asset", "title": { "de": name }, "summary": { "de": "Laut Quelle im Einsatz." }, "tasks": [task],
+        "body": { "type": "software", "mirror": { "source": "Kreisliste", "as_of": "2026-11-01", "vendor": vendor } },
+    });
+    put(&slugify(&format!("verzeichnis {name}")), &root)
+}
+
+/// What adopting a mirror signs. `vendor` may be empty, and `euros` is the yearly amount.
 pub fn product_use(slug: &str, name: &str, vendor: &str, euros: Option<u64>) -> Change {
     let mut body =
         json!({ "product": { "name": name }, "stage": "operation", "confirmed_on": "2026-11-01" });

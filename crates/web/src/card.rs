@@ -2,7 +2,7 @@
 
 use kreisnetz_api::{CostSummary, Entry, ReportInfo, SearchHit, UntrustedText};
 use kreisnetz_entries::vocabulary::Availability;
-use kreisnetz_present::wording::text::{capitalize, format_list, line};
+use kreisnetz_present::wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_present::wording::{adopters, costs, labels, notices};
 
 use crate::pictures::Image;
@@ -87,7 +87,13 @@ impl Card {
         let cover = Image::cover(ui, entry);
         let origin = match entry.author() {
             Some(author) => ui.fill("web-card-from", &author.name),
-            None => ui.say("web-card-mirror"),
+            None => join_nonempty(
+                [
+                    Some(ui.say("web-card-mirror")),
+                    labels::variant(language, entry),
+                ],
+                ", ",
+            ),
         };
 
         let usage = match entry.adopters.running() {
@@ -102,7 +108,7 @@ impl Card {
             .as_ref()
             .map(|licence| labels::licence(language, licence.as_untrusted()));
         let price = costs::headline(language, prices)
-            .or_else(|| costs::expected(language, prices, entry.publisher_name()));
+            .or_else(|| costs::expected(language, prices, &entry.publisher.name));
         // Without a yearly price, the headline has the one-off price already.
         let once = match &prices.once {
             Some(once) if prices.year.is_some() => {

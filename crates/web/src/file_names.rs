@@ -43,12 +43,12 @@ pub(crate) fn file_of(path: &str) -> String {
         name.push_str(".png");
     }
 
-    // The name of a product and the version in a reference may contain a dot.
+    // The version in a reference may contain a dot.
     let is_file = |last: &mut String| {
         let is_ours = [".atom", ".bin", ".css", ".svg", ".woff2"]
             .iter()
             .any(|extension| last.ends_with(extension));
-        (is_ours || is_harmless(last)) && !path.starts_with("/product/")
+        is_ours || is_harmless(last)
     };
     let file = folders.pop_if(is_file);
 
@@ -120,7 +120,7 @@ mod tests {
         fn foreign_names_give_distinct_files_that_no_host_runs(
             names in prop::array::uniform2("(\\.\\.|\\.htaccess|\\.php|\\.html|\\.svg|\\.pdf|[a%~ä ]){1,4}"),
         ) {
-            for pattern in ["/product/x/NAME", "/entries/a/b/files/NAME/NAME.pdf"] {
+            for pattern in ["/entries/a/NAME/files", "/entries/a/b/files/NAME/NAME.pdf"] {
                 let [one, other] = names.each_ref().map(|name| file_of(&encode_segments(&pattern.replace("NAME", name))));
                 prop_assert_eq!(one == other, names[0] == names[1]);
                 let (stem, extension) = one.split_once('.').unwrap();

@@ -11,7 +11,6 @@ pub(crate) mod news;
 pub(crate) mod ours;
 pub(crate) mod public;
 pub(crate) mod publisher;
-pub(crate) mod register;
 pub(crate) mod search;
 pub(crate) mod start;
 pub(crate) mod status;

@@ -35,7 +35,7 @@ impl Image {
     }
 
     fn new(ui: &Ui<'_>, entry: &Entry, picture: &Picture, alt: String) -> Self {
-        let path = format!("{}/{}/{}", publisher_id(entry), slug(entry), picture.name);
+        let path = format!("{}/{}/{}", &entry.publisher.id, slug(entry), picture.name);
         Self {
             src: ui.path_below_base(&format!("/pictures/{}", encode_segments(&path))),
             alt,
@@ -116,15 +116,9 @@ fn slug(entry: &Entry) -> &str {
     entry.reference.rsplit('/').next().unwrap_or_default()
 }
 
-/// A product has no publisher, and no pictures either.
-fn publisher_id(entry: &Entry) -> &str {
-    let publisher = entry.publisher.as_ref();
-    publisher.map_or("", |publisher| &publisher.id)
-}
-
 fn gallery(ui: &Ui<'_>, entry: &Entry) -> Gallery {
     match entry.files {
-        Some(files) if files.count > 0 => ui.source.gallery(publisher_id(entry), slug(entry)),
+        Some(files) if files.count > 0 => ui.source.gallery(&entry.publisher.id, slug(entry)),
         _ => Gallery::default(),
     }
 }

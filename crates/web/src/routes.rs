@@ -4,13 +4,11 @@ use kreisnetz_api::FetchData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_query::page_source::PageSource;
 use kreisnetz_query::page_source::PublicSource;
-use percent_encoding::percent_decode_str;
 
 use crate::assets::NOTICES;
 use crate::exchange::{Request, Response, Settings};
 use crate::pages::{
-    compare, entry, error, files, info, map, news, ours, public, publisher, register, search,
-    start, status,
+    compare, entry, error, files, info, map, news, ours, public, publisher, search, start, status,
 };
 use crate::pages::{task, tasks};
 use crate::ui::Ui;
@@ -64,8 +62,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
     let (segments, format) = split_path(&ui.path);
     match (segments.as_slice(), format) {
         (["entries"], "") if ui.is_static() => public::index(ui),
-        (["product", ..], _)
-        | (
+        (
             ["" | "about" | "accessibility" | "easy"]
             | ["publishers", _]
             | ["tasks"]
@@ -128,10 +125,6 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
             &ui.source
                 .show(&ui.show_request(&format!("{county}/{slug}")))?,
         ),
-        // The name of a product may contain a dot.
-        (["product", _, ..], _) => {
-            entry::page(ui, &percent_decode_str(&ui.path[1..]).decode_utf8_lossy())
-        }
         (["tasks"], "") => tasks::list(ui),
         (["tasks", id], "") => task::page(ui, id),
         (["compare"], "") => compare::page(ui),
@@ -140,7 +133,6 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
         (["ours"], "") => ours::page(ui),
-        (["software"], "") => register::page(ui),
         (["status"], "") => status::page(ui),
         ([name @ ("about" | "accessibility" | "easy")], "") => info::page(ui, name),
         (["contribute"], "") if !ui.can_edit() => info::page(ui, "contribute"),

@@ -53,15 +53,9 @@ impl Teaser {
         facts.push(Span::plain(&labels::mirror(language, entry)));
         facts.retain(|fact| !fact.text.is_empty());
 
-        let href = match (&entry.product, &entry.publisher) {
-            (Some(product), Some(user)) if entry.stage.is_some() => {
-                ui.use_href(&product.reference, user)
-            }
-            _ => ui.entry_href(&entry.reference),
-        };
         Self {
             reference: entry.reference.clone(),
-            href,
+            href: ui.entry_href(&entry.reference),
             logo: Logo::of(ui, entry),
             tag: Tag::of_entry(ui, entry),
             lang: entry.lang.clone(),

@@ -7,7 +7,6 @@ use kreisnetz_api::{
     ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, SearchRequest, ShowData,
     ShowRequest, StatusRequest,
 };
-use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema::licence;
 use kreisnetz_entries::schema::{self, Listing};
 
@@ -213,11 +212,10 @@ impl<'a> Ui<'a> {
         self.href(path, self.pairs())
     }
 
-    /// Returns the URL of an entry, a product or a task.
+    /// Returns the URL of an entry or a task.
     pub(crate) fn entry_href(&self, reference: &str) -> String {
-        let folder = match ProductKey::from_address(reference) {
-            Some(_) => "",
-            None if kreisnetz_entries::task::by_id(reference).is_some() => "/tasks",
+        let folder = match kreisnetz_entries::task::by_id(reference) {
+            Some(_) => "/tasks",
             None => "/entries",
         };
         self.to(&format!("{folder}/{}", encode_segments(reference)))
@@ -402,7 +400,6 @@ impl Ui<'_> {
         match self.path.split('/').nth(1) {
             Some("tasks") => "/tasks",
             Some("publishers") => "/map",
-            Some("ours") => "/software",
             _ => &self.path,
         }
     }
@@ -436,7 +433,7 @@ impl Ui<'_> {
             item("tasks-title", "/tasks"),
             item("web-counties", "/map"),
             item("web-news", "/new").note(news_count),
-            item("register-title", "/software"),
+            item("ours-title", "/ours"),
             if self.can_edit() {
                 item("web-contribute", "/edit/").current(self.path.starts_with("/edit"))
             } else {

@@ -8,8 +8,8 @@ use std::time::SystemTime;
 
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Check, Entry, InboxItem, encode_path, terminal};
+use kreisnetz_entries::county;
 use kreisnetz_entries::person::is_email;
-use kreisnetz_entries::{ProductKey, county};
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::{Digest, Timestamp};
 use kreisnetz_present::wording::text::{capitalize, join_nonempty, line, quoted, truncate_words};
@@ -273,12 +273,7 @@ impl Composer {
 
     fn entry_link(&self, reference: &str) -> String {
         let segments: Vec<String> = reference.split('/').map(encode_path).collect();
-        let folder = if ProductKey::from_address(reference).is_some() {
-            ""
-        } else {
-            "/entries"
-        };
-        let link = self.link(&format!("{folder}/{}", segments.join("/")));
+        let link = self.link(&format!("/entries/{}", segments.join("/")));
         link.unwrap_or_else(|| format!("kreisnetz show {}", defang(reference)))
     }
 }

@@ -294,7 +294,7 @@ impl Schedule {
             });
             let (listed, omitted) = fair_share(
                 new,
-                |entry| entry.publisher.as_ref().map_or("", Publisher::voice),
+                |entry| entry.publisher.voice(),
                 HITS_PER_VOICE,
                 HITS_MAX,
             );

@@ -1,7 +1,6 @@
 column-address = Adresse
 column-compared = Verglichen
 column-confirm-by = Bestätigen bis
-column-contract-until = Vertrag bis
 column-counts = Zählt
 column-county = Kreis
 column-delay = Dauer

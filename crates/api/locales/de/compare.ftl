@@ -1,5 +1,5 @@
 compare-address = Adresse
-compare-adopted = Nachgenutzt
+compare-adopted = Genutzt oder geplant
 compare-adopted_by = Nachnutzer
 compare-assets = Lösungen
 compare-contact = Kontakt

@@ -370,7 +370,7 @@ help-command-show =
 
     Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
     sind und wen Sie fragen können. Bei allen lesenden Befehlen genügt ein
-    eindeutiger Name ohne Kreis. EINTRAG kann auch ein Produkt, eine Aufgabe oder
+    eindeutiger Name ohne Kreis. EINTRAG kann auch eine Aufgabe oder
     die Adresse einer Seite sein. Zu einem Kreis (Kurzname, AGS, Name, Kennung
     oder self) sehen Sie seine Identität und was er anbietet und nutzt.
 

@@ -27,6 +27,9 @@ adoptions-count =
     { $count ->
         [one] 1 Nachnutzung
        *[other] { $count } Nachnutzungen
+    }{ $ended ->
+        [0] {""}
+       *[other] {" "}und { $ended } beendete
     }, { $newer } mit einer anderen Version beim Herausgeber
 adoptions-next = Weiter: kreisnetz zeige { $ref }
 adoptions-next-none = Weiter: kreisnetz suche WORT
@@ -377,6 +380,7 @@ mark-warning = Warnung
 
 mirror-column = Herkunft
 mirror-mark = Angaben aus { $source }, ungeprüft
+mirror-variant = in der Fassung von { $name }
 money = { $amount }{"\u00A0"}€
 
 next-adopt = kreisnetz nachnutzen { $ref }
@@ -458,27 +462,6 @@ refused-not_admitted = sein Herausgeber ist nicht aufgenommen
 refused-signature_invalid = die Signatur stammt nicht vom Herausgeber
 refused-unknown_version = er erfordert eine neuere Version von kreisnetz
 
-register-add = Produkt eintragen
-register-all = Eingesetzte Software
-register-all-lead = Die heruntergeladene Liste können Sie ändern und wieder hochladen.
-register-amounts = Bruttobeträge. Schätzungen, Geplantes und Beendetes zählen nicht zur Summe.
-register-caption = Unsere Software. Die Spaltenköpfe sortieren die Tabelle.
-register-confirm = Stimmt das noch?
-register-confirm-button = Alles noch aktuell
-register-confirm-text = Bitte bestätigen Sie die Angaben einmal im Jahr. Andere Kreise sehen das Datum.
-register-empty = Noch ist nichts eingetragen. Sobald Sie Produkte melden, sehen Sie hier, was andere Kreise dafür zahlen.
-register-in-use = in Betrieb oder Einführung
-register-lead = Was wir einsetzen. Diese Angaben sind öffentlich.
-register-others-note = „Andere zahlen“ gilt für dasselbe Produkt; der Umfang kann abweichen.
-register-others-pay = Andere zahlen
-register-ours = Unsere Einträge: was wir teilen und was zu tun ist
-register-per-inhabitant = je Einwohner
-register-sum = { $value ->
-        [one] ein Preis
-       *[other] Summe aus { $value } Preisen
-    }
-register-title = Unsere Software
-register-we-pay = Wir zahlen
 report-about = Dieser Bericht enthält keine Schlüssel, keine Kennwörter und keine Adressen aus dem Netz des Kreises. Was so aussieht, ist durch (…) oder (address) ersetzt.
 report-checks = Prüfungen
 report-log = Protokoll, letzte { $count } Zeilen
@@ -505,11 +488,7 @@ site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordne
 
 site-omitted = Wegen eines ausgeblendeten Eintrags fehlen im signierten Bündel der Website dessen Katalog und die Kataloge, die auf dessen Bürgschaften beruhen: { $names }. Ihre Seiten bleiben erhalten; wer sich nur mit der Website verbindet, erhält sie nicht.
 solution-issuer = Herausgeber: { $vendor }
-solution-last-activity = zuletzt geändert am { $day }
 solution-licence = Lizenz { $licence }
-solution-mirror = { $source }, übernommen von { $name }
-solution-product = Produkt
-solution-quoted-users = dort als Nutzer genannt: { $names }
 solution-used-by = genutzt von { $names }
 solution-used-there = dort genutzt
 solution-vendor = Hersteller: { $vendor }
@@ -518,7 +497,6 @@ sourcing-free = kostenfrei
 sourcing-more = und { $count } weitere
 sourcing-paid = gegen Entgelt
 sourcing-provider = Dienstleister: { $name }
-sourcing-until = Vertrag bis { $day }
 
 standing-blocked = hier durch die lokale Regel gesperrt
 standing-blocked_by_charter = durch die Satzung gesperrt

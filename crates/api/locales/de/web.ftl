@@ -59,12 +59,10 @@ web-county-from-others = Eingesetzte Software
 web-county-key = Amtlicher Schlüssel
 web-county-no-field = Ohne Angabe einer Aufgabe
 web-county-offers = Weitere Einträge aus { $value }
-web-county-own-service = eigener Dienst
-web-county-reused = nachgenutzt
 web-county-shares = Was { $value } teilt
 web-county-similar = Ähnliche Kreise
 web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
-web-county-uses = Was { $value } einsetzt
+web-county-uses = Was { $value } nutzt oder nutzen möchte
 web-county-uses-lead = Nach Handlungsfeld und nach eigener Angabe. Die Liste kann unvollständig sein.
 web-county-vouchers = mit Bürgschaft von { $value }
 
@@ -95,7 +93,6 @@ web-error-text-blocked = Über die Suche finden Sie möglicherweise einen Ersatz
 web-error-text-compare = Bitte wählen Sie zwei bis sechs Einträge derselben Art aus. Ihre Auswahl bleibt bei einer neuen Suche erhalten.
 web-error-text-failed = Bitte versuchen Sie es in einer Minute noch einmal. Bleibt es dabei, wenden Sie sich an die IT.
 web-error-text-missing = Möglicherweise ist die Adresse unvollständig oder veraltet. Bitte verwenden Sie die Suche.
-web-error-text-products = Sie stammen von verschiedenen Herstellern.
 web-error-text-query = Bitte beschränken Sie sich auf die wichtigsten Wörter.
 web-error-text-withdrawn = Über die Suche finden Sie möglicherweise einen Ersatz.
 web-error-title-address = Diese Auswahl gibt es nicht
@@ -103,7 +100,6 @@ web-error-title-blocked = Dieser Eintrag wurde gesperrt
 web-error-title-compare = Was möchten Sie vergleichen?
 web-error-title-failed = Die Seite lässt sich gerade nicht anzeigen
 web-error-title-missing = Diese Seite gibt es nicht
-web-error-title-products = Mehrere Produkte heißen so
 web-error-title-query = Die Suchanfrage ist zu lang
 web-error-title-withdrawn = Dieser Eintrag wurde zurückgezogen
 
@@ -129,10 +125,6 @@ web-figure-answers = { $value ->
         [0] Noch keine Antwort
         [one] 1 Antwort
        *[other] { $value } Antworten
-    }
-web-figure-applications = { $value ->
-        [one] 1 Anwendung
-       *[other] { $value } Anwendungen
     }
 web-figure-counties =
     { $value ->
@@ -183,6 +175,7 @@ web-figure-use =
        *[other] haben
     } die Lösung in Betrieb
 
+web-figure-used = genutzt oder geplant
 web-figure-yearly = im Jahr · { $value }
 web-figure-yearly-product = je Produkt im Jahr · { $value }
 web-findings = Was die Kreise herausgefunden haben
@@ -471,7 +464,6 @@ web-previous = Vorherige Seite
 web-price-of-joining = Kosten der Mitnutzung: { $value }
 web-price-on-request = Kosten auf Anfrage
 web-print-how = Mit Strg+P drucken Sie diese Seite oder speichern sie als PDF.
-web-products = Produkte
 web-programmes-compare = Förderprogramme nebeneinander anzeigen
 web-proven-by =
     Von mindestens { $value ->
@@ -596,6 +588,7 @@ web-start-shelves = Von anderen lernen
 web-start-steps = So fangen Sie an
 web-start-tasks = Nach Handlungsfeld
 
+web-start-uses = Was wir nutzen
 web-starting =
     Die Kataloge der anderen Kreise werden gerade abgerufen. Bisher { $held ->
         [one] liegt

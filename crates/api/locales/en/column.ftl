@@ -1,7 +1,6 @@
 column-address = Address
 column-compared = Compared
 column-confirm-by = Confirm by
-column-contract-until = Contract until
 column-counts = Counts
 column-county = County
 column-delay = Delay

@@ -1,5 +1,5 @@
 compare-address = Address
-compare-adopted = Adopted
+compare-adopted = Used or planned
 compare-adopted_by = Adopted by
 compare-assets = Assets
 compare-contact = Contact

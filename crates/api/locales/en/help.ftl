@@ -363,7 +363,7 @@ help-command-show =
     Lists its users, reported costs, evaluation results and a contact.
 
     A name with one match needs no county, in all commands that only read. REF
-    can also be a product, a task, or the URL of a page. A county (slug, AGS,
+    can also be a task or the URL of a page. A county (slug, AGS,
     name, ID or self) shows who it is, and what it offers and uses.
 
       --all                show everything, including each user's stage, version,

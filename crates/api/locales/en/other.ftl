@@ -27,6 +27,9 @@ adoptions-count =
     { $count ->
         [one] 1 adoption
        *[other] { $count } adoptions
+    }{ $ended ->
+        [0] {""}
+       *[other] {" "}and { $ended } ended
     }, { $newer } with another version at the publisher
 adoptions-next = Next: kreisnetz show { $ref }
 adoptions-next-none = Next: kreisnetz search WORD
@@ -360,6 +363,7 @@ mark-warning = warning
 
 mirror-column = Origin
 mirror-mark = copied from { $source }, unverified
+mirror-variant = as published by { $name }
 money = €{ $amount }
 
 next-adopt = kreisnetz adopt { $ref }
@@ -441,27 +445,6 @@ refused-not_admitted = its publisher is not admitted
 refused-signature_invalid = the signature of its head is not its publisher's
 refused-unknown_version = it needs a newer kreisnetz
 
-register-add = Enter a product
-register-all = Software in use
-register-all-lead = You can change the downloaded list and upload it again.
-register-amounts = Gross amounts. The sum leaves out estimates, and what is planned or ended.
-register-caption = Our software. The headings sort the table.
-register-confirm = Is this still right?
-register-confirm-button = All still current
-register-confirm-text = Please confirm these details once a year. Other counties see the date.
-register-empty = Nothing is entered yet. Report what you use, and you see here what other counties pay for the same products.
-register-in-use = in operation or being introduced
-register-lead = What we use. These details are public.
-register-others-note = “Others pay” is for the same product; the scope may differ.
-register-others-pay = Others pay
-register-ours = Our entries: what we share and what there is to do
-register-per-inhabitant = per inhabitant
-register-sum = { $value ->
-        [one] one price
-       *[other] sum of { $value } prices
-    }
-register-title = Our software
-register-we-pay = We pay
 report-about = This report has no keys, no passwords and no addresses of the county's network. What looked like one is replaced by (…) or (address).
 report-checks = Checks
 report-log = Log, the last { $count } lines
@@ -488,11 +471,7 @@ site-next = Open index.html in that folder, or copy the folder to any web server
 
 site-omitted = Because you have hidden an entry, the site's signed bundle omits its catalog, and those that need its vouches: { $names }. Their pages stay, but nobody who connects to the site alone gets them.
 solution-issuer = Issued by: { $vendor }
-solution-last-activity = last changed on { $day }
 solution-licence = licence { $licence }
-solution-mirror = { $source }, copied by { $name }
-solution-product = product
-solution-quoted-users = which names as users: { $names }
 solution-used-by = used by { $names }
 solution-used-there = used there
 solution-vendor = Vendor: { $vendor }
@@ -501,7 +480,6 @@ sourcing-free = free of charge
 sourcing-more = and { $count } more
 sourcing-paid = paid
 sourcing-provider = provider: { $name }
-sourcing-until = contract until { $day }
 
 standing-blocked = blocked here by the local policy
 standing-blocked_by_charter = blocked by the charter

@@ -59,12 +59,10 @@ web-county-from-others = Software in use
 web-county-key = Official key
 web-county-no-field = No task named
 web-county-offers = More entries from { $value }
-web-county-own-service = own service
-web-county-reused = adopted
 web-county-shares = What { $value } shares
 web-county-similar = Similar counties
 web-county-similar-caption = By population, density and Land; the most similar first.
-web-county-uses = What { $value } uses
+web-county-uses = What { $value } uses or plans to use
 web-county-uses-lead = By field of work, as reported. The list may be incomplete.
 web-county-vouchers = vouched for by { $value }
 
@@ -95,7 +93,6 @@ web-error-text-blocked = The search may find a replacement.
 web-error-text-compare = Please select two to six entries of the same kind. Your selection is kept when you search again.
 web-error-text-failed = Please try again in a minute. If it stays that way, ask IT.
 web-error-text-missing = The address may be incomplete or out of date. Try a search.
-web-error-text-products = They come from different vendors.
 web-error-text-query = Please keep to the most important words.
 web-error-text-withdrawn = A search may find a replacement.
 web-error-title-address = There is no such selection
@@ -103,7 +100,6 @@ web-error-title-blocked = This entry was blocked
 web-error-title-compare = What would you like to compare?
 web-error-title-failed = The page cannot be shown at the moment
 web-error-title-missing = There is no such page
-web-error-title-products = Several products have this name
 web-error-title-query = The query is too long
 web-error-title-withdrawn = This entry was withdrawn
 
@@ -129,10 +125,6 @@ web-figure-answers = { $value ->
         [0] No answer yet
         [one] 1 answer
        *[other] { $value } answers
-    }
-web-figure-applications = { $value ->
-        [one] 1 application
-       *[other] { $value } applications
     }
 web-figure-counties =
     { $value ->
@@ -183,6 +175,7 @@ web-figure-use =
        *[other] have
     } it in operation
 
+web-figure-used = used or planned
 web-figure-yearly = a year · { $value }
 web-figure-yearly-product = a year per product · { $value }
 web-findings = What counties have found
@@ -475,7 +468,6 @@ web-previous = Previous page
 web-price-of-joining = Cost of joining: { $value }
 web-price-on-request = Ask for the costs
 web-print-how = Press Ctrl+P to print this page or to save it as a PDF.
-web-products = Products
 web-programmes-compare = Show the funding programmes side by side
 web-proven-by =
     Used by at least { $value ->
@@ -600,6 +592,7 @@ web-start-shelves = Learn from others
 web-start-steps = How to begin
 web-start-tasks = By field of work
 
+web-start-uses = What we use
 web-starting =
     This node is just getting to know the network. { $held } of { $all } catalogs { $held ->
         [one] has

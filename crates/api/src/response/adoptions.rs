@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Costs;
-use crate::{Contract, Day, InboxItem, Moment, Publisher, UntrustedText};
+use crate::{Day, InboxItem, Moment, Publisher, UntrustedText};
 
 /// The entries that this county has adopted.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -17,7 +17,7 @@ pub struct AdoptionsData {
 /// One adopted entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionItem {
-    /// `county/slug` of the adopted entry.
+    /// `county/slug` of the adopted entry. For a product without a mirror, that of the adoption.
     #[serde(rename = "ref")]
     pub reference: String,
     /// `county/slug` of the adoption.
@@ -48,8 +48,8 @@ pub struct AdoptionItem {
     pub note: Option<UntrustedText>,
     /// Name of the adopted third-party product, if any.
     pub product: Option<UntrustedText>,
-    #[serde(flatten)]
-    pub contract: Contract,
+    /// The organisation that operates or supplies the solution.
+    pub provider: Option<UntrustedText>,
     pub costs: Costs,
     /// Effort in person-days.
     pub effort_days: Option<u64>,

@@ -39,12 +39,7 @@ impl CompareData {
     /// Returns the schema field that the row named `key` displays, if any.
     pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
         use Kind::{Asset, County, Service};
-        let first = self.items.first()?;
-        let kind = if first.is_product() {
-            Asset
-        } else {
-            first.kind.parse().ok()?
-        };
+        let kind = self.items.first()?.kind.parse().ok()?;
         let kind = match (kind, key) {
             (Asset | Service, "maintained_until" | "period" | "privacy" | "accessibility") => Asset,
             (Asset | Service | County, _) => return None,

@@ -18,7 +18,6 @@ pub struct OwnEntries {
     /// Number of other counties that adopted any of this county's entries, by adoption stage. Each
     /// county is counted once, under the stage of its most advanced adoption.
     pub counties: AdoptionCounts,
-    pub inhabitants: Option<u64>,
     /// Changes that staff have proposed, oldest first.
     pub proposals: Vec<ProposalItem>,
 }
@@ -41,42 +40,8 @@ pub struct OwnUse {
     /// The county's adoption of the solution. Its `version` is set only if the county has made the
     /// version public.
     pub adoption: AdoptionItem,
-    /// Whether a document is reused, which is no application.
-    pub is_document: bool,
-    /// Last day of the contract.
-    pub contract_until: Option<crate::Day>,
-    /// What other counties pay for the same solution.
-    pub others_pay: Option<PerInhabitant>,
     /// Whether the yearly confirmation of use is due.
     pub is_due: bool,
     /// Whether the adoption of a product names no task.
     pub lacks_task: bool,
-}
-
-/// The range of yearly prices for each inhabitant, rounded to cents.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub struct PerInhabitant {
-    pub lowest_cents: u64,
-    pub highest_cents: u64,
-    pub counties: u64,
-}
-
-/// Something that a publisher introduces or operates, for its page.
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct UsedSoftware {
-    /// The reference of the solution.
-    pub reference: String,
-    pub title: crate::UntrustedText,
-    pub task: Option<&'static kreisnetz_entries::task::Task>,
-    pub origin: SoftwareOrigin,
-    /// Whether the reader's county, if it is another one, uses it too.
-    pub is_also_ours: bool,
-}
-
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum SoftwareOrigin {
-    OwnService,
-    /// The work of another member.
-    Reused,
-    Product,
 }

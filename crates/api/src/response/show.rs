@@ -7,8 +7,8 @@ use serde_json::{Map, Value};
 
 use super::Document;
 use crate::{
-    Admission, Contract, CostSummary, Costs, Day, Difference, Entry, File, KnownSolution, Moment,
-    Publisher, Related, Statement, TaskInfo, UntrustedText,
+    Admission, CostSummary, Costs, Day, Difference, Entry, File, Moment, Publisher, Related,
+    TaskInfo, UntrustedText,
 };
 
 /// One entry in full.
@@ -40,10 +40,6 @@ pub struct ShowData {
     /// Reported costs.
     #[serde(default)]
     pub costs: CostSummary,
-    /// For a product, what each county says about it.
-    pub statements: Vec<Statement>,
-    /// For a product, the other products of its vendor.
-    pub same_vendor: Vec<KnownSolution>,
     pub tasks_list: Vec<TaskInfo>,
     /// At most four for each county.
     pub related_list: Vec<Related>,
@@ -67,11 +63,10 @@ pub struct ShowData {
     pub update: Option<crate::Update>,
     /// Versions seen by this node, newest first.
     pub versions: Vec<VersionInfo>,
-    /// The signed head of the catalog that contains the entry; `null` for a product.
-    pub signed: Option<SigningHead>,
-    /// Why the signature counts; `null` for a product.
-    #[serde(default)]
-    pub trust: Option<TrustChain>,
+    /// The signed head of the catalog that contains the entry.
+    pub signed: SigningHead,
+    /// Why the signature counts.
+    pub trust: TrustChain,
 }
 
 impl ShowData {
@@ -87,7 +82,7 @@ impl ShowData {
         self.adopters_list
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
-            .filter(|adopter| Some(&adopter.publisher) != self.entry.publisher.as_ref())
+            .filter(|adopter| Some(&adopter.publisher) != self.entry.author())
             .filter(|adopter| adopter.stage.is_in_use())
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
@@ -196,8 +191,8 @@ pub struct Adopter {
     pub recalled: bool,
     /// Operating model, such as `it-provider`.
     pub operating_model: Option<String>,
-    #[serde(flatten)]
-    pub contract: Contract,
+    /// The organisation that operates or supplies the solution.
+    pub provider: Option<UntrustedText>,
     pub costs: Costs,
     /// The publisher whose amounts count for this county instead, if that is another one.
     #[serde(default)]

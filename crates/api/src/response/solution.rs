@@ -1,19 +1,20 @@
-//! Products and other solutions, as they are listed beside an entry.
+//! Other solutions, as they are listed beside an entry or under a county.
 
-use kreisnetz_entries::vocabulary::State;
+use kreisnetz_entries::task::Task;
+use kreisnetz_entries::vocabulary::Stage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::UntrustedText;
 
-/// A product, an asset or a service, with its users.
+/// An asset or a service, with its users.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct KnownSolution {
-    /// `county/slug` of the entry, or `product/VENDOR/NAME`.
+    /// `county/slug` of the entry.
     #[serde(rename = "ref")]
     pub reference: String,
     pub title: UntrustedText,
-    /// The vendor of a product, or the publisher of an entry.
+    /// The publisher. For a mirror that is not contested, the vendor.
     pub maker: Option<UntrustedText>,
     /// Names of the counties that use the solution.
     pub used_by: Vec<UntrustedText>,
@@ -22,47 +23,33 @@ pub struct KnownSolution {
     pub recalled: bool,
 }
 
-impl KnownSolution {
-    pub fn is_product(&self) -> bool {
-        kreisnetz_entries::ProductKey::from_address(&self.reference).is_some()
-    }
-}
-
-/// What one entry says about a product.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct Statement {
-    /// `county/slug` of the adoption or mirror.
-    #[serde(rename = "ref")]
-    pub reference: String,
-    /// Name of its publisher.
-    pub name: UntrustedText,
-    pub summary: Option<UntrustedText>,
-    /// The product's page or repository. The node never fetches it.
-    pub url: Option<UntrustedText>,
-    pub mirror: Option<crate::Mirror>,
-    /// The licence that a mirror states.
-    pub licence: Option<UntrustedText>,
-    /// The state that a mirror states.
-    pub state: Option<State>,
-}
-
-impl Statement {
-    /// Returns the source of a mirror, or else the name of the publisher.
-    pub fn author(&self) -> &UntrustedText {
-        self.mirror
-            .as_ref()
-            .map_or(&self.name, |mirror| &mirror.source)
-    }
-}
-
-/// A task of an entry or a product, and what else there is for it.
+/// A task of an entry, and what else there is for it.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TaskInfo {
     pub id: String,
-    /// For a product, the names of the counties that list it under this task.
-    pub named_by: Vec<UntrustedText>,
     /// The other solutions, the most widely used first. Empty for a catch-all task.
     pub solutions: Vec<KnownSolution>,
     /// Names of the other counties whose strategy plans the task.
     pub planned_by: Vec<UntrustedText>,
+}
+
+/// What a publisher uses or plans to use, for its page.
+#[derive(Clone, Debug)]
+pub struct Uses {
+    /// Includes those that `items` leaves out.
+    pub total: usize,
+    pub items: Vec<UsedSolution>,
+}
+
+#[derive(Clone, Debug)]
+pub struct UsedSolution {
+    pub reference: String,
+    pub title: UntrustedText,
+    pub task: Option<&'static Task>,
+    pub stage: Stage,
+    /// If the solution has no entry, `reference` and `title` are those of the adoption.
+    pub has_entry: bool,
+    pub is_reusable: bool,
+    /// Whether the reader's county, if it is another one, uses it too.
+    pub is_also_ours: bool,
 }

@@ -1,21 +1,9 @@
-//! How a county can obtain a solution: contracts, services, offers and papers to copy.
+//! How a county can obtain a solution: services, offers and papers to copy.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::{Day, Publisher, UntrustedText};
-
-/// How an adopter obtained a solution.
-#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
-#[serde(default)]
-pub struct Contract {
-    /// The organisation that operates or supplies the solution.
-    pub provider: Option<UntrustedText>,
-    /// Procurement procedure, such as `framework-contract`.
-    pub procurement: Option<String>,
-    /// Last day of the contract.
-    pub contract_until: Option<Day>,
-}
+use crate::{Publisher, UntrustedText};
 
 /// A service, an offer or an entry with files that belongs to the shown entry, or a result of the
 /// shown programme.

@@ -1,5 +1,7 @@
 //! `kreisnetz.task/1` and `kreisnetz.tasks/1`: what counties use for their tasks.
 
+use std::collections::BTreeSet;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +17,7 @@ pub struct TaskData {
     pub sections: Vec<TaskSection>,
 }
 
-/// A product, an asset or a service that is used for a task.
+/// An asset or a service that is used for a task.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct TaskSolution {
     pub entry: Entry,
@@ -33,8 +35,6 @@ pub struct TaskSolution {
     pub more_users: u64,
     /// The reports about the solution by the users that are listed, newest first.
     pub reports: Vec<crate::ReportInfo>,
-    /// For a product, a directory's entry that gives it an open licence.
-    pub open_source: Option<Entry>,
 }
 
 /// The entries of one sort that name a task.
@@ -56,6 +56,16 @@ impl TaskSection {
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         let used = self.used.iter().map(|solution| &solution.entry);
         used.chain(self.items.iter().map(|hit| &hit.entry))
+    }
+
+    /// Returns the solutions whose prices count, with their positions in `used`. Mirrors that tie have
+    /// the same users, so only the first of them is returned.
+    pub fn priced(&self) -> impl Iterator<Item = (usize, &TaskSolution)> {
+        let mut products = BTreeSet::new();
+        self.used.iter().enumerate().filter(move |(_, solution)| {
+            let product = solution.entry.product.as_ref();
+            product.is_none_or(|product| products.insert(product.key()))
+        })
     }
 
     pub fn has_more(&self) -> bool {

@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, args, day};
 use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day};
-use kreisnetz_entries::vocabulary::STAGE;
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_present::wording::text::{join_nonempty, line};
 use kreisnetz_present::wording::{labels, notices};
 
@@ -69,11 +69,15 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
         out.push_str(&super::inbox::render_notices(&item.notices, screen));
     }
 
+    let ended = items
+        .iter()
+        .filter(|item| item.stage == Stage::Ended)
+        .count();
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
     out.push_str(&message_line(
         screen,
         "adoptions-count",
-        &args!["count" => items.len(), "newer" => newer.len()],
+        &args!["count" => items.len() - ended, "ended" => ended, "newer" => newer.len()],
     ));
     match newer.first() {
         Some(item) => out + &next_hint(screen, "adoptions-next", &args!["ref" => &item.reference]),

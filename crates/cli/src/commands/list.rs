@@ -5,7 +5,7 @@ mod members;
 pub(super) mod publisher;
 pub(super) mod tasks;
 
-use kreisnetz_api::facets::{Facet, PRODUCTS, names_products};
+use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, Language, args, integer};
 use kreisnetz_api::{
@@ -136,7 +136,8 @@ pub(super) async fn browse(session: &mut Session<'_>, mut query: Query) -> Resul
         View::Tasks => tasks::all(session, query).await,
         View::Others => tasks::of_others(session, query, &rest).await,
         View::Newest => entries(session, &name, query, Sort::Fresh).await,
-        View::All => entries(session, &name, query, Sort::Adopters).await,
+        // Without words, this order begins with what can be reused.
+        View::All => entries(session, &name, query, Sort::Relevance).await,
         View::MostUsed => {
             query.min_adopters.get_or_insert(1);
             entries(session, &name, query, Sort::Adopters).await
@@ -195,8 +196,6 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
 
     if let Some(schema) = schema::all().find(is_named) {
         query.kind.push(schema.name.to_owned());
-    } else if names_products(name) {
-        query.kind.push(PRODUCTS.to_owned());
     } else if let Some(topic) = Facet::by_name("topic").and_then(|facet| facet.value(name)) {
         query.topic.push(topic);
     } else if let Some(task) = task::by_label(name) {
@@ -216,7 +215,7 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
 /// Returns the filter for a word such as "Strategien", "Modellregionen" or "mitnutzen".
 fn named_facet(name: &str) -> Option<String> {
     // Most labels are singular.
-    let mut forms = ["", "n", "en", "s"]
+    let mut forms = ["", "e", "n", "en", "s"]
         .into_iter()
         .filter_map(|ending| name.strip_suffix(ending));
     forms.find_map(|word| {
@@ -242,19 +241,6 @@ fn offers(mut query: Query) -> Query {
     query
 }
 
-/// Adjusts `query` to exclude county profiles and adoptions, and to include third-party products.
-///
-/// A query that already filters by kind is returned unchanged. A query that filters by publisher
-/// does not get the products.
-fn offers_and_products(query: Query) -> Query {
-    let adds_products = query.kind.is_empty() && query.publisher.is_empty();
-    let mut query = offers(query);
-    if adds_products && !query.kind.is_empty() {
-        query.kind.push(PRODUCTS.to_owned());
-    }
-    query
-}
-
 /// Wraps `data` in a response with the same metadata as `from`.
 fn derived<T: Document, U>(data: T, from: ApiResponse<U>) -> ApiResponse<T> {
     let mut response = ApiResponse::new(data, from.as_of, from.source);
@@ -271,7 +257,7 @@ async fn overview(session: &mut Session<'_>) -> Result<u8, Failure> {
             limit: Some(OVERVIEW_ROWS),
             ..Query::default()
         };
-        search::request(session, offers_and_products(query))
+        search::request(session, offers(query))
     };
 
     let most_used = backend.call(&request(Sort::Adopters, Some(1))).await?;
@@ -351,7 +337,7 @@ async fn entries(
     sort: Sort,
 ) -> Result<u8, Failure> {
     query.sort.get_or_insert(sort);
-    let query = offers_and_products(query);
+    let query = offers(query);
 
     let request = search::request(session, query);
     let response = open(session).await?.call(&request).await?;
@@ -401,7 +387,8 @@ fn render_hits(hits: &[SearchHit], first_row: usize, screen: &Screen) -> String 
             Cell::literal(labels::age(language, entry, screen.now)),
         ];
         let disputed = entry
-            .is_disputed()
+            .publisher
+            .disputed
             .then(|| language.say("admission-disputed"));
         let badges = disputed.into_iter().chain(notices::badges(language, hit));
         let notes = join_nonempty(badges.chain([labels::mirror(language, entry)]), " · ");
@@ -440,7 +427,7 @@ async fn count(
     crate::args::reject(query.sort.is_some(), "--sort", &command)?;
 
     let query = match view {
-        "topics" => offers_and_products(query.clone()),
+        "topics" => offers(query.clone()),
         // A county has the same number here as on the map.
         _ => query.clone(),
     };
@@ -504,6 +491,7 @@ mod tests {
             ("Strategien", "type=strategy"),
             ("Erprobungen", "type=trial"),
             ("Modellregionen", "region=model-region"),
+            ("Produkte", "availability=product"),
             ("mitnutzen", "availability=joinable"),
         ] {
             assert_eq!(super::named_facet(name).as_deref(), Some(filter));

@@ -266,7 +266,7 @@ pub(super) fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> Str
         labels::sort(language, entry),
         solution::extent(language, entry),
     ];
-    if entry.is_disputed() {
+    if entry.publisher.disputed {
         facts.push(language.say("admission-disputed"));
     }
     facts.extend(notices::badges(language, hit));
@@ -382,9 +382,7 @@ fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
 /// Shows what speaks against an entry, or else its publisher's membership status.
 fn standing_cell(entry: &Entry, screen: &Screen) -> Cell {
     let language = screen.language;
-    let Some(publisher) = &entry.publisher else {
-        return Cell::new(String::new(), "");
-    };
+    let publisher = &entry.publisher;
     let text = if entry.recalled {
         labels::freshness(language, entry)
     } else if publisher.disputed {

@@ -68,7 +68,7 @@ fn notes(screen: &Screen, row: &Row<'_>, details: Details) -> Vec<String> {
 
     let mut contact = None;
     if details == Details::Contacts {
-        if let Some(name) = &user.contract.provider {
+        if let Some(name) = &user.provider {
             terms.push(language.text("sourcing-provider", &args!["name" => name]));
         }
         contact = user.contact.as_ref().map(labels::format_contact);

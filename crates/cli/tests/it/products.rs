@@ -1,4 +1,4 @@
-//! Outside products: whose figures and claims are shown.
+//! Mirrored products: whose figures and claims are shown.
 
 use kreisnetz_testworld::scenarios::products::{
     with_false_claims, with_modules, with_shared_repository,
@@ -17,7 +17,7 @@ fn costs_of_a_product_exclude_its_modules() {
 
 #[test]
 fn shared_repository_joins_no_costs() {
-    let text = terminal(&with_shared_repository(), "product/-/baumliste");
+    let text = terminal(&with_shared_repository(), "Baumliste");
     assert!(
         text.contains("9.000 €") && !text.contains("1.000 €"),
         "{text}"
@@ -25,18 +25,10 @@ fn shared_repository_joins_no_costs() {
 }
 
 #[test]
-fn false_claims_are_shown_with_their_author() {
-    let text = terminal(&with_false_claims(), "product/somacos/session");
-    let claims = ["Finger weg", "mallory", "Waffen"];
-    let hostile: Vec<&str> = text
-        .lines()
-        .filter(|line| claims.iter().any(|claim| line.contains(claim)))
-        .collect();
-    assert!(
-        hostile.len() >= 3
-            && hostile
-                .iter()
-                .all(|line| line.contains("laut Gemeinde „Probe 03360025“")),
-        "{text}"
-    );
+fn claims_of_a_user_do_not_describe_the_product() {
+    let text = terminal(&with_false_claims(), "Session");
+    assert!(text.contains("Probe 03360025"), "{text}");
+    for claim in ["Finger weg", "mallory", "Waffen"] {
+        assert!(!text.contains(claim), "{claim} in {text}");
+    }
 }

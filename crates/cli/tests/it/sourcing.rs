@@ -9,7 +9,7 @@ use kreisnetz_testworld::scenarios::sourcing::{DETAILS, PRODUCT, product_world};
 use crate::output::wide_screen;
 
 #[test]
-fn shows_procurement_details() {
+fn shows_providers_offers_and_papers() {
     let world = product_world();
     let request = ShowRequest {
         reference: PRODUCT.to_owned(),

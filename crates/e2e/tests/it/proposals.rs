@@ -622,7 +622,6 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
         "short",
         &form(r#"{"type":"use","reference":"uelzen/satzung"}"#, "adoption"),
     );
-    assert!(!page("/software?lang=de").contains("1 Anwendung"));
 
     let blank = expect(
         publisher,

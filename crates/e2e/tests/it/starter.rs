@@ -2,11 +2,14 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::path::Path;
 
+use kreisnetz_api::AdoptionCounts;
 use serde_json::Value;
 
 use crate::host::list_files;
-use crate::town::{Node, Town, wait_for};
+use crate::portals::get;
+use crate::town::{Node, Town, free_port, wait_for};
 
 const ENTRIES: usize = 264;
 
@@ -163,25 +166,163 @@ fn copies_of_two_counties_appear_once() {
 
 #[test]
 fn changed_copy_cannot_stand_for_the_others() {
-    let town = Town::started(2);
-    let [honest, other] = &town.nodes[..] else {
+    let town = Town::started(3);
+    let [honest, other, third] = &town.nodes[..] else {
         unreachable!()
     };
-    town.nodes
-        .iter()
-        .for_each(|node| drop(publish_starter(node)));
+    publish_starter(honest);
+    publish_starter(other);
     let text = other.text_of("verzeichnis-dorffunk");
     other.write_draft("verzeichnis-dorffunk", &text.replace("Apache-2.0", "MIT"));
     other.publish();
 
-    wait_for("both statements, each with its county", || {
-        let shown = honest.run(&["show", "dorffunk", "--all"]).stdout;
-        let lines = [["Uelzen", "Apache-2.0"], ["Lüchow-Dannenberg", "MIT"]];
-        lines.iter().all(|words| {
-            let mut shown = shown.lines();
-            shown.any(|line| words.iter().all(|word| line.contains(word)))
-        })
-    });
+    let changed = "luechow-dannenberg/verzeichnis-dorffunk";
+    for node in [honest, third] {
+        wait_for("two different copies", || {
+            node.run(&["show", changed])
+                .stdout
+                .contains("as published by Lüchow-Dannenberg")
+        });
+    }
+    let licences = |node| -> Vec<Value> {
+        let found = hits(node, &["--where", "task=dorf-app"]).into_iter();
+        found
+            .filter(|hit| hit["title"] == "DorfFunk")
+            .map(|hit| hit["licence"].clone())
+            .collect()
+    };
+    assert_eq!(licences(honest), ["Apache-2.0"]);
+    assert_eq!(licences(third), ["MIT", "Apache-2.0"]);
+}
+
+/// Asserts that the commands of `node` show DorfFunk once, as `reference` and with three users.
+fn assert_commands_show_once(node: &Node, reference: &str) {
+    let run = |command: &str| node.run(&command.split(' ').collect::<Vec<_>>()).ok();
+    for (command, list) in [
+        ("search DorfFunk", "/data/items"),
+        ("search --limit 1000", "/data/items"),
+        ("list all", "/data/items"),
+        ("list", "/data/most_used"),
+        ("show dorf-app", "/data/sections/0/used"),
+        ("show uelzen", "/data/uses/items"),
+        ("show coesfeld", "/data/uses/items"),
+        (
+            "compare dorffunk zammad uelzen/verzeichnis-dorffunk",
+            "/data/items",
+        ),
+    ] {
+        let response = run(&format!("{command} --json")).json();
+        let items = response.pointer(list).unwrap().as_array().unwrap().iter();
+        let found: Vec<_> = items
+            .map(|item| item.get("entry").unwrap_or(item))
+            .filter(|entry| entry["title"] == "DorfFunk")
+            .collect();
+        assert_eq!(found.len(), 1, "{command}: {found:?}");
+        assert_eq!(found[0]["ref"], reference, "{command}");
+        let users: AdoptionCounts = serde_json::from_value(found[0]["adopters"].clone()).unwrap();
+        assert_eq!(users.in_use, 3, "{command}");
+    }
+
+    for command in [
+        "search DorfFunk",
+        "list all",
+        "show dorf-app",
+        "show uelzen",
+        "adoptions",
+    ] {
+        let text = run(command).stdout;
+        let named: Vec<_> = text
+            .split_whitespace()
+            .filter(|word| word.ends_with("-dorffunk"))
+            .collect();
+        assert_eq!(named, [reference], "{command}: {text}");
+    }
+}
+
+/// Asserts that the pages which `read` returns show only Uelzen's DorfFunk, with three users.
+fn assert_pages_show_once(read: impl Fn(&str) -> String) {
+    for path in ["/", "/entries", "/tasks/dorf-app", "/publishers/coesfeld"] {
+        let page = read(path).replace("/index.html", "");
+        // A task repeats its cards as a table for printing.
+        let on_screen = page.split(r#"class="printed""#).next().unwrap();
+        let links: Vec<_> = on_screen
+            .split(['"', '#'])
+            .filter_map(|link| Some(link.split_once("entries/")?.1))
+            .filter(|link| link.ends_with("-dorffunk"))
+            .collect();
+        assert_eq!(links, ["uelzen/verzeichnis-dorffunk"], "{path}");
+    }
+    for path in ["/", "/tasks/dorf-app"] {
+        assert!(read(path).contains("<dd>3 Kreise"), "{path}");
+    }
+    let page = read("/entries/uelzen/verzeichnis-dorffunk");
+    assert_eq!(page.matches(r#"<tr id="use-"#).count(), 3);
+}
+
+#[test]
+fn mirror_of_two_counties_is_shown_once_with_its_three_users() {
+    let mut town = Town::founded(3);
+    let ports = [free_port(), free_port()];
+    for (key, value) in [
+        ("web.enabled", "true"),
+        ("web.listen", &format!("127.0.0.1:{}", ports[0])),
+        ("web.public", "https://uelzen.example/"),
+        ("web.public_listen", &format!("127.0.0.1:{}", ports[1])),
+        ("web.legal_notice", "https://uelzen.example/impressum"),
+        (
+            "web.privacy_statement",
+            "https://uelzen.example/datenschutz",
+        ),
+    ] {
+        town.nodes[0].run(&["config", "set", key, value]).ok();
+    }
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    publish_starter(&town.nodes[0]);
+    publish_starter(&town.nodes[1]);
+
+    let first = "uelzen/verzeichnis-dorffunk";
+    let second = "luechow-dannenberg/verzeichnis-dorffunk";
+    for (node, mirror) in town.nodes.iter().zip([first, second, first]) {
+        node.wait_title(mirror, "DorfFunk");
+        node.run(&["adopt", mirror, "--stage", "operation", "--yes"])
+            .ok();
+    }
+
+    // Of equal copies, the third county sees that of the lowest AGS.
+    for (node, shown) in town.nodes.iter().zip([first, second, second]) {
+        wait_for("three users", || {
+            let response = node.run(&["show", "dorffunk", "--json"]).ok().json();
+            response["data"]["used_by"].as_array().unwrap().len() == 3
+        });
+        hits(node, &["DorfFunk"]);
+        assert_commands_show_once(node, shown);
+    }
+
+    for port in ports {
+        assert_pages_show_once(|path| get(port, path, &["--header", "Accept-Language: de"]).2);
+    }
+    let site = crate::site::export(&town.nodes[0], &town.folder().join("site"));
+    assert_pages_show_once(|path| site[&Path::new(&path[1..]).join("index.html")].clone());
+}
+
+#[test]
+fn list_begins_with_what_can_be_reused() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    publish_starter(node);
+    node.run(&[
+        "adopt",
+        "verzeichnis-awido",
+        "--stage",
+        "operation",
+        "--yes",
+    ])
+    .ok();
+
+    let first = |view| node.run(&["list", view, "--json"]).ok().json()["data"]["items"][0].take();
+    assert_eq!(first("most-used")["availability"], "product");
+    assert_eq!(first("all")["availability"], "reusable");
 }
 
 #[test]
@@ -198,7 +339,6 @@ fn county_can_adopt_from_its_own_starter_content() {
         .json();
     assert_eq!(adoption["data"]["tasks"][0], "dorf-app");
 
-    // Interest alone leaves the solution as its source describes it.
     let found = hits(node, &["DorfFunk"]);
     assert_eq!(found[0]["mirror"]["last_activity"], "2025-03-31");
     assert_eq!(found[0]["adopters"]["on_the_way"], 1);

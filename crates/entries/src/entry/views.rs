@@ -291,8 +291,6 @@ impl ManifestSummary {
 pub struct Product<'a> {
     pub name: &'a str,
     pub vendor: Option<&'a str>,
-    /// The product's page or repository. The node never fetches it.
-    pub url: Option<&'a str>,
 }
 
 impl Product<'_> {
@@ -336,10 +334,6 @@ impl<'a> AdoptionView<'a> {
         operating_model: text;
         /// Returns the name of the organisation that operates or supplies the solution.
         provider: text;
-        /// Returns the procurement procedure (vocabulary `procurement`).
-        procurement: text;
-        /// Returns the last day of the contract.
-        contract_until: date;
         /// Returns the effort in person-days.
         effort_days: uint;
         experience: lang;

@@ -3,7 +3,7 @@
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 
 use super::text::{format_list, join_nonempty, line, quoted};
-use super::{costs, labels, sourcing};
+use super::{costs, labels};
 use kreisnetz_api::i18n::{Language, args, day, integer};
 use kreisnetz_api::{Adopter, AdoptionCounts, Day, UntrustedText};
 
@@ -77,6 +77,14 @@ pub fn operating_model(language: Language, adopter: &Adopter) -> Option<String> 
     ))
 }
 
+/// Names the organisation that operates or supplies the solution for the adopter.
+pub fn provider(language: Language, adopter: &Adopter) -> Option<String> {
+    Some(language.text(
+        "sourcing-provider",
+        &args!["name" => adopter.provider.as_ref()?],
+    ))
+}
+
 /// Formats an adopter's full report as lines of text.
 pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
     let stage = stage(language, adopter.stage, adopter.since);
@@ -85,7 +93,7 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
         .map(|days| language.text("cost-days", &args!["count" => days]));
     let mut lines = vec![
         join_nonempty([Some(stage), operating_model(language, adopter)], "; "),
-        sourcing::contract(language, &adopter.contract),
+        provider(language, adopter).unwrap_or_default(),
         join_nonempty(
             [Some(costs::stated(language, &adopter.costs)), effort],
             "; ",

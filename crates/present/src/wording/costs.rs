@@ -149,11 +149,7 @@ pub fn note(language: Language, costs: &Costs) -> String {
 
 /// Formats the costs of a solution as lines of text, the yearly price first. Empty if they are
 /// unknown. `publisher` is the name of the solution's publisher.
-pub fn summary(
-    language: Language,
-    costs: &CostSummary,
-    publisher: Option<&UntrustedText>,
-) -> Vec<String> {
+pub fn summary(language: Language, costs: &CostSummary, publisher: &UntrustedText) -> Vec<String> {
     let mut lines = of_users(language, costs);
     lines.extend(expected(language, costs, publisher));
     lines
@@ -170,12 +166,12 @@ pub fn of_users(language: Language, costs: &CostSummary) -> Vec<String> {
 pub fn expected(
     language: Language,
     costs: &CostSummary,
-    publisher: Option<&UntrustedText>,
+    publisher: &UntrustedText,
 ) -> Option<String> {
     if costs.is_free {
         return Some(language.say("cost-free"));
     }
-    let args = args!["costs" => stated(language, costs.publisher.as_ref()?), "name" => publisher?];
+    let args = args!["costs" => stated(language, costs.publisher.as_ref()?), "name" => publisher];
     Some(language.text("cost-by-publisher", &args))
 }
 
@@ -187,7 +183,7 @@ fn prices(costs: &CostSummary) -> impl Iterator<Item = (Period, &Price)> {
 
 /// Formats the first line of the [`summary`] of a search hit.
 pub fn brief(language: Language, hit: &SearchHit) -> String {
-    let lines = summary(language, &hit.usage.costs, hit.entry.publisher_name());
+    let lines = summary(language, &hit.usage.costs, &hit.entry.publisher.name);
     lines.into_iter().next().unwrap_or_default()
 }
 
@@ -293,24 +289,13 @@ pub(crate) fn cents_per_inhabitant(user: &Adopter) -> Option<u64> {
 
 fn per_inhabitant(language: Language, user: &Adopter) -> Option<String> {
     let cents = cents_per_inhabitant(user)?;
-    Some(small_range(language, cents, cents))
-}
-
-/// Like [`range`], for amounts per inhabitant. Whole euros keep their cents, so that a column aligns.
-pub fn small_range(language: Language, lowest_cents: u64, highest_cents: u64) -> String {
-    let amount = |cents: u64| with_fraction(language, cents / 100, &format!("{:02}", cents % 100));
-    let lowest = amount(lowest_cents.max(1));
-    let text = if lowest_cents == highest_cents {
-        language.text("money", &args!["amount" => lowest])
-    } else {
-        language.text(
-            "cost-range",
-            &args!["lowest" => lowest, "highest" => amount(highest_cents)],
-        )
-    };
-    if lowest_cents == 0 {
+    // Whole euros keep their cents, so that a column aligns.
+    let shown = cents.max(1);
+    let amount = with_fraction(language, shown / 100, &format!("{:02}", shown % 100));
+    let text = language.text("money", &args!["amount" => amount]);
+    Some(if cents == 0 {
         format!("< {text}")
     } else {
         text
-    }
+    })
 }

@@ -15,10 +15,6 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     let asset_type = asset_type(language, data).map(|label| format!("({label})"));
     let kind = join_nonempty([Some(labels::kind(language, &entry.kind)), asset_type], " ");
     let schema = schema::by_name(&entry.kind);
-    if entry.is_product() {
-        return join_nonempty([kind, solution::vendor(language, entry)], ", ");
-    }
-
     let key = if schema.is_some_and(|schema| schema.third_party) {
         "origin-listed"
     } else {
@@ -30,6 +26,7 @@ pub fn byline(language: Language, data: &ShowData) -> String {
     };
     let parts = [
         Some(origin),
+        labels::variant(language, entry),
         entry.is_joinable().then(|| language.say("label-joinable")),
         Some(solution::extent(language, entry)),
         state(language, entry),
@@ -128,7 +125,7 @@ pub fn copies(language: Language, data: &ShowData) -> String {
 pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> {
     let kind = &data.entry.kind;
     let names = schema::by_name(kind).map_or(&[][..], |schema| schema.overview);
-    let mut facts = solution::statements(language, data, items);
+    let mut facts = solution::product_facts(language, data, items);
     facts.extend(fields::selected(language, kind, &fields::body(data), names));
     facts.extend(fields::selected(
         language,
@@ -142,7 +139,7 @@ pub fn overview(language: Language, data: &ShowData, items: usize) -> Vec<Fact> 
     facts.extend(fields::fields_of_use(language, &data.body));
 
     facts.extend(usage_and_costs(language, data));
-    facts.extend(sourcing::facts(language, data, items));
+    facts.extend(sourcing::related_facts(language, data, items));
     facts.extend(brief_results(language, data, items));
     facts.extend(sourcing::notes(language, data, items, usize::MAX));
     facts.extend(solution::tasks(language, data, items));
@@ -190,13 +187,13 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
         };
         texts.push(ask(key, &adopter.publisher, contact));
     }
-    if let Some((contact, publisher)) = data.contact.as_ref().zip(data.entry.publisher.as_ref()) {
+    if let Some(contact) = &data.contact {
         let key = if texts.is_empty() {
             "ask-office"
         } else {
             "ask-publisher"
         };
-        texts.push(ask(key, publisher, contact));
+        texts.push(ask(key, &data.entry.publisher, contact));
     }
     if let Some(mirror) = &data.entry.mirror
         && let Some(url) = &mirror.repository
@@ -215,9 +212,9 @@ pub fn contacts(language: Language, data: &ShowData) -> Vec<Fact> {
 pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let entry = &data.entry;
     let fact = |key, text| Fact::new(language, key, text);
-    let mut facts = solution::statements(language, data, usize::MAX);
+    let mut facts = solution::product_facts(language, data, usize::MAX);
     facts.extend(usage_and_costs(language, data));
-    facts.extend(sourcing::facts(language, data, usize::MAX));
+    facts.extend(sourcing::related_facts(language, data, usize::MAX));
     facts.extend(full_results(language, data));
     facts.extend(contacts(language, data));
     if let Some(contact) = &data.contact
@@ -243,12 +240,8 @@ pub fn all_facts(language: Language, data: &ShowData) -> Vec<Fact> {
         let label = labels::link(language, link);
         facts.push(fact("show-link", format!("{} ({label})", line(&link.url))));
     }
-    if let Some(signature) = signature_text(language, data) {
-        facts.push(fact("show-signed", signature));
-    }
-    if let Some(trust) = &data.trust {
-        facts.extend(trust_chain(language, trust));
-    }
+    facts.push(fact("show-signed", signature_text(language, data)));
+    facts.extend(trust_chain(language, &data.trust));
 
     facts.retain(|fact| !fact.text.is_empty());
     facts
@@ -277,7 +270,7 @@ fn usage_and_costs(language: Language, data: &ShowData) -> Vec<Fact> {
 
 /// Returns the costs with their basis, or says why there are no figures.
 fn cost_lines(language: Language, data: &ShowData) -> Vec<String> {
-    let mut lines = costs::summary(language, &data.costs, data.entry.publisher_name());
+    let mut lines = costs::summary(language, &data.costs, &data.entry.publisher.name);
     if lines.is_empty() {
         let key = if data.body.contains_key("uses") && !data.entry.is_joinable() {
             "cost-see-asset"
@@ -349,14 +342,14 @@ pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     Some(Fact::new(language, "show-files", text))
 }
 
-fn signature_text(language: Language, data: &ShowData) -> Option<String> {
-    let head = data.signed.as_ref()?;
+fn signature_text(language: Language, data: &ShowData) -> String {
+    let head = &data.signed;
     let args = args![
-        "name" => data.entry.publisher_name()?,
+        "name" => &data.entry.publisher.name,
         "seq" => head.seq.to_string(),
         "day" => utc_day(language, head.issued),
     ];
-    Some(language.text("show-signature", &args))
+    language.text("show-signature", &args)
 }
 
 fn trust_chain(language: Language, trust: &kreisnetz_api::TrustChain) -> [Fact; 4] {

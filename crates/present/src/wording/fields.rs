@@ -91,8 +91,15 @@ pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
 /// Returns the body of an entry, adjusted for display.
 pub fn body(data: &ShowData) -> Map<String, Value> {
     let mut body = data.body.clone();
-    // The product has a fact of its own, with a link.
-    body.remove("product");
+    // A product with a mirror has a fact of its own, with a link.
+    if data
+        .entry
+        .product
+        .as_ref()
+        .is_some_and(|product| product.reference.is_some())
+    {
+        body.remove("product");
+    }
     body.entry("maintenance")
         .and_modify(|raw| *raw = maintenance(&data.entry, raw));
     body

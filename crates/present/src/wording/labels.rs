@@ -2,8 +2,8 @@
 
 use kreisnetz_api::i18n::{Args, Language, ago, args, day, integer, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Mirror, Moment, Operation, Publisher,
-    PublisherKind, UntrustedText, terminal,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Moment, Operation, Publisher,
+    PublisherKind, terminal,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -15,9 +15,6 @@ use super::text::{join_nonempty, line};
 
 /// Returns the label of an entry kind. Unknown kinds are returned as is.
 pub fn kind(language: Language, value: &str) -> String {
-    if value == kreisnetz_api::facets::PRODUCTS {
-        return language.say("solution-product");
-    }
     value.parse::<Kind>().map_or_else(
         |_| terminal::line(value),
         |kind| kind.label(language.tag()).to_owned(),
@@ -161,22 +158,22 @@ pub fn link(language: Language, link: &Link) -> String {
 /// Returns a label that names the source of a mirrored entry, or an empty string for other entries.
 pub fn mirror(language: Language, entry: &Entry) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {
-        language.text("mirror-mark", &args!["source" => &mirror.source])
+        let source = language.text("mirror-mark", &args!["source" => &mirror.source]);
+        join_nonempty([Some(source), variant(language, entry)], ", ")
     })
+}
+
+/// Names the publisher of a mirror if other members describe the same product differently.
+pub fn variant(language: Language, entry: &Entry) -> Option<String> {
+    entry
+        .is_contested()
+        .then(|| language.text("mirror-variant", &args!["name" => &entry.publisher.name]))
 }
 
 /// Returns the advice for an asset that states no licence.
 pub fn missing_licence(language: Language, entry: &Entry) -> Option<String> {
     let is_missing = entry.kind == "asset" && entry.licence.is_none();
     is_missing.then(|| language.say("licence-unstated"))
-}
-
-/// Formats the licence that a directory states, such as "Lizenz MIT (Angaben aus …, ungeprüft)".
-pub fn mirrored_licence(language: Language, name: &UntrustedText, mirror: &Mirror) -> String {
-    let name = licence(language, name.as_untrusted());
-    let stated = language.text("solution-licence", &args!["licence" => name]);
-    let source = language.text("mirror-mark", &args!["source" => &mirror.source]);
-    format!("{stated} ({source})")
 }
 
 /// Formats the day of the last change, such as "Stand 18.12.2026".

@@ -1,10 +1,9 @@
-//! Text on products and their tasks.
+//! Text on solutions and their tasks.
 
 use super::text::{format_list, join_nonempty, line};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, Statement, UntrustedText};
-use kreisnetz_entries::vocabulary::STATE;
+use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, UntrustedText};
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
@@ -42,7 +41,7 @@ pub fn in_document(language: Language, hit: &SearchHit) -> String {
     language.text("search-in-document", &args!["words" => words])
 }
 
-/// Formats the vendor of a product or a mirror, or else the name of the publisher.
+/// Formats the vendor of a mirror, or else the name of the publisher.
 pub fn origin(language: Language, entry: &Entry) -> String {
     match entry.author() {
         Some(author) => line(&author.name),
@@ -75,38 +74,17 @@ pub fn known(language: Language, solution: &KnownSolution) -> String {
     join_nonempty([Some(title), recall, users], ", ")
 }
 
-/// Returns what the counties and directories say about a product, each text with its authors. For
-/// an adoption, returns the link to its product, and for a mirror, the users that its source names.
-pub fn statements(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
+/// Returns the link from an adoption to its mirror, or what the source of a mirror says about the
+/// product's activity and users.
+pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let entry = &data.entry;
     let mut facts = Vec::new();
     if let Some(product) = &entry.product
-        && !entry.is_outside()
+        && let Some(mirror) = &product.reference
     {
         let text = join_nonempty([line(&product.name), vendor(language, entry)], ", ");
-        facts.push(Fact::new(language, "column-product", text).see(&product.reference));
+        facts.push(Fact::new(language, "column-product", text).see(mirror));
     }
-
-    let summaries = data
-        .statements
-        .iter()
-        .filter_map(|statement| Some((line(statement.summary.as_ref()?), statement.author())));
-    let summaries = attributed(language, "heading-purpose", summaries);
-    // A single text is already the summary of the product.
-    if summaries.len() > 1 {
-        facts.extend(summaries.into_iter().take(max));
-    }
-
-    let urls: Vec<_> = data
-        .statements
-        .iter()
-        .filter_map(|statement| Some((line(statement.url.as_ref()?), statement.author())))
-        .collect();
-    let merged = urls
-        .iter()
-        .map(|(url, author)| (best_spelling(url, &urls).to_owned(), *author));
-    let urls = attributed(language, "heading-address", merged);
-    facts.extend(urls.into_iter().take(max));
 
     if let Some(date) = entry
         .mirror
@@ -127,54 +105,7 @@ pub fn statements(language: Language, data: &ShowData, max: usize) -> Vec<Fact> 
         let users = format_list(language, mirror.used_by.iter().map(line), names_max);
         facts.push(Fact::new(language, "heading-quoted-users", users));
     }
-    let directories = data
-        .statements
-        .iter()
-        .filter_map(|statement| directory(language, statement, names_max));
-    facts.extend(directories.take(max));
     facts
-}
-
-/// Returns the spelling of `url` that stands for all that differ only in the scheme, `www.` or a
-/// final slash. It prefers `https`, because only that becomes a link.
-fn best_spelling<'a>(url: &'a str, stated: &'a [(String, &UntrustedText)]) -> &'a str {
-    fn bare(url: &str) -> &str {
-        let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
-        rest.trim_start_matches("www.").trim_end_matches('/')
-    }
-
-    stated
-        .iter()
-        .map(|(other, _)| other.as_str())
-        .filter(|other| bare(other) == bare(url))
-        .min_by_key(|other| (!other.starts_with("https:"), other.len()))
-        .unwrap_or(url)
-}
-
-/// Summarises what a mirror says about a product. Returns `None` for other statements.
-fn directory(language: Language, statement: &Statement, names_max: usize) -> Option<Fact> {
-    let mirror = statement.mirror.as_ref()?;
-    let origin = args!["source" => &mirror.source, "name" => &statement.name];
-    let mut parts = vec![language.text("solution-mirror", &origin)];
-    if let Some(date) = mirror.as_of {
-        parts.push(labels::updated(language, date));
-    }
-    if let Some(date) = mirror.last_activity {
-        let date = args!["day" => day(language, date)];
-        parts.push(language.text("solution-last-activity", &date));
-    }
-    if let Some(state) = statement.state {
-        parts.push(labels::inline(&STATE, language, state.value()));
-    }
-    if let Some(licence) = &statement.licence {
-        let licence = labels::licence(language, licence.as_untrusted());
-        parts.push(language.text("solution-licence", &args!["licence" => licence]));
-    }
-    if !mirror.used_by.is_empty() {
-        let users = format_list(language, mirror.used_by.iter().map(line), names_max);
-        parts.push(language.text("solution-quoted-users", &args!["names" => users]));
-    }
-    Some(Fact::new(language, "heading-directory", parts.join(", ")).see(&statement.reference))
 }
 
 /// Returns one fact for each distinct text, with the names of its authors. The most common is first.
@@ -200,36 +131,27 @@ pub(super) fn attributed<'a>(
     facts.collect()
 }
 
-/// Returns each task with up to `max` other solutions and those who plan it, and then the vendor's
-/// other products.
+/// Returns each task with up to `max` other solutions and those who plan it.
 pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
-    let listed = |heading: &'static str| {
-        move |solution: &KnownSolution| {
-            Fact::new(language, heading, known(language, solution)).see(&solution.reference)
-        }
+    let listed = |solution: &KnownSolution| {
+        Fact::new(
+            language,
+            "heading-task-solutions",
+            known(language, solution),
+        )
+        .see(&solution.reference)
     };
     let names = |names: &[UntrustedText]| format_list(language, names.iter().map(line), NAMES_MAX);
 
     let mut facts = Vec::new();
     for task in &data.tasks_list {
-        let mut label = labels::task(language, &task.id);
-        if !task.named_by.is_empty() {
-            label = language.text(
-                "according-to",
-                &args!["text" => label, "name" => names(&task.named_by)],
-            );
-        }
+        let label = labels::task(language, &task.id);
         facts.push(Fact {
             see: kreisnetz_entries::task::by_id(&task.id).map(|_| task.id.clone()),
             ..Fact::new(language, "heading-task", label)
         });
 
-        facts.extend(
-            task.solutions
-                .iter()
-                .take(max)
-                .map(listed("heading-task-solutions")),
-        );
+        facts.extend(task.solutions.iter().take(max).map(listed));
         if !task.planned_by.is_empty() {
             facts.push(Fact::new(
                 language,
@@ -239,11 +161,5 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
         }
     }
 
-    facts.extend(
-        data.same_vendor
-            .iter()
-            .take(max)
-            .map(listed("heading-same-vendor")),
-    );
     facts
 }

@@ -1,28 +1,17 @@
-//! Text on how to obtain a solution: procurement, services, offers and papers.
+//! Text on how to obtain a solution: services, offers and papers.
 
 use std::collections::BTreeMap;
 
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::vocabulary::{FILE_ROLE, PROCUREMENT, SUPPORT_FORM};
+use kreisnetz_entries::vocabulary::{FILE_ROLE, SUPPORT_FORM};
 
 use super::text::{join_nonempty, line, quoted};
 use super::{Fact, labels};
-use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{Contract, Related, ShowData};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Related, ShowData};
 
 /// Maximum length of a quoted answer.
 pub const ANSWER_CHARS_MAX: usize = 1_200;
-
-/// Describes how to obtain a solution. Lists up to `max` related entries under each heading.
-pub fn facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
-    let mut facts = Vec::new();
-    let procedures = procedures_in_use(language, data);
-    if !procedures.is_empty() {
-        facts.push(Fact::new(language, "heading-procurement", procedures));
-    }
-    facts.extend(related_facts(language, data, max));
-    facts
-}
 
 /// Lists up to `max` services, offers and documents for a solution under each heading.
 pub fn related_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
@@ -36,20 +25,6 @@ pub fn related_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
         .into_values()
         .flat_map(|group| limited(language, group, max))
         .collect()
-}
-
-/// Lists how the current users have procured a solution, each procedure with their names.
-fn procedures_in_use(language: Language, data: &ShowData) -> String {
-    let procedures = data
-        .adopters_list
-        .iter()
-        .filter(|adopter| adopter.stage.is_in_use())
-        .filter_map(|adopter| {
-            let procedure = procurement(language, &adopter.contract)?;
-            Some((procedure, &adopter.publisher.name))
-        });
-    let facts = super::solution::attributed(language, "heading-procurement", procedures);
-    join_nonempty(facts.into_iter().map(|fact| fact.text), "; ")
 }
 
 /// Returns the key of the heading under which an entry of `shown_kind` lists `item`.
@@ -120,27 +95,6 @@ pub fn related_details(language: Language, item: &Related) -> String {
     ];
 
     join_nonempty(details.into_iter().chain(roles), ", ")
-}
-
-/// Returns the label of the procurement procedure.
-pub fn procurement(language: Language, contract: &Contract) -> Option<String> {
-    let procedure = contract.procurement.as_ref()?;
-    Some(labels::term(&PROCUREMENT, language, procedure))
-}
-
-/// Describes one contract, for example "Dienstleister: Dataport, Rahmenvertrag, Vertrag bis …".
-pub fn contract(language: Language, contract: &Contract) -> String {
-    let parts = [
-        contract
-            .provider
-            .as_ref()
-            .map(|name| language.text("sourcing-provider", &args!["name" => name])),
-        procurement(language, contract),
-        contract
-            .contract_until
-            .map(|last| language.text("sourcing-until", &args!["day" => day(language, last)])),
-    ];
-    join_nonempty(parts, ", ")
 }
 
 /// Truncates `facts` to `max` items and notes how many were omitted.

@@ -30,25 +30,31 @@ pub fn origin(language: Language, solution: &TaskSolution) -> String {
         None => solution::vendor(language, entry),
     };
     join_nonempty(
-        [Some(maker), notices::warning_badge(language, entry)],
+        [
+            Some(maker),
+            labels::variant(language, entry),
+            notices::warning_badge(language, entry),
+        ],
         " · ",
     )
 }
 
-/// Formats the open licence that a directory gives a product.
-pub fn open_licence(language: Language, solution: &TaskSolution) -> Option<String> {
-    let entry = solution.open_source.as_ref()?;
-    let licence = entry.licence.as_ref()?;
-    Some(labels::mirrored_licence(
-        language,
-        licence,
-        entry.mirror.as_ref()?,
-    ))
+/// Formats the licence and the source of a mirror, such as "Lizenz MIT (Angaben aus …, ungeprüft)".
+pub fn mirror_source(language: Language, solution: &TaskSolution) -> Option<String> {
+    let mirror = solution.entry.mirror.as_ref()?;
+    let source = language.text("mirror-mark", &args!["source" => &mirror.source]);
+    let Some(licence) = &solution.entry.licence else {
+        return Some(source);
+    };
+
+    let name = labels::licence(language, licence.as_untrusted());
+    let stated = language.text("solution-licence", &args!["licence" => name]);
+    Some(format!("{stated} ({source})"))
 }
 
 /// Formats the price of a solution, or returns an empty string.
 pub fn price(language: Language, solution: &TaskSolution) -> String {
-    costs::summary(language, &solution.costs, solution.entry.publisher_name()).join("; ")
+    costs::summary(language, &solution.costs, &solution.entry.publisher.name).join("; ")
 }
 
 /// Says whether a user is similar, and whether it is still introducing the solution.

@@ -85,8 +85,11 @@ impl QueryView {
         let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());
         let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
 
-        let reference = self.solution_name(subject);
-        let publisher = self.upstream_publisher(subject);
+        let shown = self
+            .adopted_mirror(subject)
+            .map_or(subject, |row| &row.subject);
+        let reference = self.qualified_name(&shown.0, &shown.1);
+        let publisher = self.upstream_publisher(shown);
         let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
             (Some(product), _) => (product.name.into(), product.vendor.map(Into::into)),
             (None, Some(upstream)) => {
@@ -114,10 +117,10 @@ impl QueryView {
             confirm_by: confirm_by(adoption).map(Day::from),
             note: own_entry.and_then(|entry| best_text(entry.description(), LANGUAGE)),
             product: own_entry.and_then(|entry| Some(entry.product()?.name.into())),
-            contract: view
+            provider: view
                 .as_ref()
-                .map(crate::solutions::adopters::contract)
-                .unwrap_or_default(),
+                .and_then(AdoptionView::provider)
+                .map(Into::into),
             costs: own_entry
                 .and_then(|entry| crate::solutions::costs::stated(entry, LANGUAGE))
                 .unwrap_or_default(),

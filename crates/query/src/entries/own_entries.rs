@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{OwnEntries, OwnEntry, OwnUse, PerInhabitant, Publisher, cents_per_inhabitant};
+use kreisnetz_api::{OwnEntries, OwnEntry, OwnUse, Publisher};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Listing};
@@ -14,7 +14,6 @@ use kreisnetz_replica::derived::{Adoption, AdoptionClass, Subject};
 
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
-use crate::solutions::costs::one_for_each_voice;
 use crate::solutions::item::count_classes;
 
 impl QueryView {
@@ -28,7 +27,6 @@ impl QueryView {
 
         let mut all = OwnEntries {
             uses: self.own_uses()?,
-            inhabitants: self.inhabitants(known)?,
             ..OwnEntries::default()
         };
         let mut counties: BTreeMap<_, AdoptionClass> = BTreeMap::new();
@@ -103,29 +101,6 @@ impl QueryView {
         Ok(uses)
     }
 
-    /// Returns what the other users of our `subject` pay for it.
-    fn others_pay(&self, subject: &Subject) -> Result<Option<PerInhabitant>, Failure> {
-        let voice = self.own()?.voice();
-        let users = self.solutions().of_entry(subject).users();
-        let mut prices = Vec::new();
-        for user in one_for_each_voice(&users) {
-            if user.known.voice() != voice
-                && !user.amounts().is_estimate
-                && let Some(cents) = user.amounts().yearly
-                && let Some(inhabitants) = self.inhabitants(user.known)?
-            {
-                prices.extend(cents_per_inhabitant(cents, inhabitants));
-            }
-        }
-
-        let ends = prices.iter().min().zip(prices.iter().max());
-        Ok(ends.map(|(lowest, highest)| PerInhabitant {
-            lowest_cents: *lowest,
-            highest_cents: *highest,
-            counties: prices.len() as u64,
-        }))
-    }
-
     fn own_use(&self, subject: &Subject, adoption: &Adoption) -> Result<OwnUse, Failure> {
         let mut item = self.adoption_item(subject, adoption)?;
         item.version = self.version_in_use(adoption)?;
@@ -133,9 +108,6 @@ impl QueryView {
         Ok(OwnUse {
             lacks_task: adoption.names_product() && item.tasks.is_empty(),
             adoption: item,
-            is_document: self.solutions().of_entry(subject).is_document(),
-            others_pay: self.others_pay(subject)?,
-            contract_until: adoption.contract_until.map(Into::into),
             is_due: self.confirmation_due(adoption).is_some(),
         })
     }

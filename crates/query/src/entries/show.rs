@@ -9,16 +9,15 @@ use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
-use serde_json::Map;
 
 use crate::QueryView;
-use crate::resolve::{Resolved, ResolvedEntry};
+use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::relative_size;
 use crate::{Context, Query};
 use kreisnetz_replica::derived::KnownPublisher;
 
-/// Maximum number of products of the same name that a warning lists.
+/// Maximum number of mirrors of the same name that a warning lists.
 const OTHER_MATCHES_MAX: usize = 3;
 
 impl QueryView {
@@ -26,9 +25,6 @@ impl QueryView {
     pub fn show(&self, request: &ShowRequest) -> Result<ApiResponse<ShowData>, Failure> {
         let found = self.find(&request.reference)?;
         let response = self.respond(self.show_data(&found, request)?);
-        let Resolved::Entry(found) = found else {
-            return Ok(response);
-        };
 
         let is_silent = response.data.entry.silent_since.is_some();
         let mut response = self.warn_if_out_of_touch(response, is_silent);
@@ -43,37 +39,43 @@ impl QueryView {
         Ok(response)
     }
 
-    fn show_data(&self, found: &Resolved<'_>, request: &ShowRequest) -> Result<ShowData, Failure> {
-        let entry = self.summary(found, request.lang.as_deref());
+    fn show_data(
+        &self,
+        found: &ResolvedEntry<'_>,
+        request: &ShowRequest,
+    ) -> Result<ShowData, Failure> {
+        let entry = self.item(found, request.lang.as_deref());
         let lang = entry.lang.clone();
         let usage = self.usage(found, &lang)?;
         let mut data = ShowData {
             entry,
-            description: None,
-            body: Map::new(),
+            description: best_text(found.entry.description(), &lang),
+            body: found
+                .entry
+                .body()
+                .map(|body| self.body(body))
+                .unwrap_or_default(),
             contact: usage.contact,
-            links: Vec::new(),
+            links: links(found, &lang),
             // The manifest is fetched separately. Without the manifest, only the file count and
             // total size are known.
             files: Vec::new(),
-            copies: None,
+            copies: self.copies(found),
             adopters_list: Vec::new(),
             ended_list: Vec::new(),
             costs: usage.costs,
-            statements: Vec::new(),
-            same_vendor: Vec::new(),
             tasks_list: self.task_infos(found, &lang)?,
             related_list: Vec::new(),
             reports_list: Vec::new(),
             similar_list: Vec::new(),
             size: None,
-            recalls: Vec::new(),
+            recalls: self.recalls(found, request.lang.as_deref().unwrap_or(&lang))?,
             diff: None,
             update: None,
-            versions: Vec::new(),
-            signed: None,
-            trust: None,
-            used_by: crate::solutions::usage::operator_names(&self.users(found)),
+            versions: versions(found),
+            signed: signing_head(found),
+            trust: trust_chain(self, found),
+            used_by: usage.used_by,
         };
 
         if let Some(solution) = self.solution_of(found) {
@@ -84,53 +86,16 @@ impl QueryView {
             data.related_list = self.related(&solution, &lang)?;
         }
 
-        match found {
-            Resolved::Entry(found) => self.add_own_words(&mut data, found, request)?,
-            Resolved::Product(_) if request.diff => {
-                return Err(Failure::new(ErrorCode::NotFound)
-                    .detail("adoption")
-                    .with("ref", found.reference()));
-            }
-            // What one publisher says about a product appears only under that publisher's name.
-            Resolved::Product(product) => {
-                data.statements = self.statements(product, &lang).collect::<Result<_, _>>()?;
-                data.same_vendor = self.same_vendor(product, &lang)?;
-            }
-        }
-        Ok(data)
-    }
-
-    /// Adds what the entry itself says, and who has signed it.
-    fn add_own_words(
-        &self,
-        data: &mut ShowData,
-        found: &ResolvedEntry<'_>,
-        request: &ShowRequest,
-    ) -> Result<(), Failure> {
-        let lang = &data.entry.lang;
-        data.description = best_text(found.entry.description(), lang);
-        data.body = found
-            .entry
-            .body()
-            .map(|body| self.body(body))
-            .unwrap_or_default();
-        data.links = links(found, lang);
-        data.copies = self.copies(found);
-        data.recalls = self.recalls(found, request.lang.as_deref().unwrap_or(lang))?;
-        data.versions = versions(found);
-        data.signed = Some(signing_head(found));
-        data.trust = Some(trust_chain(self, found));
-
         if found.entry.kind() == Some(Kind::County) {
             data.similar_list = self.similar(found.known);
             data.size = self.size_compared_to_own(found.known);
         }
         if request.diff {
-            let (fields, update) = self.difference(found, lang)?;
+            let (fields, update) = self.difference(found, &lang)?;
             data.diff = Some(fields);
             data.update = Some(update);
         }
-        Ok(())
+        Ok(data)
     }
 
     /// Compares the size of another county with ours.
@@ -149,13 +114,8 @@ impl QueryView {
         found: &ResolvedEntry<'_>,
         reference: &str,
     ) -> ApiResult<ShowData> {
-        let products = self.products_named(reference);
-        if !products.is_empty() {
-            let names: Vec<_> = products
-                .iter()
-                .take(OTHER_MATCHES_MAX)
-                .map(ToString::to_string)
-                .collect();
+        let names = self.mirrors_named(reference, OTHER_MATCHES_MAX);
+        if !names.is_empty() {
             response = response.warn("other_matches", Some(names.join(", ")));
         }
 

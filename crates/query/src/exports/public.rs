@@ -62,8 +62,6 @@ pub struct PublicViews {
 #[derive(Debug)]
 pub struct PublicView {
     view: QueryView,
-    /// The publisher that operates the page.
-    operator: PublisherId,
     offer: Option<Arc<dyn Offer>>,
 }
 
@@ -84,7 +82,6 @@ impl PublicViews {
             (state_of(&local), public)
         });
 
-        let operator = local.membership.own;
         let view = QueryView {
             derived: Arc::clone(derived),
             membership: Arc::clone(membership),
@@ -92,7 +89,6 @@ impl PublicViews {
         };
         Ok(PublicView {
             view,
-            operator,
             offer: self.offer.clone(),
         })
     }
@@ -142,7 +138,7 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
 impl PublicView {
     /// Returns the publisher that operates the page, or `None` if that publisher is unknown.
     pub fn operator(&self) -> Option<Publisher> {
-        let known = self.view.derived.publisher(&self.operator)?;
+        let known = self.view.derived.publisher(&self.view.operator)?;
         Some(self.view.membership.publisher(known))
     }
 
@@ -200,13 +196,15 @@ impl PublicView {
     /// `not_found` for any other entry, or the errors of [`QueryView::asset`].
     pub fn asset(&self, reference: &str) -> Result<NamedAsset, Failure> {
         let found = self.view.find(reference).map_err(redact_failure)?;
-        require_listed(found.kind_name())?;
+        require_listed(found.entry.kind_name())?;
         let asset = self.view.asset(reference, None)?;
-        let is_offered = self
-            .offer
-            .as_ref()
-            .zip(asset.files.as_ref())
-            .is_some_and(|(offer, files)| offer.includes(files, files.subject.0 == self.operator));
+        let is_offered =
+            self.offer
+                .as_ref()
+                .zip(asset.files.as_ref())
+                .is_some_and(|(offer, files)| {
+                    offer.includes(files, files.subject.0 == self.view.operator)
+                });
         if !is_offered {
             return Err(ErrorCode::NotFound.into());
         }
@@ -315,13 +313,13 @@ impl PageSource for PublicView {
         Err(ErrorCode::NotFound.into())
     }
 
-    fn used_software(
+    fn uses(
         &self,
         publisher: &str,
         limit: usize,
         language: Language,
-    ) -> Result<Vec<kreisnetz_api::UsedSoftware>, Failure> {
-        self.view.used_software(publisher, limit, language.tag())
+    ) -> Result<kreisnetz_api::Uses, Failure> {
+        self.view.describe_uses(publisher, limit, language.tag())
     }
 
     fn open_requests(
@@ -337,7 +335,10 @@ impl PageSource for PublicView {
     }
 
     fn page_of(&self, publisher: &str) -> Option<UntrustedText> {
-        let id = publisher.parse().ok().filter(|id| *id != self.operator)?;
+        let id = publisher
+            .parse()
+            .ok()
+            .filter(|id| *id != self.view.operator)?;
         let found = self
             .view
             .live_entry(&(id, NODE_SLUG.parse().ok()?))
@@ -347,7 +348,7 @@ impl PageSource for PublicView {
 
     fn title(&self, reference: &str, language: Language) -> Option<UntrustedText> {
         let title = self.view.title_by_reference(reference, language)?;
-        require_listed(self.view.find(reference).ok()?.kind_name()).ok()?;
+        require_listed(self.view.find(reference).ok()?.entry.kind_name()).ok()?;
         Some(title)
     }
 }

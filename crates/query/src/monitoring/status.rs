@@ -135,9 +135,7 @@ impl QueryView {
         Ok(CatalogStatus {
             epoch: known.epoch().unwrap_or(FIRST_EPOCH),
             seq: head.map_or(0, |head| head.seq),
-            entries: self.count_listed(|row| {
-                *row.publisher() == self.membership.own && row.mirror.is_none()
-            })?,
+            entries: self.count_published(known)?,
             records: leaves.iter().filter(|leaf| leaf.entry().is_some()).count() as u64,
             issued: head.map(|head| moment_of(head.issued)),
             held_by: node.and_then(|node| node.held_by),

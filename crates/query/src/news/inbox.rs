@@ -153,15 +153,14 @@ impl QueryView {
         Ok(items)
     }
 
-    /// Adds what is too expensive to look up for every page: `about_title`, `contact`, `contract` and
-    /// `charter`.
+    /// Adds what is too expensive to look up for every page: `about_title`, `contact` and `charter`.
     pub fn add_details(&self, items: &mut [InboxItem], lang: &str) -> Result<(), Failure> {
         for item in items {
             let about = item
                 .about
                 .as_deref()
                 .and_then(|reference| self.find(reference).ok());
-            item.about_title = about.as_ref().map(|found| self.name(found, lang));
+            item.about_title = about.as_ref().map(|found| self.title(found, lang));
             if item.what.is_about_charter() {
                 item.charter = self.charter_notice(item);
             } else if let Ok(found) = self.find_entry(&item.reference)
@@ -297,7 +296,7 @@ impl QueryView {
         }
         let mut uses = self.solutions().of_entry(subject).uses();
         uses.retain(|one| {
-            self.derived.adopted_by(one.row) == Some(subject) && one.row.product.is_none()
+            self.derived.adopted_by(one.row) == Some(subject) && !one.row.is_product_use()
         });
         let counties = Use::one_per_county(&uses, self.today()).into_iter();
         counties

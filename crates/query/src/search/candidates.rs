@@ -11,7 +11,9 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
-use kreisnetz_replica::derived::{AdoptionClass, Key, Row, Solution, SolutionId, Solutions, Use};
+use kreisnetz_replica::derived::{
+    AdoptionClass, Key, Row, Solution, SolutionId, Solutions, Subject, Use,
+};
 use kreisnetz_search::{Match, SearchResults, Tier};
 
 use crate::QueryView;
@@ -19,7 +21,7 @@ use crate::QueryView;
 /// Maximum length of a chain of relations, such as report → service → software.
 const DEPTH_MAX: usize = 3;
 
-/// Score multiplier for a match that a solution inherits from another entry than its lead.
+/// Score multiplier for a match that a solution inherits from another entry.
 const INHERITED_FACTOR: f32 = 0.9;
 
 /// The score below which a result with only some of the words is weak, in rare words. That is 10 in a
@@ -42,8 +44,8 @@ const SAME_TASK: Match = Match {
 /// A solution that may become one hit.
 pub(super) struct Candidate<'a> {
     pub(super) solution: Solution<'a>,
-    /// The descriptions by which the solution may be shown.
-    pub(super) rows: Vec<&'a Row>,
+    /// The entry by which the solution is shown.
+    pub(super) row: &'a Row,
     pub(super) found: Match,
     /// Whether it stands below the line, and so is no hit.
     pub(super) is_weak: bool,
@@ -53,26 +55,15 @@ pub(super) struct Candidate<'a> {
 }
 
 impl<'a> Candidate<'a> {
-    fn new(solution: Solution<'a>, found: Match) -> Self {
-        let rows = solution.descriptions().filter(|row| !row.is_delisted());
+    fn new(solution: Solution<'a>, row: &'a Row, found: Match) -> Self {
         Self {
-            rows: rows.collect(),
+            row,
             solution,
             found,
             is_weak: false,
             folded_into: None,
             counties: OnceCell::new(),
         }
-    }
-
-    /// Returns the row by which the solution is shown.
-    pub(super) fn lead(&self) -> Option<&'a Row> {
-        if let [only] = self.rows[..] {
-            return Some(only);
-        }
-        let allowed: BTreeSet<_> = self.rows.iter().map(|row| row.document).collect();
-        let mut ranked = self.solution.ranked_descriptions().into_iter();
-        ranked.find(|row| allowed.contains(&row.document))
     }
 
     /// See [`Solution::counties`].
@@ -96,43 +87,17 @@ impl<'a> Candidate<'a> {
         })
     }
 
-    /// Raises the score if a description names `task`, and compares it with the `line`.
+    /// Raises the score if the entry names `task`, and compares it with the `line`.
     fn weigh(&mut self, task: Option<&Task>, line: f32) {
-        if task.is_some_and(|task| self.rows.iter().any(|row| row.has_task(task))) {
+        if task.is_some_and(|task| self.row.has_task(task)) {
             self.found.score += line;
         }
-        let factor = if self.rows.iter().any(|row| row.is_ready()) {
+        let factor = if self.row.is_ready() {
             1.0
         } else {
             UNFINISHED_FACTOR
         };
         self.is_weak = self.found.tier == Tier::Related && self.found.score * factor < line;
-    }
-
-    /// Raises the match to that of the best description that has the words.
-    fn add_own_matches(&mut self, results: &SearchResults) {
-        // A search that names one copy must not be answered with another.
-        let is_named = |row: &&Row| {
-            let found = results.matches.get(&row.document);
-            found.is_some_and(|found| found.tier == Tier::Named)
-        };
-        if self.rows.iter().any(is_named) {
-            self.rows.retain(is_named);
-        }
-
-        let lead = self.lead().map(|row| row.document);
-        for row in &self.rows {
-            let Some(&found) = results.matches.get(&row.document) else {
-                continue;
-            };
-            let is_lead = lead == Some(row.document);
-            let found = if is_lead || found.tier == Tier::Named {
-                found
-            } else {
-                inherited(found)
-            };
-            self.found = better(self.found, found);
-        }
     }
 }
 
@@ -169,61 +134,52 @@ impl QueryView {
         Ok(rows)
     }
 
-    /// Returns all solutions that have a wanted description.
+    /// Returns the wanted entries that a list may show.
     pub(super) fn listed<'a>(
         &'a self,
         recalled: &'a [Row],
         is_wanted: impl Fn(&Row) -> bool,
     ) -> Vec<Candidate<'a>> {
-        let solutions = self.solutions();
-        let products = solutions
-            .products_with(&is_wanted)
-            .map(|product| Candidate::new(product, LISTED));
-
         let rows = self.derived.model.rows().chain(recalled);
-        let entries = rows
-            .filter(|row| row.product.is_none() && is_wanted(row) && solutions.is_visible(row))
-            .map(|row| self.candidate(row, LISTED));
-        products.chain(entries).collect()
+        self.candidates(self.solutions().shown(rows.filter(|row| is_wanted(row))))
     }
 
-    /// Returns one candidate for each solution that `rows` describe. Only these rows may show it.
-    pub(super) fn grouped<'a>(&'a self, rows: impl Iterator<Item = &'a Row>) -> Vec<Candidate<'a>> {
-        let mut candidates = BTreeMap::new();
-        for row in rows.filter(|row| !row.is_delisted()) {
-            let solution = self.solutions().of_row(row);
-            let candidate = candidates.entry(solution.id.clone());
-            let candidate = candidate.or_insert_with(|| Candidate {
-                rows: Vec::new(),
-                ..Candidate::new(solution, LISTED)
-            });
-            candidate.rows.push(row);
-        }
-        candidates.into_values().collect()
+    pub(super) fn candidates<'a>(
+        &'a self,
+        rows: impl Iterator<Item = &'a Row>,
+    ) -> Vec<Candidate<'a>> {
+        rows.map(|row| Candidate::new(self.solutions().of_row(row), row, LISTED))
+            .collect()
     }
 
-    /// Returns the solutions that have some of the words, or the `task` that they name.
+    /// Returns the solutions that have some of the words, or the `task` that they name. If the words
+    /// are a reference, its entry is `named`, and is found even if another mirror stands for it.
     pub(super) fn matching<'a>(
         &'a self,
         results: &SearchResults,
         task: Option<&'static Task>,
+        named: Option<&'a Row>,
         recalled: &'a [Row],
     ) -> Vec<Candidate<'a>> {
         let solutions = self.solutions();
         let rows = self.derived.model.rows().chain(recalled);
-        let with_words = rows
-            .filter(|row| results.matches.contains_key(&row.document))
-            .filter(|row| solutions.is_visible(row));
+        let with_words =
+            solutions.shown(rows.filter(|row| results.matches.contains_key(&row.document)));
         let with_task = task
             .into_iter()
             .flat_map(|task| solutions.rows_with(&Key::Task(task.id())));
 
         let mut candidates = BTreeMap::new();
-        for row in with_words.chain(with_task) {
-            let id = solutions.of_row(row).id;
-            candidates.entry(id).or_insert_with(|| {
-                let mut candidate = self.candidate(row, SAME_TASK);
-                candidate.add_own_matches(results);
+        for row in with_words
+            .chain(with_task)
+            .chain(named.filter(|row| results.matches.contains_key(&row.document)))
+        {
+            candidates.entry(&row.subject).or_insert_with(|| {
+                let found = results
+                    .matches
+                    .get(&row.document)
+                    .map_or(SAME_TASK, |found| better(SAME_TASK, *found));
+                let mut candidate = Candidate::new(solutions.of_row(row), row, found);
                 candidate.weigh(task, results.rare_word_score * LINE_RARE_WORDS);
                 candidate
             });
@@ -233,26 +189,15 @@ impl QueryView {
         candidates.into_values().collect()
     }
 
-    fn candidate<'a>(&'a self, row: &'a Row, found: Match) -> Candidate<'a> {
-        let mut candidate = Candidate::new(self.solutions().of_row(row), found);
-        // The read model has no row for a recalled entry.
-        if row.product.is_none() && candidate.rows.is_empty() && !row.is_delisted() {
-            candidate.rows.push(row);
-        }
-        candidate
-    }
-
     /// Lets each solution inherit the matches of its adoptions, services, material and reports.
-    fn pass_to_roots<'a>(&'a self, candidates: &mut BTreeMap<SolutionId<'a>, Candidate<'a>>) {
+    fn pass_to_roots<'a>(&'a self, candidates: &mut BTreeMap<&'a Subject, Candidate<'a>>) {
         let mut lineage = Lineage {
             solutions: self.solutions(),
             described: BTreeMap::new(),
         };
         let mut inheritance = Vec::new();
         for candidate in candidates.values_mut() {
-            let [row] = candidate.rows[..] else {
-                continue;
-            };
+            let row = candidate.row;
             // What a document mentions says nothing about its subject.
             if candidate.found.tier == Tier::Mentioned {
                 continue;
@@ -271,14 +216,14 @@ impl QueryView {
         }
 
         for (root, found, is_weak) in inheritance {
-            let root = candidates
-                .entry(root.id.clone())
-                .or_insert_with(|| Candidate {
+            for &row in lineage.describe(&root) {
+                let heir = candidates.entry(&row.subject).or_insert_with(|| Candidate {
                     is_weak,
-                    ..Candidate::new(root, found)
+                    ..Candidate::new(root.clone(), row, found)
                 });
-            root.found = better(root.found, found);
-            root.is_weak &= is_weak;
+                heir.found = better(heir.found, found);
+                heir.is_weak &= is_weak;
+            }
         }
     }
 }
@@ -286,15 +231,9 @@ impl QueryView {
 /// Finds the parents of rows during one search.
 struct Lineage<'a> {
     solutions: Solutions<'a>,
-    /// What is known of each parent so far. Thousands of rows may refer to one product with
-    /// thousands of rows.
-    described: BTreeMap<SolutionId<'a>, Described<'a>>,
-}
-
-#[derive(Clone, Copy)]
-struct Described<'a> {
-    first: Option<&'a Row>,
-    is_software: bool,
+    /// The descriptions of each parent so far. Thousands of rows may refer to one product with
+    /// hundreds of mirrors.
+    described: BTreeMap<SolutionId<'a>, Vec<&'a Row>>,
 }
 
 impl<'a> Lineage<'a> {
@@ -302,7 +241,7 @@ impl<'a> Lineage<'a> {
     fn root_of(&mut self, row: &'a Row) -> Option<Solution<'a>> {
         let mut current = self.parent_of(row)?;
         for _ in 0..DEPTH_MAX {
-            let row = self.describe(&current).first?;
+            let row = *self.describe(&current).first()?;
             match self.parent_of(row) {
                 Some(parent) => current = parent,
                 None => return Some(current),
@@ -313,28 +252,28 @@ impl<'a> Lineage<'a> {
 
     /// Returns what an adoption or a report is about, or the software of a service or of material.
     fn parent_of(&mut self, row: &'a Row) -> Option<Solution<'a>> {
-        if row.product.is_some() || is_software(row) {
+        if row.is_product_use() {
+            return Some(self.solutions.subject_of(row));
+        }
+        if row.mirror.is_some() || is_software(row) {
             return None;
         }
 
         let mut referred = self.solutions.referred_to_by(row);
         match row.kind? {
             Kind::Adoption | Kind::Report => {
-                referred.find(|parent| self.describe(parent).first.is_some())
+                referred.find(|parent| !self.describe(parent).is_empty())
             }
             Kind::Asset | Kind::Service => {
-                referred.find(|parent| self.describe(parent).is_software)
+                referred.find(|parent| self.describe(parent).iter().copied().any(is_software))
             }
             _ => None,
         }
     }
 
-    fn describe(&mut self, solution: &Solution<'a>) -> Described<'a> {
+    fn describe(&mut self, solution: &Solution<'a>) -> &[&'a Row] {
         let described = self.described.entry(solution.id.clone());
-        *described.or_insert_with(|| Described {
-            first: solution.descriptions().next(),
-            is_software: solution.descriptions().any(is_software),
-        })
+        described.or_insert_with(|| solution.descriptions().collect())
     }
 }
 

@@ -1,6 +1,6 @@
 //! Validates the filters of a search.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Span;
 use jiff::civil::Date;
@@ -11,12 +11,14 @@ use kreisnetz_api::search_limits::FILTER_VALUES_MAX;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{lenient, vocabulary};
+use kreisnetz_replica::derived::Subject;
 use serde_json::Value;
 
 use crate::QueryView;
 use crate::search::index::limit_failure;
 
 pub(crate) const LICENCE: &str = "licence";
+pub(crate) const PUBLISHER: &str = "publisher";
 
 /// Maximum value of the filter for the minimum number of users.
 pub(crate) const MIN_ADOPTERS_MAX: usize = 100;
@@ -29,8 +31,8 @@ pub(crate) struct Filters {
     /// The parsed values of the facet [`LICENCE`].
     pub(crate) licences: Vec<LicenceFilter>,
     pub(crate) updated_since: Option<Date>,
-    /// The slug of a publisher that must use the solution.
-    pub(crate) adopted_by: Option<String>,
+    /// The entries that stand for the uses of a publisher. A hit must be one of them.
+    pub(crate) adopted_by: Option<BTreeSet<Subject>>,
     /// How many counties must use the solution.
     pub(crate) min_adopters: usize,
     pub(crate) has: Vec<Has>,
@@ -68,7 +70,7 @@ impl QueryView {
             ("topic", &request.topic),
             ("land", &request.land),
             (LICENCE, &request.licence),
-            ("publisher", &request.publisher),
+            (PUBLISHER, &request.publisher),
         ];
         for (name, input) in by_flag {
             let values = self.resolve_values(&format!("--{name}"), name, input)?;
@@ -129,7 +131,7 @@ impl QueryView {
     ) -> Result<Vec<String>, Failure> {
         match (name, Facet::by_name(name)) {
             (LICENCE, _) => Ok(input.to_vec()),
-            ("publisher", _) => input
+            (PUBLISHER, _) => input
                 .iter()
                 .map(|name| self.facet_slug(name.trim()))
                 .collect(),
@@ -161,7 +163,11 @@ impl QueryView {
         if let Some(name) = &request.adopted_by {
             let slug = self.facet_slug(name)?;
             filters.echo("adopted_by", slug.as_str());
-            filters.adopted_by = Some(slug);
+            let users = self
+                .searched()
+                .filter(|(_, known)| known.stable_slug() == slug);
+            let uses = users.flat_map(|(id, _)| self.uses_of(*id));
+            filters.adopted_by = Some(uses.map(|used| used.shown.subject.clone()).collect());
         }
 
         if let Some(number) = request.min_adopters.filter(|number| *number > 0) {

@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::vocabulary::{Availability, Stage, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Voice};
-use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Row, Solution};
+use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Row, SolutionId};
 use kreisnetz_search::Tier;
 
 use super::candidates::{Candidate, UNFINISHED_FACTOR};
@@ -86,13 +86,12 @@ struct SortKey {
     named_users: usize,
 }
 
-/// A solution with the row by which it is shown.
+/// A hit with what decides its place.
 pub(super) struct Ranked<'a> {
-    pub(super) solution: Solution<'a>,
     pub(super) row: &'a Row,
     known: &'a KnownPublisher,
-    /// The counties that describe the solution. Together they have one share of a page, so a product
-    /// with several users does not displace the entries of any one of them.
+    /// The counties that publish the solution. Together they have one share of a page, so mirrors that
+    /// several counties have copied do not displace the own work of any one of them.
     authors: BTreeSet<Voice>,
     key: SortKey,
     tier: Tier,
@@ -165,7 +164,7 @@ impl<'a> Ranker<'a> {
     }
 
     fn ranked(&self, candidate: &Candidate<'a>) -> Option<Ranked<'a>> {
-        let row = candidate.lead()?;
+        let row = candidate.row;
         let known = self.view.derived.publisher(row.publisher())?;
         let updated = known.row_updated_at(row);
 
@@ -186,10 +185,8 @@ impl<'a> Ranker<'a> {
             boost *= f64::from(UNFINISHED_FACTOR);
         }
         let tier = candidate.found.tier;
-        let is_shared = |row: &&Row| {
-            row.state != Some(State::Discontinued)
-                && availability::of_row(row).is_some_and(Availability::is_shared)
-        };
+        let is_shared = row.state != Some(State::Discontinued)
+            && availability::of_row(row).is_some_and(Availability::is_shared);
         let key = SortKey {
             similarity: (similarity * SIMILARITY_STEPS) as u64,
             sort_value,
@@ -197,13 +194,12 @@ impl<'a> Ranker<'a> {
             leads: if self.has_words {
                 tier >= Tier::Hit && !has_ended
             } else {
-                candidate.rows.iter().any(is_shared)
+                is_shared
             },
             named_users: row.mirror.as_ref().map_or(0, |mirror| mirror.named_users),
             score: (f64::from(candidate.found.score) * boost * SCORE_STEPS).round() as u64,
         };
         Some(Ranked {
-            solution: candidate.solution.clone(),
             row,
             known,
             authors: self.authors(candidate),
@@ -213,8 +209,12 @@ impl<'a> Ranker<'a> {
     }
 
     fn authors(&self, candidate: &Candidate<'_>) -> BTreeSet<Voice> {
-        let rows = candidate.rows.iter();
-        rows.filter_map(|row| self.view.derived.publisher(row.publisher()))
+        let mut rows = vec![candidate.row];
+        if let SolutionId::Product(key) = candidate.solution.id {
+            rows.extend(self.view.solutions().mirrors(key));
+        }
+        rows.into_iter()
+            .filter_map(|row| self.view.derived.publisher(row.publisher()))
             .map(KnownPublisher::voice)
             .collect()
     }
@@ -235,8 +235,8 @@ impl<'a> Ranker<'a> {
             ..Merits::default()
         };
 
-        // Nobody can raise a solution alone: neither its maker nor the county that first names it.
-        let is_named_by_user = row.adoption.is_some();
+        // Nobody can raise a solution alone: neither its maker nor a county that adopts its own mirror.
+        let is_mirror = row.mirror.is_some();
         for one in candidate.counties(self.today) {
             if candidate.solution.is_made_by(one.known) {
                 continue;
@@ -246,11 +246,11 @@ impl<'a> Ranker<'a> {
                     merits.confirmed_users += 1;
                     merits.is_abandoned &= one.known.is_silent(now);
                 }
-                AdoptionClass::Unconfirmed => merits.was_in_use = !is_named_by_user,
+                AdoptionClass::Unconfirmed => merits.was_in_use = !is_mirror,
                 AdoptionClass::InProgress | AdoptionClass::Ended => {}
             }
         }
-        if is_named_by_user {
+        if is_mirror {
             merits.confirmed_users = merits.confirmed_users.saturating_sub(1);
         }
         merits

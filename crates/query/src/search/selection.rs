@@ -13,20 +13,20 @@ use kreisnetz_api::FacetValue;
 use kreisnetz_api::facets::MIN_ADOPTERS;
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_entries::county::CountyType;
-use kreisnetz_entries::vocabulary::{MODEL_REGION, Stage};
+use kreisnetz_entries::vocabulary::MODEL_REGION;
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_replica::derived::{Amounts, KnownPublisher, Row};
 use kreisnetz_system::clock::day_of;
 
 use super::candidates::Candidate;
 use crate::QueryView;
-use crate::search::filters::{Filters, Has, LICENCE, MIN_ADOPTERS_MAX};
+use crate::search::filters::{Filters, Has, LICENCE, MIN_ADOPTERS_MAX, PUBLISHER};
 use crate::solutions::availability;
 
 const KIND: &str = "kind";
 const AVAILABILITY: &str = "availability";
 /// The facets of an [`Origin`].
-const ORIGIN: [&str; 4] = ["publisher", "land", "level", "region"];
+const ORIGIN: [&str; 4] = [PUBLISHER, "land", "level", "region"];
 
 /// The values of the facet [`MIN_ADOPTERS`], starting at 1.
 static THRESHOLDS: LazyLock<Vec<String>> = LazyLock::new(|| {
@@ -34,7 +34,7 @@ static THRESHOLDS: LazyLock<Vec<String>> = LazyLock::new(|| {
     numbers.map(|number| number.to_string()).collect()
 });
 
-/// The candidates that pass the filters. Each keeps only its rows that do.
+/// The candidates that pass the filters.
 #[derive(Default)]
 pub(super) struct Selection<'a> {
     pub(super) hits: Vec<Candidate<'a>>,
@@ -96,7 +96,7 @@ impl Origin {
     fn facets(&self) -> impl Iterator<Item = (&str, &str)> {
         let region = self.is_model_region.then_some(("region", MODEL_REGION));
         let land = self.land.as_deref().map(|land| ("land", land));
-        [("publisher", self.slug.as_str()), ("level", self.level)]
+        [(PUBLISHER, self.slug.as_str()), ("level", self.level)]
             .into_iter()
             .chain(land)
             .chain(region)
@@ -171,15 +171,13 @@ impl<'a> Selector<'a> {
     }
 
     fn is_hidden_as_expired(&self, candidate: &Candidate<'_>) -> bool {
-        let has_expired = |row: &&Row| row.expires.is_some_and(|last| last < self.today);
-        !self.shows_expired && candidate.rows.iter().all(has_expired)
+        !self.shows_expired && candidate.row.expires.is_some_and(|last| last < self.today)
     }
 
     fn passing<'c>(&self, mut candidates: Vec<Candidate<'c>>) -> Vec<Candidate<'c>> {
-        candidates.retain_mut(|candidate| {
-            let rows = &mut candidate.rows;
-            rows.retain(|row| self.judge_row(row) == Verdict::Passes);
-            !rows.is_empty() && self.judge_solution(candidate) == Verdict::Passes
+        candidates.retain(|candidate| {
+            self.judge_row(candidate.row) == Verdict::Passes
+                && self.judge_solution(candidate) == Verdict::Passes
         });
         candidates
     }
@@ -201,18 +199,28 @@ impl<'a> Selector<'a> {
     /// Whether `row` fails a filter that is not a facet.
     fn is_ruled_out(&self, row: &Row) -> bool {
         let lacks_files = self.filters.has.contains(&Has::Files) && !row.has_files;
-        lacks_files || self.is_too_old(row)
+        let adopted = self.filters.adopted_by.as_ref();
+        let is_not_adopted = adopted.is_some_and(|adopted| !adopted.contains(&row.subject));
+        lacks_files || is_not_adopted || self.is_too_old(row)
     }
 
     /// Returns the facets whose filters `row` fails. Each filter runs only when it is reached.
     fn failed_facets<'r>(&'r self, row: &'r Row) -> impl Iterator<Item = &'a str> + use<'a, 'r> {
         let facets = &self.filters.facets;
-        let is_unlisted = !row.has_listed_kind() && !facets.contains_key(KIND);
+        let is_about_county = facets.contains_key(PUBLISHER) || self.filters.adopted_by.is_some();
+        let missing_filter = if !row.has_listed_kind() && !facets.contains_key(KIND) {
+            Some(KIND)
+        } else if row.is_product_use() && !is_about_county {
+            // It has the product's name, so any other list would show the product once for each user.
+            Some(PUBLISHER)
+        } else {
+            None
+        };
         let failed = facets
             .iter()
             .filter(move |(facet, wanted)| !self.has_any(row, facet, wanted))
             .map(|(facet, _)| facet.as_str());
-        is_unlisted.then_some(KIND).into_iter().chain(failed)
+        missing_filter.into_iter().chain(failed)
     }
 
     fn is_too_old(&self, row: &Row) -> bool {
@@ -229,7 +237,7 @@ impl<'a> Selector<'a> {
             _ => wanted.iter().any(|one| one == value),
         };
         match facet {
-            KIND => row.kinds().any(|kind| is_wanted((KIND, kind))),
+            KIND => is_wanted((KIND, row.kind_name())),
             AVAILABILITY => availability_facet(row).is_some_and(is_wanted),
             _ if ORIGIN.contains(&facet) => self.origin_facets(row).any(is_wanted),
             _ => row.facets().any(is_wanted),
@@ -253,8 +261,7 @@ impl<'a> Selector<'a> {
             Has::Cost => self.has_costs(candidate),
             Has::Evaluation => candidate.solution.evaluators() > 0,
         };
-        let is_adopted = |slug: &String| self.is_adopted_by(candidate, slug);
-        if !filters.has.iter().all(has) || !filters.adopted_by.iter().all(is_adopted) {
+        if !filters.has.iter().all(has) {
             return Verdict::Fails;
         }
 
@@ -267,27 +274,20 @@ impl<'a> Selector<'a> {
 
     fn has_costs(&self, candidate: &Candidate<'_>) -> bool {
         let mut counties = candidate.counties(self.today).iter();
-        candidate.solution.descriptions().any(|row| row.has_costs)
+        candidate.row.has_costs
             || counties.any(|one| one.stage().is_in_use() && one.amounts() != Amounts::default())
-    }
-
-    fn is_adopted_by(&self, candidate: &Candidate<'_>, slug: &str) -> bool {
-        let solution = &candidate.solution;
-        solution.users().iter().any(|one| {
-            let origin = self.origins.get(one.row.publisher());
-            origin.is_some_and(|origin| origin.slug == slug)
-                && one.stage() != Stage::Ended
-                && !solution.is_made_by(one.known)
-        })
     }
 
     fn count_facets(&self, candidates: &[Candidate<'_>]) -> BTreeMap<String, Vec<FacetValue>> {
         let hits = || candidates.iter().filter(|candidate| is_hit(candidate));
         let root_ids: BTreeSet<_> = hits().filter_map(|hit| hit.folded_into.as_ref()).collect();
-        let roots: BTreeMap<_, Values<'_>> = hits()
-            .filter(|hit| root_ids.contains(&hit.solution.id))
-            .map(|root| (&root.solution.id, self.counted_values(root)))
-            .collect();
+        let mut roots: BTreeMap<_, Values<'_>> = BTreeMap::new();
+        for root in hits().filter(|hit| root_ids.contains(&hit.solution.id)) {
+            roots
+                .entry(&root.solution.id)
+                .or_default()
+                .extend(self.counted_values(root));
+        }
 
         let mut counts = Counts::default();
         for hit in hits() {
@@ -304,31 +304,24 @@ impl<'a> Selector<'a> {
 
     /// Returns the values under which `candidate` would be a hit.
     fn counted_values<'v>(&'v self, candidate: &'v Candidate<'_>) -> Values<'v> {
-        let as_solution = self.judge_solution(candidate);
-        let mut values = Values::default();
-        let mut counts_for_users = false;
+        let row = candidate.row;
+        let verdict = self.judge_row(row).and(self.judge_solution(candidate));
+        let is_counted =
+            |(facet, _): &(&str, &str)| self.counts(facet) && verdict.counts_for(facet);
+        let mut values: Values<'_> = self.origin_facets(row).filter(is_counted).collect();
+
         let counts_only_origins = self
             .counted_facets
             .is_some_and(|counted| counted.iter().all(|facet| ORIGIN.contains(facet)));
-        for row in &candidate.rows {
-            let verdict = self.judge_row(row).and(as_solution);
-            if verdict == Verdict::Fails {
-                continue;
-            }
-            let is_counted =
-                |(facet, _): &(&str, &str)| self.counts(facet) && verdict.counts_for(facet);
-            values.extend(self.origin_facets(row).filter(is_counted));
-            if !counts_only_origins {
-                values.extend(
-                    row.facets()
-                        .chain(availability_facet(row))
-                        .filter(is_counted),
-                );
-            }
-            counts_for_users |= verdict.counts_for(MIN_ADOPTERS);
+        if !counts_only_origins {
+            values.extend(
+                row.facets()
+                    .chain(availability_facet(row))
+                    .filter(is_counted),
+            );
         }
 
-        if counts_for_users && self.counts(MIN_ADOPTERS) {
+        if verdict.counts_for(MIN_ADOPTERS) && self.counts(MIN_ADOPTERS) {
             let users = candidate.user_count(self.today);
             let reached = THRESHOLDS.iter().take(users);
             values.extend(reached.map(|number| (MIN_ADOPTERS, number.as_str())));

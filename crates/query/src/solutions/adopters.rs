@@ -1,21 +1,20 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Adopter, AdoptionCounts, Contract, Costs, moment_of};
+use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_catalog::Content;
-use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Class;
 
-use crate::resolve::Resolved;
+use crate::resolve::ResolvedEntry;
 use crate::solutions::costs;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::distance;
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{RECALL, SolutionId, Subject, Use};
+use kreisnetz_replica::derived::{RECALL, Solution, SolutionId, Subject, Use};
 
 impl QueryView {
     /// Lists the adopters of an entry.
@@ -70,7 +69,15 @@ impl QueryView {
         ))
     }
 
-    pub(crate) fn users<'a>(&'a self, found: &Resolved<'a>) -> Vec<Use<'a>> {
+    /// Returns the solution that `found` is. An adoption is none: its users belong to what it adopts.
+    pub(crate) fn solution_of(&self, found: &ResolvedEntry<'_>) -> Option<Solution<'_>> {
+        if found.is_adoption() {
+            return None;
+        }
+        Some(self.solutions().of_entry(&found.subject()))
+    }
+
+    pub(crate) fn users(&self, found: &ResolvedEntry<'_>) -> Vec<Use<'_>> {
         let solution = self.solution_of(found);
         solution
             .map(|solution| solution.users())
@@ -132,7 +139,7 @@ impl QueryView {
             recalled: false,
             version: None,
             operating_model: None,
-            contract: Contract::default(),
+            provider: None,
             costs: Costs::default(),
             priced_by: None,
             effort_days: None,
@@ -160,7 +167,7 @@ impl QueryView {
             adopter.recalled = self.is_version_recalled(adopted, adopter.version.as_ref())?;
         }
         adopter.operating_model = view.operating_model().map(str::to_owned);
-        adopter.contract = contract(&view);
+        adopter.provider = view.provider().map(Into::into);
         adopter.effort_days = view.effort_days();
         adopter.note = best_text(found.entry.description(), lang);
         adopter.experience = best_text(view.experience(), lang);
@@ -171,13 +178,5 @@ impl QueryView {
 impl Query for AdoptersRequest {
     fn run(&self, context: &Context<'_>) -> ApiResult<AdoptersData> {
         context.catalogs.adopters(self)
-    }
-}
-
-pub(crate) fn contract(view: &AdoptionView<'_>) -> Contract {
-    Contract {
-        provider: view.provider().map(Into::into),
-        procurement: view.procurement().map(str::to_owned),
-        contract_until: view.contract_until().map(Day::from),
     }
 }

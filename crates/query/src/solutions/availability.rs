@@ -4,7 +4,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Availability, State};
 use kreisnetz_replica::derived::{Row, Solution, Solutions};
 
-/// Returns what `row` alone says, or `None` if it describes no solution.
+/// Returns `None` if `row` describes no solution.
 pub(crate) fn of_row(row: &Row) -> Option<Availability> {
     // Nobody needs a licence to follow a link to these.
     let is_linked = matches!(
@@ -20,18 +20,9 @@ pub(crate) fn of_row(row: &Row) -> Option<Availability> {
         Kind::Asset if row.mirror.is_none() || row.has_open_licence || is_linked => {
             Some(Availability::Reusable)
         }
-        _ if row.product.is_some() => Some(Availability::Product),
+        Kind::Asset => Some(Availability::Product),
         _ => None,
     }
-}
-
-/// Returns the best that any current description says: a directory may give a product an open licence.
-pub(crate) fn of_solution(solution: &Solution<'_>) -> Option<Availability> {
-    solution
-        .descriptions()
-        .filter(|row| !row.is_delisted())
-        .filter_map(of_row)
-        .min()
 }
 
 /// Returns the software with which `row` stands, if it is a running service that others cannot join.

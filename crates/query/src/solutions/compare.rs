@@ -1,5 +1,5 @@
 //! The `compare` query: entries side by side. All entries must be of the same kind, except that
-//! assets, services and products can be mixed.
+//! assets and services can be mixed.
 
 use std::collections::BTreeSet;
 
@@ -16,10 +16,10 @@ use kreisnetz_entries::vocabulary::STATE;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, Vocabulary};
 use kreisnetz_identity::{PublisherId, Voice};
-use kreisnetz_replica::derived::{AdoptionClass, Use};
+use kreisnetz_replica::derived::Use;
 
 use crate::QueryView;
-use crate::resolve::{Resolved, ResolvedEntry};
+use crate::resolve::ResolvedEntry;
 use crate::solutions::similar::{distance, profile};
 use crate::{Context, Query};
 
@@ -59,13 +59,12 @@ impl QueryView {
         let found = self.distinct_solutions(&request.references)?;
         check_comparable(&found)?;
 
-        let entries = || found.iter().filter_map(Resolved::as_entry);
-        let has_mirror = entries().any(|one| one.entry.mirror().is_some());
+        let has_mirror = found.iter().any(|one| one.entry.mirror().is_some());
         let lang = request.lang.as_deref();
         let mut columns = Vec::with_capacity(found.len());
         let mut items = Vec::with_capacity(found.len());
         for one in &found {
-            let item = self.summary(one, lang);
+            let item = self.item(one, lang);
             let mut cells = self.cells(one, &item)?;
             if has_mirror {
                 let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
@@ -77,16 +76,16 @@ impl QueryView {
 
         let (rows, equal) = rows(&columns, request.only_diff);
         let mut response = self.respond(CompareData { items, rows, equal });
-        for one in entries().filter(|one| self.is_recalled(one)) {
+        for one in found.iter().filter(|one| self.is_recalled(one)) {
             response = response.warn("recalled", Some(one.reference()));
         }
-        let is_silent = entries().any(|one| one.known.is_silent(self.now));
+        let is_silent = found.iter().any(|one| one.known.is_silent(self.now));
         Ok(self.warn_if_out_of_touch(response, is_silent))
     }
 
     /// Resolves `references` and drops those that name the same solution as an earlier one.
-    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<Resolved<'_>>, Failure> {
-        let mut found: Vec<Resolved<'_>> = Vec::new();
+    fn distinct_solutions(&self, references: &[String]) -> Result<Vec<ResolvedEntry<'_>>, Failure> {
+        let mut found: Vec<ResolvedEntry<'_>> = Vec::new();
         for name in references {
             let one = self.find_solution(name)?;
             let is_repeated = found
@@ -99,11 +98,15 @@ impl QueryView {
         Ok(found)
     }
 
-    fn cells(&self, found: &Resolved<'_>, item: &kreisnetz_api::Entry) -> Result<Cells, Failure> {
-        match (compared_kind(found), found.as_entry()) {
-            (Some(Kind::Asset), _) | (_, None) => self.solution_cells(found, item),
-            (Some(Kind::County), Some(found)) => self.county_cells(found),
-            (_, Some(found)) => {
+    fn cells(
+        &self,
+        found: &ResolvedEntry<'_>,
+        item: &kreisnetz_api::Entry,
+    ) -> Result<Cells, Failure> {
+        match compared_kind(found) {
+            Some(Kind::Asset) => self.solution_cells(found, item),
+            Some(Kind::County) => self.county_cells(found),
+            _ => {
                 let mut cells = vec![("summary", item.summary.clone().map(FactValue::Text))];
                 cells.extend(self.field_cells(&found.entry));
                 Ok(cells)
@@ -112,7 +115,7 @@ impl QueryView {
     }
 
     /// Quotes a few counties on a solution, first those that advise against it.
-    fn experience(&self, found: &Resolved<'_>, lang: &str) -> Result<Vec<String>, Failure> {
+    fn experience(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Vec<String>, Failure> {
         let Some(solution) = self.solution_of(found) else {
             return Ok(Vec::new());
         };
@@ -145,11 +148,7 @@ impl QueryView {
     fn county_cells(&self, found: &ResolvedEntry<'_>) -> Result<Cells, Failure> {
         let id = found.known.identity.publisher();
         let work = self.own_work(id);
-        let adopted = self
-            .derived
-            .adoptions_by(id)
-            .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
-            .count();
+        let adopted = self.uses_of(id).len();
         let density = profile(found.known).map(|profile| format!("{:.1}", profile.density()));
         let programmes = found
             .entry
@@ -192,31 +191,30 @@ impl QueryView {
 
     fn solution_cells(
         &self,
-        found: &Resolved<'_>,
+        found: &ResolvedEntry<'_>,
         item: &kreisnetz_api::Entry,
     ) -> Result<Cells, Failure> {
         let users = self.users(found);
         let usage = self.usage(found, &item.lang)?;
         let like_mine = (!self.is_reader()).then(|| self.count_similar_operators(&users));
 
-        let entry = found.as_entry().map(|found| &found.entry);
-        let asset = entry.and_then(Entry::asset);
+        let asset = found.entry.asset();
         let asset_type = asset.and_then(|asset| asset.asset_type());
         let asset_type = asset_type.map(|asset_type| term(&ASSET_TYPE, asset_type.value()));
         let mut body = asset
-            .and(entry.and_then(Entry::body))
+            .and(found.entry.body())
             .map(|body| self.body(body))
             .unwrap_or_default();
         let mut field = |name| (name, body.remove(name).map(Json));
 
-        let publisher = item.author().map(|author| &author.name);
+        let names_publisher = item.author().is_some() || item.is_contested();
+        let publisher = names_publisher.then_some(&item.publisher.name);
         let vendor = item
             .product
             .as_ref()
             .and_then(|product| product.vendor.as_ref());
         let tasks = item.tasks.iter().cloned().map(FactValue::Task);
         let email = usage.contact.as_ref().map(|contact| &contact.email);
-        let updated = entry.map(|_| item.updated);
         let costs = usage.costs;
 
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
@@ -245,7 +243,7 @@ impl QueryView {
             field("accessibility"),
             field("maintained_until"),
             ("contact", email.map(text)),
-            ("updated", updated.map(Time)),
+            ("updated", Some(Time(item.updated))),
             (
                 "evaluations",
                 (item.evaluations > 0).then_some(Number(item.evaluations)),
@@ -284,17 +282,16 @@ impl Query for CompareRequest {
     }
 }
 
-/// Returns the kind that an entry is treated as in a comparison. Services and products count as
-/// assets.
-fn compared_kind(found: &Resolved<'_>) -> Option<Kind> {
-    match found.as_entry().map(|found| found.entry.kind()) {
-        None | Some(Some(Kind::Service)) => Some(Kind::Asset),
-        Some(kind) => kind,
+/// Returns the kind that an entry is treated as in a comparison. Services count as assets.
+fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
+    match found.entry.kind() {
+        Some(Kind::Service) => Some(Kind::Asset),
+        kind => kind,
     }
 }
 
 /// Checks that there are at least two entries and that their kinds are comparable.
-fn check_comparable(found: &[Resolved<'_>]) -> Result<(), Failure> {
+fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
     let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
     if let [only] = found {
         return Err(usage("compare_same").with("ref", only.reference()));
@@ -308,13 +305,13 @@ fn check_comparable(found: &[Resolved<'_>]) -> Result<(), Failure> {
         return Ok(());
     }
 
-    let names = |entries: &[&Resolved<'_>]| {
+    let names = |entries: &[&ResolvedEntry<'_>]| {
         entries
             .iter()
             .map(|one| one.reference())
             .collect::<Vec<_>>()
     };
-    let kinds: Vec<&str> = found.iter().map(Resolved::kind_name).collect();
+    let kinds: Vec<&str> = found.iter().map(|one| one.entry.kind_name()).collect();
     let failure = usage("compare_kinds")
         .with("kinds", kinds.join(", "))
         .with("odd", names(&odd).join(", "));
@@ -322,7 +319,7 @@ fn check_comparable(found: &[Resolved<'_>]) -> Result<(), Failure> {
         [] => failure,
         [one] => failure
             .hint("compare_replace")
-            .with("kind", one.kind_name()),
+            .with("kind", one.entry.kind_name()),
         _ => failure
             .hint("compare_drop")
             .with("refs", names(&comparable).join(" ")),
@@ -330,7 +327,7 @@ fn check_comparable(found: &[Resolved<'_>]) -> Result<(), Failure> {
 }
 
 /// Returns the kind that most entries are compared as. Assets win a tie, or else the first kind.
-fn most_common_kind(found: &[Resolved<'_>]) -> Option<Kind> {
+fn most_common_kind(found: &[ResolvedEntry<'_>]) -> Option<Kind> {
     let kinds = || found.iter().filter_map(compared_kind);
     let frequency = |kind: Kind| kinds().filter(|other| *other == kind).count();
     // Reversed because `max_by_key` returns the last element on a tie.

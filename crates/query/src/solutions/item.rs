@@ -1,7 +1,6 @@
 //! Builds the entry summary shown in lists.
 
 use jiff::ToSpan;
-use kreisnetz_api::facets::PRODUCTS;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{
@@ -13,7 +12,7 @@ use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, State};
 use kreisnetz_identity::Timestamp;
 
 use crate::QueryView;
-use crate::resolve::{Product, Resolved, ResolvedEntry};
+use crate::resolve::ResolvedEntry;
 use crate::solutions::availability;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, AdoptionClass, Solution};
@@ -73,26 +72,6 @@ fn display_language<'a>(entry: &'a Entry, requested: &str) -> &'a str {
 }
 
 impl QueryView {
-    /// Returns the title of an entry, or the name of a product.
-    pub(crate) fn name(&self, found: &Resolved<'_>, language: &str) -> UntrustedText {
-        match found {
-            Resolved::Entry(found) => self.title(found, language),
-            Resolved::Product(product) => product.name.clone(),
-        }
-    }
-
-    /// Returns the summary of an entry or a product.
-    pub(crate) fn summary(
-        &self,
-        found: &Resolved<'_>,
-        language: Option<&str>,
-    ) -> kreisnetz_api::Entry {
-        match found {
-            Resolved::Entry(found) => self.item(found, language),
-            Resolved::Product(product) => self.product_item(product, language.unwrap_or(LANGUAGE)),
-        }
-    }
-
     pub(crate) fn title(&self, found: &ResolvedEntry<'_>, language: &str) -> UntrustedText {
         if found.entry.county().is_some() {
             // Use the publisher's name, since the title of a `county` entry is self-declared and
@@ -163,17 +142,19 @@ impl QueryView {
             summary,
             lang: lang.to_owned(),
             version: entry.content_version().map(UntrustedText::from),
-            seq: Some(found.leaf.rev()),
-            digest: Some(entry.digest().to_string()),
-            publisher: Some(self.membership.publisher(found.known)),
+            seq: found.leaf.rev(),
+            digest: entry.digest().to_string(),
+            publisher: self.membership.publisher(found.known),
             state: self.current_state(found),
             stage: entry.adoption().map(|adoption| adoption.stage()),
             freshness: self.freshness(found, updated),
             silent_since: self.silent_since(found).map(moment_of),
             recalled: self.is_recalled(found),
-            mirror: crate::solutions::mirrors::mirror(entry),
+            mirror: crate::solutions::mirrors::mirror(entry, &solution),
             product: entry.product().map(|product| kreisnetz_api::Product {
-                reference: product.key().to_string(),
+                reference: self
+                    .adopted_mirror(&found.subject())
+                    .map(|row| self.reference_of(row)),
                 name: product.name.into(),
                 vendor: product.vendor.map(Into::into),
             }),
@@ -207,52 +188,6 @@ impl QueryView {
             (_, Some(report)) => Some(report.value()),
             _ => (row.kind == Some(kreisnetz_entries::kind::Kind::Offer) && self.is_answer(row))
                 .then_some("answer"),
-        }
-    }
-
-    /// Summarises a product. It says nothing that one publisher says without naming that publisher.
-    fn product_item(&self, product: &Product<'_>, language: &str) -> kreisnetz_api::Entry {
-        let language = text_language(language);
-        let mut statements = self.statements(product, language.tag()).flatten();
-        let summary = statements.find_map(|statement| {
-            let args = args!["text" => statement.summary.as_ref()?, "name" => statement.author()];
-            Some(language.text("according-to", &args).into())
-        });
-
-        let solution = &product.solution;
-        let tasks = solution.agreed_tasks().into_iter();
-        kreisnetz_api::Entry {
-            reference: product.key.to_string(),
-            kind: PRODUCTS.to_owned(),
-            subtype: None,
-            title: product.name.clone(),
-            summary,
-            lang: language.tag().to_owned(),
-            version: None,
-            seq: None,
-            digest: None,
-            publisher: None,
-            state: None,
-            stage: None,
-            freshness: Freshness::Current,
-            silent_since: None,
-            recalled: false,
-            mirror: None,
-            product: Some(kreisnetz_api::Product {
-                reference: product.key.to_string(),
-                name: product.name.clone(),
-                vendor: product.vendor.clone(),
-            }),
-            updated: moment_of(product.updated),
-            licence: None,
-            // Nobody is named with these tasks, so they are only those that most counties agree on.
-            tasks: tasks.map(|task| task.id().to_owned()).collect(),
-            adopters: self.adoption_counts(solution),
-            evaluations: solution.evaluators() as u64,
-            availability: availability::of_solution(solution),
-            files: None,
-            format: None,
-            pages: None,
         }
     }
 

@@ -1,11 +1,51 @@
-//! Reports the origin of mirrored entries.
+//! Mirrored entries: their origin, and how names and uses lead to them.
 
+use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Day, Mirror, Warning};
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_replica::derived::{Row, Solution, Subject};
 
-/// Returns the origin of an entry, if it is mirrored.
-pub(crate) fn mirror(entry: &Entry) -> Option<Mirror> {
+use crate::QueryView;
+use crate::resolve::ResolvedEntry;
+
+impl QueryView {
+    /// Returns the references of up to `max` shown mirrors with the title `name`.
+    pub(crate) fn mirrors_named(&self, name: &str, max: usize) -> Vec<String> {
+        let mirrors = self.solutions().mirrors_named(name).take(max);
+        mirrors.map(|row| self.reference_of(row)).collect()
+    }
+
+    /// Returns the mirror that stands for the product which the adoption `subject` names.
+    pub(crate) fn adopted_mirror(&self, subject: &Subject) -> Option<&Row> {
+        let row = self
+            .derived
+            .model
+            .row(subject)
+            .filter(|row| row.is_product_use())?;
+        self.solutions().subject_of(row).description_for(row)
+    }
+
+    /// Like [`Self::find`], but an adoption of a shown mirror, or an equal copy, leads to that mirror.
+    pub(crate) fn find_solution(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
+        let found = self.find(text)?;
+        let mirror = match found.entry.mirrored_content() {
+            Some(content) => {
+                let mut shown = self.solutions().of_entry(&found.subject()).descriptions();
+                shown.find(|row| row.mirrored_content() == Some(content))
+            }
+            None => self.adopted_mirror(&found.subject()),
+        };
+        match mirror {
+            Some(row) => Ok(self.live_entry(&row.subject)?.unwrap_or(found)),
+            None => Ok(found),
+        }
+    }
+}
+
+/// Returns the origin of `entry`, if it is a mirror of `solution`.
+pub(crate) fn mirror(entry: &Entry, solution: &Solution<'_>) -> Option<Mirror> {
     let mirror = entry.mirror()?;
+    let content = entry.mirrored_content();
     Some(Mirror {
         source: mirror.source().unwrap_or_default().into(),
         repository: entry
@@ -15,6 +55,9 @@ pub(crate) fn mirror(entry: &Entry) -> Option<Mirror> {
         as_of: mirror.as_of().map(Day::from),
         last_activity: mirror.last_activity().map(Day::from),
         delisted: mirror.is_delisted(),
+        contested: solution
+            .descriptions()
+            .any(|row| row.mirrored_content() != content),
         used_by: mirror.used_by().into_iter().map(Into::into).collect(),
     })
 }

@@ -62,7 +62,7 @@ impl QueryView {
         let referrers = solution.referrers().into_iter().map(|(_, row)| row);
         let mut candidates: Vec<_> = referrers.filter(|row| row.report_type.is_none()).collect();
 
-        // Users attach their tenders and contracts to their adoptions.
+        // Users can attach documents to their adoptions.
         let users = solution.users().into_iter().map(|one| one.row);
         candidates.extend(users.filter(|row| row.adoption.is_some() && row.has_files));
 
@@ -116,7 +116,7 @@ impl QueryView {
             known.is_some_and(|known| shares.take(known.voice()))
         };
         let rows = self.solutions().rows_with(key);
-        rows.filter(|row| !row.is_delisted() && is_wanted(row) && is_within_share(row))
+        rows.filter(|row| is_wanted(row) && is_within_share(row))
             .take(LINKED_MAX)
             .collect()
     }

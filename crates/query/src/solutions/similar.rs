@@ -10,7 +10,7 @@ use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_identity::PublisherId;
 
 use crate::QueryView;
-use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher};
+use kreisnetz_replica::derived::KnownPublisher;
 
 /// Maximum number of similar counties shown on a profile.
 const SIMILAR_MAX: usize = 5;
@@ -63,14 +63,12 @@ impl QueryView {
         distance: Distance,
         size: Option<CountySize>,
     ) -> SimilarCounty {
-        let mut adopted: Vec<String> = self
-            .derived
-            .adoptions_by(known.identity.publisher())
-            .filter(|(_, adoption)| adoption.class(self.today()) != AdoptionClass::Ended)
-            .map(|(subject, _)| self.solution_name(subject))
+        let uses = self.uses_of(known.identity.publisher());
+        let mut adopted: Vec<String> = uses
+            .iter()
+            .map(|used| self.reference_of(used.shown))
             .collect();
         adopted.sort();
-        adopted.dedup();
         SimilarCounty {
             publisher: self.membership.publisher(known),
             distance: distance.sum(),

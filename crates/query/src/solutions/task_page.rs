@@ -12,11 +12,10 @@ use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::similarity::{Distance, Profile};
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::{Availability, Stage, State};
+use kreisnetz_entries::vocabulary::{AssetType, Availability, Stage, State};
 use kreisnetz_identity::{Ags, Voice};
 use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution, Solutions, Use};
 
-use crate::resolve::Resolved;
 use crate::solutions::availability;
 use crate::solutions::costs::one_for_each_voice;
 use crate::solutions::fair_share::Shares;
@@ -67,6 +66,8 @@ type CountiesByTask = BTreeMap<&'static str, Vec<Ags>>;
 /// A solution that is in use for a task.
 struct UsedSolution<'a> {
     solution: Solution<'a>,
+    /// The entry by which it is shown.
+    row: &'a Row,
     /// Those who use it for this task.
     users: Vec<Use<'a>>,
     /// The users from other counties that named no task at all. They do not affect the order.
@@ -85,6 +86,7 @@ impl<'a> UsedSolution<'a> {
     /// Returns `None` if nobody uses `solution` for `task` or without a task.
     fn new(
         solution: Solution<'a>,
+        row: &'a Row,
         listed_by: Voice,
         task: &Task,
         county: Option<&'static County>,
@@ -92,10 +94,8 @@ impl<'a> UsedSolution<'a> {
         let mut uses = solution.uses();
         uses.retain(|one| one.stage().is_in_use());
 
-        // A county's work is for what its maker says. A product has no such authority.
-        let is_made_for_task = solution
-            .descriptions()
-            .any(|row| row.product.is_none() && row.has_task(task));
+        // A user that names no task has the solution for what its entry says.
+        let is_made_for_task = row.has_task(task);
         let (for_task, mut others): (Vec<Use<'_>>, Vec<_>) = uses.iter().partition(|one| {
             one.row.has_task(task) || (one.row.tasks.is_empty() && is_made_for_task)
         });
@@ -113,6 +113,7 @@ impl<'a> UsedSolution<'a> {
             .count();
         Some(Self {
             solution,
+            row,
             listed_by: users.first().map_or(listed_by, |one| one.known.voice()),
             users,
             without_task: Use::one_per_publisher(&others),
@@ -123,8 +124,8 @@ impl<'a> UsedSolution<'a> {
     }
 }
 
-fn section_of_solution(solution: &Solution<'_>, is_used: bool) -> TaskSectionKind {
-    match availability::of_solution(solution) {
+fn section_of_solution(row: &Row, is_used: bool) -> TaskSectionKind {
+    match availability::of_row(row) {
         Some(Availability::Reusable | Availability::Joinable) => TaskSectionKind::Reusable,
         Some(Availability::Local) => TaskSectionKind::Services,
         _ if is_used => TaskSectionKind::Products,
@@ -137,7 +138,7 @@ fn section_of_row<'a>(solutions: Solutions<'a>, row: &'a Row) -> Option<TaskSect
     match row.kind? {
         Kind::Asset if is_plan(row) => Some(TaskSectionKind::Plans),
         Kind::Service if availability::host(solutions, row).is_some() => None,
-        Kind::Asset | Kind::Service => Some(section_of_solution(&solutions.of_row(row), false)),
+        Kind::Asset | Kind::Service => Some(section_of_solution(row, false)),
         Kind::Report => Some(TaskSectionKind::Reports),
         Kind::Offer => Some(TaskSectionKind::Offers),
         Kind::Request if row.state == Some(State::Open) => Some(TaskSectionKind::Requests),
@@ -146,11 +147,11 @@ fn section_of_row<'a>(solutions: Solutions<'a>, row: &'a Row) -> Option<TaskSect
 }
 
 /// Returns the range that spans the yearly prices of all `products`.
-fn yearly_range(products: &[TaskSolution]) -> Option<PriceRange> {
+fn yearly_range(products: &TaskSection) -> Option<PriceRange> {
     let ranges = || {
         products
-            .iter()
-            .filter_map(|product| product.costs.year.as_ref()?.range())
+            .priced()
+            .filter_map(|(_, product)| product.costs.year.as_ref()?.range())
     };
     Some(PriceRange {
         lowest: ranges()
@@ -234,11 +235,6 @@ impl QueryView {
 
         let mut sections = Vec::new();
         for (what, contents) in self.contents_by_section(task, county) {
-            let unused: BTreeSet<_> = contents
-                .rows
-                .iter()
-                .map(|row| self.solutions().of_row(row).id)
-                .collect();
             let max = if what == TaskSectionKind::Reusable {
                 limits.solutions
             } else {
@@ -246,7 +242,7 @@ impl QueryView {
             };
             let mut section = TaskSection {
                 what,
-                total: (contents.used.len() + unused.len()) as u64,
+                total: (contents.used.len() + contents.rows.len()) as u64,
                 used: self.describe_used(contents.used, county, limits, lang)?,
                 items: self.best_of(contents.rows.into_iter(), max, lang)?,
                 yearly: None,
@@ -257,7 +253,7 @@ impl QueryView {
             }
             // The products of a catch-all task cannot replace each other.
             if what == TaskSectionKind::Products && !task.is_general() {
-                section.yearly = yearly_range(&section.used);
+                section.yearly = yearly_range(&section);
             }
             if section.total > 0 {
                 sections.push(section);
@@ -277,11 +273,11 @@ impl QueryView {
     ) -> BTreeMap<TaskSectionKind, Contents<'_>> {
         // Interest has no row here, so its section must exist in any case.
         let mut sections = BTreeMap::from([(TaskSectionKind::Plans, Contents::default())]);
-        let mut used_ids = BTreeSet::new();
+        let mut in_use = BTreeSet::new();
         for used in self.used_solutions(task, county) {
-            used_ids.insert(used.solution.id.clone());
+            in_use.insert(&used.row.subject);
             sections
-                .entry(section_of_solution(&used.solution, true))
+                .entry(section_of_solution(used.row, true))
                 .or_default()
                 .used
                 .push(used);
@@ -289,10 +285,9 @@ impl QueryView {
 
         let solutions = self.solutions();
         for row in solutions.rows_with(&Key::Task(task.id())) {
-            let is_current =
-                !row.is_delisted() && row.expires.is_none_or(|last| last >= self.today());
+            let is_current = row.expires.is_none_or(|last| last >= self.today());
             if is_current
-                && !used_ids.contains(&solutions.of_row(row).id)
+                && !in_use.contains(&row.subject)
                 && let Some(what) = section_of_row(solutions, row)
             {
                 sections.entry(what).or_default().rows.push(row);
@@ -329,8 +324,7 @@ impl QueryView {
         let mut listed = BTreeMap::new();
         for row in solutions.rows_with(&Key::Task(task.id())) {
             let is_offered = matches!(row.kind, Some(Kind::Asset | Kind::Service))
-                && row.state != Some(State::Discontinued)
-                && !row.is_delisted();
+                && row.state != Some(State::Discontinued);
             if (is_offered || row.adoption.is_some())
                 && let Some(known) = self.derived.publisher(row.publisher())
             {
@@ -341,14 +335,24 @@ impl QueryView {
             }
         }
 
-        let listed = listed.into_values();
-        listed
-            .filter(|(solution, _)| solution.is_adoptable() && !solution.is_document())
-            .filter(|(solution, _)| {
-                availability::of_solution(solution) != Some(Availability::Local)
-            })
-            .filter_map(|(solution, voice)| UsedSolution::new(solution, voice, task, county))
-            .collect()
+        let mut used = Vec::new();
+        for (solution, voice) in listed.into_values() {
+            for row in solution.descriptions() {
+                let is_document = row.asset_type.is_some_and(AssetType::is_document);
+                let is_obtainable =
+                    availability::of_row(row).is_some_and(|sort| sort != Availability::Local);
+                if is_obtainable && !is_document {
+                    used.extend(UsedSolution::new(
+                        solution.clone(),
+                        row,
+                        voice,
+                        task,
+                        county,
+                    ));
+                }
+            }
+        }
+        used
     }
 
     /// Describes `used` with those of its users that are most like `county`.
@@ -359,7 +363,7 @@ impl QueryView {
         limits: Limits,
         lang: &str,
     ) -> Result<Option<TaskSolution>, Failure> {
-        let Some(found) = self.shown_as(&used.solution)? else {
+        let Some(found) = self.live_entry(&used.row.subject)? else {
             return Ok(None);
         };
         // A product may cost much more or less for another task.
@@ -372,20 +376,10 @@ impl QueryView {
             let mut listed = users.iter().chain(&without_task);
             listed.any(|user| user.publisher.id == report.publisher.id)
         });
-        let mirror = used
-            .solution
-            .descriptions()
-            .find(|row| row.mirror.is_some() && !row.is_delisted());
-        let mirror = match mirror {
-            Some(row) => self.live_entry(&row.subject)?,
-            None => None,
-        };
-        let mirror = mirror.map(|mirror| self.item(&mirror, Some(lang)));
 
         Ok(Some(TaskSolution {
             reports,
-            open_source: mirror.filter(kreisnetz_api::Entry::is_reusable),
-            entry: self.summary(&found, Some(lang)),
+            entry: self.item(&found, Some(lang)),
             used_by: operator_names(&used.solution.users()),
             costs: cost_summary(&found, &priced, county, lang),
             more_users: (used.all_users - users.len() - without_task.len()) as u64,
@@ -428,7 +422,9 @@ impl QueryView {
                 .adoption
                 .as_ref()
                 .is_some_and(|adoption| adoption.stage == Stage::Interest);
+            // The adoption of a mirror has the same title, and would look like a second copy of it.
             if !is_interest
+                || row.is_product_use()
                 || !self
                     .derived
                     .publisher(row.publisher())
@@ -441,9 +437,8 @@ impl QueryView {
             if section.items.len() < max
                 && let Some(found) = self.valid_entry(&row.subject)?
             {
-                let found = Resolved::from(found);
                 section.items.push(SearchHit {
-                    entry: self.summary(&found, Some(lang)),
+                    entry: self.item(&found, Some(lang)),
                     usage: self.usage(&found, lang)?,
                     rank: section.items.len() as u64 + 1,
                     score: 0.0,
@@ -511,21 +506,19 @@ impl QueryView {
             .iter()
             .map(|task| (task.id(), Vec::new()))
             .collect();
-        let mut agreed_tasks = BTreeMap::new();
+        let mut stated_tasks = BTreeMap::new();
         for (id, known) in self.searched() {
             let Some(county) = known.county() else {
                 continue;
             };
             let rows = self.derived.model.catalog(*id);
-            for row in
-                rows.filter(|row| (is_in_use(row) || is_own_work(row)) && solutions.is_visible(row))
-            {
-                // A user that names no task has the solution for what the others say.
+            for row in solutions.listed(rows.filter(|row| is_in_use(row) || is_own_work(row))) {
+                // A user that names no task has the solution for what its entry says.
                 let mut tasks = &row.tasks[..];
                 if tasks.is_empty() && row.adoption.is_some() {
                     let solution = solutions.subject_of(row);
-                    let agreed = agreed_tasks.entry(solution.id.clone());
-                    tasks = agreed.or_insert_with(|| solution.agreed_tasks());
+                    let stated = stated_tasks.entry(solution.id.clone());
+                    tasks = stated.or_insert_with(|| solution.tasks());
                 }
                 for task in tasks {
                     listing.entry(task.id()).or_default().push(county.ags());

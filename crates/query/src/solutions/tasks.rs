@@ -1,11 +1,12 @@
-//! The tasks of an entry or a product, what else there is for them, and the requests and offers
+//! The tasks of an entry, what else there is for them, and the requests and offers
 //! that reach this county through them.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{InboxItem, InboxKind, SearchRequest, TaskInfo, UntrustedText};
+use kreisnetz_api::{InboxItem, InboxKind, KnownSolution, SearchRequest, TaskInfo, UntrustedText};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, State};
@@ -13,56 +14,40 @@ use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
 use kreisnetz_search::Classifier;
 
 use crate::QueryView;
-use crate::resolve::{Resolved, ResolvedEntry};
+use crate::resolve::ResolvedEntry;
+use crate::solutions::fair_share::Shares;
+use crate::solutions::mirrors::mirror;
+use crate::solutions::usage::operator_names;
 
 /// Number of requests that `open_requests` examines.
 const REQUESTS_MAX: u64 = 40;
+/// Maximum number of other solutions that are listed for a task.
+const ALTERNATIVES_MAX: usize = 12;
+/// Maximum number of these with at most one user, for each county that publishes them.
+const LONE_MAX: usize = 3;
 
 impl QueryView {
     pub(crate) fn task_infos(
         &self,
-        found: &Resolved<'_>,
+        found: &ResolvedEntry<'_>,
         lang: &str,
     ) -> Result<Vec<TaskInfo>, Failure> {
-        let mut infos = Vec::new();
-        match found {
-            Resolved::Entry(found) => {
-                let shown = self.solutions().of_entry(&found.subject());
-                for id in found.entry.tasks() {
-                    infos.push(self.task_info(id, &[], &shown, lang)?);
-                }
-            }
-            Resolved::Product(product) => {
-                // The publisher of a mirror has only copied its tasks.
-                let shown = &product.solution;
-                let users: BTreeSet<_> = shown
-                    .descriptions()
-                    .filter(|row| row.adoption.is_some())
-                    .filter_map(|row| Some(self.derived.publisher(row.publisher())?.voice()))
-                    .collect();
-                for mut named in shown.tasks() {
-                    named
-                        .named_by
-                        .retain(|known| users.contains(&known.voice()));
-                    infos.push(self.task_info(named.task.id(), &named.named_by, shown, lang)?);
-                }
-            }
-        }
-        Ok(infos)
+        let shown = match self.adopted_mirror(&found.subject()) {
+            Some(mirror) => self.solutions().of_row(mirror),
+            None => self.solutions().of_entry(&found.subject()),
+        };
+        found
+            .entry
+            .tasks()
+            .map(|id| self.task_info(id, &shown, lang))
+            .collect()
     }
 
     /// Describes a task of `shown`, and what else there is for it unless it is a general one.
-    fn task_info(
-        &self,
-        id: &str,
-        named_by: &[&KnownPublisher],
-        shown: &Solution<'_>,
-        lang: &str,
-    ) -> Result<TaskInfo, Failure> {
+    fn task_info(&self, id: &str, shown: &Solution<'_>, lang: &str) -> Result<TaskInfo, Failure> {
         let name = |known: &KnownPublisher| UntrustedText::from(known.name().as_ref());
         let mut info = TaskInfo {
             id: id.to_owned(),
-            named_by: named_by.iter().map(|known| name(known)).collect(),
             solutions: Vec::new(),
             planned_by: Vec::new(),
         };
@@ -71,7 +56,7 @@ impl QueryView {
         };
 
         let solutions = self.solutions();
-        let mut alternatives = Vec::new();
+        let mut alternatives = BTreeMap::new();
         let mut planners = BTreeSet::new();
         for row in solutions.rows_with(&Key::Task(task.id())) {
             let other = solutions.subject_of(row);
@@ -91,13 +76,53 @@ impl QueryView {
                     && !builds_on_shown()
                     && crate::solutions::availability::host(solutions, row).is_none())
             {
-                alternatives.push(other);
+                alternatives.insert(other.id.clone(), other);
             }
         }
 
-        info.solutions = self.known_solutions(alternatives, lang)?;
+        info.solutions = self.most_used(alternatives.into_values(), lang)?;
         info.planned_by = planners.into_iter().collect();
         Ok(info)
+    }
+
+    /// Describes the most widely used of `solutions`.
+    pub(crate) fn most_used<'a>(
+        &self,
+        solutions: impl Iterator<Item = Solution<'a>>,
+        lang: &str,
+    ) -> Result<Vec<KnownSolution>, Failure> {
+        let mut ranked = Vec::new();
+        for solution in solutions.filter(Solution::is_adoptable) {
+            let users = operator_names(&solution.users());
+            ranked.extend(solution.descriptions().map(|row| (row, users.clone())));
+        }
+        ranked.sort_by_key(|(_, users)| Reverse(users.len()));
+
+        let mut lone = Shares::new(LONE_MAX);
+        ranked.retain(|(row, users)| {
+            let publisher = self.derived.publisher(row.publisher());
+            users.len() > 1 || publisher.is_some_and(|known| lone.take(known.voice()))
+        });
+
+        let mut listed = Vec::new();
+        for (row, used_by) in ranked.into_iter().take(ALTERNATIVES_MAX) {
+            let Some(found) = self.live_entry(&row.subject)? else {
+                continue;
+            };
+            let origin = mirror(&found.entry, &self.solutions().of_row(row));
+            let maker = match origin.zip(found.entry.product()) {
+                Some((origin, product)) if !origin.contested => product.vendor.map(Into::into),
+                _ => Some(found.known.name().as_ref().into()),
+            };
+            listed.push(KnownSolution {
+                reference: found.reference(),
+                title: self.title(&found, lang),
+                maker,
+                recalled: self.is_recalled(&found),
+                used_by,
+            });
+        }
+        Ok(listed)
     }
 
     /// Returns messages about the others' requests and offers for `tasks`, which are those for which
@@ -188,9 +213,7 @@ impl QueryView {
             .map(|hit| hit.entry);
         let mut counties = BTreeSet::new();
         Ok(hits
-            .filter(|entry| {
-                counties.insert(entry.publisher.as_ref().map(|one| one.voice().to_owned()))
-            })
+            .filter(|entry| counties.insert(entry.publisher.voice().to_owned()))
             .take(limit)
             .collect())
     }

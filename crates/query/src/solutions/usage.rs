@@ -10,35 +10,25 @@ use kreisnetz_entries::vocabulary::{AssetType, Stage};
 use kreisnetz_replica::derived::{KnownPublisher, Use};
 
 use crate::QueryView;
-use crate::resolve::Resolved;
+use crate::resolve::ResolvedEntry;
 use crate::solutions::costs::{price, stated};
 
 impl QueryView {
-    pub(crate) fn usage(&self, found: &Resolved<'_>, lang: &str) -> Result<Usage, Failure> {
+    pub(crate) fn usage(&self, found: &ResolvedEntry<'_>, lang: &str) -> Result<Usage, Failure> {
         let users = self.users(found);
-        let mut usage = Usage {
+        Ok(Usage {
             costs: cost_summary(found, &users, self.own_county(), lang),
             used_by: operator_names(&users),
-            maintenance_ended: false,
-            contact: None,
-        };
-
-        // One publisher's entry does not speak for a product.
-        let Resolved::Entry(found) = found else {
-            return Ok(usage);
-        };
-        usage.contact = self.contact(found, lang)?;
-        if found.entry.asset().is_some() {
-            usage.maintenance_ended =
-                maintained_until(&found.entry).is_some_and(|last| last < self.today());
-        }
-        Ok(usage)
+            maintenance_ended: maintained_until(&found.entry)
+                .is_some_and(|last| last < self.today()),
+            contact: self.contact(found, lang)?,
+        })
     }
 }
 
 /// Returns the costs of `found` among `users`, with the figure of the county most like `compared`.
 pub(crate) fn cost_summary(
-    found: &Resolved<'_>,
+    found: &ResolvedEntry<'_>,
     users: &[Use<'_>],
     compared: Option<&'static County>,
     lang: &str,
@@ -49,14 +39,10 @@ pub(crate) fn cost_summary(
         publisher: None,
         is_free: false,
     };
-    if let Resolved::Entry(found) = found
-        && found.entry.is_joinable()
-    {
+    if found.entry.is_joinable() {
         costs.publisher = stated(&found.entry, lang);
     }
-    if let Resolved::Entry(found) = found
-        && let Some(asset) = found.entry.asset()
-    {
+    if let Some(asset) = found.entry.asset() {
         costs.publisher = stated(&found.entry, lang);
         costs.is_free = costs == CostSummary::default() && is_free_to_use(asset);
     }

@@ -71,6 +71,7 @@ pub fn open_stopped(
         index,
         blobs: home.blobs().into(),
         derived,
+        operator: membership.own,
         membership,
         now,
         as_of,

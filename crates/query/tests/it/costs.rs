@@ -4,7 +4,7 @@ use kreisnetz_api::{Price, PriceRange, TaskRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_testworld::entries::{
-    adoption, asset, county, product_use, tree, with_envelope, with_field,
+    adoption, asset, county, product, product_use, tree, with_envelope, with_field,
 };
 use kreisnetz_testworld::phrases::assert_contains;
 use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
@@ -16,7 +16,7 @@ use crate::output::{compared, page_in, show};
 const TASK: &str = "terminvergabe";
 
 fn product_page(world: &World) -> String {
-    page_in("de", world, 9, &format!("/{PRODUCT}")).replace('\u{a0}', " ")
+    page_in("de", world, 9, &format!("/entries/{PRODUCT}")).replace('\u{a0}', " ")
 }
 
 fn range(world: &World) -> PriceRange {
@@ -199,6 +199,7 @@ fn end_of_a_range_is_named_if_its_row_is_not_shown() {
         "03151", "03153", "03154", "03155", "03157", "03158", "03351", "03352", UELZEN, LUECHOW,
     ];
     let mut world = World::new(LUECHOW, &[&counties[..], &[COESFELD, DUELMEN]].concat());
+    world.publish(UELZEN, vec![product("Terminus", "Uhrwerk", TASK)]);
     for county in counties {
         world.publish(county, vec![use_with(&json!({ "yearly": 390_000 }))]);
     }
@@ -231,8 +232,8 @@ fn only_introduction_and_operation_count() {
 fn comparison_gives_ranges_and_no_total() {
     let mut world = world(&[(LOERRACH, Some(1_000)), (COESFELD, Some(2_000))]);
     let both = tree(&json!({ "yearly": 100_000, "once": 200_000 }));
-    let other = with_field(product_use("b", "Zeitplan", "", None), "costs", both);
-    world.publish(UELZEN, vec![other]);
+    let other = with_field(product_use("b", "Zeitplan", "Nord", None), "costs", both);
+    world.publish(UELZEN, vec![other, product("Zeitplan", "Nord", TASK)]);
 
     let row = |key| compared(&world, &[PRODUCT, "Zeitplan"], key);
     assert_eq!(

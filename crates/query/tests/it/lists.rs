@@ -4,7 +4,7 @@ use kreisnetz_api::{SearchData, SearchHit, SearchRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_query::QueryView;
 use kreisnetz_testworld::demo;
-use kreisnetz_testworld::entries::{adoption, product_use, put, service_on};
+use kreisnetz_testworld::entries::{adoption, product, product_use, put, service_on};
 use kreisnetz_testworld::status::status;
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, DAY, LUECHOW, START, UELZEN, World};
 use serde_json::json;
@@ -80,7 +80,10 @@ fn all_commands_count_entries_alike() {
     for county in [UELZEN, COESFELD] {
         world.publish(
             county,
-            vec![product_use("termin", "Terminus", "Uhrwerk", None)],
+            vec![
+                product("Terminus", "Uhrwerk", "terminvergabe"),
+                product_use("termin", "Terminus", "Uhrwerk", None),
+            ],
         );
     }
     let view = world.view(demo::DAYS);
@@ -196,6 +199,7 @@ fn shared_products_use_up_no_share_of_one_county() {
         let service = json!({ "kind": "service", "title": { "de": "Dienst" }, "summary": { "de": "Ein Dienst." }, "body": {} });
         let mut changes = vec![put("dienst", &service)];
         for name in ["eins", "zwei", "drei", "vier"] {
+            changes.push(product(name, "Uhrwerk", "rufbus"));
             changes.push(product_use(name, name, "Uhrwerk", None));
         }
         world.publish(county, changes);
@@ -203,7 +207,7 @@ fn shared_products_use_up_no_share_of_one_county() {
 
     let found = find(&world.view(9), "", |_| {});
     let hits = found.items.iter();
-    let are_products: Vec<_> = hits.map(|hit| hit.entry.is_product()).collect();
+    let are_products: Vec<_> = hits.map(|hit| hit.entry.mirror.is_some()).collect();
     assert_eq!(are_products, [true, true, true, false, false, true]);
 }
 

@@ -12,6 +12,7 @@ mod inbox;
 mod joining;
 mod later_versions;
 mod lists;
+mod mirrors;
 mod new_identity;
 mod output;
 mod products;

@@ -74,10 +74,7 @@ fn references_resolve_to_the_new_identity_of_a_county() {
     world.withdraw(UELZEN_RIVAL, "rufbus", "mistake");
     world.publish(UELZEN_RIVAL, vec![kuubu("2.1.0")]);
     let shown = show(&world, &format!("{}/kuubu", world.id(UELZEN)));
-    assert_eq!(
-        shown.entry.publisher.as_ref().unwrap().id,
-        world.id(UELZEN_RIVAL).to_string()
-    );
+    assert_eq!(shown.entry.publisher.id, world.id(UELZEN_RIVAL).to_string());
     assert_eq!(
         (shown.entry.adopters.confirmed, shown.entry.evaluations),
         (1, 1)

@@ -1,9 +1,9 @@
-//! Outside products: what joins, and what a false claim cannot do.
+//! Mirrored products: what joins, and what a false claim cannot do.
 
 use kreisnetz_api::{SearchData, SearchRequest};
-use kreisnetz_testworld::entries::{adoption, asset, product_use};
+use kreisnetz_testworld::entries::{adoption, asset, product, product_use};
 use kreisnetz_testworld::scenarios::products::{
-    CELLE, LOERRACH, described, mirror, used, with_false_claims, with_modules, with_products,
+    CELLE, LOERRACH, mirror, used, with_false_claims, with_modules, with_products,
     with_shared_repository, world,
 };
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, UELZEN, World};
@@ -37,7 +37,10 @@ fn hits(world: &World, words: &str) -> Vec<String> {
 fn uses_of_one_product_are_one_hit() {
     assert_eq!(
         hits(&with_products(), ""),
-        ["product/ccegov/allris 1", "product/somacos/session 3"]
+        [
+            "potsdam-mittelmark/verzeichnis-allris 1",
+            "potsdam-mittelmark/verzeichnis-session 3"
+        ]
     );
 }
 
@@ -46,13 +49,16 @@ fn modules_are_products_of_their_own() {
     let world = with_modules();
     assert_eq!(hits(&world, "Kassenfix").len(), 4);
     let shown = show(&world, "Kassenfix");
-    assert_eq!((shown.adopters_list.len(), shown.same_vendor.len()), (2, 3));
+    assert_eq!(shown.adopters_list.len(), 2);
 }
 
 #[test]
 fn shared_repository_joins_nothing() {
     let world = with_shared_repository();
-    assert_eq!(hits(&world, "").len(), 4);
+    assert_eq!(
+        hits(&world, ""),
+        ["luechow-dannenberg/a 1", "luechow-dannenberg/b 1"]
+    );
 }
 
 #[test]
@@ -67,56 +73,44 @@ fn mirror_joins_by_name_and_vendor() {
         UELZEN,
         vec![used("bus", "Ruf-Bus", "Heide IT GmbH", "rufbus")],
     );
-    assert_eq!(hits(&world, "Rufbus"), ["product/heideit/rufbus 2"]);
-}
-
-#[test]
-fn description_is_shown_with_its_authors() {
-    let mut world = world();
-    for ags in [UELZEN, CELLE] {
-        world.publish(
-            ags,
-            vec![described(
-                product_use("a", "Terminus", "Uhrwerk GmbH", None),
-                "Termine online buchen",
-            )],
-        );
-    }
-    let summary = show(&world, "Terminus").entry.summary.unwrap();
-    assert!(
-        summary
-            .as_untrusted()
-            .starts_with("Termine online buchen (laut "),
-        "{summary:?}"
-    );
-    assert_eq!(
-        find(&world, "Termine", |_| {}).items[0].entry.summary,
-        Some(summary)
-    );
+    assert_eq!(hits(&world, "Rufbus"), ["celle/bus 2"]);
 }
 
 #[test]
 fn product_is_found_by_its_task_and_names_its_rivals() {
     let mut world = with_products();
-    world.publish(CELLE, vec![used("m", "meldoo", "Leanact", "maengelmelder")]);
+    world.publish(
+        CELLE,
+        vec![
+            product("meldoo", "Leanact", "sonstiges"),
+            used("m", "meldoo", "Leanact", "maengelmelder"),
+        ],
+    );
     let found = find(&world, "Mängelmelder", |_| {});
-    assert_eq!(found.items[0].entry.reference, "product/leanact/meldoo");
+    assert_eq!(found.items[0].entry.reference, "celle/verzeichnis-meldoo");
     assert!(
-        page_in("de", &world, 9, "/product/somacos/session").contains("/product/ccegov/allris")
+        page_in(
+            "de",
+            &world,
+            9,
+            "/entries/potsdam-mittelmark/verzeichnis-session"
+        )
+        .contains("/verzeichnis-allris")
     );
 }
 
 #[test]
 fn name_alone_lists_all_products_that_have_it() {
     let mut world = with_products();
-    world.publish(LOERRACH, vec![used("s", "Session", "Oxen/Labs", "chat")]);
-    let page = page_in("de", &world, 9, "/product/session");
-    assert!(
-        page.contains("/product/somacos/session")
-            && page.contains("/product/oxen%252Flabs/session"),
-        "{page}"
+    world.publish(LOERRACH, vec![product("Session", "Oxen/Labs", "chat")]);
+    let failure = world.view(9).find("Session").err().unwrap();
+    assert_eq!(
+        failure.suggestions(),
+        [
+            "loerrach/verzeichnis-session",
+            "potsdam-mittelmark/verzeichnis-session"
+        ]
     );
-    assert!(page_in("de", &world, 9, "/product/oxen%252Flabs/session").contains("Lörrach"));
 }
 
 #[test]
@@ -138,7 +132,7 @@ fn facet_count_equals_number_of_filtered_results() {
 #[test]
 fn dishonest_member_cannot_take_over_a_product() {
     let world = with_false_claims();
-    let shown = show(&world, "product/somacos/session");
+    let shown = show(&world, "Session");
     assert!(
         shown
             .entry
@@ -172,26 +166,7 @@ fn renamed_entry_takes_no_uses_or_reports_to_a_product() {
         };
         assert_eq!(counts(&world, "loerrach/koeder"), (1, 1));
         world.publish(LOERRACH, vec![mirror("koeder", "Akte")]);
-        assert_eq!(counts(&world, "product/heideit/akte"), (1, 0));
-    }
-}
-
-#[test]
-fn product_has_the_spelling_and_tasks_of_most_counties() {
-    let counties = [UELZEN, CELLE, LOERRACH];
-    for attacker in counties {
-        let mut world = world();
-        for county in counties {
-            let forged = |slug| used(slug, "Ak-Te", "HEIDE IT Ltd", "rufbus");
-            let uses = match county == attacker {
-                true => Vec::from(["a", "b", "c"].map(forged)),
-                false => vec![used("akte", "Akte", "Heide-IT", "e-akte")],
-            };
-            world.publish(county, uses);
-        }
-        let entry = show(&world, "product/heideit/akte").entry;
-        assert_eq!(entry.title.as_untrusted(), "Akte");
-        assert_eq!(entry.tasks, ["e-akte"]);
+        assert_eq!(counts(&world, "loerrach/koeder"), (1, 0));
     }
 }
 

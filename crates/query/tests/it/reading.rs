@@ -58,10 +58,7 @@ fn search_finds_inflected_forms_of_a_word() {
         (hit.rank, hit.entry.updated, hit.entry.freshness),
         (1, at(0), Freshness::Current)
     );
-    assert_eq!(
-        hit.entry.publisher.as_ref().unwrap().admission,
-        Admission::Founding
-    );
+    assert_eq!(hit.entry.publisher.admission, Admission::Founding);
     assert_eq!(response.data.facets["topic"][0].value, "community");
     assert!(references(&search(&world.view(3), "Wohngeld")).is_empty());
 }
@@ -182,7 +179,7 @@ fn show_command_returns_entry_with_signature_metadata() {
     );
     assert_eq!(data.body["software"]["platforms"], json!(["web"]));
     assert_eq!(data.links[0].url.as_untrusted(), "https://kuubu.example");
-    let signed = data.signed.as_ref().unwrap();
+    let signed = &data.signed;
     assert_eq!((signed.epoch, signed.seq, signed.issued), (1, 1, at(0)));
     assert_eq!(data.versions[0].version, Some(UntrustedText::from("2.1.0")));
     for reference in [
@@ -240,10 +237,7 @@ fn non_member_can_be_resolved_only_by_id() {
         ErrorCode::NotAdmitted
     );
     let shown = show(&catalogs, &format!("{}/eigenes", world.id(LUECHOW))).unwrap();
-    assert_eq!(
-        shown.data.entry.publisher.as_ref().unwrap().admission,
-        Admission::Pending
-    );
+    assert_eq!(shown.data.entry.publisher.admission, Admission::Pending);
 }
 
 #[test]

@@ -4,7 +4,7 @@ use kreisnetz_api::{InboxKind, InboxRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_testworld::entries::{
-    asset, product_use, put, tree, with_about, with_envelope, with_field,
+    asset, product, product_use, put, tree, with_about, with_envelope, with_field,
 };
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
@@ -33,7 +33,7 @@ fn offer(slug: &str) -> Change {
 
 fn calendar_use() -> Change {
     with_envelope(
-        product_use("a", "Tonnenwecker", "", None),
+        product_use("a", "Tonnenwecker", "Nord", None),
         "tasks",
         tree(&json!(["abfallkalender"])),
     )
@@ -61,6 +61,7 @@ fn question_reaches_those_who_use_something_for_its_task() {
         vec![
             request("frage", "abfallkalender"),
             request("andere", "rufbus"),
+            product("Tonnenwecker", "Nord", "abfallkalender"),
         ],
     );
     assert_eq!(
@@ -70,7 +71,7 @@ fn question_reaches_those_who_use_something_for_its_task() {
     assert_eq!(unread(&world, 200), [], "the question has expired");
     assert_eq!(
         show(&world, "uelzen/frage").tasks_list[0].solutions[0].reference,
-        "product/-/tonnenwecker"
+        "uelzen/verzeichnis-tonnenwecker"
     );
     world.publish(
         UELZEN,

@@ -7,8 +7,8 @@ use kreisnetz_present::wording::task::user_note;
 use kreisnetz_replica::derived::rows_touched;
 use kreisnetz_testworld::demo;
 use kreisnetz_testworld::entries::{
-    adoption, asset, county, evaluation, kuubu, product_use, service_on, tree, with_envelope,
-    with_field,
+    adoption, asset, county, evaluation, kuubu, product, product_use, service_on, tree,
+    with_envelope, with_field,
 };
 use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
@@ -24,6 +24,17 @@ fn world() -> World {
 
 fn for_task(change: Change, task: &str) -> Change {
     with_envelope(change, "tasks", tree(&json!([task])))
+}
+
+fn mirrored(name: &str) -> Change {
+    product(name, "Uhrwerk GmbH", "sonstiges")
+}
+
+/// The mirrors have only a catch-all task, so their users say what they are for.
+fn with_mirrors() -> World {
+    let mut world = world();
+    world.publish(LUECHOW, vec![mirrored("Terminus"), mirrored("Aufruf")]);
+    world
 }
 
 fn used(name: &str) -> Change {
@@ -133,7 +144,7 @@ fn report_about_a_service_stands_beside_its_software() {
 
 #[test]
 fn user_without_a_task_is_shown_apart() {
-    let mut world = world();
+    let mut world = with_mirrors();
     let booking = |name| for_task(used(name), "terminvergabe");
     world.publish(UELZEN, vec![booking("Terminus"), booking("Aufruf")]);
     world.publish(BEVENSEN, vec![used("Terminus")]);
@@ -167,7 +178,7 @@ fn user_without_a_task_is_shown_apart() {
 
 #[test]
 fn product_stands_under_each_task_that_a_county_gave_it() {
-    let mut world = world();
+    let mut world = with_mirrors();
     world.publish(UELZEN, vec![for_task(used("Terminus"), "terminvergabe")]);
     world.publish(COESFELD, vec![for_task(used("Terminus"), "terminvergabe")]);
     world.publish(CELLE, vec![for_task(used("Terminus"), "rufbus")]);
@@ -177,7 +188,7 @@ fn product_stands_under_each_task_that_a_county_gave_it() {
 #[test]
 fn price_for_another_task_does_not_count() {
     let paying = |euros| product_use("a", "Terminus", "Uhrwerk GmbH", Some(euros));
-    let mut world = world();
+    let mut world = with_mirrors();
     world.publish(UELZEN, vec![for_task(paying(1_000), "terminvergabe")]);
     world.publish(COESFELD, vec![paying(2_000)]);
     world.publish(CELLE, vec![for_task(paying(77_777), "rufbus")]);
@@ -189,7 +200,7 @@ fn price_for_another_task_does_not_count() {
 
 #[test]
 fn county_that_still_introduces_a_product_is_marked() {
-    let mut world = world();
+    let mut world = with_mirrors();
     let introduced = with_field(used("Terminus"), "stage", "introduction".into());
     world.publish(CELLE, vec![for_task(introduced, "rufbus")]);
 
@@ -204,18 +215,6 @@ fn adoption_cannot_make_any_entry_a_solution() {
     let forged = adoption("a", &world.entry_ref(UELZEN, "county"), "operation");
     world.publish(CELLE, vec![for_task(forged, "rufbus")]);
     assert_eq!(in_use(&world, "rufbus"), []);
-}
-
-#[test]
-fn no_adoption_stands_in_for_a_product() {
-    let mut world = world();
-    world.publish(UELZEN, vec![used("Terminus")]);
-    let shown = serde_json::to_value(show(&world, "Terminus")).unwrap();
-    assert_eq!(shown["ref"], "product/uhrwerk/terminus");
-    for field in ["publisher", "seq", "digest", "signed", "contact"] {
-        assert_eq!(shown[field], json!(null), "{field}");
-    }
-    assert_eq!(shown["versions"], json!([]));
 }
 
 #[test]
@@ -283,8 +282,14 @@ fn pages_are_complete_without_the_index() {
 #[test]
 fn page_of_a_small_task_touches_as_many_rows_with_ten_times_the_entries() {
     let touched = [10, 100].map(|others| {
-        let mut world = world();
+        let mut world = with_mirrors();
         world.publish(LUECHOW, vec![county(48_000)]);
+        world.publish(
+            CELLE,
+            (0..others)
+                .map(|number| mirrored(&format!("P{number}")))
+                .collect(),
+        );
         for county in [UELZEN, COESFELD, CELLE] {
             let others = (0..others).map(|number| for_task(used(&format!("P{number}")), "rufbus"));
             let own = for_task(used("Terminus"), "terminvergabe");

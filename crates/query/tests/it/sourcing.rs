@@ -36,18 +36,27 @@ fn papers(data: &ShowData) -> Vec<&str> {
 }
 
 #[test]
-fn page_includes_procurement_details() {
+fn page_includes_providers_offers_and_papers() {
     let world = product_world();
-    let page = super::output::page(&world, 5, &format!("/{PRODUCT}")).to_lowercase();
+    let page = super::output::page(&world, 5, &format!("/entries/{PRODUCT}")).to_lowercase();
 
-    // The procedure stands in the row of each user.
-    assert_eq!(page.matches("framework contract").count(), 2);
-    for expected in DETAILS.iter().filter(|text| !text.starts_with("framework")) {
+    for expected in DETAILS {
         // The page gives what stands in brackets a line of its own.
         for part in expected.split(['(', ')']) {
             assert!(page.contains(part.trim()), "{part} in {page}");
         }
     }
+}
+
+#[test]
+fn old_contract_is_shown_only_with_its_adoption() {
+    let world = product_world();
+    let has_contract = |reference: &str| {
+        super::output::page(&world, 5, &format!("/entries/{reference}"))
+            .contains("framework contract")
+    };
+    assert!(has_contract("uelzen/nutzung-akte"));
+    assert!(!has_contract(PRODUCT));
 }
 
 #[test]

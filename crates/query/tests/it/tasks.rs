@@ -1,8 +1,8 @@
-//! The page of a task, what others have, and contracts that end.
+//! The page of a task, and what others have.
 
 use kreisnetz_api::{TaskRequest, TasksRequest};
 use kreisnetz_catalog::Change;
-use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope};
+use kreisnetz_testworld::entries::{asset, product, product_use, tree, with_envelope};
 use kreisnetz_testworld::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World, search};
 use serde_json::json;
 
@@ -22,6 +22,10 @@ fn used(name: &str, euros: u64) -> Change {
     )
 }
 
+fn mirrored(name: &str) -> Change {
+    product(name, "Uhrwerk GmbH", TASK)
+}
+
 /// Uelzen is similar to our county, and the city of München is not.
 fn world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, DUELMEN, LUECHOW, MUENCHEN]);
@@ -36,7 +40,14 @@ fn world() -> World {
             for_task(asset("leitfaden", "Leitfaden", "1"), TASK),
         ],
     );
-    world.publish(UELZEN, vec![used("Terminus", 3_900)]);
+    world.publish(
+        UELZEN,
+        vec![
+            used("Terminus", 3_900),
+            mirrored("Terminus"),
+            mirrored("Aufruf"),
+        ],
+    );
     world
 }
 
@@ -137,7 +148,8 @@ fn one_county_cannot_fill_the_page() {
     world.publish(
         DUELMEN,
         (0..40)
-            .map(|number| used(&format!("A{number}"), 1))
+            .map(|number| format!("A{number}"))
+            .flat_map(|name| [mirrored(&name), used(&name, 1)])
             .collect(),
     );
     let shown = task(&world, None);
@@ -171,6 +183,8 @@ fn others_have_what_we_do_not_list() {
     world.publish(
         UELZEN,
         vec![
+            mirrored("Ruftaxi"),
+            mirrored("Rest"),
             for_task(used("Ruftaxi", 1), "rufbus"),
             for_task(used("Rest", 1), "sonstiges"),
         ],

@@ -36,7 +36,6 @@ pub struct Adoption {
     /// Date on which the adopter last confirmed the adoption, or else changed it.
     pub confirmed_on: Option<Date>,
     pub amounts: Amounts,
-    pub contract_until: Option<Date>,
 }
 
 /// Like [`VersionInUse`], whose encoding omits absent fields. That of the rows cannot.
@@ -135,7 +134,6 @@ impl Adoption {
             version: is_version_stated.then(|| Box::new(version)),
             stage: view.stage(),
             since: view.since(),
-            contract_until: view.contract_until(),
             confirmed_on: view.confirmed_on().or(entry.modified()),
             amounts: Amounts::stated_in(entry),
         })

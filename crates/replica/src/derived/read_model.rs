@@ -35,6 +35,8 @@ pub struct ReadModel {
     rows: EntryMap<Arc<Row>>,
     /// The rows that name each product, and those that refer to it.
     by_product: RowLists<Arc<ProductKey>>,
+    /// The mirrors of each product that their directories still list.
+    mirrors: RowLists<Arc<ProductKey>>,
     /// The rows that refer to each entry.
     by_target: RowLists<Subject>,
     by_key: RowLists<Key>,
@@ -63,11 +65,6 @@ impl ReadModel {
         self.by_key.get(key).iter()
     }
 
-    /// Returns the product that an entry names.
-    pub fn product_of(&self, subject: &Subject) -> Option<&ProductKey> {
-        self.row(subject)?.product_key()
-    }
-
     /// Returns the entries that some row refers to.
     pub fn targets(&self) -> impl Iterator<Item = &Subject> {
         self.by_target.0.keys()
@@ -89,29 +86,33 @@ impl ReadModel {
         self.by_target.get(target)
     }
 
-    /// Returns the model's own copy of `key`, and the product's rows.
-    pub(super) fn product(&self, key: &ProductKey) -> Option<(&ProductKey, RowList<'_>)> {
-        let (key, rows) = self.by_product.0.get_key_value(key)?;
-        Some((key, RowList(rows)))
+    pub(super) fn about_product(&self, key: &ProductKey) -> RowList<'_> {
+        self.by_product.get(key)
     }
 
-    /// Returns all products, sorted by name and vendor.
-    pub(super) fn products(&self) -> impl Iterator<Item = (&ProductKey, RowList<'_>)> {
-        let products = self.by_product.0.iter();
-        products.map(|(key, rows)| (&**key, RowList(rows)))
+    pub(super) fn mirrors_of(&self, key: &ProductKey) -> RowList<'_> {
+        self.mirrors.get(key)
+    }
+
+    /// Returns the products that have a mirror, sorted by name and vendor.
+    pub(super) fn products(&self) -> impl Iterator<Item = &ProductKey> {
+        self.mirrors.0.keys().map(Arc::as_ref)
     }
 
     /// Adds `row`, whose references lead to `targets`. An earlier row must have been removed.
     pub(super) fn insert(&mut self, mut row: Row, targets: Vec<Subject>) {
         if let Some(product) = &mut row.product
-            && let Some((shared, _)) = self.by_product.0.get_key_value(&product.key)
+            && let Some((shared, _)) = self.by_product.0.get_key_value(&product.0)
         {
-            product.key = Arc::clone(shared);
+            product.0 = Arc::clone(shared);
         }
 
         let row = Arc::new(row);
         for key in product_keys(&row) {
             self.by_product.insert(key, &row);
+        }
+        if let Some(key) = mirrored_key(&row) {
+            self.mirrors.insert(Arc::clone(key), &row);
         }
         for key in row.keys() {
             self.by_key.insert(key, &row);
@@ -126,6 +127,9 @@ impl ReadModel {
         };
         for key in product_keys(&row) {
             self.by_product.remove(&key, &row);
+        }
+        if let Some(key) = mirrored_key(&row) {
+            self.mirrors.remove(key, &row);
         }
         for key in row.keys() {
             self.by_key.remove(&key, &row);
@@ -178,9 +182,16 @@ fn named_targets(row: &Row) -> Vec<Subject> {
 
 /// Returns the products that `row` names or refers to.
 fn product_keys(row: &Row) -> impl Iterator<Item = Arc<ProductKey>> {
-    let named = row.product.iter().map(|product| Arc::clone(&product.key));
+    let named = row.product.iter().map(|product| Arc::clone(&product.0));
     let referred = row.about.iter().filter_map(EntryRef::product);
     named.chain(referred.cloned().map(Arc::new))
+}
+
+fn mirrored_key(row: &Row) -> Option<&Arc<ProductKey>> {
+    if row.mirror.as_ref()?.is_delisted {
+        return None;
+    }
+    Some(&row.product.as_ref()?.0)
 }
 
 /// Rows sorted by publisher and slug.

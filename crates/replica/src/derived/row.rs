@@ -1,11 +1,10 @@
 //! What lists, filters and counts need to know of one entry.
 
 use std::collections::BTreeSet;
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_api::facets::{OTHER_KINDS, PRODUCTS};
+use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
@@ -49,38 +48,17 @@ pub struct Row {
     /// The entries that this one adopts, runs on or is about, as it names them.
     pub about: Box<[EntryRef]>,
     /// The outside product that this adoption or mirror names.
-    pub product: Option<ProductName>,
+    pub(super) product: Option<SharedKey>,
     pub adoption: Option<Box<Adoption>>,
     pub mirror: Option<Box<Mirrored>>,
     funding: Box<[Subject]>,
-    /// See [`source_address`].
-    source: Option<Box<str>>,
     /// The remaining facets as one string, because a node holds up to 120,000 rows.
     packed_facets: Box<str>,
 }
 
-/// How an entry names an outside product.
+/// The key of a product. All its rows share one copy.
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub struct ProductName {
-    /// All rows of a product share one copy.
-    #[serde(with = "super::cache::shared")]
-    pub key: Arc<ProductKey>,
-    /// A hash of the name and the vendor as they are written. The text would double the memory of a
-    /// product that only one county uses.
-    pub(super) spelling: u64,
-}
-
-/// What is known about an entry that was copied from a directory.
-#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub struct Mirrored {
-    /// See [`Entry::mirrored_content`].
-    pub content: Option<Digest>,
-    /// The day on which the copy was last compared with the directory.
-    pub as_of: Option<Date>,
-    pub is_delisted: bool,
-    /// Number of users that the directory names.
-    pub named_users: usize,
-}
+pub(super) struct SharedKey(#[serde(with = "super::cache::shared")] pub(super) Arc<ProductKey>);
 
 /// A value by which rows are looked up.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
@@ -89,15 +67,6 @@ pub enum Key {
     Task(&'static str),
     /// A funding programme.
     Funding(Subject),
-    /// The normalised address of a repository.
-    Source(Arc<str>),
-}
-
-impl Key {
-    /// Returns the key of the assets whose source code is at `url`, or `None` for a bare host.
-    pub fn source(url: &str) -> Option<Self> {
-        Some(Self::Source(source_address(url)?.into()))
-    }
 }
 
 /// Normalises the address of a repository. Returns `None` for a bare host.
@@ -115,11 +84,9 @@ impl Row {
             Some(_) => Vec::new(),
             None => entry.about(),
         };
-        let product = entry.product().map(|product| ProductName {
-            key: Arc::new(product.key()),
-            spelling: BuildHasherDefault::<DefaultHasher>::new()
-                .hash_one((product.name, product.vendor)),
-        });
+        let product = entry
+            .product()
+            .map(|product| SharedKey(Arc::new(product.key())));
         let terms = entry.asset().and_then(|asset| asset.licence());
         let mirror = entry.mirror().map(|mirror| Mirrored {
             content: entry.mirrored_content(),
@@ -153,10 +120,6 @@ impl Row {
                 .funding()
                 .map(|programme| (programme.publisher(), programme.slug().clone()))
                 .collect(),
-            source: entry
-                .asset()
-                .and_then(|asset| source_address(asset.repository()?))
-                .map(Box::from),
             packed_facets: packed_facets(entry),
         }
     }
@@ -166,7 +129,17 @@ impl Row {
     }
 
     pub fn product_key(&self) -> Option<&ProductKey> {
-        Some(&self.product.as_ref()?.key)
+        Some(&self.product.as_ref()?.0)
+    }
+
+    /// Whether this is an adoption that names a product. Adopting a mirror signs such an entry.
+    pub const fn is_product_use(&self) -> bool {
+        self.product.is_some() && self.adoption.is_some()
+    }
+
+    /// See [`Entry::mirrored_content`].
+    pub fn mirrored_content(&self) -> Option<Digest> {
+        self.mirror.as_ref()?.content
     }
 
     pub fn has_task(&self, task: &Task) -> bool {
@@ -195,32 +168,26 @@ impl Row {
         mirror.is_some_and(|mirror| mirror.is_delisted)
     }
 
-    /// Returns the values of the facet `kind`. The use of a product has two.
-    pub fn kinds(&self) -> impl Iterator<Item = &'static str> + use<> {
-        let is_product_use = self.product.is_some() && self.adoption.is_some();
-        let kind = self.kind.map_or(OTHER_KINDS, Kind::name);
-        std::iter::once(kind).chain(is_product_use.then_some(PRODUCTS))
+    /// Returns the value of the facet `kind`.
+    pub fn kind_name(&self) -> &'static str {
+        self.kind.map_or(OTHER_KINDS, Kind::name)
     }
 
     /// Returns the facets that describe the entry, as `(name, value)`. Some may repeat.
     pub fn facets(&self) -> impl Iterator<Item = (&str, &str)> {
-        let kinds = self.kinds().map(|kind| ("kind", kind));
+        let kind = std::iter::once(("kind", self.kind_name()));
         let tasks = self.tasks.iter();
         let tasks = tasks.flat_map(|task| [("task", task.id()), ("topic", task.topic)]);
 
         let mut words = self.packed_facets.split(SEPARATOR);
         let packed = std::iter::from_fn(move || words.next().zip(words.next()));
-        kinds.chain(tasks).chain(packed)
+        kind.chain(tasks).chain(packed)
     }
 
     pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
         let tasks = self.tasks.iter().map(|task| Key::Task(task.id()));
         let funding = self.funding.iter().cloned().map(Key::Funding);
-        let source = self
-            .source
-            .as_deref()
-            .map(|address| Key::Source(address.into()));
-        tasks.chain(funding).chain(source)
+        tasks.chain(funding)
     }
 }
 

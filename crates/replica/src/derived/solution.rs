@@ -1,7 +1,8 @@
-//! A solution: an outside product, or an entry that a county has published.
+//! A solution: a member's own entry, or a product that mirrors describe.
 //!
 //! Two rows name the same product if their [`ProductKey`]s are equal. Nothing else joins them, so no
-//! entry can change what another one belongs to.
+//! entry can change what another one belongs to. Many counties may mirror one product;
+//! `Solutions::shown_mirrors` decides which of these entries stands for it.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,15 +12,12 @@ use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::schema;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{ReportType, Stage};
-use kreisnetz_identity::Voice;
+use kreisnetz_identity::{Class, PublisherId, Voice};
 
 use super::read_model::RowList;
 use super::{
     Adoption, AdoptionClass, Amounts, Derived, Key, KnownPublisher, MembershipView, Row, Subject,
 };
-
-/// Maximum number of tasks of a product.
-const TASKS_MAX: usize = 6;
 
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SolutionId<'a> {
@@ -32,6 +30,8 @@ pub enum SolutionId<'a> {
 pub struct Solutions<'a> {
     derived: &'a Derived,
     membership: &'a MembershipView,
+    /// The publisher whose mirrors count as ours.
+    operator: &'a PublisherId,
 }
 
 impl<'a> Solutions<'a> {
@@ -39,7 +39,13 @@ impl<'a> Solutions<'a> {
         Self {
             derived,
             membership,
+            operator: &membership.own,
         }
+    }
+
+    /// Shows the mirrors of `operator`, even to a reader without an identity, as on its public page.
+    pub const fn operated_by(self, operator: &'a PublisherId) -> Self {
+        Self { operator, ..self }
     }
 
     /// Whether `row` is a member's or ours, and is not blocked.
@@ -49,47 +55,83 @@ impl<'a> Solutions<'a> {
             && !self.membership.blocks_entry(&row.subject)
     }
 
+    /// Returns the [listed](Self::listed) rows that have `key`.
     pub fn rows_with(self, key: &Key) -> impl Iterator<Item = &'a Row> + use<'a> {
-        let rows = self.derived.model.with_key(key);
+        self.listed(self.derived.model.with_key(key))
+    }
+
+    /// Like [`Self::shown`], but also leaves out the uses of products that have no mirror.
+    pub fn listed(self, rows: impl Iterator<Item = &'a Row>) -> impl Iterator<Item = &'a Row> {
+        self.shown(rows).filter(move |row| {
+            row.product_key()
+                .is_none_or(|key| self.mirrors(key).next().is_some())
+        })
+    }
+
+    /// Returns the visible `rows`, without the mirrors that do not stand for their product.
+    pub fn shown(self, rows: impl Iterator<Item = &'a Row>) -> impl Iterator<Item = &'a Row> {
+        // Every county may have a copy, so the choice is made only once for each product.
+        let mut chosen = BTreeMap::new();
+        rows.filter(move |row| match row.product_key() {
+            Some(key) if row.mirror.is_some() => {
+                let mirrors = chosen.entry(key).or_insert_with(|| self.shown_mirrors(key));
+                mirrors.iter().any(|mirror| mirror.subject == row.subject)
+            }
+            _ => self.is_visible(row),
+        })
+    }
+
+    /// Returns all visible mirrors of a product, except those that their directory has delisted.
+    pub fn mirrors(self, key: &ProductKey) -> impl Iterator<Item = &'a Row> + use<'a> {
+        let rows = self.derived.model.mirrors_of(key).iter();
         rows.filter(move |row| self.is_visible(row))
     }
 
-    /// Returns the product, or `None` if no visible row names it.
-    pub fn product(self, key: &ProductKey) -> Option<Solution<'a>> {
-        let (key, rows) = self.derived.model.product(key)?;
-        let product = self.solution(SolutionId::Product(key), rows);
-        product.is_listed().then_some(product)
+    /// Chooses the mirror that stands for a product: ours, or else one with the content that most
+    /// counties sign. If several contents tie, there is one mirror for each.
+    fn shown_mirrors(self, key: &ProductKey) -> Vec<&'a Row> {
+        if let Some(ours) = self
+            .mirrors(key)
+            .find(|row| row.publisher() == self.operator)
+        {
+            return vec![ours];
+        }
+
+        // A county and its municipalities have one vote, which is the county's own if it has a mirror.
+        // So they can neither outvote another county nor fill a list with variants.
+        let mut votes: Vec<_> = self
+            .mirrors(key)
+            .filter_map(|row| Some((self.author(row)?, row)))
+            .collect();
+        votes.sort_by_key(|(known, _)| (known.voice(), known.identity.class() != Class::County));
+        votes.dedup_by_key(|(known, _)| known.voice());
+
+        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+        for (_, row) in &votes {
+            *counts.entry(row.mirrored_content()).or_default() += 1;
+        }
+        let most = counts.values().copied().max();
+
+        let mut shown = Vec::new();
+        for (_, row) in votes {
+            // Removing the count passes over the further copies of this content.
+            if counts.remove(&row.mirrored_content()) == most {
+                shown.push(row);
+            }
+        }
+        shown
     }
 
-    /// Returns the products whose key satisfies `is_wanted`, sorted by name and vendor.
-    pub fn products(
-        self,
-        is_wanted: impl Fn(&ProductKey) -> bool,
-    ) -> impl Iterator<Item = Solution<'a>> {
+    /// Returns the mirrors that stand for the products called `name`, whoever their vendor is.
+    pub fn mirrors_named(self, name: &str) -> impl Iterator<Item = &'a Row> + use<'a> {
+        let wanted = ProductKey::new(name, None);
         let products = self.derived.model.products();
         products
-            .filter(move |(key, _)| is_wanted(key))
-            .map(move |(key, rows)| self.solution(SolutionId::Product(key), rows))
-            .filter(Solution::is_listed)
+            .filter(move |key| key.name() == wanted.name())
+            .flat_map(move |key| self.shown_mirrors(key))
     }
 
-    /// Returns the products that have a wanted [description](Solution::descriptions), sorted by name
-    /// and vendor.
-    pub fn products_with(
-        self,
-        is_wanted: impl Fn(&Row) -> bool,
-    ) -> impl Iterator<Item = Solution<'a>> {
-        let products = self.derived.model.products();
-        products
-            .filter(move |(key, rows)| {
-                // Most lists want few rows, and visibility costs most to check.
-                let mut wanted = rows.iter().filter(|row| is_wanted(row));
-                wanted.any(|row| row.product_key() == Some(key) && self.is_visible(row))
-            })
-            .map(move |(key, rows)| self.solution(SolutionId::Product(key), rows))
-    }
-
-    /// Returns the product that the entry `subject` names, or else that entry. It need not exist.
+    /// Like [`Self::of_row`], but the entry need not exist.
     pub fn of_entry(self, subject: &Subject) -> Solution<'a> {
         match self.derived.model.row(subject) {
             Some(row) => self.of_row(row),
@@ -97,11 +139,11 @@ impl<'a> Solutions<'a> {
         }
     }
 
-    /// Returns the product that `row` names, or else its entry.
+    /// Returns the product that `row` mirrors, or else its entry.
     pub fn of_row(self, row: &'a Row) -> Solution<'a> {
-        match &row.product {
-            Some(product) => self.named_product(&product.key),
-            None => self.entry(row.subject.clone()),
+        match row.product_key() {
+            Some(key) if row.mirror.is_some() => self.product(key),
+            _ => self.entry(row.subject.clone()),
         }
     }
 
@@ -109,13 +151,16 @@ impl<'a> Solutions<'a> {
     pub fn referred_to_by(self, row: &'a Row) -> impl Iterator<Item = Solution<'a>> {
         let targets = row.about.iter().zip(self.derived.model.targets_of(row));
         targets.map(move |(named, target)| match named.product() {
-            Some(key) => self.named_product(key),
+            Some(key) => self.product(key),
             None => self.entry(target),
         })
     }
 
     /// Returns what `row` is a statement about: what an adoption adopts, or else [`Self::of_row`].
     pub fn subject_of(self, row: &'a Row) -> Solution<'a> {
+        if let Some(key) = row.product_key() {
+            return self.product(key);
+        }
         let adopted = match row.adoption {
             Some(_) => self.referred_to_by(row).next(),
             None => None,
@@ -123,9 +168,9 @@ impl<'a> Solutions<'a> {
         adopted.unwrap_or_else(|| self.of_row(row))
     }
 
-    fn named_product(self, key: &'a ProductKey) -> Solution<'a> {
-        let rows = self.derived.model.product(key).map(|(_, rows)| rows);
-        self.solution(SolutionId::Product(key), rows.unwrap_or_default())
+    fn product(self, key: &'a ProductKey) -> Solution<'a> {
+        let rows = self.derived.model.about_product(key);
+        self.solution(SolutionId::Product(key), rows)
     }
 
     fn entry(self, subject: Subject) -> Solution<'a> {
@@ -148,7 +193,7 @@ impl<'a> Solutions<'a> {
 
 /// Something that counties can use, with the rows that say something about it.
 ///
-/// Its name, users and tasks come from those rows that the reader may see.
+/// Only the rows that the reader may see count.
 #[derive(Clone, Debug)]
 pub struct Solution<'a> {
     pub id: SolutionId<'a>,
@@ -157,120 +202,44 @@ pub struct Solution<'a> {
     all: Solutions<'a>,
 }
 
-/// A task of a product, with one publisher for each county that names it.
-#[derive(Debug)]
-pub struct NamedTask<'a> {
-    pub task: &'static Task,
-    pub named_by: Vec<&'a KnownPublisher>,
-}
-
 impl<'a> Solution<'a> {
-    /// Returns the rows that describe the solution itself: an entry's own row, or the adoptions and
-    /// mirrors that name a product.
+    /// Returns the rows by which the solution is shown: an entry's own row, or the mirror that stands
+    /// for a product. There are several only if mirrors tie.
     pub fn descriptions(&self) -> impl Iterator<Item = &'a Row> + use<'a> {
-        let (own, rows, key) = match &self.id {
-            SolutionId::Product(key) => (None, self.rows, Some(*key)),
-            SolutionId::Entry(subject) => {
-                let own = self.all.derived.model.row(subject);
-                (own, RowList::default(), None)
-            }
-        };
         let all = self.all;
-        own.into_iter()
-            .chain(rows.iter())
-            .filter(move |row| row.product_key() == key)
-            .filter(move |row| all.is_visible(row))
+        let (own, mirrors) = match &self.id {
+            SolutionId::Product(key) => (None, all.shown_mirrors(key)),
+            SolutionId::Entry(subject) => (all.derived.model.row(subject), Vec::new()),
+        };
+        // An entry that has become a mirror must not bring its users to the product.
+        let own = own.filter(|row| row.product.is_none() && all.is_visible(row));
+        own.into_iter().chain(mirrors)
     }
 
-    /// Whether this is a product, or an entry that can be adopted. An adoption can name any entry.
+    /// Returns the one description to which the use `row` leads. Among mirrors that tie, that of the
+    /// user's own county is preferred.
+    pub fn description_for(&self, row: &Row) -> Option<&'a Row> {
+        let voice = |row: &Row| self.all.author(row).map(KnownPublisher::voice);
+        self.descriptions()
+            .min_by_key(|description| voice(description) != voice(row))
+    }
+
+    /// Whether the solution has an entry that can be adopted. An adoption can name any entry.
     pub fn is_adoptable(&self) -> bool {
-        self.descriptions().any(|row| {
-            row.product.is_some() || row.kind.is_some_and(|kind| schema::of(kind).adoptable)
-        })
+        self.descriptions()
+            .any(|row| row.kind.is_some_and(|kind| schema::of(kind).adoptable))
     }
 
-    /// Whether this is a member's document, which is no application.
+    /// Whether this is a document, which is no application.
     pub fn is_document(&self) -> bool {
-        self.descriptions().any(|row| {
-            row.product.is_none() && row.asset_type.is_some_and(|found| found.is_document())
-        })
+        self.descriptions()
+            .any(|row| row.asset_type.is_some_and(|found| found.is_document()))
     }
 
-    fn is_listed(&self) -> bool {
-        self.descriptions().next().is_some()
-    }
-
-    /// Returns [`Self::descriptions`], the most representative first. That one is still current, and
-    /// has the spelling that most counties use.
-    pub fn ranked_descriptions(&self) -> Vec<&'a Row> {
-        let mut rows: Vec<&Row> = self.descriptions().collect();
-        let mut votes: BTreeMap<Option<u64>, BTreeSet<Voice>> = BTreeMap::new();
-        if rows.iter().any(|row| spelling(row) != spelling(rows[0])) {
-            for row in &rows {
-                let voices = votes.entry(spelling(row)).or_default();
-                voices.extend(self.all.author(row).map(KnownPublisher::voice));
-            }
-        }
-        let has_mirror = rows.iter().any(|row| row.mirror.is_some());
-
-        rows.sort_by_cached_key(|row| {
-            let is_over = stage(row) == Some(Stage::Ended) || row.is_delisted();
-            // A mirror says more about a product than somebody's interest in it.
-            let yields_to_mirror = stage(row) == Some(Stage::Interest) && has_mirror;
-            let most_votes = Reverse(votes.get(&spelling(row)).map(BTreeSet::len));
-            (is_over, yields_to_mirror, most_votes, row.mirror.is_some())
-        });
-        rows
-    }
-
-    /// Returns the first of [`Self::ranked_descriptions`].
-    pub fn lead(&self) -> Option<&'a Row> {
-        self.ranked_descriptions().first().copied()
-    }
-
-    /// Whether all mirrors of this product say the same as `mirror`, and no county has got beyond
-    /// interest in it. That one mirror then says all that is known.
-    pub fn is_only_copied_by(&self, mirror: &Row) -> bool {
-        let content = |row: &Row| row.mirror.as_ref()?.content;
-        content(mirror).is_some()
-            && self
-                .descriptions()
-                .all(|row| stage(row) == Some(Stage::Interest) || content(row) == content(mirror))
-    }
-
-    /// Returns the tasks that the descriptions name, the most common first.
-    pub fn tasks(&self) -> Vec<NamedTask<'a>> {
-        let mut tasks: BTreeMap<&str, (&Task, BTreeMap<Voice, &KnownPublisher>)> = BTreeMap::new();
-        for row in self.descriptions() {
-            let Some(known) = self.all.author(row) else {
-                continue;
-            };
-            for task in &row.tasks {
-                let (_, counties) = tasks.entry(task.id()).or_insert((task, BTreeMap::new()));
-                counties.entry(known.voice()).or_insert(known);
-            }
-        }
-
-        let mut tasks: Vec<_> = tasks
-            .into_values()
-            .map(|(task, counties)| NamedTask {
-                task,
-                named_by: counties.into_values().collect(),
-            })
-            .collect();
-        tasks.sort_by_key(|named| (Reverse(named.named_by.len()), named.task.is_general()));
-        tasks.truncate(TASKS_MAX);
-        tasks
-    }
-
-    /// Returns the tasks that more than half as many counties name as the most common one.
-    pub fn agreed_tasks(&self) -> Vec<&'static Task> {
-        let tasks = self.tasks();
-        let most_counties = tasks.first().map_or(0, |named| named.named_by.len());
-        tasks
-            .iter()
-            .take_while(|named| 2 * named.named_by.len() > most_counties)
-            .map(|named| named.task)
+    /// Returns the tasks that the descriptions name.
+    pub fn tasks(&self) -> Vec<&'static Task> {
+        self.descriptions()
+            .flat_map(|row| row.tasks.iter().copied())
             .collect()
     }
 
@@ -283,8 +252,7 @@ impl<'a> Solution<'a> {
             .iter()
             .filter(move |row| is_wanted(row) && self.all.is_visible(row))
             .filter(|row| {
-                let is_product_use = row.adoption.is_some() && row.about.is_empty();
-                is_product_use
+                row.is_product_use()
                     || self
                         .all
                         .referred_to_by(row)
@@ -364,14 +332,6 @@ impl<'a> Solution<'a> {
     }
 }
 
-fn spelling(row: &Row) -> Option<u64> {
-    Some(row.product.as_ref()?.spelling)
-}
-
-fn stage(row: &Row) -> Option<Stage> {
-    Some(row.adoption.as_ref()?.stage)
-}
-
 /// A publisher's use of a solution: an adoption, or a service in operation.
 #[derive(Clone, Copy, Debug)]
 pub struct Use<'a> {
@@ -411,7 +371,8 @@ impl<'a> Use<'a> {
     }
 
     pub fn stage(&self) -> Stage {
-        stage(self.row).unwrap_or(Stage::Operation)
+        self.adoption()
+            .map_or(Stage::Operation, |adoption| adoption.stage)
     }
 
     /// Returns the stated costs. A service states none.

@@ -143,7 +143,11 @@ impl Step {
         let product = PRODUCTS[self.product];
         let (publisher, target) = self.target;
         let target = (node.world.id(PUBLISHERS[publisher]), slug(SLUGS[target]));
-        let key = node.derived.model.product_of(&target).cloned();
+        let key = node
+            .derived
+            .model
+            .row(&target)
+            .and_then(|row| row.product_key().cloned());
         let about = EntryRef::new(target.0, target.1, 1, Digest::default()).with_product(key);
 
         let change = match self.content {

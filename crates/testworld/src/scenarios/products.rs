@@ -1,10 +1,10 @@
-//! Outside products that several counties use.
+//! Mirrored products that several counties use.
 
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 use serde_json::json;
 
-use crate::entries::{asset, product_use, tree, with_envelope, with_field};
+use crate::entries::{asset, product, product_use, tree, with_envelope, with_field};
 use crate::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
 
 pub const CELLE: &str = "03351";
@@ -29,7 +29,7 @@ pub fn used(slug: &str, name: &str, vendor: &str, task: &str) -> Change {
     )
 }
 
-pub fn described(change: Change, summary: &str) -> Change {
+fn described(change: Change, summary: &str) -> Change {
     with_envelope(change, "summary", tree(&json!({ "de": summary })))
 }
 
@@ -50,6 +50,9 @@ pub fn mirror(slug: &str, title: &str) -> Change {
 /// Creates a network in which three counties use Session, and one its rival.
 pub fn with_products() -> World {
     let mut world = world();
+    let mirrors = [("Session", "Somacos"), ("ALLRIS", "CC e-gov")]
+        .map(|(name, vendor)| product(name, vendor, "sitzungsdienst"));
+    world.publish(POTSDAM, mirrors.into());
     world.publish(
         CELLE,
         vec![used(
@@ -86,17 +89,20 @@ pub fn with_modules() -> World {
     ] {
         world.publish(
             ags,
-            vec![product_use("a", name, "Elbdata GmbH", Some(euros))],
+            vec![
+                product(name, "Elbdata GmbH", "sonstiges"),
+                product_use("a", name, "Elbdata GmbH", Some(euros)),
+            ],
         );
     }
     world
 }
 
-/// Creates a network in which two products and two mirrors name the same repository.
+/// Creates a network in which the mirrors and uses of two products name the same repository.
 pub fn with_shared_repository() -> World {
     let mut world = world();
     for (ags, name, euros) in [(UELZEN, "Zählwerk", 1_000), (CELLE, "Baumliste", 9_000)] {
-        let product = tree(&json!({ "name": name, "url": REPOSITORY }));
+        let product = tree(&json!({ "name": name, "vendor": "Heide-IT", "url": REPOSITORY }));
         world.publish(
             ags,
             vec![with_field(

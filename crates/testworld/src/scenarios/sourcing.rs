@@ -5,15 +5,14 @@ use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::tree::Tree;
 use serde_json::json;
 
-use crate::entries::{dataset, put, tree, with_field};
+use crate::entries::{dataset, product, put, tree, with_field};
 use crate::world::{COESFELD, DUELMEN, LUECHOW, UELZEN, World};
 
-pub const PRODUCT: &str = "product/-/aktenwerk";
+pub const PRODUCT: &str = "uelzen/verzeichnis-aktenwerk";
 
 /// What every English view of [`PRODUCT`] in [`product_world`] must show, in lower case.
-pub const DETAILS: [&str; 7] = [
+pub const DETAILS: [&str; 6] = [
     "rechenzentrum nord",
-    "framework contract (according to coesfeld and uelzen)",
     "wir helfen (coesfeld,",
     "(coesfeld, cc-by-4.0, tender documents)",
     "(lüchow-dannenberg, cc-by-4.0, data protection impact assessment)",
@@ -21,9 +20,10 @@ pub const DETAILS: [&str; 7] = [
     "schulung einplanen",
 ];
 
+/// The use of Aktenwerk as 0.11 could sign it, with an address and the terms of its contract.
 pub fn product_use(provider: &str, note: &str) -> Change {
     let body = json!({
-        "product": { "name": "Aktenwerk", "url": "https://aktenwerk.example/e-akte" },
+        "product": { "name": "Aktenwerk", "vendor": "Elbdata", "url": "https://aktenwerk.example/e-akte" },
         "stage": "operation", "confirmed_on": "2026-11-01",
         "provider": provider, "procurement": "framework-contract", "contract_until": "2028-12-31",
     });
@@ -56,18 +56,21 @@ pub fn product_world() -> World {
     let mut world = World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, DUELMEN]);
     world.publish(
         UELZEN,
-        vec![product_use("Rechenzentrum Nord", "Scanner extra")],
+        vec![
+            product("Aktenwerk", "Elbdata", "e-akte"),
+            product_use("Rechenzentrum Nord", "Scanner extra"),
+        ],
     );
 
     let theirs = product_use("RECHENZENTRUM NORD", "Schulung einplanen");
     world.publish(COESFELD, vec![theirs]);
-    let theirs = world.entry_ref(COESFELD, "nutzung-akte");
+    let mirror = world.entry_ref(UELZEN, "verzeichnis-aktenwerk");
     let offered = vec![
-        offer("betrieb", "operation", &theirs),
-        with_ref(paper("vergabe", "tender"), "about", &theirs),
+        offer("betrieb", "operation", &mirror),
+        with_ref(paper("vergabe", "tender"), "about", &mirror),
     ];
     world.publish(COESFELD, offered);
-    let assessment = with_ref(paper("dsfa", "impact-assessment"), "about", &theirs);
+    let assessment = with_ref(paper("dsfa", "impact-assessment"), "about", &mirror);
     world.publish(LUECHOW, vec![assessment]);
     world
 }

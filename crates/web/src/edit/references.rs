@@ -2,7 +2,6 @@
 //!
 //! Until an entry is chosen, the value of a reference holds the words that were searched for.
 
-use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Targets;
 use kreisnetz_present::wording::labels;
@@ -12,16 +11,10 @@ use crate::ui::Ui;
 
 const HITS_MAX: u64 = 8;
 
-/// Returns the title and publisher of the referenced entry, or the name of the product. Returns
-/// `None` if `value` is not a reference.
+/// Returns the title and publisher of the referenced entry, or `None` if `value` is no reference.
 pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
     if value.contains("://") {
         return None;
-    }
-
-    if ProductKey::from_address(value).is_some() {
-        let name = ui.source.title(value, ui.language);
-        return Some(name.map_or_else(|| ui.fill("edit-unavailable", value), |name| line(&name)));
     }
 
     let reference: Reference = value.parse().ok()?;
@@ -55,7 +48,14 @@ pub(super) fn search(ui: &Ui<'_>, targets: Targets, words: &str) -> Vec<(String,
     let entries = response.data.items.into_iter().map(|hit| hit.entry);
     let choices = entries.map(|entry| {
         let kind = labels::kind(ui.language, &entry.kind);
-        let note = join_nonempty([Some(kind), entry.maker().map(line)], ", ");
+        let note = join_nonempty(
+            [
+                Some(kind),
+                entry.maker().map(line),
+                labels::variant(ui.language, &entry),
+            ],
+            ", ",
+        );
         let label = format!("{} ({note})", line(&entry.title));
         (entry.reference, label)
     });

@@ -4,7 +4,8 @@ use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Entry, SearchHit};
 use kreisnetz_entries::schema;
-use kreisnetz_present::wording::text::line;
+use kreisnetz_present::wording::labels;
+use kreisnetz_present::wording::text::{join_nonempty, line};
 
 use super::editor::{Editor, Outcome};
 use crate::links::Link;
@@ -62,18 +63,16 @@ fn search(ui: &Ui<'_>, words: &str) -> Result<(Vec<SearchHit>, u64), Failure> {
 }
 
 fn can_report_use(ui: &Ui<'_>, entry: &Entry) -> bool {
-    let is_made_by_us = is_own(ui, entry) && entry.mirror.is_none();
+    let is_made_by_us = entry.publisher.id == ui.own_id() && entry.mirror.is_none();
     entry.is_adoptable() && !is_made_by_us
 }
 
 /// Returns a link to the form for reporting a use of `entry`.
 fn use_link(ui: &Ui<'_>, entry: &Entry) -> Link {
     let href = ui.href("/edit/use", [("ref", entry.reference.as_str())]);
-    let source = entry.maker().map(line).unwrap_or_default();
+    let source = join_nonempty(
+        [entry.maker().map(line), labels::variant(ui.language, entry)],
+        ", ",
+    );
     Link::new(line(&entry.title), href).note(source)
-}
-
-fn is_own(ui: &Ui<'_>, entry: &Entry) -> bool {
-    let publisher = entry.publisher.as_ref();
-    publisher.is_some_and(|publisher| publisher.id == ui.own_id())
 }

@@ -6,7 +6,7 @@ use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
 use kreisnetz_present::wording::entry::age_notes;
 use kreisnetz_present::wording::text::{join_nonempty, line};
-use kreisnetz_present::wording::{comparison, costs};
+use kreisnetz_present::wording::{comparison, costs, labels};
 
 use super::search::COLUMNS_MAX;
 use crate::exchange::Response;
@@ -110,7 +110,7 @@ fn table(ui: &Ui<'_>, data: &CompareData, rows: &[comparison::Row<'_>], is_group
 fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
     let args = args![
         "ref" => &item.title,
-        "name" => item.publisher_name().map(line).unwrap_or_default(),
+        "name" => &item.publisher.name,
         "day" => utc_day(ui.language, item.updated),
     ];
     ui.text("web-compare-source", &args)
@@ -128,7 +128,10 @@ fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
     let version = item.version.as_ref().map(line);
     Cell::new(line(&item.title))
         .link(ui.entry_href(&item.reference))
-        .note(join_nonempty([publisher, version], ", "))
+        .note(join_nonempty(
+            [publisher, labels::variant(ui.language, item), version],
+            ", ",
+        ))
 }
 
 /// Returns, for each entry, a link to the comparison without it. At least two entries must remain.

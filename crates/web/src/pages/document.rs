@@ -51,7 +51,7 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
         None => Some("web-read-unreadable"),
         Some(_) => (shown.len() < text.len() || content.is_cut).then_some("web-read-cut"),
     };
-    let name = entry.publisher.as_ref().map(full_name).unwrap_or_default();
+    let name = full_name(&entry.publisher);
     let origin = args!["path" => &path, "title" => &entry.title, "name" => name];
     let download = format!("/entries/{}/files/{}", entry.reference, file.path);
     Response::html(&Page {

@@ -47,7 +47,7 @@ struct Page<'a> {
     /// The first tasks, above the title.
     crumbs: Vec<Link>,
     first: FirstScreen,
-    /// `None` for a product or a mirror.
+    /// `None` for a mirror.
     author: Option<Link>,
     meta: Vec<String>,
     writing_actions: Vec<Link>,
@@ -192,15 +192,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         files,
         pictures: Pictures::new(ui, data),
         links,
-        signature: signature(ui, data).unwrap_or_default(),
+        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name]),
     })
-}
-
-fn signature(ui: &Ui<'_>, data: &ShowData) -> Option<String> {
-    // The date of the signature is that of the whole catalog, and says nothing about the entry.
-    data.signed.as_ref()?;
-    let args = args!["name" => data.entry.publisher_name()?];
-    Some(ui.text("web-signature", &args))
 }
 
 /// Returns the short facts below the title, such as the version.
@@ -218,9 +211,8 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     if entry.adopters.running() == 0 {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
     }
-    if !entry.is_product() {
-        meta.push(labels::date_of(language, entry));
-    }
+    meta.extend(labels::variant(language, entry));
+    meta.push(labels::date_of(language, entry));
     if let Some(source) = warnings.iter().find(|warning| warning.slug == "mirrored") {
         meta.push(source.text(language));
     }
@@ -320,7 +312,6 @@ fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
 fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
     let solutions = data.tasks_list.iter().flat_map(|task| &task.solutions);
     let titles: BTreeMap<&str, String> = solutions
-        .chain(&data.same_vendor)
         .map(|solution| (solution.reference.as_str(), line(&solution.title)))
         .collect();
 

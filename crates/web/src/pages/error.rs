@@ -2,8 +2,6 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_present::wording::solution;
-use kreisnetz_present::wording::text::join_nonempty;
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -40,10 +38,7 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
     let suggestions = failure
         .suggestions()
         .iter()
-        .filter_map(|reference| match case {
-            "products" => link_with_vendor(ui, reference),
-            _ => ui.entry_link(reference),
-        });
+        .filter_map(|reference| ui.entry_link(reference));
 
     Response::html(&Page {
         ui,
@@ -57,9 +52,6 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
 /// Returns the suffix of the message keys that explain `failure` on the page at `path`.
 fn message_case(path: &str, failure: &Failure) -> &'static str {
     match status(failure) {
-        404 if path.starts_with("/product/") && failure.code() == ErrorCode::Ambiguous => {
-            "products"
-        }
         404 => "missing",
         410 if failure.code() == ErrorCode::Blocked => "blocked",
         410 => "withdrawn",
@@ -72,13 +64,4 @@ fn message_case(path: &str, failure: &Failure) -> &'static str {
 
 fn context<'a>(failure: &'a Failure, name: &str) -> &'a str {
     failure.context().get(name).map_or("", String::as_str)
-}
-
-/// Links to a product, with the vendor that tells it from others of the same name.
-fn link_with_vendor(ui: &Ui<'_>, reference: &str) -> Option<Link> {
-    let mut link = ui.entry_link(reference)?;
-    let entry = ui.show(reference).ok()?.data.entry;
-    let vendor = solution::vendor(ui.language, &entry);
-    link.text = join_nonempty([link.text, vendor], ", ");
-    Some(link)
 }

@@ -134,8 +134,7 @@ pub(crate) fn download_button(ui: &Ui<'_>, data: &ShowData, link: &Link) -> Link
 
 /// Returns a link to where the files are that this page does not offer.
 fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
-    if let Some(publisher) = &entry.publisher
-        && let Some(page) = ui.source.page_of(&publisher.id)
+    if let Some(page) = ui.source.page_of(&entry.publisher.id)
         && let page = page.as_untrusted()
         && let Some(host) = external_host(page)
     {
@@ -144,7 +143,7 @@ fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
             page.trim_end_matches('/'),
             encode_segments(&entry.reference)
         );
-        return Link::new(ui.fill("web-public-files-at", &publisher.name), href).note(host);
+        return Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href).note(host);
     }
 
     Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join"))

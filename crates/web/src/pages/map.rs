@@ -293,7 +293,7 @@ impl View {
             ui.entry_href(&entry_data.entry.reference),
         ));
 
-        if let Some(publisher) = &entry_data.entry.publisher {
+        if let Some(publisher) = entry_data.entry.author() {
             self.places.push(MapItem::new(
                 ui,
                 publisher,
@@ -302,7 +302,7 @@ impl View {
             ));
         }
         // The provider may run its own work, and has its place already.
-        let provider = entry_data.entry.publisher.as_ref();
+        let provider = entry_data.entry.author();
         let adopters = entry_data.all_adopters();
         for adopter in adopters.filter(|adopter| Some(&adopter.publisher) != provider) {
             let role = match adopter.stage {

@@ -79,7 +79,7 @@ impl Message {
             ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: match item.what {
-                InboxKind::ConfirmDue => ui.to("/software"),
+                InboxKind::ConfirmDue => ui.to("/ours"),
                 _ => ui.entry_href(&item.reference),
             },
             text: notices::summary(ui.language, item, &about),

@@ -141,7 +141,8 @@ fn index_link(ui: &Ui<'_>, entry: &Entry) -> Link {
         .summary
         .as_ref()
         .map_or_else(|| labels::tasks(ui.language, entry), line);
-    let note = join_nonempty([kind, origin, summary], " · ");
+    let variant = labels::variant(ui.language, entry).unwrap_or_default();
+    let note = join_nonempty([kind, origin, variant, summary], " · ");
     Link::new(line(&entry.title), ui.entry_href(&entry.reference)).note(note)
 }
 

@@ -6,10 +6,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{
     Admission, Publisher, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    SoftwareOrigin, UsedSoftware,
+    UsedSolution,
 };
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::vocabulary::{Availability, TOPIC};
+use kreisnetz_entries::vocabulary::{Availability, Stage, TOPIC};
 use kreisnetz_present::wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_present::wording::{heads, labels, related};
 
@@ -25,7 +25,7 @@ use crate::ui::{Ui, county_of, full_name};
 /// Maximum number of its own entries that are shown.
 const ENTRIES_MAX: u64 = 18;
 /// Maximum number of solutions in use that are shown.
-const SOFTWARE_MAX: usize = 200;
+const USES_MAX: usize = 200;
 /// Maximum number of solutions that are named for a similar county.
 const TITLES_MAX: usize = 8;
 /// Maximum number of vouching counties that are named.
@@ -47,7 +47,7 @@ struct Page<'a> {
     shapes: Option<(&'static Shape, &'static Shape)>,
     germany: &'static Geometry,
     cards: Vec<Card>,
-    software: Vec<Field>,
+    uses: Vec<Field>,
     /// The entries that are no cards, with their heading.
     lists: [(String, Vec<Teaser>); 1],
     contact: Option<Link>,
@@ -56,7 +56,7 @@ struct Page<'a> {
     similar: Table,
 }
 
-/// The software in one field of work.
+/// The solutions in one field of work.
 struct Field {
     title: String,
     icon: &'static str,
@@ -93,15 +93,8 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     )?
     .items;
     others.extend(offered_by(ui, publisher, |schema| !schema.adoptable, &[])?.items);
-    let software = ui
-        .source
-        .used_software(&publisher.id, SOFTWARE_MAX, ui.language)?;
+    let uses = ui.source.uses(&publisher.id, USES_MAX, ui.language)?;
 
-    // As in the register, which lists no services.
-    let applications = software
-        .iter()
-        .filter(|used| used.origin != SoftwareOrigin::OwnService)
-        .count();
     let summary = profile.and_then(|profile| {
         let text = profile.entry.summary.as_ref()?;
         Some((profile.entry.lang.as_str(), line(text)))
@@ -122,7 +115,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         name: full_name(publisher),
         summary,
         warning: conflict_notice(ui, &data),
-        figures: figures(ui, shared.total, applications),
+        figures: figures(ui, shared.total, uses.total),
         short_name: line(&publisher.name),
         meta: meta(ui, &data, profile),
         shapes: geometry::outline(publisher).zip(geometry::place(publisher)),
@@ -132,7 +125,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             .iter()
             .map(|hit| Card::without_author(ui, hit))
             .collect(),
-        software: by_field(ui, publisher, software),
+        uses: by_field(ui, publisher, uses.items),
         lists: [(
             ui.fill("web-county-offers", &publisher.name),
             Teaser::list(ui, &others),
@@ -160,9 +153,9 @@ fn figures(ui: &Ui<'_>, shared: u64, used: usize) -> Vec<Figure> {
     }
     if used > 0 {
         figures.push(Figure::new(
-            ui.fill("web-figure-applications", used),
-            ui.say("web-figure-reported"),
-            "#software",
+            ui.fill("web-figure-solutions", used),
+            ui.say("web-figure-used"),
+            "#uses",
         ));
     }
     figures
@@ -190,27 +183,31 @@ fn meta(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<St
     meta
 }
 
-/// Groups `software` by field of work. What has no task comes last.
-fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut software: Vec<UsedSoftware>) -> Vec<Field> {
-    software.sort_by_cached_key(|used| (used.origin, line(&used.title).to_lowercase()));
-    let tile = |used: &UsedSoftware| {
-        let remark = match used.origin {
-            SoftwareOrigin::OwnService => Some("web-county-own-service"),
-            SoftwareOrigin::Reused => Some("web-county-reused"),
-            SoftwareOrigin::Product => used.is_also_ours.then_some("web-county-also-ours"),
+/// Groups `uses` by field of work. What has no task comes last.
+fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut uses: Vec<UsedSolution>) -> Vec<Field> {
+    uses.sort_by_cached_key(|used| (!used.is_reusable, line(&used.title).to_lowercase()));
+    let tile = |used: &UsedSolution| {
+        let remark = match used.stage {
+            Stage::Operation => used.is_also_ours.then(|| ui.say("web-county-also-ours")),
+            stage => Some(labels::stage(ui.language, stage)),
+        };
+        let href = if used.has_entry {
+            ui.use_href(&used.reference, publisher)
+        } else {
+            ui.entry_href(&used.reference)
         };
         let task = used
             .task
             .map_or("", |task| task.term.label(ui.language.tag()));
         Tile {
-            link: Link::new(line(&used.title), ui.use_href(&used.reference, publisher)).note(task),
-            is_reusable: used.origin != SoftwareOrigin::Product,
-            remark: remark.map(|key| ui.say(key)),
+            link: Link::new(line(&used.title), href).note(task),
+            is_reusable: used.is_reusable,
+            remark,
         }
     };
 
     let fields = TOPIC.values().map(Some).chain([None]).map(|topic| {
-        let within = software
+        let within = uses
             .iter()
             .filter(|used| used.task.map(|task| task.topic) == topic);
         Field {

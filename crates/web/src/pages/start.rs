@@ -211,8 +211,8 @@ fn shelves(ui: &Ui<'_>) -> Result<Vec<Link>, Failure> {
 fn question(ui: &Ui<'_>, entry: &Entry) -> Result<(Link, Tag), Failure> {
     let answers = ui.show(&entry.reference)?.data.related_list.len();
     let origin = [
-        entry.publisher_name().map(line),
-        Some(utc_day(ui.language, entry.updated)),
+        line(&entry.publisher.name),
+        utc_day(ui.language, entry.updated),
     ];
     let link = Link::new(line(&entry.title), ui.entry_href(&entry.reference));
     let tag = Tag {

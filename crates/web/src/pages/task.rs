@@ -105,11 +105,10 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
         .map(|section| (heading(section), Teaser::list(ui, &section.items)))
         .collect();
 
-    let comparable = match bought {
-        Some(section) if section.yearly.is_some() => &section.used[..],
-        _ => &[],
+    let prices = match bought {
+        Some(section) if section.yearly.is_some() => prices(ui, section),
+        _ => Vec::new(),
     };
-    let prices = prices(ui, comparable);
     let compared = match &request.like {
         Some(name) => county::find_by_prefix(name).ok(),
         None => ui.overview.own.as_ref().and_then(county_of),
@@ -167,15 +166,11 @@ fn cards(ui: &Ui<'_>, section: &TaskSection) -> Vec<Card> {
 
 /// Returns the card of a solution in use.
 fn card(ui: &Ui<'_>, solution: &TaskSolution) -> Card {
-    let entry = solution.open_source.as_ref().unwrap_or(&solution.entry);
     let against = solution
         .reports
         .iter()
         .find(|report| report.recommendation.as_deref() == Some("stop"));
-    let card = Card {
-        href: ui.entry_href(&solution.entry.reference),
-        ..Card::new(ui, entry, &solution.costs, &solution.used_by)
-    };
+    let card = Card::new(ui, &solution.entry, &solution.costs, &solution.used_by);
     card.warning(against.map(|report| ui.fill("task-advised-against", &report.publisher.name)))
 }
 
@@ -203,9 +198,9 @@ fn product(ui: &Ui<'_>, solution: &TaskSolution) -> Product {
     }
 }
 
-fn prices<'a>(ui: &Ui<'_>, bought: &'a [TaskSolution]) -> Vec<Paid<'a>> {
+fn prices<'a>(ui: &Ui<'_>, bought: &'a TaskSection) -> Vec<Paid<'a>> {
     let mut prices = Vec::new();
-    for (product, solution) in bought.iter().enumerate() {
+    for (product, solution) in bought.priced() {
         for users in [&solution.users, &solution.without_task] {
             for row in costs::rows(ui.language, users) {
                 if row.has_amount()

@@ -7,9 +7,9 @@
   <link rel="self" href="{{ ui.absolute(ui.same_at(ui.path)) }}"/>
   {%- for hit in hits %}
   <entry xml:lang="{{ hit.entry.lang }}">
-    <id>urn:kreisnetz:{% if let Some(publisher) = hit.entry.publisher %}entry:{{ publisher.id }}:{{ hit.entry.reference }}{% else %}{{ hit.entry.reference }}{% endif %}</id>
+    <id>urn:kreisnetz:entry:{{ hit.entry.publisher.id }}:{{ hit.entry.reference }}</id>
     <title>{{ self::line(hit.entry.title) }}</title>
-    <author><name>{% if let Some(mirror) = hit.entry.mirror %}{{ self::line(mirror.source) }}{% else if let Some(name) = hit.entry.publisher_name() %}{{ self::line(name) }}{% else %}kreisnetz{% endif %}</name></author>
+    <author><name>{% if let Some(mirror) = hit.entry.mirror %}{{ self::line(mirror.source) }}{% else %}{{ self::line(hit.entry.publisher.name) }}{% endif %}</name></author>
     <updated>{{ hit.entry.updated }}</updated>
     <link href="{{ ui.absolute(ui.entry_href(hit.entry.reference)) }}"/>
     {%- if let Some(summary) = hit.entry.summary %}

@@ -6,7 +6,9 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{Response, Uri, header};
-use kreisnetz_testworld::entries::{adoption, asset, product_use, tree, with_envelope, with_field};
+use kreisnetz_testworld::entries::{
+    adoption, asset, product, product_use, tree, with_envelope, with_field,
+};
 use kreisnetz_web::Refusal;
 use serde_json::json;
 
@@ -84,6 +86,7 @@ fn printed_task_has_every_solution_price_and_source() {
             (format!("Ordner{number}"), 200 + number),
             (format!("Hefter{number}"), 300 + number),
         ] {
+            uses.push(product(&name, "Nord", "e-akte"));
             uses.push(product_use(
                 &name.to_lowercase(),
                 &name,

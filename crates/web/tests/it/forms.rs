@@ -5,7 +5,7 @@ use kreisnetz_authoring::form_values::{to_draft, to_values};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Field, Origin, SetBy, Shape};
 use kreisnetz_entries::task;
-use kreisnetz_testworld::entries::product_use;
+use kreisnetz_testworld::entries::product;
 use kreisnetz_testworld::world::UELZEN;
 use serde_json::{Value, json};
 
@@ -262,9 +262,9 @@ fn use_form_takes_a_keyword_and_an_estimate() {
 #[test]
 fn chosen_product_is_shown_by_its_name() {
     let mut world = World::with_kuubu();
-    world.publish(UELZEN, vec![product_use("a", "TEVIS", "Kommunix", None)]);
+    world.publish(UELZEN, vec![product("TEVIS", "Kommunix", "terminvergabe")]);
     let mut site = Site::new(&world, 2);
-    let draft = json!({ "about": ["product/kommunix/tevis"] });
+    let draft = json!({ "about": ["uelzen/verzeichnis-tevis"] });
     site.desk = Some(FakeDesk::new("report", values_of(Kind::Report, draft)));
     let page = site.page(CHANGE, "de");
     assert!(page.text.contains("TEVIS"), "{}", page.text);

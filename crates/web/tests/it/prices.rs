@@ -1,22 +1,27 @@
-//! Prices and contracts on the page of a task and in the register.
+//! Prices on the page of a task and in a comparison.
 
 use kreisnetz_catalog::Change;
-use kreisnetz_testworld::entries::{product_use, tree, with_envelope, with_field};
-use kreisnetz_testworld::scenarios::products::world;
+use kreisnetz_testworld::entries::{product, product_use, tree, with_envelope};
+use kreisnetz_testworld::scenarios::products;
 use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World};
 use serde_json::json;
 
 use super::html::Element;
 use super::site::{Site, local_links};
 
+fn with_mirrors(mut world: World) -> World {
+    let mirrors = ["Akte", "Mappe"].map(|name| product(name, "Nord", "e-akte"));
+    world.publish(COESFELD, mirrors.into());
+    world
+}
+
+fn world() -> World {
+    with_mirrors(products::world())
+}
+
 fn bought(name: &str, task: &str, euros: u64) -> Change {
     let change = product_use(&name.to_lowercase(), name, "Nord", Some(euros));
     with_envelope(change, "tasks", tree(&json!([task])))
-}
-
-fn texts<'a>(page: &'a Element, selector: &str) -> Vec<&'a str> {
-    let found = page.all(selector).into_iter();
-    found.map(|element| element.text.trim()).collect()
 }
 
 /// Returns the page of `task`, for which each of `counties` states a price.
@@ -44,7 +49,7 @@ fn headline_spans_the_prices_without_a_row() {
         "03151", "03153", "03154", "03155", "03157", "03158", "03351", "03352", UELZEN, LUECHOW,
         COESFELD,
     ];
-    let mut world = World::new(COESFELD, &counties);
+    let mut world = with_mirrors(World::new(COESFELD, &counties));
     for (county, thousands) in counties.iter().zip(1..) {
         world.publish(county, vec![bought("Akte", "e-akte", thousands * 1_000)]);
     }
@@ -109,52 +114,6 @@ fn experience_is_on_the_task_page_and_in_the_comparison() {
     assert!(task.text.contains(verdict));
     let comparison = local_links(&task).find(|link| link.starts_with("/compare"));
     assert!(site.page(comparison.unwrap(), "de").text.contains(verdict));
-}
-
-#[test]
-fn register_can_be_sorted() {
-    let ending = |name, euros, day: &str| {
-        with_field(
-            bought(name, "e-akte", euros),
-            "contract_until",
-            tree(&json!(day)),
-        )
-    };
-    let mut world = world();
-    world.publish(
-        COESFELD,
-        vec![
-            bought("Akte", "e-akte", 2_000),
-            ending("Mappe", 3_000, "2031-12-31"),
-            ending("Ordner", 1_000, "2030-12-31"),
-        ],
-    );
-    let site = Site::new(&world, 1);
-
-    let page = site.page("/software?sort=end", "de");
-    assert_eq!(
-        texts(&page, ".sortable tbody th a"),
-        ["Ordner", "Mappe", "Akte"]
-    );
-    assert!(page.one("tfoot").text.contains("6.000"));
-    let by_cost = site.page("/software?sort=cost", "de");
-    assert_eq!(
-        texts(&by_cost, ".sortable tbody th a"),
-        ["Mappe", "Akte", "Ordner"]
-    );
-}
-
-#[test]
-fn register_compares_only_the_same_product() {
-    let mut world = world();
-    world.publish(COESFELD, vec![bought("Akte", "e-akte", 1_000)]);
-    world.publish(UELZEN, vec![bought("Mappe", "e-akte", 9_000)]);
-    let page = Site::new(&world, 1).page("/software", "de");
-    assert!(page.all(".others").is_empty());
-
-    world.publish(LUECHOW, vec![bought("Akte", "e-akte", 9_000)]);
-    let page = Site::new(&world, 1).page("/software", "de");
-    assert!(page.one(".others").text.contains("1 Kreis"));
 }
 
 #[test]

@@ -336,25 +336,21 @@ fn programme_is_listed_with_its_funder_after_its_deadline() {
 }
 
 #[test]
-fn product_without_a_text_lists_its_address_once() {
+fn use_without_a_mirror_describes_its_product() {
     let mut world = World::with_kuubu();
-    for (ags, url) in [
-        (UELZEN, "http://hafen.example"),
-        (COESFELD, "https://www.hafen.example/"),
-    ] {
-        let product = tree(&json!({ "name": "Hafen", "vendor": "Werk", "url": url }));
-        let entry = with_field(
-            product_use("hafen", "Hafen", "Werk", None),
-            "product",
-            product,
-        );
-        world.publish(ags, vec![entry]);
-    }
-    let page = Site::new(&world, 1).page("/product/werk/hafen", "de");
+    let product =
+        tree(&json!({ "name": "Hafen", "vendor": "Werk", "url": "https://hafen.example/" }));
+    let entry = with_field(
+        product_use("hafen", "Hafen", "Werk", None),
+        "product",
+        product,
+    );
+    world.publish(UELZEN, vec![entry]);
+
+    let page = Site::new(&world, 1).page("/entries/uelzen/hafen", "de");
     assert_eq!(page.one("#what").text, "Angaben");
-    assert_eq!(page.all(".said summary")[0].text, "in Betrieb");
-    assert_eq!(page.text.matches("hafen.example").count(), 1);
-    assert!(page.text.contains("https://www.hafen.example/"));
+    assert!(page.text.contains("von Werk"), "{}", page.text);
+    assert_eq!(page.text.matches("https://hafen.example/").count(), 1);
 }
 
 #[test]

@@ -223,9 +223,7 @@ fn statements(node: &Node, product: &str) -> Result<Vec<Measurement>, Failure> {
             .any(|mark| text.to_string().contains(mark))
     };
 
-    let statements = list(&shown["statements"])
-        .iter()
-        .chain(list(&shown["adopters_list"]));
+    let statements = list(&shown["adopters_list"]).iter();
     let fields = [
         "title",
         "summary",

@@ -101,7 +101,7 @@ fn render_solution(number: usize, solution: &TaskSolution, screen: &Screen) -> S
             [task::origin(language, solution), entry.reference.clone()],
             " · ",
         ),
-        task::open_licence(language, solution).unwrap_or_default(),
+        task::mirror_source(language, solution).unwrap_or_default(),
         task::price(language, solution),
     ];
     for text_line in lines.iter().filter(|text_line| !text_line.is_empty()) {
@@ -264,7 +264,9 @@ mod tests {
     use kreisnetz_home::config::Config;
     use kreisnetz_query::{Context, HomeView};
     use kreisnetz_testworld::demo;
-    use kreisnetz_testworld::entries::{asset, product_use, tree, with_envelope, with_field};
+    use kreisnetz_testworld::entries::{
+        asset, product, product_use, tree, with_envelope, with_field,
+    };
     use kreisnetz_testworld::scenarios::products::{mirror, used};
     use kreisnetz_testworld::world::{COESFELD, LUECHOW, UELZEN, World, at};
     use serde_json::json;
@@ -279,7 +281,14 @@ mod tests {
         let costs = json!({ "yearly": 390_000, "once": 80_000, "covers": { "de": "Hosting" } });
         world.publish(UELZEN, vec![with_field(used(1), "costs", tree(&costs))]);
         let guide = for_task(asset("leitfaden", "Leitfaden", "1"));
-        world.publish(COESFELD, vec![used(19_000), guide]);
+        world.publish(
+            COESFELD,
+            vec![
+                used(19_000),
+                guide,
+                product("Terminus", "Uhrwerk GmbH", "terminvergabe"),
+            ],
+        );
 
         insta::assert_snapshot!(rendered(&world, "terminvergabe"));
     }
@@ -343,7 +352,12 @@ mod tests {
         let bought = for_task(product_use("b", "Terminus", "Uhrwerk GmbH", Some(3_900)));
         world.publish(
             UELZEN,
-            vec![mirror("helfer", "Freihelfer"), for_sale, bought],
+            vec![
+                mirror("helfer", "Freihelfer"),
+                for_sale,
+                bought,
+                product("Terminus", "Uhrwerk GmbH", "ehrenamt"),
+            ],
         );
         let view = world.view(demo::DAYS);
         let context = Context {
@@ -360,6 +374,7 @@ mod tests {
                 path: format!("/tasks/{}", task.id()),
                 query: String::new(),
                 accept_language: "de".to_owned(),
+                origin: None,
             };
             let page = kreisnetz_web::respond(&context, &Default::default(), &address).unwrap();
 
@@ -378,7 +393,7 @@ mod tests {
         assert_eq!(sections["uelzen/helfer"], Reusable);
         assert_eq!(sections["coesfeld/raumkauz"], Reusable);
         assert_eq!(sections["uelzen/kauf"], UnusedProducts);
-        assert_eq!(sections["product/uhrwerk/terminus"], Products);
+        assert_eq!(sections["uelzen/verzeichnis-terminus"], Products);
         assert!(!sections.contains_key("uelzen/heidehelfer-portal"));
     }
 

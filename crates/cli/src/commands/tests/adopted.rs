@@ -26,7 +26,7 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
         confirm_by: None,
         note: None,
         product: None,
-        contract: Default::default(),
+        provider: None,
         costs: Default::default(),
         effort_days: None,
         held_bytes: 0,

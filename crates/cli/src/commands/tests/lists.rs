@@ -105,8 +105,6 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
             checked: "2026-11-23T09:00:00Z".parse().unwrap(),
         }),
         adopters_list: Vec::new(),
-        statements: Vec::new(),
-        same_vendor: Vec::new(),
         tasks_list: Vec::new(),
         related_list: Vec::new(),
         reports_list: Vec::new(),
@@ -116,8 +114,15 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         similar_list: Vec::new(),
         diff: None,
         versions: Vec::new(),
-        signed: Some(signed),
-        trust: None,
+        signed,
+        trust: kreisnetz_api::TrustChain {
+            signing_key: "2".repeat(64),
+            check_digits: "1234 5678".into(),
+            basis: "trustee".into(),
+            vouchers: Vec::new(),
+            charter_version: 1,
+            charter_check_digits: "8765 4321".into(),
+        },
         used_by: Vec::new(),
     })
 }

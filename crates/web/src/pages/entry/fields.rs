@@ -9,8 +9,8 @@ use crate::rich_text::{self, Span, Token};
 use crate::table::Detail;
 use crate::ui::Ui;
 
-/// Maximum number of the counties' descriptions of one product.
-const STATEMENTS_MAX: usize = 5;
+/// Limits the users that are quoted from the source of a mirror.
+const QUOTED_MAX: usize = 5;
 /// Maximum number of references resolved per page.
 const LOOKUPS_MAX: usize = 64;
 
@@ -47,7 +47,7 @@ impl Fields {
         } else {
             (Vec::new(), body_facts)
         };
-        main_facts.extend(solution::statements(language, data, STATEMENTS_MAX));
+        main_facts.extend(solution::product_facts(language, data, QUOTED_MAX));
 
         let mut linker = Linker {
             ui,
@@ -56,7 +56,7 @@ impl Fields {
         let mut aside = linker.details(&aside_facts);
         let main = linker.details(&main_facts);
         explain_licence(ui, entry, &mut aside);
-        let expected = costs::expected(language, &data.costs, entry.publisher_name());
+        let expected = costs::expected(language, &data.costs, &entry.publisher.name);
         if expected.is_some()
             && aside
                 .iter()

@@ -133,7 +133,7 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
 }
 
 fn joining_figure(ui: &Ui<'_>, data: &ShowData) -> Figure {
-    let price = costs::expected(ui.language, &data.costs, data.entry.publisher_name());
+    let price = costs::expected(ui.language, &data.costs, &data.entry.publisher.name);
     Figure::new(
         capitalize(&ui.say("label-joinable")),
         price.map_or_else(
@@ -218,7 +218,7 @@ fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
 }
 
 fn write_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
-    let text = ui.fill("web-write-to", data.entry.publisher_name()?);
+    let text = ui.fill("web-write-to", &data.entry.publisher.name);
     let href = mailto(data.contact.as_ref()?.email.as_untrusted());
     (!data.entry.is_own()).then(|| Link::new(text, href))
 }
@@ -226,10 +226,10 @@ fn write_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
 /// Leads from the signed entry of a use to its row on the page of the solution.
 fn row_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     let solution = match &data.entry.product {
-        Some(product) => &product.reference,
+        Some(product) => product.reference.as_ref()?,
         None => data.body.get("about")?["ref"].as_str()?,
     };
     ui.entry_link(solution)?;
-    let href = ui.use_href(solution, data.entry.publisher.as_ref()?);
+    let href = ui.use_href(solution, &data.entry.publisher);
     Some(Link::new(ui.say("web-action-all-users"), href))
 }

@@ -4,7 +4,7 @@ use kreisnetz_api::i18n::{args, day, utc_day};
 use kreisnetz_api::{Adopter, ShowData};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::text::{capitalize, quoted};
-use kreisnetz_present::wording::{adopters, costs, sourcing};
+use kreisnetz_present::wording::{adopters, costs};
 
 use crate::geometry::{self, Geometry, Shape};
 use crate::ui::Ui;
@@ -91,7 +91,7 @@ impl Row {
         };
         let details = [
             adopters::operating_model(language, adopter),
-            Some(sourcing::contract(language, &adopter.contract)),
+            adopters::provider(language, adopter),
             adopter
                 .effort_days
                 .map(|days| ui.text("cost-days", &args!["count" => days])),

@@ -1,6 +1,6 @@
 //! Search filters: URL parameters, labels, and links to set and remove them.
 
-use kreisnetz_api::facets::{Facet, MIN_ADOPTERS, PRODUCTS};
+use kreisnetz_api::facets::{Facet, MIN_ADOPTERS};
 use kreisnetz_api::{FacetValue, SearchData, SearchRequest};
 use kreisnetz_entries::schema;
 use kreisnetz_present::wording::text::{capitalize, line};
@@ -104,7 +104,7 @@ fn group(ui: &Ui<'_>, data: &SearchData, parameter: &str, facet: &str) -> Option
     offered.retain(|facet_value| facet_value.count < data.total);
     if parameter == "kind" {
         let kinds = solution_kinds();
-        offered.retain(|kind| kinds.contains(&kind.value) || kind.value == PRODUCTS);
+        offered.retain(|kind| kinds.contains(&kind.value));
     } else if parameter == PROVEN_PARAMETER {
         offered.retain(|facet_value| ["1", "3", "10"].contains(&facet_value.value.as_str()));
     }
@@ -135,7 +135,6 @@ fn label(ui: &Ui<'_>, facet: &str, value: &str) -> String {
     let known = match (facet, value) {
         ("publisher", _) => ui.member(value).map(|member| line(&member.name)),
         ("kind", SOLUTIONS) => Some(ui.say("web-solutions")),
-        ("kind", PRODUCTS) => Some(ui.say("web-products")),
         ("kind", "asset") => Some(ui.say("web-kind-asset")),
         (MIN_ADOPTERS, _) => value
             .parse::<u64>()

@@ -1,0 +1,109 @@
+//! What one publisher uses or plans to use. Every output that lists or counts this asks here.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{UsedSolution, Uses};
+use kreisnetz_entries::vocabulary::{Availability, Stage};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::derived::{Row, Solution, Use};
+
+use crate::QueryView;
+use crate::solutions::availability;
+
+pub(crate) struct PublisherUse<'a> {
+    statement: Use<'a>,
+    /// The entry of the solution. If it has none, or no longer, the adoption itself.
+    pub(crate) shown: &'a Row,
+}
+
+impl QueryView {
+    /// Returns what `publisher` has adopted and not given up, and the work of others on which it runs a
+    /// service. Each solution occurs once.
+    pub(crate) fn uses_of(&self, publisher: PublisherId) -> Vec<PublisherUse<'_>> {
+        let Some(known) = self.derived.publisher(&publisher) else {
+            return Vec::new();
+        };
+        let solutions = self.solutions();
+        let rows = self.derived.model.catalog(publisher);
+        let mut rows: Vec<&Row> = rows.filter(|row| solutions.is_visible(row)).collect();
+        // A later adoption of an entry replaces an earlier one.
+        rows.sort_by_key(|row| Reverse((row.rev, row.modified)));
+
+        let mut adopted = BTreeSet::new();
+        let mut uses = Vec::new();
+        for row in rows {
+            let statement = Use { known, row };
+            if row.is_running_service() {
+                let hosts = solutions
+                    .referred_to_by(row)
+                    .filter(|host| !host.is_made_by(known));
+                for shown in hosts.filter_map(|host| adoptable_entry(&host, row)) {
+                    uses.push(PublisherUse { statement, shown });
+                }
+            } else if let Some(target) = self.derived.adopted_by(row) {
+                let is_latest = adopted.insert(target);
+                if is_latest && statement.stage() != Stage::Ended {
+                    let shown = adoptable_entry(&solutions.subject_of(row), row).unwrap_or(row);
+                    uses.push(PublisherUse { statement, shown });
+                }
+            }
+        }
+
+        uses.sort_by_key(|used| {
+            (
+                &used.shown.subject,
+                used.statement.stage() != Stage::Operation,
+            )
+        });
+        uses.dedup_by_key(|used| &used.shown.subject);
+        uses
+    }
+
+    /// Counts the [uses](Self::uses_of) of `publisher`, and describes up to `limit` of them.
+    pub(crate) fn describe_uses(
+        &self,
+        publisher: &str,
+        limit: usize,
+        lang: &str,
+    ) -> Result<Uses, Failure> {
+        let id = self.publisher(publisher)?.identity.publisher();
+        let mut ours = BTreeSet::new();
+        if id != self.membership.own {
+            for used in self.uses_of(self.membership.own) {
+                if used.statement.stage().is_in_use() {
+                    ours.insert(&used.shown.subject);
+                }
+            }
+        }
+
+        let uses = self.uses_of(id);
+        let mut described = Vec::new();
+        for PublisherUse { statement, shown } in uses.iter().take(limit) {
+            let Some(found) = self.live_entry(&shown.subject)? else {
+                continue;
+            };
+            described.push(UsedSolution {
+                reference: found.reference(),
+                title: self.title(&found, lang),
+                task: statement.row.tasks.first().or(shown.tasks.first()).copied(),
+                stage: statement.stage(),
+                has_entry: !found.is_adoption(),
+                is_reusable: availability::of_row(shown).is_some_and(Availability::is_shared),
+                is_also_ours: ours.contains(&shown.subject),
+            });
+        }
+        Ok(Uses {
+            total: uses.len(),
+            items: described,
+        })
+    }
+}
+
+fn adoptable_entry<'a>(solution: &Solution<'a>, statement: &Row) -> Option<&'a Row> {
+    if !solution.is_adoptable() {
+        return None;
+    }
+    solution.description_for(statement)
+}
