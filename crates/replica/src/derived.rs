@@ -49,7 +49,7 @@ pub use recalls::RECALL;
 pub use recalls::{in_use, recalled};
 pub use received::{ArrivalTimes, RECEIVED_MAX};
 pub(crate) use row::languages;
-pub use row::{Key, Mirrored, Row, source_address};
+pub use row::{Key, Mirrored, Row};
 pub use silence::Silence;
 pub use solution::{Solution, SolutionId, Solutions, Use};
 pub use state::Derived;

@@ -8,7 +8,6 @@ use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_entries::ProductKey;
 use kreisnetz_entries::entry::{Entry, EntryRef};
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::scalar::normalise_url;
 use kreisnetz_entries::schema::{self, Listing, Schema, licence};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::{AssetType, ReportType, State};
@@ -60,6 +59,18 @@ pub struct Row {
 #[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub(super) struct SharedKey(#[serde(with = "super::cache::shared")] pub(super) Arc<ProductKey>);
 
+/// What is known about an entry that was copied from a directory.
+#[derive(Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct Mirrored {
+    /// See [`Entry::mirrored_content`].
+    pub content: Option<Digest>,
+    /// The day on which the copy was last compared with the directory.
+    pub as_of: Option<Date>,
+    pub is_delisted: bool,
+    /// Number of users that the directory names.
+    pub named_users: usize,
+}
+
 /// A value by which rows are looked up.
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Key {
@@ -67,12 +78,6 @@ pub enum Key {
     Task(&'static str),
     /// A funding programme.
     Funding(Subject),
-}
-
-/// Normalises the address of a repository. Returns `None` for a bare host.
-pub fn source_address(url: &str) -> Option<String> {
-    let address = normalise_url(url);
-    address.contains('/').then_some(address)
 }
 
 impl Row {
