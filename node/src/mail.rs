@@ -1,8 +1,8 @@
 //! Mail to the county's role mailboxes.
 //!
-//! One task repeats two steps. `schedule` compares the inbox, the health checks and the saved
-//! searches with what was already reported, and queues messages that `compose` writes. Then the
-//! messages in the `outbox` are handed to the `relay`.
+//! One task repeats two steps. `schedule` compares the inbox and the health checks with what was
+//! already reported, and queues messages that `compose` writes. Then the messages in the `outbox`
+//! are handed to the `relay`.
 //!
 //! The schedule and the outbox share one file, so an event is marked as reported in the same write
 //! that queues its message. Delivery is at least once: a crash between the relay's acceptance and
@@ -24,9 +24,9 @@ use futures::FutureExt;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Admission, Check, InboxItem, Level, SearchRequest, StatusRequest};
+use kreisnetz_api::{Check, InboxItem, Level, StatusRequest};
 use kreisnetz_home::config::{Config, LoadedConfig};
-use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace, searches};
+use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_query::{MailError, MailProblem, QueryView};
 use kreisnetz_system::blocking::spawn_blocking;
@@ -37,7 +37,7 @@ use crate::service::Node;
 use compose::Composer;
 use outbox::{Audience, Message, Origin, Outbox};
 use relay::Relay;
-use schedule::{Hits, Schedule};
+use schedule::Schedule;
 
 /// Maximum interval between two checks for events to report.
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
@@ -55,8 +55,6 @@ const TEST_TIMEOUT: Duration = Duration::from_secs(45);
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
 /// Maximum size of the mail state file. Even with a full outbox, the file is much smaller.
 const STATE_BYTES_MAX: u64 = 64 * 1024 * 1024;
-/// Maximum number of hits examined per saved search.
-const HITS_MAX: u64 = 200;
 
 /// Queues and delivers mail until `stop` is cancelled. Idles while mail is off.
 pub(crate) async fn run(node: Node, stop: CancellationToken) {
@@ -83,7 +81,7 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         let is_synced =
             started.elapsed() >= SYNC_TIMEOUT || net.caught_up().now_or_never().is_some();
         let began = Instant::now();
-        let planning = mailer.plan(&node, &home, config, is_synced);
+        let planning = mailer.plan(&node, config, is_synced);
         let Some(planned) = stop.run_until_cancelled(planning).await else {
             return;
         };
@@ -109,7 +107,6 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
             tokio::select! {
                 _ = changes.changed() => {}
                 _ = net.caught_up(), if !is_synced => {}
-                () = node.search_saved.notified() => {}
                 () = sleep_until(next_pass) => {}
             }
         };
@@ -233,49 +230,26 @@ impl Mailer {
     }
 
     /// Queues the messages that are due.
-    async fn plan(
-        &mut self,
-        node: &Node,
-        home: &Home,
-        config: &Config,
-        is_synced: bool,
-    ) -> Result<(), Failure> {
+    async fn plan(&mut self, node: &Node, config: &Config, is_synced: bool) -> Result<(), Failure> {
         let composer = Composer::new(config, node.now());
         self.report_health(node, &composer).await?;
 
-        let home = home.clone();
         let mut schedule = self.schedule.clone();
         let is_weekly = config.mail.digest == "weekly";
         let planning = node.read(move |view| {
             let mut items = view.all_messages(composer.language.tag())?;
             view.add_details(&mut items, composer.language.tag())?;
             schedule.alert(&composer, &items);
-            let proposals = kreisnetz_home::proposals::list(home.root());
-            schedule.report_proposals(&composer, proposals.submitted, proposals.returned);
-
-            let is_due = is_synced && schedule.is_digest_due(composer.now, is_weekly);
-            // An unreadable list of searches must not hold up the rest.
-            let saved = searches::read(&home);
-            let mut hits = BTreeMap::new();
-            if let Ok(saved) = &saved {
-                schedule.retain_searches(saved);
-                let wanted = saved
-                    .iter()
-                    .filter(|words| is_due || !schedule.has_search(words));
-                hits = search_all(view, wanted, &composer);
-            }
-            schedule.start_searches(&hits);
-            if is_due {
-                schedule.digest(&composer, &items, &hits, proposals.waiting.len() as u64);
+            if is_synced && schedule.is_digest_due(composer.now, is_weekly) {
+                schedule.digest(&composer, &items);
             }
 
             redact_outdated(&mut schedule.outbox, &items, view, &composer);
-            Ok((schedule, saved.map(drop)))
+            Ok(schedule)
         });
 
-        let (schedule, result) = planning.await?;
-        self.schedule = schedule;
-        result
+        self.schedule = planning.await?;
+        Ok(())
     }
 
     /// Queues the messages about failing health checks.
@@ -418,50 +392,4 @@ fn redact_outdated(
             .map(|item| composer.item(item).details),
         Origin::Entry(reference) => view.find(reference).ok().map(|_| details.to_vec()),
     });
-}
-
-/// Returns the hits of each search that succeeds, by its words.
-fn search_all<'a>(
-    view: &QueryView,
-    searches: impl Iterator<Item = &'a String>,
-    composer: &Composer,
-) -> BTreeMap<String, Hits> {
-    searches
-        .filter_map(|words| Some((words.clone(), search(view, words, composer)?)))
-        .collect()
-}
-
-/// Returns the newest entries of other publishers that match all `words`. Returns `None` if the
-/// search index is incomplete or has failed.
-fn search(view: &QueryView, words: &str, composer: &Composer) -> Option<Hits> {
-    let request = SearchRequest {
-        q: words.to_owned(),
-        sort: Some("fresh".to_owned()),
-        limit: Some(HITS_MAX),
-        lang: Some(composer.language.tag().to_owned()),
-        ..SearchRequest::default()
-    };
-    let response = view.search(&request).ok()?;
-    if response
-        .warnings
-        .iter()
-        .any(|warning| warning.slug == "index_rebuilding")
-    {
-        return None;
-    }
-
-    let data = response.data;
-    let oldest = data.items.iter().map(|hit| hit.entry.updated).min();
-    let mut publishers = view.publishers().into_iter();
-    let own = publishers.find(|publisher| publisher.admission == Admission::Own);
-    let only_we = own.map(|own| vec![own.name]);
-    let entries = data.items.into_iter().filter(|hit| {
-        let is_our_product = hit.entry.is_outside() && only_we.as_ref() == Some(&hit.usage.used_by);
-        !hit.entry.is_own() && !is_our_product
-    });
-    let is_truncated = data.total > HITS_MAX;
-    Some(Hits {
-        horizon: if is_truncated { oldest } else { None },
-        entries: entries.map(|hit| hit.entry).collect(),
-    })
 }

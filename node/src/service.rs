@@ -128,8 +128,6 @@ pub(crate) struct NodeState {
     this_node: Option<watch::Receiver<LocalNode>>,
     /// The configured addresses, if members have failed to reach all of them.
     pub(crate) stale_addresses: watch::Sender<Vec<String>>,
-    /// Notified when a user saves a search.
-    pub(crate) search_saved: tokio::sync::Notify,
     /// Asks the watchdog to check the node's parts now.
     pub(crate) check_requested: tokio::sync::Notify,
     /// Changes each time the watchdog has seen every part make progress.
@@ -236,7 +234,6 @@ impl Node {
                 mail_problem: watch::Sender::new(None),
                 this_node,
                 stale_addresses: watch::Sender::default(),
-                search_saved: tokio::sync::Notify::new(),
                 check_requested: tokio::sync::Notify::new(),
                 check_passed: watch::Sender::new(()),
                 sync: sync::SyncState::default(),

@@ -55,10 +55,6 @@ pub trait Desk {
     fn list(&self) -> Result<Vec<Summary>, Failure>;
     /// Returns the latest 200 log records, newest first. Only approvers may call this.
     fn log(&self) -> Result<Vec<LogRecord>, Failure>;
-    /// Returns the query text of each of the county's saved searches.
-    fn searches(&self) -> Result<Vec<String>, Failure>;
-    /// Adds or removes a saved search. Needs no approval, since nothing is published.
-    fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure>;
 
     /// Marks a message of the inbox as read, for the whole office.
     fn mark_read(&self, id: &str) -> Result<(), Failure>;

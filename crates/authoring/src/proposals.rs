@@ -55,10 +55,6 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         &self.user
     }
 
-    fn searches(&self) -> Result<Vec<String>, Failure> {
-        kreisnetz_home::searches::read(&self.proposals.home())
-    }
-
     fn mark_read(&self, id: &str) -> Result<(), Failure> {
         let ids = serde_json::to_vec(&self.context.catalogs.read_ids_after(id)?)
             .map_err(Failure::internal)?;
@@ -67,10 +63,6 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
                 .storage
                 .put_record(kreisnetz_query::READ_IDS_KEY, ids),
         )
-    }
-
-    fn set_search(&self, words: &str, is_saved: bool) -> Result<(), Failure> {
-        kreisnetz_home::searches::set(&self.proposals.home(), words, is_saved)
     }
 
     fn start(&self, action: &Action) -> Result<Proposal, Failure> {

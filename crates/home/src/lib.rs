@@ -21,7 +21,6 @@ pub mod proposals;
 mod read;
 pub mod reader;
 mod scratch;
-pub mod searches;
 mod signer;
 pub mod store;
 mod text;

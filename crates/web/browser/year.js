@@ -326,7 +326,7 @@ async function remainingTasks (entry) {
 
   await clara.press('Beitragen')
   const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))
-  for (const path of [...kinds, '/edit/new/report', '/edit/new/service', '/edit/entries/county', '/edit/vouch', '/edit/searches']) {
+  for (const path of [...kinds, '/edit/new/report', '/edit/new/service', '/edit/entries/county', '/edit/vouch']) {
     assert((await clara.page.goto(path)).ok(), path)
     await clara.check(path.split('/').at(-1))
   }

@@ -15,7 +15,6 @@ mod overview;
 mod prefill;
 mod preview;
 mod references;
-mod searches;
 mod solution;
 mod tasks;
 mod uploads;
@@ -83,7 +82,6 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
         ["proposals"] => overview::proposals(editor),
         ["proposals", id] => preview::page(editor, id, None),
         ["proposals", id, "form"] => form::stored(editor, id),
-        ["searches"] => searches::page(editor),
         ["news"] => crate::pages::news::page(editor.ui).map(Outcome::Page),
         ["use"] if !has_reference => solution::page(editor),
         ["entries", slug, "close"] => closing::page(editor, slug),
@@ -131,7 +129,6 @@ fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Out
         ["proposals", id] => preview::decide(editor, id, form),
         ["proposals", id, "form"] => input::save(editor, id, form),
         ["entries", slug, "close"] => closing::close(editor, slug),
-        ["searches"] => searches::change(editor, form),
         ["news"] => {
             editor.desk.mark_read(input::text(form, "done"))?;
             Ok(Outcome::SeeOther(editor.ui.to("/edit/news")))

@@ -72,8 +72,6 @@ pub struct Settings {
     pub base_path: String,
     /// Whether the pages below `/edit/` are served.
     pub editing: bool,
-    /// Whether the node sends mail.
-    pub has_mail: bool,
     /// The settings of the public page, or `None` when serving the staff pages.
     pub public: Option<PublicSettings>,
 }

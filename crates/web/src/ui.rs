@@ -387,14 +387,6 @@ impl Ui<'_> {
         (peers.connected == 0 || peers.cut_off).then(|| self.say("edit-no-peers"))
     }
 
-    pub(crate) const fn can_save_searches(&self) -> bool {
-        self.can_edit() && self.settings.has_mail
-    }
-
-    pub(crate) fn saved_search_href(&self, words: &str) -> String {
-        self.href("/edit/searches", [("q", words)])
-    }
-
     /// Returns the path of the menu item that this page belongs to.
     fn section(&self) -> &str {
         match self.path.split('/').nth(1) {

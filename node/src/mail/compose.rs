@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::time::SystemTime;
 
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Check, Entry, InboxItem, encode_path, terminal};
+use kreisnetz_api::{Check, InboxItem, encode_path, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::person::is_email;
 use kreisnetz_home::config::Config;
@@ -66,20 +66,6 @@ impl Composer {
     pub(super) fn digest(&self, sections: Vec<Section>) -> Message {
         let subject = self.language.say("mail-subject-digest");
         self.message(Audience::Staff, &subject, sections)
-    }
-
-    /// Says that proposals were submitted or returned. Titles and authors are only for signed-in users.
-    pub(super) fn proposal_event(&self, event: &str, count: usize) -> Message {
-        let subject = self
-            .language
-            .text(&format!("mail-{event}"), &args!["count" => count]);
-        let section = Section {
-            heading: subject.clone(),
-            details: vec![self.language.say(&format!("mail-{event}-text"))],
-            next: self.link("/edit/proposals"),
-            origin: None,
-        };
-        self.message(Audience::Staff, &subject, vec![section])
     }
 
     pub(super) fn alarm(&self, check: &Check) -> Message {
@@ -180,50 +166,12 @@ impl Composer {
         details
     }
 
-    pub(super) fn hit(&self, words: &str, entry: &Entry) -> Section {
-        let values = args!["words" => words];
-        let title = quoted(self.language, &entry.title, SUMMARY_CHARS);
-        let title = join_nonempty([Some(title), entry.maker().map(line)], ", ");
-        let summary = entry
-            .summary
-            .iter()
-            .map(|summary| truncate_words(&line(summary), SUMMARY_CHARS));
-        let details = std::iter::once(title).chain(summary);
-        Section {
-            heading: defang(&self.language.text("mail-hit", &values)),
-            details: details.map(|detail| defang(&detail)).collect(),
-            next: Some(self.entry_link(&entry.reference)),
-            origin: Some(Origin::Entry(entry.reference.clone())),
-        }
-    }
-
-    pub(super) fn more_hits(&self, words: &str, count: usize) -> Section {
-        let values = args!["words" => words, "count" => count];
-        Section {
-            heading: defang(&self.language.text("mail-more-hits", &values)),
-            next: self.link(&format!("/entries?sort=fresh&q={}", encode_path(words))),
-            ..Section::default()
-        }
-    }
-
     pub(super) fn more_items(&self, count: usize) -> Section {
         Section {
             heading: self
                 .language
                 .text("mail-more-items", &args!["count" => count]),
             next: self.link("/new").or_else(|| Some("kreisnetz inbox".into())),
-            ..Section::default()
-        }
-    }
-
-    /// Returns the section that says how many proposals await approval. It omits titles and
-    /// authors, which only signed-in users may see.
-    pub(super) fn proposals(&self, count: u64) -> Section {
-        Section {
-            heading: self
-                .language
-                .text("mail-proposals", &args!["count" => count]),
-            next: self.link("/edit/proposals"),
             ..Section::default()
         }
     }

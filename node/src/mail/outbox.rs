@@ -59,6 +59,7 @@ pub(super) struct Section {
 pub(super) enum Origin {
     /// The id of an inbox item.
     Inbox(String),
+    /// The reference of an entry. Only mail that 0.11 or earlier has queued has this.
     Entry(String),
 }
 

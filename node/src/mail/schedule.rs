@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::health::CheckId;
-use kreisnetz_api::{Check, Entry, InboxItem, InboxKind, Level, Moment, Publisher};
+use kreisnetz_api::{Check, InboxItem, InboxKind, Level, Publisher};
 use serde::{Deserialize, Serialize};
 
 use super::compose::Composer;
-use super::outbox::{Outbox, Section};
+use super::outbox::Outbox;
 
 const HOUR: u64 = 60 * 60;
 const DAY: u64 = 24 * HOUR;
@@ -25,9 +25,6 @@ const ALERT_INTERVAL: u64 = 6 * HOUR;
 const ITEMS_MAX: usize = 60;
 /// Maximum number of inbox items per county in the summary mail.
 const ITEMS_PER_VOICE: usize = 10;
-/// Maximum number of hits per saved search in the summary mail.
-const HITS_MAX: usize = 10;
-const HITS_PER_VOICE: usize = 3;
 /// Seconds for which a health check's result must stay the same to count as stable.
 const SETTLE_TIME: u64 = 15 * 60;
 /// Health checks that may fail briefly in normal operation.
@@ -49,33 +46,6 @@ const COVERED: [CheckId; 3] = [
     CheckId::Recalled,
     CheckId::SupportEnding,
 ];
-
-/// The result of a saved search.
-pub(super) struct Hits {
-    pub(super) entries: Vec<Entry>,
-    /// If the list of hits was truncated, the earliest modification time among the listed hits.
-    pub(super) horizon: Option<Moment>,
-}
-
-/// The hits of a saved search at the time of the last summary mail.
-#[derive(Clone, Debug, Deserialize, Serialize)]
-struct KnownHits {
-    references: BTreeSet<String>,
-    horizon: Option<Moment>,
-}
-
-impl From<&Hits> for KnownHits {
-    fn from(hits: &Hits) -> Self {
-        Self {
-            references: hits
-                .entries
-                .iter()
-                .map(|entry| entry.reference.clone())
-                .collect(),
-            horizon: hits.horizon,
-        }
-    }
-}
 
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 struct CheckState {
@@ -125,9 +95,6 @@ pub(super) struct Schedule {
     checks: BTreeMap<String, CheckState>,
     /// ID of the last reported alarm about misuse of our signing key.
     alarm: Option<String>,
-    searches: BTreeMap<String, KnownHits>,
-    /// The submissions and the returns of proposals that were reported.
-    proposals: [BTreeSet<String>; 2],
 }
 
 impl Schedule {
@@ -221,25 +188,6 @@ impl Schedule {
         self.alerted = ids(skipped);
     }
 
-    /// Queues a message for newly submitted proposals, and one for newly returned ones.
-    pub(super) fn report_proposals(
-        &mut self,
-        composer: &Composer,
-        submitted: BTreeSet<String>,
-        returned: BTreeSet<String>,
-    ) {
-        let events = [(submitted, "submitted"), (returned, "returned")];
-        for (reported, (current, event)) in self.proposals.iter_mut().zip(events) {
-            if current.is_subset(reported)
-                || self
-                    .outbox
-                    .push(composer.proposal_event(event, current.len()))
-            {
-                *reported = current;
-            }
-        }
-    }
-
     pub(super) fn is_digest_due(&self, now: u64, is_weekly: bool) -> bool {
         let period = |time: u64| {
             let day = time.saturating_sub(DIGEST_TIME) / DAY;
@@ -251,76 +199,20 @@ impl Schedule {
     }
 
     /// Queues a summary mail unless it would be empty. `items` must be sorted by urgency.
-    pub(super) fn digest(
-        &mut self,
-        composer: &Composer,
-        items: &[InboxItem],
-        searches: &BTreeMap<String, Hits>,
-        proposals: u64,
-    ) {
-        let mut sections = Vec::new();
-        if proposals > 0 {
-            sections.push(composer.proposals(proposals));
-        }
-
+    pub(super) fn digest(&mut self, composer: &Composer, items: &[InboxItem]) {
         let new = items
             .iter()
             .filter(|item| !is_urgent(item.what) && !self.digested.contains(&item.id));
-        let (listed, omitted) = fair_share(new, voice, ITEMS_PER_VOICE, ITEMS_MAX);
-        sections.extend(listed.into_iter().map(|item| composer.item(item)));
+        let (listed, omitted) = fair_share(new);
+        let mut sections: Vec<_> = listed.into_iter().map(|item| composer.item(item)).collect();
         if omitted > 0 {
             sections.push(composer.more_items(omitted));
         }
-        sections.extend(self.new_hits(composer, searches));
 
         if sections.is_empty() || self.outbox.push(composer.digest(sections)) {
             self.last_digest = Some(composer.now);
             self.digested = ids(items.iter());
-            let known = searches
-                .iter()
-                .map(|(words, hits)| (words.clone(), hits.into()));
-            self.searches.extend(known);
         }
-    }
-
-    fn new_hits(&self, composer: &Composer, searches: &BTreeMap<String, Hits>) -> Vec<Section> {
-        let mut sections = Vec::new();
-        for (words, hits) in searches {
-            let Some(known) = self.searches.get(words) else {
-                continue;
-            };
-            let new = hits.entries.iter().filter(|entry| {
-                !known.references.contains(&entry.reference) && Some(entry.updated) > known.horizon
-            });
-            let (listed, omitted) = fair_share(
-                new,
-                |entry| entry.publisher.voice(),
-                HITS_PER_VOICE,
-                HITS_MAX,
-            );
-            sections.extend(listed.into_iter().map(|entry| composer.hit(words, entry)));
-            if omitted > 0 {
-                sections.push(composer.more_hits(words, omitted));
-            }
-        }
-        sections
-    }
-
-    pub(super) fn has_search(&self, words: &str) -> bool {
-        self.searches.contains_key(words)
-    }
-
-    /// Starts tracking newly saved searches. Their current hits will not be reported as new.
-    pub(super) fn start_searches(&mut self, searches: &BTreeMap<String, Hits>) {
-        for (words, hits) in searches {
-            self.searches
-                .entry(words.clone())
-                .or_insert_with(|| hits.into());
-        }
-    }
-
-    pub(super) fn retain_searches(&mut self, saved: &[String]) {
-        self.searches.retain(|words, _| saved.contains(words));
     }
 }
 
@@ -351,19 +243,13 @@ fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items.map(|item| item.id.clone()).collect()
 }
 
-/// Selects up to `total` items, at most `per_voice` per county. Returns them together with the
-/// number of omitted items.
-fn fair_share<'a, T: 'a>(
-    items: impl Iterator<Item = &'a T>,
-    voice: impl Fn(&'a T) -> &'a str,
-    per_voice: usize,
-    total: usize,
-) -> (Vec<&'a T>, usize) {
-    let mut listed: Vec<&T> = Vec::new();
+/// Selects the items of a summary mail. Returns them together with the number of omitted items.
+fn fair_share<'a>(items: impl Iterator<Item = &'a InboxItem>) -> (Vec<&'a InboxItem>, usize) {
+    let mut listed: Vec<&InboxItem> = Vec::new();
     let mut omitted = 0;
     for item in items {
         let share = listed.iter().filter(|other| voice(other) == voice(item));
-        if listed.len() < total && share.count() < per_voice {
+        if listed.len() < ITEMS_MAX && share.count() < ITEMS_PER_VOICE {
             listed.push(item);
         } else {
             omitted += 1;

@@ -1,4 +1,3 @@
-use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::time::Duration;
@@ -85,7 +84,7 @@ fn first_email_omits_old_all_clear_notices() {
     let items = ["recall", "all_clear", "adoption"].map(|what| item(what, "a", what));
     let mut schedule = Schedule::default();
     schedule.alert(&at(0), &items);
-    schedule.digest(&at(DAY), &items, &BTreeMap::new(), 0);
+    schedule.digest(&at(DAY), &items);
     let [mail] = &drain(&mut schedule)[..] else {
         panic!("one message")
     };
@@ -158,14 +157,13 @@ fn mail_digest_has_an_item_limit_per_county() {
     let mut items: Vec<_> = (0..500).map(|id| item("report", "a", id)).collect();
     items.push(item("report", "b", 0));
     let mut schedule = started();
-    for (day, proposals) in [(1, 0), (2, 0), (3, 2)] {
-        schedule.digest(&at(day * DAY), &items, &BTreeMap::new(), proposals);
+    for day in [1, 2] {
+        schedule.digest(&at(day * DAY), &items);
     }
-    let [first, second] = &drain(&mut schedule)[..] else {
-        panic!("two messages")
+    let [mail] = &drain(&mut schedule)[..] else {
+        panic!("one message")
     };
-    assert!(first.contains("b/e0") && first.contains("listed here: 490"));
-    assert!(second.starts_with("Hello,\n\n2 proposals are waiting for approval.\n\n-- "));
+    assert!(mail.contains("b/e0") && mail.contains("listed here: 490"));
 }
 
 #[test]
@@ -303,19 +301,4 @@ async fn program_as_relay_is_refused() {
     let mut config = config();
     config.mail.relay = "/bin/true".to_owned();
     assert_eq!(send(&config, PATIENCE).await, Some("program"));
-}
-
-#[test]
-fn submitted_and_returned_proposals_are_mailed_at_once() {
-    let mut schedule = started();
-    let mut mails = |submitted: &[&str], returned: &[&str]| {
-        let [submitted, returned] =
-            [submitted, returned].map(|ids| ids.iter().map(|id| (*id).to_owned()).collect());
-        schedule.report_proposals(&at(1), submitted, returned);
-        drain(&mut schedule).concat()
-    };
-    assert!(mails(&["a 1"], &[]).contains("A proposal awaits approval"));
-    assert_eq!(mails(&["a 1"], &[]), "");
-    assert!(mails(&[], &["a 2"]).contains("A proposal has been returned"));
-    assert!(mails(&["a 3"], &[]).contains("awaits approval"));
 }

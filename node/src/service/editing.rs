@@ -101,13 +101,7 @@ impl Node {
                 user,
                 uploads: uploads.as_deref().unwrap_or_default(),
             };
-            let page =
-                kreisnetz_web::edit(context, &desk, &settings, &request, submission.as_ref());
-
-            if submission.is_some() && request.path == "/edit/searches" {
-                node.search_saved.notify_one();
-            }
-            page
+            kreisnetz_web::edit(context, &desk, &settings, &request, submission.as_ref())
         })
         .await
     }

@@ -132,7 +132,6 @@ impl Node {
         let base_path = self.1.as_deref().unwrap_or(&config.web.base_path);
         kreisnetz_web::Settings {
             editing: self.1.is_some() || (config.web.is_editing() && !self.is_embedded()),
-            has_mail: config.mail.is_enabled(),
             language: config.web.lang.parse().ok(),
             feedback: feedback.cloned().unwrap_or_default(),
             base_path: base_path.trim_end_matches('/').to_owned(),

@@ -12,14 +12,16 @@ use kreisnetz_home::{IMPORTS_FILE, VERSIONS_FILE, charter_file, io_failure, is_a
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// The files at the top of the home that a backup contains.
-const FILES: [&str; 6] = [
+const FILES: [&str; 5] = [
     "config.toml",
     SYNONYMS_FILE,
     VERSIONS_FILE,
-    kreisnetz_home::searches::FILE_NAME,
     charter_file::FILE_NAME,
     kreisnetz_home::policy::FILE_NAME,
 ];
+
+/// The files that only the backups of 0.10 and 0.11 contain.
+const EARLIER_FILES: [&str; 2] = [IMPORTS_FILE, "saved-searches.txt"];
 
 const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 
@@ -27,8 +29,7 @@ const FOLDERS: [&str; 2] = ["conflicts", proposals::FOLDER];
 pub(super) fn is_restorable(name: &str) -> bool {
     match name.split_once('/') {
         Some((folder, _)) => FOLDERS.contains(&folder),
-        // A backup of 0.10.0 has one more.
-        None => FILES.contains(&name) || name == IMPORTS_FILE,
+        None => FILES.contains(&name) || EARLIER_FILES.contains(&name),
     }
 }
 
@@ -100,6 +101,7 @@ mod tests {
         for name in [
             "config.toml",
             "proposals/log.jsonl",
+            "saved-searches.txt",
             "conflicts/kuubu.1/.plan",
         ] {
             assert!(is_restorable(name), "{name}");

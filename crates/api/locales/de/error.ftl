@@ -408,7 +408,6 @@ error-usage-relay_program = E-Mails werden nur über SMTP versandt; geben Sie Na
 error-usage-repeated = { $flag } ist doppelt angegeben
 error-usage-row = Eine Zeile { $row } gibt es in der letzten Liste nicht
 error-usage-row_pipe = Zeilennummern gibt es nur am Terminal; nennen Sie den Eintrag
-error-usage-saved_search = Es lassen sich höchstens { $count } Suchen mit je { $limit } Zeichen speichern
 error-usage-sheet_in_home = { $file } liegt im Datenordner; dort ginge das Blatt mit dem Rechner verloren oder würde mit ihm gestohlen
 error-usage-slug = „{ $value }“ ist als Name nicht zulässig; erlaubt sind a bis z, Ziffern und Bindestriche, etwa rufbus-app
 error-usage-stage = Ein Wechsel von „{ TERM($before, of: "stage") }“ zu „{ TERM($stage, of: "stage") }“ ist nicht möglich

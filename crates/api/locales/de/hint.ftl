@@ -280,7 +280,6 @@ hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten;
 hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: kreisnetz recover
 hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: kreisnetz backup restore --replace DATEI
 
-
 hint-store_incompatible = die zuletzt hier eingesetzte oder eine neuere Programmversion installieren; die Daten sind unverändert
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten
 
@@ -373,7 +372,6 @@ hint-usage-other_county =
 hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
 hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
-hint-usage-saved_search = Kürzen Sie die Suchbegriffe oder entfernen Sie eine andere Suche.
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
 hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: kreisnetz status
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben

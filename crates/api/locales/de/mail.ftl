@@ -32,23 +32,10 @@ mail-heading =
        *[adoption] { $county } meldet sich zu einer unserer Lösungen
     }
 mail-hint = Nächster Schritt: { $value }
-mail-hit = Neuer Treffer zu „{ $words }“
 mail-lost = Die Datei mail.json im Datenordner war nicht lesbar und wurde neu angelegt. Bitte prüfen Sie den Datenträger und lesen Sie den Posteingang: kreisnetz posteingang
-mail-more-hits = Weitere neue Treffer zu „{ $words }“: { $count }
 mail-more-items = Weitere Nachrichten, die hier nicht aufgeführt sind: { $count }
 mail-outdated = Diese Nachricht konnte erst verspätet zugestellt werden und ist inzwischen überholt. Bitte sehen Sie sich den aktuellen Stand an.
 mail-partner = Ein Partner des Netzes
-mail-proposals =
-    { $count ->
-        [one] Ein Vorschlag wartet
-       *[other] { $count } Vorschläge warten
-    } auf die Freigabe.
-mail-returned =
-    { $count ->
-        [one] Ein Vorschlag wurde zurückgegeben
-       *[other] { $count } Vorschläge wurden zurückgegeben
-    }
-mail-returned-text = Wenn er von Ihnen stammt, lesen Sie bitte den Hinweis, überarbeiten Sie den Vorschlag und reichen Sie ihn erneut ein.
 mail-subject-alarm = Dringend: Ein anderer Rechner hat mit unserem Schlüssel signiert
 mail-subject-alert =
     { $first }{ $more ->
@@ -60,12 +47,6 @@ mail-subject-digest = Zusammenfassung: Neues für unseren Kreis
 mail-subject-health = Der Knoten meldet eine Störung: { $checks }
 mail-subject-lost = Nachrichten sind möglicherweise verloren gegangen
 mail-subject-test = Testnachricht
-mail-submitted =
-    { $count ->
-        [one] Ein Vorschlag wartet auf die Freigabe
-       *[other] { $count } Vorschläge warten auf die Freigabe
-    }
-mail-submitted-text = Bitte prüfen Sie die Vorschau. Geben Sie den Vorschlag frei oder mit einem Hinweis zurück.
 mail-test = Diese Nachricht wurde mit „kreisnetz doctor“ versandt. Sie müssen nichts tun.
 mail-test-sent = der Mailserver hat eine Testnachricht angenommen; bitte sehen Sie in diesen Postfächern nach: { $mailboxes }
 mail-to-do-recall = Bitte lassen Sie die IT prüfen, ob wir eine betroffene Version einsetzen.

@@ -467,15 +467,6 @@ report-checks = Prüfungen
 report-log = Protokoll, letzte { $count } Zeilen
 report-settings = Geänderte Einstellungen
 
-searches-lead = Neue Treffer zu diesen Suchbegriffen stehen in der Zusammenfassung, die unser Funktionspostfach per E-Mail erhält. Die Liste gilt für das ganze Haus; andere Kreise sehen sie nicht.
-searches-link = Neue Treffer per E-Mail erhalten
-searches-none = Es ist noch keine Suche gespeichert.
-searches-off = Der Versand von E-Mails ist noch nicht eingerichtet. Bitte wenden Sie sich an die IT.
-searches-remove = Entfernen
-searches-save = Suche speichern
-searches-title = Gespeicherte Suchen
-searches-words = Suchbegriffe
-
 service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }
 
 sign-error = Fehler

@@ -391,7 +391,6 @@ error-usage-relay_program = mail is only sent by SMTP; name a host and port, suc
 error-usage-repeated = { $flag } was given twice
 error-usage-row = there is no row { $row } in the last list
 error-usage-row_pipe = row numbers are for terminals; give the reference
-error-usage-saved_search = at most { $count } searches of { $limit } characters each can be saved
 error-usage-sheet_in_home = { $file } is inside the home, where the sheet would be lost or stolen with the machine
 error-usage-slug = "{ $value }" is not a valid name; use a to z, digits and hyphens, such as rufbus-app
 error-usage-stage = { TERM($stage, of: "stage") } does not follow { TERM($before, of: "stage") }

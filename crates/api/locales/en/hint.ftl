@@ -280,7 +280,6 @@ hint-store_damaged-lost = put the file back and restart the node; if it is lost:
 hint-store_damaged-missing = put the file back; if it is lost: kreisnetz recover
 hint-store_damaged-why = check the disk and the node's log, then try again; if it persists: kreisnetz backup restore --replace FILE
 
-
 hint-store_incompatible = install the version that last ran here, or a later one; no data was changed
 hint-terminated = run it again; completed work is kept
 
@@ -373,7 +372,6 @@ hint-usage-other_county =
 hint-usage-page_url = the page of an entry ends in /entries/COUNTY/NAME; to read the catalogs of a public page: kreisnetz connect URL
 hint-usage-read_only = changes are made with the command line: kreisnetz help
 hint-usage-row = search again (numbers are valid for ten minutes), or name the entry as county/name
-hint-usage-saved_search = Shorten the search words, or remove another search.
 hint-usage-sheet_in_home = name a file elsewhere, such as on a USB stick
 hint-usage-sync_dry_run = it only fetches data; to see how old yours is: kreisnetz status
 hint-usage-task = The tasks: kreisnetz help tasks

@@ -32,23 +32,10 @@ mail-heading =
        *[adoption] { $county } has news about one of our solutions
     }
 mail-hint = Next step: { $value }
-mail-hit = New hit for "{ $words }"
 mail-lost = The file mail.json in the data folder was unreadable and has been replaced. Please check the disk and read the inbox: kreisnetz inbox
-mail-more-hits = More new hits for "{ $words }": { $count }
 mail-more-items = More messages that are not listed here: { $count }
 mail-outdated = This message was delayed and is now out of date. Please look at the current state.
 mail-partner = A partner of the network
-mail-proposals =
-    { $count ->
-        [one] One proposal is
-       *[other] { $count } proposals are
-    } waiting for approval.
-mail-returned =
-    { $count ->
-        [one] A proposal has been returned
-       *[other] { $count } proposals have been returned
-    }
-mail-returned-text = If you wrote it, please read the comment, revise the proposal and submit it again.
 mail-subject-alarm = Urgent: another machine has signed with our key
 mail-subject-alert =
     { $first }{ $more ->
@@ -60,12 +47,6 @@ mail-subject-digest = Digest: news for our county
 mail-subject-health = The node reports a problem: { $checks }
 mail-subject-lost = Messages may have been lost
 mail-subject-test = Test message
-mail-submitted =
-    { $count ->
-        [one] A proposal awaits approval
-       *[other] { $count } proposals await approval
-    }
-mail-submitted-text = Please check the preview, and approve the proposal or return it with a comment.
 mail-test = This message was sent by "kreisnetz doctor". No action is needed.
 mail-test-sent = the mail server accepted a test message; please look in these mailboxes: { $mailboxes }
 mail-to-do-recall = Please have IT check whether we run an affected version.

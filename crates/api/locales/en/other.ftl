@@ -450,15 +450,6 @@ report-checks = Checks
 report-log = Log, the last { $count } lines
 report-settings = Changed settings
 
-searches-lead = New hits for these words appear in the digest that our role mailbox receives by e-mail. The list is shared by all our staff; other counties do not see it.
-searches-link = Get new hits by e-mail
-searches-none = No search has been saved yet.
-searches-off = E-mail has not been set up yet. Please ask your IT department.
-searches-remove = Remove
-searches-save = Save search
-searches-title = Saved searches
-searches-words = Search words
-
 service-status = { $state }: { $county }, connected nodes: { $peers }, entries: { $entries }
 
 sign-error = error

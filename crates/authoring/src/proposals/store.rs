@@ -145,10 +145,6 @@ impl Proposals {
         }
     }
 
-    pub(super) fn home(&self) -> kreisnetz_home::Home {
-        kreisnetz_home::Home::new(&self.home)
-    }
-
     /// Creates a temporary file for the upload `name`. This call blocks.
     ///
     /// `earlier` contains the previous uploads of the same request.

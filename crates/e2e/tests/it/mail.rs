@@ -73,7 +73,6 @@ fn mail_survives_an_outage_and_restarts() {
         panic!("two nodes")
     };
     std::fs::write(user.home.join("mail.txt"), "node:se:cret\n").unwrap();
-    std::fs::write(user.home.join("saved-searches.txt"), "Buchungsplattform\n").unwrap();
     set(user, "mail.relay", &format!("localhost:{port}"));
     set(user, "mail.password_file", "mail.txt");
     set(
@@ -88,17 +87,19 @@ fn mail_survives_an_outage_and_restarts() {
     user.spawn_with(&trust);
     maker.wait_ready();
     user.wait_responsive();
-    // Only hits that appear after the search was first run are new.
-    wait_for("the saved search", || {
-        let state = std::fs::read_to_string(user.home.join("mail.json"));
-        state.is_ok_and(|state| state.contains("Buchungsplattform"))
-    });
+    // The digest omits what was in the inbox at the first run.
+    wait_for("the mail state", || user.home.join("mail.json").exists());
 
     // The relay is down during the recall, and the node crashes.
     maker.publish_service("raeume", "LandRäume");
-    maker.write_draft("saal", &service("Saal bei www.evil.example"));
-    maker.publish();
-    user.wait_title("uelzen/saal", "Saal bei www.evil.example");
+    user.write_draft("saal", &service("Saal bei www.evil.example"));
+    user.publish();
+    let hall = "luechow-dannenberg/saal";
+    maker.wait_title(hall, "Saal bei www.evil.example");
+    maker
+        .run(&["adopt", hall, "--stage=interest", "--yes"])
+        .ok();
+    user.wait_title("uelzen/raeume", "LandRäume");
     let adopt = ["adopt", "uelzen/raeume", "--stage=interest", "--yes"];
     user.run(&adopt).ok();
     let reason =
@@ -144,7 +145,7 @@ fn mail_survives_an_outage_and_restarts() {
     town.advance_days(8);
     let user = &mut town.nodes[1];
     user.spawn_with(&trust);
-    wait_for("the hit in a digest", || {
+    wait_for("the adoption in a digest", || {
         let digests = received(&folder, "Zusammenfassung");
         digests.iter().any(|digest| {
             digest["body"]

@@ -121,9 +121,6 @@ fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
     }
     links.push(link("edit-title-undo", "/edit/undo"));
     links.push(link("edit-proposals", "/edit/proposals"));
-    if ui.can_save_searches() {
-        links.push(link("searches-title", "/edit/searches"));
-    }
     links
 }
 

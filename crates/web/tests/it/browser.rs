@@ -53,7 +53,6 @@ fn pages_work_in_chromium() {
             "/entries?q=ehrenamt&kind=solution&ref=loerrach/evil-asset&ref=uelzen/heidehelfer",
             "/entries/luechow-dannenberg/checkliste-nachnutzung",
             "/entries/uelzen/heidehelfer/read/betrieb.md",
-            "/edit/searches?q=rufbus",
             REFUSED,
         ])
         .status();

@@ -162,14 +162,6 @@ impl Desk for FakeDesk {
         Ok(())
     }
 
-    fn searches(&self) -> Result<Vec<String>, Failure> {
-        Ok(vec![MARKUP.to_owned()])
-    }
-
-    fn set_search(&self, _: &str, _: bool) -> Result<(), Failure> {
-        read_only()
-    }
-
     fn log(&self) -> Result<Vec<LogRecord>, Failure> {
         Ok(vec![LogRecord {
             at: at(0),
