@@ -75,6 +75,8 @@ checks! {
     Mail "mail" Warning;
     /// The file of a proposal cannot be read.
     ProposalDamaged "proposal_damaged" Warning;
+    /// Proposals of version 0.11 or earlier are left, which this version does not read.
+    ProposalsObsolete "proposals_obsolete" Warning;
     /// Re-encoded pictures cannot be stored or deleted.
     Pictures "pictures" Warning;
     /// The search index is being rebuilt.

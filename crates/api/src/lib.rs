@@ -58,7 +58,6 @@ pub use response::invitation::*;
 pub use response::overview::*;
 pub use response::own_entries::*;
 pub use response::peers::*;
-pub use response::proposal::*;
 pub use response::publish::*;
 pub use response::publisher::*;
 pub use response::reach::*;

@@ -24,7 +24,6 @@ pub(super) mod invitation;
 pub(super) mod overview;
 pub(super) mod own_entries;
 pub(super) mod peers;
-pub(super) mod proposal;
 pub(super) mod publish;
 pub(super) mod publisher;
 pub(super) mod reach;

@@ -4,8 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::ContactInfo;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Moment, Operation, Problem, Publisher, Warning};
+use kreisnetz_api::{Moment, Operation, Problem, Warning};
 use serde::{Deserialize, Serialize};
+
+/// Number of days after its last saving at which a proposal is deleted.
+pub const LIFETIME_DAYS: i64 = 30;
 
 /// The untrusted values of a form, keyed by input name, such as `costs[0].eur`.
 ///
@@ -25,11 +28,10 @@ pub trait Desk {
     fn user(&self) -> &User;
     /// Creates an unsaved proposal, prefilled from the published entry if there is one.
     fn start(&self, action: &Action) -> Result<Proposal, Failure>;
-    /// Returns a proposal, merged with the current version of its entry.
+    /// Returns a proposal to its author or to an approver.
     fn load(&self, id: &str) -> Result<Proposal, Failure>;
     /// Durably stores a posted form and its uploads as a proposal, without validating them. An
-    /// unknown `edit.id` creates a new proposal. Any change sets the state to
-    /// [`State::InProgress`].
+    /// unknown `edit.id` creates a new proposal. Only the author may change an existing one.
     ///
     /// Fails with `usage` if `edit.action` or `edit.kind` differs from the proposal's.
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure>;
@@ -40,21 +42,15 @@ pub trait Desk {
     /// Validates a proposal and returns its problems and changes. Invalid input is reported in the
     /// preview, not as an error.
     fn preview(&self, id: &str) -> Result<Preview, Failure>;
-    /// Hands a valid proposal to the approvers.
-    fn submit(&self, id: &str) -> Result<(), Failure>;
     /// Signs and publishes a proposal, and then deletes it. Returns the changed entries as
-    /// `county/slug`.
+    /// `county/slug`. A repeated call returns the same and publishes nothing.
     ///
     /// Fails with `expectation_failed` if `digest` differs from the current [`Preview::digest`].
     fn approve(&self, id: &str, digest: &str) -> Result<Vec<String>, Failure>;
-    /// Sends a proposal back to its author with a comment.
-    fn send_back(&self, id: &str, comment: &str) -> Result<(), Failure>;
     /// Deletes a proposal. Allowed for its author and for approvers.
     fn discard(&self, id: &str) -> Result<(), Failure>;
-    /// Lists all proposals, last changed first.
+    /// Lists the user's own proposals, or all for an approver, last changed first.
     fn list(&self) -> Result<Vec<Summary>, Failure>;
-    /// Returns the latest 200 log records, newest first. Only approvers may call this.
-    fn log(&self) -> Result<Vec<LogRecord>, Failure>;
 
     /// Marks a message of the inbox as read, for the whole office.
     fn mark_read(&self, id: &str) -> Result<(), Failure>;
@@ -70,6 +66,22 @@ pub struct User {
     pub is_approver: bool,
     /// Whether the user needs a second person to approve their own changes.
     pub four_eyes: bool,
+}
+
+impl User {
+    /// Whether this user wrote `proposal`. Case and domain are ignored: `Muster`, `KREIS\muster` and
+    /// `muster@kreis.example` are the same account.
+    pub fn is_author_of(&self, proposal: &Summary) -> bool {
+        let account = |name: &str| {
+            let name = name.rsplit('\\').next().unwrap_or(name);
+            name.split('@').next().unwrap_or(name).to_lowercase()
+        };
+        account(&self.name) == account(&proposal.author)
+    }
+
+    pub(crate) fn may_see(&self, proposal: &Summary) -> bool {
+        self.is_approver || self.is_author_of(proposal)
+    }
 }
 
 /// What a proposal does.
@@ -88,8 +100,6 @@ pub enum Action {
     /// The node sets `about` and `confirmed_on` itself. It also fills in the date of the current
     /// stage if the form omits it.
     Use { reference: String },
-    /// Confirms that one of our entries is still correct.
-    Confirm { slug: String },
     /// Recalls versions of one of our entries. The form fields are `reason` and `versions`
     /// (comma-separated, or empty for all).
     Recall { slug: String },
@@ -98,25 +108,6 @@ pub enum Action {
     /// Withdraws one of our entries. The only form field is `reason`. It must be a term of
     /// `WITHDRAW_REASON`.
     Withdraw { slug: String },
-    /// Vouches for another publisher. The form fields are `county` and `check_digits`.
-    Vouch,
-    /// Reverts the last publication.
-    Undo,
-    /// An action that only an earlier release had, such as the import of a table. It can only be
-    /// discarded.
-    #[serde(other)]
-    Lapsed,
-}
-
-#[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum State {
-    #[default]
-    InProgress,
-    Submitted,
-    Returned,
-    /// The proposal is being signed.
-    Approved,
 }
 
 /// The summary of a proposal that is shown in lists.
@@ -125,41 +116,29 @@ pub struct Summary {
     /// The proposal's id, as 16 hexadecimal digits.
     pub id: String,
     pub action: Action,
-    /// Kind of the affected entry. Empty if the proposal concerns no single entry.
+    /// Kind of the affected entry.
     pub kind: String,
     /// The proposal's title. Untrusted.
     pub title: String,
-    /// Login names of everybody who changed the proposal. The first one is its author.
-    pub editors: Vec<String>,
-    pub state: State,
+    /// Login name of the only user who may change the proposal.
+    pub author: String,
     pub changed: Moment,
-    /// The approver's latest comment, if the proposal was sent back.
-    pub comment: Option<Comment>,
-}
-
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub struct Comment {
-    pub user: String,
-    pub text: String,
 }
 
 #[derive(Clone, Debug)]
 pub struct Proposal {
     pub summary: Summary,
     pub is_saved: bool,
-    /// Whether somebody published or discarded the proposal while the saved form was open.
-    pub was_closed: bool,
     /// Slug of the entry, if it is already published.
     pub slug: Option<String>,
     pub values: Values,
-    /// A fingerprint of the proposal's content, used to detect concurrent edits. The form posts it
-    /// back as [`Edit::seen`].
-    pub seen: String,
+    /// Identifies the current version of the entry that the form replaces. Empty if there is none.
+    pub base: String,
+    /// Whether the form was filled in for another version of the entry. It cannot be signed until
+    /// its author has posted it again, because it could revert a change that they have not seen.
+    pub is_outdated: bool,
     /// The proposal's files, both newly uploaded and already published.
     pub files: Vec<ProposalFile>,
-    /// Fields for which two people made conflicting edits. A conflict is resolved once a user has
-    /// seen it and saved the form.
-    pub conflicts: Vec<Conflict>,
 }
 
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -169,13 +148,6 @@ pub struct ProposalFile {
     pub is_upload: bool,
 }
 
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub struct Conflict {
-    pub field: String,
-    /// The values that the other editor entered for the field. Empty if they cleared the field.
-    pub theirs: Values,
-}
-
 /// A posted form.
 #[derive(Clone, Debug)]
 pub struct Edit {
@@ -183,9 +155,8 @@ pub struct Edit {
     pub action: Action,
     /// The [`Summary::kind`] that the form was rendered for.
     pub kind: String,
-    /// The proposal's fingerprint ([`Proposal::seen`]) when the form was rendered. Used to detect
-    /// concurrent edits.
-    pub seen: String,
+    /// The [`Proposal::base`] when the form was rendered.
+    pub base: String,
     /// The top-level fields that the form contains. Other fields keep their values.
     pub fields: BTreeSet<String>,
     /// The posted form values. Uploaded files that they do not reference are deleted.
@@ -206,7 +177,7 @@ pub struct Upload {
     /// Name of the form's `<input type="file">` element.
     pub input: String,
     /// Sanitised file name, without a directory part. The upload replaces a file of the same name
-    /// that is already published or that the same user uploaded earlier.
+    /// that is already published or that was uploaded earlier.
     pub name: String,
     /// The file's original name, if it was renamed to avoid a name collision.
     pub renamed_from: Option<String>,
@@ -227,8 +198,6 @@ pub struct Preview {
     pub changes: Vec<EntryChange>,
     /// The version of the adopted software. It is recorded locally and not published.
     pub version_in_use: Option<String>,
-    /// Members that would lose their membership.
-    pub lapsing: Vec<Publisher>,
     /// The contact in our profile, if it will be shown with one of the changed entries.
     pub profile_contact: Option<ContactInfo>,
     /// A hash of the changes. `None` if there is nothing valid to publish.
@@ -256,35 +225,6 @@ pub struct FileChange {
     pub op: Operation,
     pub path: String,
     pub size_bytes: u64,
-}
-
-#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum LogEvent {
-    Submitted,
-    Returned,
-    /// The proposal was approved. This event is logged before the proposal is signed.
-    Approved,
-    /// The proposal was approved, but signing it failed.
-    Failed,
-    Discarded,
-    /// The node deleted the proposal, because its entry was erased or blocked.
-    Erased,
-}
-
-/// One line of the local log.
-#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub struct LogRecord {
-    pub at: Moment,
-    pub user: String,
-    pub event: LogEvent,
-    pub proposal: Summary,
-    /// References of the changed entries. Only set if the event is an approval.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub entries: Vec<String>,
-    /// The [`Preview::digest`] of the proposal that was approved.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub digest: Option<String>,
 }
 
 /// Why the node rejected a request below `/edit/`.

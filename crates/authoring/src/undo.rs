@@ -74,7 +74,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-pub(crate) fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
+fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
     let view = sources.view();
     let record = load(&sources.home)?;
     let mut set = ChangeSet {

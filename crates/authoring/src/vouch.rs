@@ -51,7 +51,7 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-pub(super) fn plan(
+fn plan(
     sources: &PlanSources,
     county: &str,
     next: Position,

@@ -36,7 +36,7 @@ pub trait PageSource {
 
     /// Returns up to `limit` open requests, newest first and one per county.
     fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure>;
-    /// Returns this county's entries and waiting proposals.
+    /// Returns this county's entries.
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
     /// Returns up to `limit` solutions that a member uses or plans to use.
     fn uses(
@@ -126,16 +126,7 @@ impl PageSource for Context<'_> {
     }
 
     fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
-        let mut entries = self.catalogs.own_entries(language.tag())?;
-        if let Some(home) = self.home.store.parent() {
-            entries.proposals = kreisnetz_home::proposals::list(home).waiting;
-        }
-        // The staff page has no login, so it must not show unapproved text.
-        for proposal in &mut entries.proposals {
-            proposal.title = None;
-            proposal.author = "".into();
-        }
-        Ok(entries)
+        self.catalogs.own_entries(language.tag())
     }
 
     fn uses(

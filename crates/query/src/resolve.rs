@@ -204,6 +204,17 @@ impl QueryView {
         Ok(subject)
     }
 
+    /// Whether the entry that `text` refers to is blocked. It may be one of ours.
+    pub fn is_blocked_entry(&self, text: &str) -> bool {
+        match self.parse_reference(text) {
+            Ok((known, reference)) => {
+                let subject = (known.identity.publisher(), reference.slug().clone());
+                self.membership.blocks(&subject)
+            }
+            Err(failure) => failure.code() == ErrorCode::Blocked,
+        }
+    }
+
     /// Whether local copies of an entry must be deleted because it is erased or blocked. `text` is
     /// a reference to the entry.
     ///

@@ -130,10 +130,9 @@ const bernd = await Clerk.signIn('bernd', providerOrigin)
 const clara = await Clerk.signIn('clara', adopterOrigin)
 
 // Anna may only propose, and Bernd approves. Clara needs no second pair of eyes.
-async function submitAndApprove (button = 'Freigeben und veröffentlichen') {
-  await anna.press('Zur Freigabe einreichen')
-  await bernd.page.goto('/edit/')
-  await bernd.press(TITLE, button)
+async function sendAndApprove (button = 'Freigeben und veröffentlichen') {
+  await bernd.page.goto(await anna.page.getByLabel('Adresse dieser Seite').inputValue())
+  await bernd.press(button)
   await bernd.sees(button === 'Jetzt zurückziehen' ? 'ist zurückgezogen' : 'ist veröffentlicht')
 }
 
@@ -166,25 +165,24 @@ async function offerSolution () {
   await anna.check('solution')
   await anna.press('Weiter zur Vorschau')
   await anna.sees('Neue Datei', 'Anleitung.pdf', 'Bildschirmfoto')
-  await anna.press('Zur Freigabe einreichen')
+  await anna.check('handover')
 
   await bernd.press('Beitragen')
   await bernd.check('start')
   await bernd.press(TITLE)
   await bernd.check('approval')
   assert.deepEqual(await bernd.download('a:text("Anleitung.pdf")'), PDF)
-  await bernd.unfold('Mit Kommentar zurückgeben')
-  await bernd.fill({ 'Was soll': 'Bitte die Kosten ergänzen.' })
-  await bernd.press('Zurückgeben')
+  assert(!(await bernd.text()).includes('Angaben ändern'))
 
-  await anna.press('Beitragen', TITLE)
-  await anna.sees('Bitte die Kosten ergänzen.')
-  await anna.press('Angaben ändern')
+  // Anna adds the costs while Bernd still has the preview open.
+  await anna.press('Beitragen', TITLE, 'Angaben ändern')
   await anna.unfold('Weitere Angaben')
   await anna.fill({ 'Euro einmalig': '4.800,50', 'Was ist in den': 'Einrichtung' })
   await anna.press('Weiter zur Vorschau')
   await anna.sees('4.800,50 €')
-  await submitAndApprove()
+  await bernd.press('Freigeben und veröffentlichen')
+  await bernd.sees('Es wurde nichts veröffentlicht', '4.800,50 €')
+  await sendAndApprove()
   await bernd.press(TITLE)
   return new URL(bernd.page.url()).pathname
 }
@@ -198,7 +196,7 @@ async function correct (entry) {
   await anna.press('Weiter zur Vorschau')
   assert.deepEqual(await anna.page.locator('ins').allInnerTexts(), ['rund um die Uhr '])
   await anna.check('difference')
-  await submitAndApprove()
+  await sendAndApprove()
 }
 
 async function adopt (entry) {
@@ -237,7 +235,7 @@ async function releaseAndRecall (entry) {
   await anna.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Anleitung.pdf', mimeType: 'application/pdf', buffer: Buffer.concat([PDF, PDF]) })
   await anna.press('Weiter zur Vorschau')
   await anna.sees('Ersetzte Datei')
-  await submitAndApprove()
+  await sendAndApprove()
   await clara.awaits('/new', `Uelzen hat Version 2.0 von „${TITLE}“ veröffentlicht`)
   await clara.check('news')
 
@@ -247,7 +245,7 @@ async function releaseAndRecall (entry) {
   await anna.fill({ Grund: 'Fremde Termine sind einsehbar. Bitte abschalten.' })
   await anna.press('Weiter zur Vorschau')
   await anna.check('recall-preview')
-  await submitAndApprove()
+  await sendAndApprove()
   await bernd.sees('Der Rückruf ist veröffentlicht')
   await clara.awaits('/new', 'Fremde Termine sind einsehbar.')
   await clara.sees(`Uelzen hat „${TITLE}“`)
@@ -268,24 +266,38 @@ async function stop (entry) {
   await anna.awaits(entry, 'beendet')
 }
 
+// Bernd may approve, but not what he has written himself.
+async function shareDocument () {
+  await bernd.press('Beitragen', 'Eine Lösung anbieten')
+  await bernd.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Gebührensatzung.pdf', mimeType: 'application/pdf', buffer: PDF })
+  await bernd.press('Hochladen', 'Weiter zur Vorschau')
+  await bernd.sees('Vier-Augen-Prinzip')
+  assert.equal(await bernd.page.locator('button[value=approve]').count(), 0)
+  await bernd.check('four-eyes')
+  const mail = new URL(await bernd.page.getByText('Per E-Mail um Freigabe bitten').getAttribute('href'))
+  assert.equal(mail.searchParams.get('subject'), 'Bitte um Freigabe: Gebührensatzung')
+
+  const doris = await Clerk.signIn('doris', providerOrigin)
+  await doris.page.goto(mail.searchParams.get('body').split('\n').at(-1))
+  assert.deepEqual(await doris.download('a:text("Gebührensatzung.pdf")'), PDF)
+  await doris.press('Freigeben und veröffentlichen')
+  await clara.awaits(new URL(doris.page.url()).pathname, 'Nachnutzung melden')
+  await clara.press('Nachnutzung melden', 'Weiter zur Vorschau')
+  await publish()
+}
+
 async function remainingTasks (entry) {
   for (const [task, answer, approve] of [
     ['Entwarnung geben', () => anna.fill({ Grund: 'Der Fehler ist behoben.' })],
-    ['Als aktuell bestätigen'],
     ['Aus dem Katalog zurückziehen', () => anna.tick('Durch einen anderen Eintrag ersetzt'), 'Jetzt zurückziehen']
   ]) {
     await anna.page.goto(entry)
     await anna.press(task)
     await anna.check(task.replaceAll(' ', '-'))
-    // The entry already has today's date, so confirming it would change nothing.
-    if (!answer) continue
     await answer()
     await anna.press('Weiter zur Vorschau')
-    await submitAndApprove(approve)
+    await sendAndApprove(approve)
   }
-  await bernd.press('Beitragen', 'Alle Vorschläge und Protokoll')
-  await bernd.sees('zurückgegeben von bernd', 'eingereicht von anna')
-  await bernd.check('log')
 
   await clara.press('Beitragen', 'Andere Kreise fragen')
   await clara.fill({ Titel: 'Wohngeldantrag online', 'Was möchten wir': 'Einen Antrag ohne Papier.' })
@@ -326,7 +338,7 @@ async function remainingTasks (entry) {
 
   await clara.press('Beitragen')
   const kinds = await clara.page.locator('[aria-labelledby=kinds] a').evaluateAll(links => links.map(link => link.pathname))
-  for (const path of [...kinds, '/edit/new/report', '/edit/new/service', '/edit/entries/county', '/edit/vouch']) {
+  for (const path of [...kinds, '/edit/new/report', '/edit/new/service', '/edit/entries/county']) {
     assert((await clara.page.goto(path)).ok(), path)
     await clara.check(path.split('/').at(-1))
   }
@@ -334,7 +346,7 @@ async function remainingTasks (entry) {
 
 try {
   const entry = await offerSolution()
-  for (const chapter of [correct, adopt, releaseAndRecall, stop, remainingTasks]) await chapter(entry)
+  for (const chapter of [correct, adopt, releaseAndRecall, stop, shareDocument, remainingTasks]) await chapter(entry)
 } catch (error) {
   problems.push(error.stack)
   for (const clerk of [anna, bernd, clara]) problems.push(`${clerk.page.url()}\n${(await clerk.text()).slice(0, 1500)}`)

@@ -49,7 +49,8 @@ pub fn edit(
     form: Option<&Submission>,
 ) -> Result<Outcome, Failure> {
     let ui = &Ui::new(source, settings, request)?;
-    let editor = &Editor { ui, desk };
+    let origin = request.origin.as_deref();
+    let editor = &Editor { ui, desk, origin };
     let segments: Vec<&str> = ui.path.split('/').skip(2).collect();
     let outcome = match form {
         None => get(editor, &segments),
@@ -79,7 +80,6 @@ fn get(editor: &Editor<'_>, segments: &[&str]) -> Result<Outcome, Failure> {
     let has_reference = editor.ui.parameter("ref").is_some();
     match *segments {
         [] => overview::start(editor),
-        ["proposals"] => overview::proposals(editor),
         ["proposals", id] => preview::page(editor, id, None),
         ["proposals", id, "form"] => form::stored(editor, id),
         ["news"] => crate::pages::news::page(editor.ui).map(Outcome::Page),
@@ -111,15 +111,12 @@ fn form_action(ui: &Ui<'_>, segments: &[&str]) -> Option<Action> {
             let slug = slug.to_owned();
             match task {
                 [] | ["release"] => Action::Change { slug },
-                ["confirm"] => Action::Confirm { slug },
                 ["recall"] => Action::Recall { slug },
                 ["all-clear"] => Action::AllClear { slug },
                 ["withdraw"] => Action::Withdraw { slug },
                 _ => return None,
             }
         }
-        ["vouch"] => Action::Vouch,
-        ["undo"] => Action::Undo,
         _ => return None,
     })
 }

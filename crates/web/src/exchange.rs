@@ -84,6 +84,8 @@ pub struct Request {
     pub query: String,
     /// The `Accept-Language` header (RFC 9110, section 12.5.4).
     pub accept_language: String,
+    /// The scheme and host in the browser's address bar. Only known below `/edit/`, and not always.
+    pub origin: Option<String>,
 }
 
 /// A page or a file.

@@ -88,8 +88,7 @@ impl Node {
         let runtime = Handle::current();
         self.with_context(move |context| {
             if let Some((submission, files)) = &mut form {
-                let id = proposal_id(&request.path);
-                assign_names(node.proposals(), (id, &user.name), submission, files);
+                assign_names(submission, files);
             }
 
             let (submission, uploads) = form.unzip();
@@ -123,7 +122,7 @@ impl Node {
     }
 
     /// Removes erased and blocked entries from the proposals, the record for `undo` and the entries
-    /// that lost a merge. If that fails, `status` reports it.
+    /// that lost a merge. Also deletes expired proposals. If that fails, `status` reports it.
     pub(crate) async fn erase_copies(&self) {
         let node = self.clone();
         let now = moment_of(self.now());
@@ -133,7 +132,7 @@ impl Node {
             let is_erased = |slug: Slug| Ok(!has_alarm && view.must_delete(slug.as_str())?);
             let others =
                 undo::erase(&node.home, is_erased).and(lost_entries::erase(&node.home, is_erased));
-            node.proposals().erase(view, now).and(others)
+            node.proposals().sweep(view, now).and(others)
         });
         let erased = erased.await.inspect_err(|failure| {
             tracing::error!(event = "erasure_overdue", %failure, "failed to remove deleted entries from local copies");
@@ -191,23 +190,20 @@ fn proposal_id(path: &str) -> &str {
     rest.split(['/', '\\']).next().unwrap_or_default()
 }
 
-/// Renames uploaded files that would overwrite other uploads, and records the new names in `form`.
-fn assign_names(
-    proposals: &Proposals,
-    (id, user): (&str, &str),
-    form: &mut Submission,
-    files: &mut [ReceivedFile],
-) {
-    // The form lists the published files.
+/// Renames the files that have the same name as an earlier one, and records the new names in `form`.
+fn assign_names(form: &mut Submission, files: &mut [ReceivedFile]) {
+    // The form lists the files that are published or were uploaded before.
     let is_listed = |name: &str| form.fields.iter().any(|(_, value)| value == name);
-    proposals.assign_names((id, user), files, is_listed);
+    let mut names: Vec<_> = files.iter().map(|file| file.name().to_owned()).collect();
 
     let stored = form
         .uploads
         .iter_mut()
         .filter(|upload| upload.refusal.is_none());
-    for (upload, file) in stored.zip(files) {
-        if upload.name != file.name() {
+    for (index, (upload, file)) in stored.zip(files).enumerate() {
+        if names[..index].contains(&names[index]) {
+            file.rename(|name| is_listed(name) || names.iter().any(|other| other == name));
+            file.name().clone_into(&mut names[index]);
             upload.renamed_from = Some(std::mem::replace(&mut upload.name, file.name().into()));
         }
     }

@@ -20,7 +20,6 @@ edit-change-change = Änderung: { $title } ({ $kind })
 edit-change-withdraw = Wird zurückgezogen: { $title } ({ $kind })
 
 edit-changed-meanwhile = Es wurde nichts veröffentlicht, weil sich der Vorschlag oder der Eintrag inzwischen geändert hat. Bitte prüfen Sie den neuen Stand.
-edit-changed-while-paging = Der Vorschlag hat sich geändert, während Sie geblättert haben. Bitte prüfen Sie ihn von vorn.
 edit-chars-min = Mindestens { $value } Zeichen.
 
 edit-choice-accessibility-none = Nein
@@ -35,18 +34,9 @@ edit-choice-withdraw-reason-replaced = Durch einen anderen Eintrag ersetzt
 
 edit-choose = Bitte wählen
 
+edit-column-author = Erstellt von
 edit-column-changed = Zuletzt geändert
-edit-column-editors = Bearbeitet von
-edit-column-event = Vorgang
 edit-column-proposal = Vorschlag
-edit-column-state = Status
-edit-column-time = Zeitpunkt
-
-edit-comment = Zurückgegeben von { $user }: „{ $text }“
-edit-comment-missing = Bitte schreiben Sie dazu, was geändert werden soll.
-edit-confirmed-uses = Weiterhin in Betrieb
-edit-conflict = Jemand hat dieselben Angaben geändert
-edit-conflict-text = Hier steht die andere Fassung. Übernehmen Sie daraus, was gelten soll. Wenn Sie fortfahren, gilt der Inhalt des Formulars.
 
 edit-discard = Vorschlag verwerfen
 edit-discard-now = Endgültig verwerfen
@@ -60,17 +50,9 @@ edit-done-published = Die Änderung ist veröffentlicht.
 edit-done-recalled = Der Rückruf ist veröffentlicht. Alle Kreise, die ihre Nutzung gemeldet haben, werden automatisch gewarnt.
 edit-done-released = Die neue Version ist veröffentlicht. Die nachnutzenden Kreise erhalten eine Nachricht.
 edit-done-reported = Die Meldung ist veröffentlicht.
-edit-done-returned = Der Vorschlag ist mit Ihrem Kommentar zurückgegeben.
-edit-done-submitted = Ihr Vorschlag ist eingereicht. Veröffentlicht wird er nach der Freigabe.
 edit-done-withdrawn = Der Eintrag ist zurückgezogen.
 
-edit-event-approved = freigegeben von { $value }
-edit-event-discarded = verworfen von { $value }
-edit-event-erased = Gelöscht, weil der Eintrag zurückgezogen oder gesperrt wurde
-edit-event-failed = trotz Freigabe durch { $value } nicht veröffentlicht
-edit-event-returned = zurückgegeben von { $value }
-edit-event-submitted = eingereicht von { $value }
-
+edit-expiry = Ein unveröffentlichter Vorschlag wird { $value } Tage nach dem letzten Speichern gelöscht.
 edit-failed = Ein technischer Fehler ist aufgetreten. Bitte informieren Sie die IT.
 
 edit-file-add = Neue Datei ({ $value }):
@@ -78,7 +60,7 @@ edit-file-change = Ersetzte Datei ({ $value }):
 edit-file-withdraw = Entfernte Datei ({ $value }):
 
 edit-goal = Ziel { $value }
-edit-gone = Dieser Vorschlag ist nicht offen. Er wurde veröffentlicht, verworfen oder wegen einer neuen Anmeldung nicht gespeichert. Gehen Sie in diesem Fall im Browser zurück und senden Sie das Formular noch einmal.
+edit-gone = Dieser Vorschlag ist nicht offen. Er wurde veröffentlicht, verworfen oder nach 30 Tagen oder zusammen mit seinem Eintrag gelöscht. Falls Sie sich soeben neu anmelden mussten, gehen Sie im Browser zurück und senden Sie das Formular noch einmal.
 
 edit-hint-adoption-experience = Was läuft gut, was war schwierig?
 edit-hint-adoption-since = Der Tag, an dem die Einführung oder der Betrieb begann oder die Nutzung endete.
@@ -103,7 +85,6 @@ edit-hint-searchable = Wenn Sie nicht „Nein“ wählen, finden andere das Doku
 edit-hint-stage = Auch Interesse oder ein beendeter Einsatz hilft anderen Kreisen.
 edit-hint-summary = Ein Satz mit höchstens 150 Zeichen. Er erscheint in der Suche.
 edit-hint-tasks = Wählen Sie aus der Liste oder geben Sie ein Stichwort ein.
-edit-hint-vouch-county = Der Name aus der Bitte um Bürgschaft. Er ist hier erst bekannt, wenn sich die Stelle mit dem Netz verbunden hat; bitten Sie andernfalls deren IT, kreisnetz zu starten.
 
 edit-hits = Bitte wählen Sie einen Treffer:
 edit-home = Zur Übersicht
@@ -111,13 +92,10 @@ edit-home = Zur Übersicht
 edit-intro-all-clear = Damit ist der Rückruf aufgehoben. Die gewarnten Kreise erhalten eine Nachricht.
 edit-intro-asset = Beginnen Sie mit der Datei. Bei einem Dokument werden die übrigen Angaben danach vorgeschlagen.
 edit-intro-close = Die Frage erscheint dann nicht mehr unter den offenen Fragen. Sie bleibt mit ihren Antworten lesbar.
-edit-intro-confirm = Damit erklären wir, dass die Angaben weiterhin stimmen. Andere Kreise sehen das heutige Datum.
-edit-intro-confirm-all = Damit erklären wir, dass alle unsere Einträge weiterhin stimmen. Die Vorschau nennt die Software, deren Betrieb wir für ein weiteres Jahr bestätigen.
 edit-intro-recall = Alle nachnutzenden Kreise werden gewarnt. Der Eintrag bleibt mit der Warnung sichtbar.
 edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die neue Datei ersetzt die bisherige Hauptdatei; Anlagen bleiben erhalten.
 edit-intro-reuse = Die Meldung ist öffentlich. Sie erfahren dann von neuen Fassungen und Rückrufen.
 edit-intro-use = Die Meldung ist öffentlich. Wer nur Interesse meldet, geht keine Verpflichtung ein.
-edit-intro-vouch = Rufen Sie die Stelle unter ihrer amtlichen Telefonnummer an und lassen Sie sich die Prüfziffern vorlesen. Übernehmen Sie die Ziffern nicht aus einer E-Mail.
 edit-intro-withdraw = Der Eintrag verschwindet bei allen Kreisen aus der Suche. Wird etwas nur nicht mehr angeboten oder genutzt, ändern Sie besser den Eintrag; so bleiben die Erfahrungen erhalten.
 
 edit-item = Angabe
@@ -141,7 +119,6 @@ edit-label-asset-about = Zu welcher Lösung gehört das Material?
 edit-label-asset-description = Ausführliche Beschreibung
 edit-label-asset-state = Wie weit ist die Lösung?
 edit-label-asset-type = Art der Lösung
-edit-label-check_digits = Vorgelesene Prüfziffern
 edit-label-contact-email = E-Mail (Funktionspostfach)
 edit-label-costs-covers = Was ist in den Beträgen enthalten?
 edit-label-costs-estimate = Die Beträge sind geschätzt
@@ -181,7 +158,6 @@ edit-label-update = Wir haben auf die neueste Version umgestellt (nur interner V
 edit-label-url = Internetadresse
 edit-label-uses = Mit welcher Lösung wird der Dienst erbracht?
 edit-label-versions = Betroffene Versionen
-edit-label-vouch-county = Kreis, Gemeinde oder Partner
 edit-label-withdraw-reason = Grund
 
 edit-language-cs = Tschechisch
@@ -192,16 +168,12 @@ edit-language-frr = Nordfriesisch
 edit-language-hsb = Obersorbisch
 edit-language-nds = Niederdeutsch
 
-edit-lapsing = Damit endet die Mitgliedschaft von { $value }.
-edit-last-publication = Letzte Veröffentlichung
-
 edit-lead-approve = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben, denn sie erscheinen im Namen des Hauses.
-edit-lead-four-eyes = Der Vorschlag ist eingereicht. Nach dem Vier-Augen-Prinzip muss ihn jemand freigeben, der nicht daran mitgearbeitet hat.
+edit-lead-ask-author = So lässt sich der Vorschlag nicht veröffentlichen. Bitte lassen Sie ihn von { $value } überarbeiten.
+edit-lead-four-eyes = Ihr Vorschlag ist gespeichert, aber noch nicht veröffentlicht. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben. Bitte prüfen Sie die Angaben und senden Sie ihr dann die Adresse dieser Seite. Eine automatische Benachrichtigung erfolgt nicht.
 edit-lead-invalid = So lässt sich der Vorschlag nicht veröffentlichen. Bitte prüfen Sie ihn unter „Angaben ändern“.
-edit-lead-lapsed = Sie können diesen Vorschlag nur noch verwerfen.
-edit-lead-submit = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben und reichen Sie den Vorschlag dann zur Freigabe ein.
+edit-lead-send = Ihr Vorschlag ist gespeichert, aber noch nicht veröffentlicht. Bitte prüfen Sie die Angaben und senden Sie dann die Adresse dieser Seite an eine Person, die zur Freigabe berechtigt ist. Eine automatische Benachrichtigung erfolgt nicht.
 edit-lead-unchanged = Die veröffentlichten Angaben sind bereits auf diesem Stand. Sie können den Vorschlag verwerfen.
-edit-lead-waiting = Der Vorschlag ist eingereicht und wartet auf die Freigabe.
 
 edit-licence-data = Als offene Daten nutzen ({ $value })
 edit-licence-documents = Texte frei verwenden, mit Namensnennung ({ $value })
@@ -215,8 +187,6 @@ edit-licence-share-alike = Texte frei verwenden, Bearbeitungen bleiben frei ({ $
 edit-licence-software = Als freie Software nutzen, Lizenz der EU für Behörden ({ $value })
 
 edit-lines = Eine Angabe je Zeile.
-edit-log = Protokoll
-edit-log-text = Die letzten Vorgänge. Das Protokoll bleibt in unserem Haus.
 edit-mailbox = Kontakt:
 edit-mistakes =
     { $value ->
@@ -228,7 +198,6 @@ edit-more-asset = Weitere Angaben (freiwillig), etwa Kosten und Kontakt
 edit-new = { $value } anlegen
 edit-no-hits = Dazu wurde nichts gefunden. Versuchen Sie es mit einem anderen Wort.
 edit-no-peers = Zurzeit ist kein anderer Kreis verbunden. Die anderen erfahren davon, sobald eine Verbindung besteht.
-edit-none-open = Zurzeit ist kein Vorschlag offen.
 edit-not-yet = Veröffentlicht wird erst nach der Vorschau.
 edit-nothing = keine Angabe
 edit-offer-title = Antwort auf „{ $title }“
@@ -237,8 +206,9 @@ edit-open = Offene Vorschläge
 edit-optional = { $value } (freiwillig)
 edit-others = Weitere Funktionen
 edit-ours = Unsere Einträge ändern, bestätigen oder zurückziehen
+edit-outdated = Der veröffentlichte Eintrag wurde geändert, seit dieses Formular ausgefüllt wurde.
+edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden.
 edit-owner = Administration
-edit-pages = Der Vorschlag ist auf { $pages } Seiten verteilt; dies ist Seite { $page }. Die Entscheidung gilt für alle Seiten (Einträge insgesamt: { $entries }).
 edit-place = Name des Kreises oder achtstelliger Gemeindeschlüssel.
 
 edit-pointer-all-clear = Für diese Lösung gilt bereits ein Rückruf.
@@ -290,7 +260,6 @@ edit-problem-wrong_type = Bitte schreiben Sie eine ganze Zahl.
 
 edit-profile = Unser Profil ändern
 edit-profile-contact = Öffentlicher Kontakt (aus unserem Profil)
-edit-proposals = Alle Vorschläge und Protokoll
 edit-published-entry = Zum veröffentlichten Eintrag
 
 edit-refused = Das ist leider nicht möglich
@@ -325,15 +294,15 @@ edit-request-same = Wir haben denselben Bedarf und möchten uns mit anderen Krei
 edit-request-summary = Wir suchen Unterstützung zum Thema „{ $title }“.
 edit-required-when = Erforderlich beim Status: { $value }.
 
-edit-return = Mit Kommentar zurückgeben
-edit-return-label = Was soll geändert werden?
-edit-return-now = Zurückgeben
-
 edit-row = { $label } { $number }
 edit-save = Zwischenspeichern
-edit-saved = Ihre Angaben sind gespeichert. Sie finden den Vorschlag unter „Beitragen“ wieder.
+edit-saved = Ihre Angaben sind gespeichert. Sie finden den Vorschlag 30 Tage lang unter „Beitragen“.
 edit-search-hint = Suchen Sie nach dem Titel und wählen Sie dann einen Treffer.
 
+edit-send = Per E-Mail um Freigabe bitten
+edit-send-address = Adresse dieser Seite, zum Kopieren
+edit-send-body = Bitte prüfen Sie diesen Vorschlag und geben Sie ihn frei:
+edit-send-subject = Bitte um Freigabe: { $value }
 edit-solution = Um welche Lösung geht es?
 edit-solution-hint = Suchen Sie nach dem Namen und wählen Sie einen Treffer.
 edit-solution-missing = Steht sie nicht in der Liste? Ein gekauftes Produkt können Sie als eigenen Dienst beschreiben.
@@ -342,12 +311,7 @@ edit-solution-more = Dies sind nur die ersten Treffer. Weitere finden Sie über 
 edit-solution-none = Dazu wurde nichts gefunden. Ein gekauftes Produkt können Sie als eigenen Dienst beschreiben.
 edit-start = Was möchten Sie beitragen?
 
-edit-state-in-progress = in Bearbeitung
-edit-state-returned = zurückgegeben
-edit-state-submitted = wartet auf Freigabe
-
 edit-strategy = Strategie
-edit-submit = Zur Freigabe einreichen
 
 edit-task-add = Weitere Aufgabe angeben
 edit-task-need = Andere Kreise fragen
@@ -368,9 +332,6 @@ edit-title-all-clear = Entwarnung geben
 edit-title-answer = Antworten
 edit-title-asset = Eine Lösung anbieten
 edit-title-change = Eintrag ändern
-edit-title-confirm = Eintrag bestätigen
-edit-title-confirm-all = Alle Einträge bestätigen
-edit-title-lapsed = Hochgeladene Liste (nicht mehr möglich)
 edit-title-offer = Antworten oder Hilfe anbieten
 edit-title-recall = Lösung zurückrufen
 edit-title-release = Neue Version veröffentlichen
@@ -378,9 +339,7 @@ edit-title-report = Einen Bericht veröffentlichen
 edit-title-request = Andere Kreise fragen
 edit-title-reuse = Nachnutzung melden
 edit-title-strategy = Eine Strategie veröffentlichen
-edit-title-undo = Letzte Veröffentlichung rückgängig machen
 edit-title-use = Interesse oder Nutzung melden
-edit-title-vouch = Für ein neues Mitglied bürgen
 edit-title-withdraw = Eintrag zurückziehen
 
 edit-to-preview = Weiter zur Vorschau
@@ -404,7 +363,6 @@ edit-view = Zum Eintrag:
 edit-warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis übernommen hat. Der Herausgeber hat die Dateien seitdem geändert.
 edit-warning-recall_covers_fix = Der Rückruf gilt auch für eine berichtigte Fassung. Ausgenommen ist sie nur, wenn sie eine Versionsnummer trägt und jeder Rückruf auf andere Versionen beschränkt ist.
 edit-warning-recalled = Der Herausgeber hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
-edit-warning-undo_publication = Rückgängig gemacht wird die letzte Änderung an den folgenden Einträgen.
 edit-warnings = Bitte beachten Sie:
 edit-was-closed = Während Sie geschrieben haben, wurde dieser Vorschlag veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
 edit-whole-entry = Den ganzen Eintrag ansehen

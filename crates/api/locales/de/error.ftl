@@ -56,7 +56,6 @@ error-disk_full-path = Der Datenträger ist voll: { $path }
 error-draft_invalid = Die Angaben enthalten Fehler; es wurde nichts veröffentlicht
 error-draft_invalid-errors = { $errors } Fehler in den Angaben; es wurde nichts veröffentlicht
 error-draft_invalid-file = { $path }: { $why }; nichts wurde signiert
-error-draft_invalid-proposal = Der Vorschlag lässt sich noch nicht einreichen. Bitte prüfen Sie die Vorschau.
 error-draft_invalid-reason = { $reason }; es wurde nichts gespeichert
 
 error-encoding_invalid = Die Daten haben ein ungültiges Format
@@ -236,13 +235,14 @@ error-partial = Nur ein Teil wurde erledigt
 
 error-permission_denied = Keine Berechtigung
 error-permission_denied-approver = Dafür ist die Berechtigung zur Freigabe nötig.
-error-permission_denied-four_eyes = Sie haben an diesem Vorschlag mitgearbeitet. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben.
+error-permission_denied-author = Diesen Vorschlag kann nur ändern, wer ihn erstellt hat.
+error-permission_denied-four_eyes = Sie haben diesen Vorschlag erstellt. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben.
 error-permission_denied-key_file = Der Schlüssel { $file } darf nicht gelesen werden
 error-permission_denied-mode = Andere können { $path } lesen (Modus { $mode })
 error-permission_denied-not_saved = In { $folder } wurde nichts gespeichert: { $why }
-error-permission_denied-not_submitted = Dieser Vorschlag ist noch in Bearbeitung. Sie können ihn freigeben, sobald er eingereicht ist.
 error-permission_denied-owner = { $home } gehört { $owner }; { $user } darf den Knoten darin nicht starten
 error-permission_denied-path = Keine Berechtigung: { $path }
+error-permission_denied-proposal = Diesen Vorschlag kann nur öffnen, wer ihn erstellt hat oder zur Freigabe berechtigt ist.
 error-permission_denied-socket = Keine Berechtigung: { $socket }
 
 error-quota = Das Kontingent ist erschöpft
@@ -354,7 +354,6 @@ error-usage-found_connected = Dieser Datenordner gehört bereits zum Netz „{ $
 error-usage-hide_own = Einen eigenen Eintrag können Sie nicht ausblenden, sondern nur zurückziehen
 error-usage-host = „{ $value }“ ist keine Adresse eines Knotens
 error-usage-invitation = Die Einladung ist unvollständig oder beschädigt
-error-usage-lapsed = Dieser Vorschlag ist verfallen, weil sich Listen nicht mehr hochladen lassen. Nichts davon wurde veröffentlicht, und die Datei ist gelöscht. Melden Sie die Produkte einzeln im Formular oder lassen Sie Ihre IT eine CSV-Datei einlesen
 error-usage-leave_trustee = Ein Treuhänder kann nicht austreten
 error-usage-licence = „{ $value }“ ist keine bekannte Lizenz
 error-usage-list = Eine Liste „{ $value }“ gibt es nicht
@@ -423,7 +422,6 @@ error-usage-values =
        *[other] { $flag }
     }; erlaubt: { $allowed }
 error-usage-vouch_class = Nur Kreise können bürgen, Gemeinden und Partner nicht
-error-usage-vouch_digits = Die Prüfziffern gehören nicht zu dieser Identität. Bitte vergleichen Sie sie noch einmal am Telefon. Weichen sie weiterhin ab, bürgen Sie nicht.
 error-usage-vouch_municipality = Für { $name } kann nur der eigene Kreis bürgen
 error-usage-vouch_self = Für sich selbst oder den eigenen AGS können Sie weder bürgen noch eine Regel eintragen
 error-usage-wrong_proxy = --proxy { $value } ist keine Adresse eines Proxys

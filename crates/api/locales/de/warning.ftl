@@ -37,7 +37,6 @@ warning-not_taken_over = Nicht übernommen, weil sie in Ihrem Katalog ungültig 
 warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dieselben Texte und Dateien enthalten. Ziehen Sie diesen Eintrag mit dem Wiederherstellungsblatt seines Herausgebers ebenfalls zurück, oder bitten Sie die Treuhänder, ihn zu sperren
 warning-other_matches = So heißt auch ein Eintrag aus einer öffentlichen Liste: { $where }
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv; siehe kreisnetz status
-warning-proposal_damaged = Der Vorschlag { $where } ist nicht lesbar und fehlt in der Liste. Siehe: kreisnetz status
 warning-recall_covers = von den bekannten Versionen betrifft der Rückruf { $where }
 warning-recall_covers_fix = der Rückruf von { $where } gilt auch für eine korrigierte Fassung. Um sie auszunehmen, veröffentlichen Sie sie unter neuer Nummer, etwa mit --version 2, rufen nur die früheren zurück (--versions "<2" oder "=1.0") und ziehen den weiter gefassten Rückruf zurück
 warning-recall_not_current = Die veröffentlichte Version { $where } ist von diesem Rückruf nicht erfasst; bitte prüfen Sie, ob das so gemeint ist

@@ -20,7 +20,6 @@ edit-change-change = Change: { $title } ({ $kind })
 edit-change-withdraw = To be withdrawn: { $title } ({ $kind })
 
 edit-changed-meanwhile = Nothing was published, because the proposal or the entry has changed in the meantime. Please check the new state.
-edit-changed-while-paging = The proposal changed while you were turning the pages. Please review it from the start.
 edit-chars-min = At least { $value } characters.
 
 edit-choice-accessibility-none = No
@@ -35,18 +34,9 @@ edit-choice-withdraw-reason-replaced = Replaced by another entry
 
 edit-choose = Please choose
 
+edit-column-author = Written by
 edit-column-changed = Last changed
-edit-column-editors = Edited by
-edit-column-event = Event
 edit-column-proposal = Proposal
-edit-column-state = State
-edit-column-time = Time
-
-edit-comment = Returned by { $user }: “{ $text }”
-edit-comment-missing = Please say what should be changed.
-edit-confirmed-uses = Still in operation
-edit-conflict = Somebody has changed the same details
-edit-conflict-text = This is the other version. Copy from it what should apply. When you continue, the content of the form applies.
 
 edit-discard = Discard the proposal
 edit-discard-now = Discard for good
@@ -60,17 +50,9 @@ edit-done-published = The change has been published.
 edit-done-recalled = The recall has been published. All counties that reported using the solution are warned automatically.
 edit-done-released = The new version has been published. The counties that use it are notified.
 edit-done-reported = The report has been published.
-edit-done-returned = The proposal has been returned with your comment.
-edit-done-submitted = Your proposal has been submitted. It will be published once it is approved.
 edit-done-withdrawn = The entry has been withdrawn.
 
-edit-event-approved = approved by { $value }
-edit-event-discarded = discarded by { $value }
-edit-event-erased = Deleted because the entry was withdrawn or blocked
-edit-event-failed = not published despite approval by { $value }
-edit-event-returned = returned by { $value }
-edit-event-submitted = submitted by { $value }
-
+edit-expiry = An unpublished proposal is deleted { $value } days after it was last saved.
 edit-failed = A technical error occurred. Please tell the IT department.
 
 edit-file-add = New file ({ $value }):
@@ -78,7 +60,7 @@ edit-file-change = Replaced file ({ $value }):
 edit-file-withdraw = Removed file ({ $value }):
 
 edit-goal = Goal { $value }
-edit-gone = This proposal is not open. It was published or discarded, or it was not saved because you had to sign in again. In that case, go back in your browser and send the form once more.
+edit-gone = This proposal is not open. It has been published or discarded, or it was deleted after 30 days or together with its entry. If you have just had to sign in again, go back in your browser and send the form once more.
 
 edit-hint-adoption-experience = What works well, and what was difficult?
 edit-hint-adoption-since = The day on which the introduction or the operation began, or on which the use ended.
@@ -103,7 +85,6 @@ edit-hint-searchable = Unless you choose “No”, others also find the document
 edit-hint-stage = Interest, or a use that has ended, helps other counties too.
 edit-hint-summary = One sentence of up to 150 characters. It appears in search results.
 edit-hint-tasks = Choose from the list, or type a keyword.
-edit-hint-vouch-county = The name in the request to vouch. It is known here only once that body has connected to the network; until then, ask its IT to start kreisnetz.
 
 edit-hits = Please choose a hit:
 edit-home = Back to the overview
@@ -111,13 +92,10 @@ edit-home = Back to the overview
 edit-intro-all-clear = This lifts the recall. The counties that were warned are notified.
 edit-intro-asset = Begin with the file. For a document, the other details are then suggested.
 edit-intro-close = The question then no longer appears among the open ones. It stays readable with its answers.
-edit-intro-confirm = This states that the details are still correct. Other counties will see today’s date.
-edit-intro-confirm-all = This states that all our entries are still accurate. The preview lists the software whose operation we confirm for another year.
 edit-intro-recall = All counties that use the solution are warned. The entry stays visible with the warning.
 edit-intro-release = The counties that reuse it get a message. The new file replaces the main file; attachments stay.
 edit-intro-reuse = The report is public. You then hear of new editions and recalls.
 edit-intro-use = The report is public. Stating interest commits us to nothing.
-edit-intro-vouch = Call the office on its official telephone number and have the check digits read out to you. Do not copy the digits from an e-mail.
 edit-intro-withdraw = The entry disappears from the search of all counties. If something is merely no longer offered or used, change the entry instead, so that the experience is kept.
 
 edit-item = Item
@@ -141,7 +119,6 @@ edit-label-asset-about = Which solution does it belong to?
 edit-label-asset-description = Full description
 edit-label-asset-state = How far along is it?
 edit-label-asset-type = Type of solution
-edit-label-check_digits = Check digits as read out
 edit-label-contact-email = E-mail (role mailbox)
 edit-label-costs-covers = What do the amounts cover?
 edit-label-costs-estimate = The amounts are estimates
@@ -181,7 +158,6 @@ edit-label-update = We have upgraded to the latest version (internal note only)
 edit-label-url = Web address
 edit-label-uses = What does the service run on?
 edit-label-versions = Affected versions
-edit-label-vouch-county = County, municipality or partner
 edit-label-withdraw-reason = Reason
 
 edit-language-cs = Czech
@@ -192,16 +168,12 @@ edit-language-frr = North Frisian
 edit-language-hsb = Upper Sorbian
 edit-language-nds = Low German
 
-edit-lapsing = These members lose their membership as a result: { $value }.
-edit-last-publication = Last publication
-
 edit-lead-approve = This proposal has not been published yet. Please check the details: they will appear in our name and will be public.
-edit-lead-four-eyes = The proposal has been submitted. Under the four-eyes rule, it must be approved by somebody who has not edited it.
+edit-lead-ask-author = The proposal cannot be published as it is. Please ask { $value } to revise it.
+edit-lead-four-eyes = Your proposal is saved, but not published yet. Under the four-eyes rule, somebody else must approve it. Please check the details, then send the address of this page to another approver. Nobody is notified automatically.
 edit-lead-invalid = The proposal cannot be published as it is. Please check it under “Change the details”.
-edit-lead-lapsed = You can only discard this proposal.
-edit-lead-submit = This proposal has not been published yet. Please check the details, then submit the proposal for approval.
+edit-lead-send = Your proposal is saved, but not published yet. Please check the details, then send the address of this page to somebody who may approve it. Nobody is notified automatically.
 edit-lead-unchanged = The published details are already up to date. You can discard the proposal.
-edit-lead-waiting = The proposal has been submitted and is awaiting approval.
 
 edit-licence-data = Use it as open data ({ $value })
 edit-licence-documents = Use texts freely, with attribution ({ $value })
@@ -215,8 +187,6 @@ edit-licence-share-alike = Use texts freely, adaptations stay free ({ $value })
 edit-licence-software = Use it as free software, under the EU's licence for public bodies ({ $value })
 
 edit-lines = One item per line.
-edit-log = Log
-edit-log-text = The latest events. The log never leaves this node.
 edit-mailbox = Contact:
 edit-mistakes =
     { $value ->
@@ -228,7 +198,6 @@ edit-more-asset = More details (optional), such as costs and contact
 edit-new = New { $value }
 edit-no-hits = Nothing was found. Try another word.
 edit-no-peers = No other county is connected at the moment. The others will learn of this once there is a connection.
-edit-none-open = There are no open proposals.
 edit-not-yet = Nothing is published before the preview.
 edit-nothing = not stated
 edit-offer-title = Answer to “{ $title }”
@@ -237,8 +206,9 @@ edit-open = Open proposals
 edit-optional = { $value } (optional)
 edit-others = More functions
 edit-ours = Change, confirm or withdraw our entries
+edit-outdated = The published entry has changed since this form was filled in.
+edit-outdated-text = Your input has been kept, but it does not include that change. Continue to the preview: it shows everything that you would overwrite.
 edit-owner = Administrator
-edit-pages = The proposal is spread over { $pages } pages; this is page { $page }. The decision applies to all pages (entries in all: { $entries }).
 edit-place = Name of the county, or the eight-digit key of a municipality.
 
 edit-pointer-all-clear = A recall of this solution is already in force.
@@ -290,7 +260,6 @@ edit-problem-wrong_type = Please write a whole number.
 
 edit-profile = Change our profile
 edit-profile-contact = Public contact (from our profile)
-edit-proposals = All proposals and log
 edit-published-entry = View the published entry
 
 edit-refused = Sorry, that is not possible
@@ -325,15 +294,15 @@ edit-request-same = We have the same need and would like to coordinate with othe
 edit-request-summary = We are looking for support with “{ $title }”.
 edit-required-when = Required in the state: { $value }.
 
-edit-return = Return with a comment
-edit-return-label = What should be changed?
-edit-return-now = Return
-
 edit-row = { $label } { $number }
 edit-save = Save for later
-edit-saved = Your input has been saved. You will find the proposal under “Contribute”.
+edit-saved = Your input has been saved. You will find the proposal under “Contribute” for 30 days.
 edit-search-hint = Search by title, then choose a hit.
 
+edit-send = Ask for approval by e-mail
+edit-send-address = Address of this page, for copying
+edit-send-body = Please check this proposal and approve it:
+edit-send-subject = Request for approval: { $value }
 edit-solution = Which solution is it about?
 edit-solution-hint = Search by name and choose a result.
 edit-solution-missing = Is it not in the list? You can describe what you have bought as a service.
@@ -342,12 +311,7 @@ edit-solution-more = These are only the first results. Search by name to find ot
 edit-solution-none = Nothing was found. You can describe what you have bought as a service.
 edit-start = What would you like to contribute?
 
-edit-state-in-progress = in progress
-edit-state-returned = returned
-edit-state-submitted = awaiting approval
-
 edit-strategy = Strategy
-edit-submit = Submit for approval
 
 edit-task-add = Name another task
 edit-task-need = Ask other counties
@@ -368,9 +332,6 @@ edit-title-all-clear = Give the all-clear
 edit-title-answer = Answer
 edit-title-asset = Offer a solution
 edit-title-change = Change an entry
-edit-title-confirm = Confirm an entry
-edit-title-confirm-all = Confirm all entries
-edit-title-lapsed = Uploaded list (no longer supported)
 edit-title-offer = Answer or offer help
 edit-title-recall = Recall a solution
 edit-title-release = Publish a new version
@@ -378,9 +339,7 @@ edit-title-report = Publish a report
 edit-title-request = Ask other counties
 edit-title-reuse = Report that we reuse it
 edit-title-strategy = Publish a strategy
-edit-title-undo = Undo the last publication
 edit-title-use = Report interest or use
-edit-title-vouch = Vouch for a new member
 edit-title-withdraw = Withdraw an entry
 
 edit-to-preview = Continue to preview
@@ -404,7 +363,6 @@ edit-view = View the entry:
 edit-warning-earlier_files = Your county keeps the earlier version that it adopted. The publisher has changed the files since.
 edit-warning-recall_covers_fix = The recall covers a corrected version too. That version is exempt only if it has a number and every recall is limited to other versions.
 edit-warning-recalled = The publisher has recalled this solution. The reason is on the solution’s page.
-edit-warning-undo_publication = This reverts the last change to the following entries.
 edit-warnings = Please note:
 edit-was-closed = Somebody published or discarded this proposal while you were editing it. Your text is saved as a new proposal; please check whether it is still needed.
 edit-whole-entry = View the whole entry

@@ -37,7 +37,6 @@ warning-not_taken_over = not taken over, because they would be invalid in your c
 warning-original_remains = this does not erase { $where }, which may have the same text and files; withdraw that too, with the recovery sheet of its publisher, or ask the trustees to block it
 warning-other_matches = An entry from a public list has this name too: { $where }
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see kreisnetz status
-warning-proposal_damaged = The proposal { $where } cannot be read and is not listed. See: kreisnetz status
 warning-recall_covers = of the known releases, this recall covers { $where }
 warning-recall_covers_fix = the recall of { $where } covers a corrected version too. To exempt it, publish it under a new number, such as --version 2, recall only the earlier ones with --versions "<2" or "=1.0", and withdraw the wider recall
 warning-recall_not_current = this recall does not cover the published version { $where }; please check that this is intended

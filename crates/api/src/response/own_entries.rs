@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::{Adopter, AdoptionCounts, AdoptionItem, Entry, ProposalItem, ReportInfo};
+use crate::{Adopter, AdoptionCounts, AdoptionItem, Entry, ReportInfo};
 
 /// The entries of this node's publisher.
 #[derive(Clone, Debug, Default)]
@@ -18,8 +18,6 @@ pub struct OwnEntries {
     /// Number of other counties that adopted any of this county's entries, by adoption stage. Each
     /// county is counted once, under the stage of its most advanced adoption.
     pub counties: AdoptionCounts,
-    /// Changes that staff have proposed, oldest first.
-    pub proposals: Vec<ProposalItem>,
 }
 
 /// An entry that this county publishes.

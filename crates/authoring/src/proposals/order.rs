@@ -17,9 +17,7 @@ use super::target::{Target, values_of};
 use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use crate::plan::Plan;
 use crate::planner::{Planner, invalid};
-use crate::{
-    Announce, Authoring, PlanSources, adopt, form_values, publish, recall, undo, vouch, withdraw,
-};
+use crate::{Announce, Authoring, PlanSources, adopt, form_values, recall, withdraw};
 
 /// Error context key that holds the name of the invalid form field.
 const INPUT: &str = "form_input";
@@ -68,16 +66,18 @@ pub(super) fn preview(
     sources: &PlanSources,
     record: &Record,
     target: &Target,
+    folder: PathBuf,
     next: Position,
 ) -> Result<(Preview, Prepared), Failure> {
-    let make_plan = order(sources, record, target)?;
+    let make_plan = order(record, target, folder)?;
     let mut plan = make_plan(sources, next).map_err(with_input)?;
     let changes = entry_changes(sources, &plan)?;
 
     let set = &plan.set;
     // With the revision, an editor cannot swap a file while the approver opens it, and swap it back
     // afterwards.
-    let digest = Digest::of(format!("{} {}", plan.digest, record.revision).as_bytes());
+    let shown = format!("{} {} {}", plan.digest, record.revision, target.version());
+    let digest = Digest::of(shown.as_bytes());
     let is_update = !set.versions.is_empty() && is_ticked(&record.values, "update");
     let is_ready = !changes.is_empty() || is_update;
     let preview = Preview {
@@ -87,7 +87,6 @@ pub(super) fn preview(
             .and_then(|version| version.name.clone()),
         digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
-        lapsing: plan.lapsing.clone(),
         problems: std::mem::take(&mut plan.set.problems),
         warnings: std::mem::take(&mut plan.set.warnings),
         changes,
@@ -137,9 +136,9 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
     Ok(changes.collect())
 }
 
-fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<MakePlan, Failure> {
+/// Plans a proposal whose uploads are in `folder`.
+fn order(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, Failure> {
     let values = &record.values;
-    let folder = sources.upload(&record.summary.id)?;
 
     Ok(match &record.summary.action {
         Action::Use { reference } => {
@@ -153,14 +152,6 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
             order_adoption(request, edited(Kind::Adoption, record, target), folder)
         }
         Action::New { .. } | Action::Change { .. } => order_edit(record, target, folder)?,
-        Action::Confirm { slug } => {
-            let slug = slug.parse().map_err(Failure::internal)?;
-            Box::new(move |sources, next| {
-                let mut planner = Planner::new(sources, next)?;
-                publish::confirm(&mut planner, &slug)?;
-                planner.finish()
-            })
-        }
         Action::Recall { slug } => {
             let request = RecallRequest {
                 reason: Some(required(values, "reason")?),
@@ -183,12 +174,6 @@ fn order(sources: &PlanSources, record: &Record, target: &Target) -> Result<Make
             };
             Box::new(move |sources, next| withdraw::plan(sources, &request, next))
         }
-        Action::Vouch => {
-            let id = vouched(sources, values)?;
-            Box::new(move |sources, next| Ok(vouch::plan(sources, &id, next)?.0))
-        }
-        Action::Lapsed => return Err(Failure::new(ErrorCode::Usage).detail("lapsed")),
-        Action::Undo => Box::new(undo::plan),
     })
 }
 
@@ -321,23 +306,6 @@ fn recall_request(slug: &str, values: &Values) -> RecallRequest {
         versions: versions.map(str::to_owned).collect(),
         ..RecallRequest::default()
     }
-}
-
-/// Returns the id of the publisher that the form vouches for.
-///
-/// Fails if the entered check digits do not match the publisher's. This prevents vouching for an
-/// impostor that claims the same county.
-fn vouched(sources: &PlanSources, values: &Values) -> Result<String, Failure> {
-    let county = required(values, "county")?;
-    let view = sources.view();
-    let known = vouch::resolve(&view, &county).map_err(|failure| failure.with(INPUT, "county"))?;
-    let id = known.identity.publisher();
-    let digits = |text: &str| -> String { text.chars().filter(char::is_ascii_digit).collect() };
-    if digits(&required(values, "check_digits")?) != digits(&id.check_digits().to_string()) {
-        let failure = Failure::new(ErrorCode::Usage).detail("vouch_digits");
-        return Err(failure.with(INPUT, "check_digits"));
-    }
-    Ok(id.to_string())
 }
 
 fn is_ticked(values: &Values, input: &str) -> bool {

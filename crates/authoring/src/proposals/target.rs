@@ -1,6 +1,6 @@
 //! Finds the entry that a proposal is about.
 
-use crate::desk::{Action, Values};
+use crate::desk::{Action, Values, field_of};
 use crate::plan::has_form;
 use crate::planner::Planner;
 use crate::{adopt, draft_text};
@@ -17,7 +17,6 @@ use kreisnetz_query::page_source::PageSource;
 use kreisnetz_store::StoreReader;
 use toml::Table;
 
-use super::merge::clean_all;
 use super::store::Record;
 use crate::PlanSources;
 
@@ -26,7 +25,7 @@ const TITLE_CHARS_MAX: usize = 120;
 
 #[derive(Debug, Default)]
 pub(super) struct Target {
-    /// Kind of the entry. Empty if the proposal concerns no single entry.
+    /// Kind of the entry.
     pub(super) kind: String,
     /// Our published entry that the proposal applies to, if there is one.
     pub(super) entry: Option<Entry>,
@@ -62,15 +61,9 @@ impl Target {
             }
             Action::Use { reference } => Self::adoption(planner, reference)?,
             Action::Change { slug }
-            | Action::Confirm { slug }
             | Action::Recall { slug }
             | Action::AllClear { slug }
             | Action::Withdraw { slug } => Self::own(sources, slug)?,
-            Action::Vouch => Self {
-                kind: Kind::Vouch.name().to_owned(),
-                ..Self::default()
-            },
-            Action::Lapsed | Action::Undo => Self::default(),
         };
         target.check(action)?;
 
@@ -95,12 +88,29 @@ impl Target {
         Ok(target)
     }
 
-    /// Returns the slug of the published entry that is being edited, if any.
-    pub(super) fn copied_slug(&self) -> Option<String> {
-        match (&self.entry, &self.values) {
-            (Some(entry), Some(_)) => Some(entry.slug().to_string()),
-            _ => None,
+    /// Returns the digest of our published entry, or an empty string if there is none.
+    pub(super) fn version(&self) -> String {
+        let digest = self.entry.as_ref().map(|entry| entry.digest().to_string());
+        digest.unwrap_or_default()
+    }
+
+    /// Returns the [`version`](Self::version) if the form replaces the fields of the entry, and
+    /// otherwise an empty string.
+    pub(super) fn base(&self) -> String {
+        if self.values.is_some() {
+            self.version()
+        } else {
+            String::new()
         }
+    }
+
+    /// Gives the fields that the author has not posted their published or initial values.
+    pub(super) fn complete(&self, record: &mut Record) {
+        let is_posted = |name: &str| record.fields.contains(field_of(name));
+        let mut others = self.values.as_ref().unwrap_or(&self.defaults).clone();
+        others.retain(|name, _| !is_posted(name));
+        record.values.retain(|name, _| is_posted(name));
+        record.values.extend(others);
     }
 
     /// Returns the title that the approver sees. Uses only inputs that the action reads.
@@ -109,13 +119,7 @@ impl Target {
             Action::New { .. } | Action::Change { .. } | Action::Use { .. } => {
                 &["title.de", "title.en"]
             }
-            Action::Vouch => &["county"],
-            Action::Lapsed
-            | Action::Undo
-            | Action::Confirm { .. }
-            | Action::Recall { .. }
-            | Action::AllClear { .. }
-            | Action::Withdraw { .. } => &[],
+            Action::Recall { .. } | Action::AllClear { .. } | Action::Withdraw { .. } => &[],
         };
         let typed = inputs.iter().find_map(|input| record.values.get(*input));
         let title = match typed {
@@ -130,15 +134,14 @@ impl Target {
         let schema = schema::by_name(&self.kind);
         let has_form = has_form(&self.kind);
         match action {
-            Action::Change { .. } | Action::Confirm { .. } if self.entry.is_none() => {
+            Action::Change { .. } if self.entry.is_none() => {
                 Err(Failure::new(ErrorCode::Withdrawn).detail("proposal"))
             }
-            Action::New { .. } | Action::Change { .. } | Action::Confirm { .. } if !has_form => {
-                Err(not_editable())
-            }
+            Action::New { .. } | Action::Change { .. } if !has_form => Err(not_editable()),
             Action::Withdraw { .. } if schema.is_some_and(|schema| schema.singleton) => {
                 Err(not_editable())
             }
+            Action::Withdraw { .. } if self.kind == Kind::Vouch.name() => Err(not_editable()),
             _ => Ok(()),
         }
     }
@@ -212,4 +215,14 @@ pub(super) fn values_of(reader: &StoreReader, entry: &Entry) -> Values {
         .kind()
         .map(|kind| crate::form_values::to_values(kind, &draft_text::fields(reader, entry)));
     clean_all(&values.unwrap_or_default())
+}
+
+/// Trims all values, normalises their line breaks, and drops the empty ones.
+pub(super) fn clean_all(values: &Values) -> Values {
+    let clean = |value: &str| value.trim().replace("\r\n", "\n").replace('\r', "\n");
+    values
+        .iter()
+        .map(|(name, value)| (name.clone(), clean(value)))
+        .filter(|(_, value)| !value.is_empty())
+        .collect()
 }

@@ -112,7 +112,7 @@ impl ReceivedFile {
     }
 
     /// Changes `a.pdf` to the first of `a-2.pdf`, `a-3.pdf` and so on that is not taken.
-    pub(super) fn rename(&mut self, is_taken: impl Fn(&str) -> bool) {
+    pub fn rename(&mut self, is_taken: impl Fn(&str) -> bool) {
         let name = &self.name;
         let (stem, extension) = name.split_at(name.rfind('.').unwrap_or(name.len()));
         let mut numbered = (2..u32::MAX).map(|number| format!("{stem}-{number}{extension}"));

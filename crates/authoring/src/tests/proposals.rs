@@ -1,6 +1,6 @@
 //! Proposals, from the saved form to the signed entry.
 
-use crate::desk::{Action, Desk, Edit, LogEvent, Preview, Proposal, State, User, Values, field_of};
+use crate::desk::{Action, Desk, Edit, Preview, Proposal, User, Values, field_of};
 use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView, QueryView};
 use tokio::runtime::Runtime;
@@ -60,7 +60,7 @@ fn typed(shown: &Proposal, changes: &[(&str, &str)]) -> Edit {
         id: shown.summary.id.clone(),
         action: shown.summary.action.clone(),
         kind: shown.summary.kind.clone(),
-        seen: shown.seen.clone(),
+        base: shown.base.clone(),
         fields: values.keys().map(|name| field_of(name).into()).collect(),
         values,
     }
@@ -196,6 +196,49 @@ impl Office {
             .values
     }
 
+    /// Returns the path of a proposal's file.
+    fn path(&self, id: &str) -> PathBuf {
+        kreisnetz_home::proposals::path(self.home().root(), id).unwrap()
+    }
+
+    /// Whether anything of a proposal is on the disk.
+    fn has(&self, id: &str) -> bool {
+        self.path(id).exists() || self.path(id).with_extension("").exists()
+    }
+
+    fn log_path(&self) -> PathBuf {
+        self.home().resolve("proposals/log.jsonl")
+    }
+
+    /// Returns the event, the author and the acting user of each line in the log file.
+    fn log(&self) -> Vec<String> {
+        let text = fs::read_to_string(self.log_path()).unwrap();
+        let lines = text.lines().map(|line| {
+            let line: serde_json::Value = serde_json::from_str(line).unwrap();
+            ["event", "author", "user"]
+                .map(|key| line[key].as_str().unwrap())
+                .join(" ")
+        });
+        lines.collect()
+    }
+
+    fn sweep(&self) {
+        let sources = &self.node.authoring.sources;
+        self.proposals
+            .sweep(&sources.query(), sources.now())
+            .unwrap();
+    }
+
+    /// Saves the guide with its file as `user`. Returns the proposal's id and its digest.
+    fn propose_guide(&self, user: &str) -> (String, String) {
+        self.request(user, &[("leitfaden.pdf", "%PDF")], |desk| {
+            let edit = typed(&desk.start(&new("asset")).unwrap(), GUIDE);
+            desk.save(&edit).unwrap();
+            let digest = desk.preview(&edit.id).unwrap().digest.unwrap();
+            (edit.id, digest)
+        })
+    }
+
     /// Returns the software version that the county has privately recorded.
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.view();
@@ -263,25 +306,6 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         office.publish_guide().changes[0].reference,
         "uelzen/termine"
     );
-}
-
-#[test]
-fn confirm_action_changes_only_the_date() {
-    let [mut office] = offices(["uelzen"]);
-    office.publish_guide();
-    office.node.authoring.sources.clock = Clock::fixed("2028-01-10T13:00:00Z").unwrap();
-    let confirm = |slug: &str| office.publish(&Action::Confirm { slug: slug.into() }, &[], &[]);
-    let entry = confirm("termine").changes.remove(0);
-    assert_eq!(entry.values_before, entry.values_after);
-    assert_eq!(
-        own_entry(&office.node, "termine")
-            .modified()
-            .unwrap()
-            .year(),
-        2028
-    );
-    assert_eq!(confirm("county").changes.len(), 1);
-    assert_eq!(office.values("county")["confirmed_on"], "2028-01-10");
 }
 
 #[test]
@@ -369,38 +393,14 @@ pub(super) fn use_of_mirror(office: &Office) -> Action {
 }
 
 #[test]
-fn endorsing_a_county_requires_its_check_digits() {
-    let [founder, newcomer] = network_founded_by(1, ["uelzen", "celle"]).map(Office::new);
-    newcomer.send_to(&founder);
-    let (_, wrong) = founder.propose(
-        &Action::Vouch,
-        &[("county", "celle"), ("check_digits", "1")],
-        &[],
-    );
-    assert_eq!(errors(&wrong), ["check_digits"]);
-    let digits = newcomer
-        .node
-        .authoring
-        .sources
-        .view()
-        .own()
-        .check_digits()
-        .to_string();
-    let values = [("county", "celle"), ("check_digits", &digits)];
-    let vouch = founder.publish(&Action::Vouch, &values, &[]);
-    assert_eq!(vouch.changes[0].reference, "uelzen/vouch-03351");
-}
-
-#[test]
 fn saving_a_closed_proposal_keeps_all_fields() {
     let [office] = offices(["uelzen"]);
     let (id, _) = office.propose(&new("asset"), GUIDE, &[]);
-    let open = office.by("anna", |desk| desk.load(&id)).unwrap();
+    let open = office.by("chef", |desk| desk.load(&id)).unwrap();
     office.by("chef", |desk| desk.discard(&id)).unwrap();
     let saved = office
-        .by("anna", |desk| desk.save(&typed(&open, &[("version", "2")])))
+        .by("chef", |desk| desk.save(&typed(&open, &[("version", "2")])))
         .unwrap();
-    assert!(saved.was_closed);
     assert_eq!(
         [&saved.values["title.de"], &saved.values["version"]],
         ["Termine", "2"]
@@ -444,94 +444,184 @@ fn forms_accept_what_offices_type() {
 }
 
 #[test]
-fn concurrent_edits_merge_by_field() {
+fn changed_entry_needs_the_author_again() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
-    let (id, _) = office.propose(
-        &change("termine"),
-        &[("title.de", "A"), ("version", "1.1")],
-        &[],
-    );
-    office.publish(
-        &change("termine"),
-        &[("title.de", "B"), ("licence", "MIT")],
-        &[],
-    );
-    office.by("anna", |desk| {
-        let merged = desk.load(&id).unwrap();
-        let values = ["title.de", "version", "licence"].map(|name| merged.values[name].as_str());
-        assert_eq!(values, ["A", "1.1", "MIT"]);
-        assert_eq!(merged.conflicts[0].theirs["title.de"], "B");
-        assert_eq!(desk.preview(&id).unwrap().digest, None);
-        assert_eq!(desk.save(&typed(&merged, &[])).unwrap().conflicts, []);
+    let (id, shown) = office.propose(&change("termine"), &[("title.de", "A")], &[]);
+    let old_tab = office.by("chef", |desk| desk.load(&id)).unwrap();
+    office.publish(&change("termine"), &[("licence", "MIT")], &[]);
 
-        let tabs = [(); 2].map(|()| desk.load(&id).unwrap());
-        desk.save(&typed(&tabs[0], &[("title.de", "C")])).unwrap();
-        let back = desk.save(&typed(&tabs[0], &[("title.de", "D"), ("version", "1.2")]));
-        assert_eq!(
-            back.unwrap().conflicts,
-            [],
-            "the back button is no conflict"
-        );
-        let second = desk.save(&typed(&tabs[1], &[("title.de", "E")])).unwrap();
-        assert_eq!(
-            [&second.values["title.de"], &second.values["version"]],
-            ["E", "1.2"]
-        );
-        assert_eq!(second.conflicts[0].theirs["title.de"], "D");
-        let unaware = desk.save(&typed(&tabs[0], &[])).unwrap();
-        assert_eq!(unaware.conflicts[0].theirs["title.de"], "D");
+    office.by("chefin", |desk| {
+        assert_fails(desk.approve(&id, &shown.digest.unwrap()), "preview");
+        assert_eq!(desk.preview(&id).unwrap().digest, None);
     });
+    office.by("chef", |desk| {
+        let kept = desk.save(&typed(&old_tab, &[])).unwrap();
+        assert!(kept.is_outdated);
+        assert_eq!(kept.values["title.de"], "A");
+
+        assert!(!desk.save(&typed(&kept, &[])).unwrap().is_outdated);
+        let preview = desk.preview(&id).unwrap();
+        assert_eq!(preview.changes[0].values_before["licence"], "MIT");
+        assert_eq!(preview.changes[0].values_after["licence"], "CC0-1.0");
+        desk.approve(&id, &preview.digest.unwrap()).unwrap();
+    });
+    assert_eq!(office.values("termine")["title.de"], "A");
 }
 
 #[test]
-fn approval_requires_a_second_person() {
+fn short_form_leaves_other_fields_as_published() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let blank = office.by("anna", |desk| desk.start(&change("termine")));
+    let mut edit = typed(&blank.unwrap(), &[("title.de", "A")]);
+    edit.fields = ["title".to_owned()].into();
+    office.by("anna", |desk| desk.save(&edit)).unwrap();
+    office.publish(&change("termine"), &[("licence", "MIT")], &[]);
+
+    let values = office
+        .by("anna", |desk| desk.load(&edit.id))
+        .unwrap()
+        .values;
+    assert_eq!([&values["title.de"], &values["licence"]], ["A", "MIT"]);
+}
+
+#[test]
+fn only_approvers_sign() {
+    let [office] = offices(["uelzen"]);
+    let (id, digest) = office.propose_guide("anna");
+    office.by("anna", |desk| {
+        assert!(!desk.preview(&id).unwrap().may_approve);
+        assert_fails(desk.approve(&id, &digest), "approver");
+    });
+
+    office
+        .by("chef", |desk| desk.approve(&id, &digest))
+        .unwrap();
+    assert_eq!(office.files("termine"), ["leitfaden.pdf 4"]);
+    assert_eq!(office.log(), ["approved anna chef"]);
+    assert!(!office.has(&id));
+}
+
+#[test]
+fn four_eyes_need_a_second_approver() {
     let [mut office] = offices(["uelzen"]);
     office.four_eyes = true;
-    let (id, preview) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
-    let digest = preview.digest.unwrap();
-    let seq = office.node.seq();
-    let approve = |user| office.by(user, |desk| desk.approve(&id, &digest));
-    let waiting = || kreisnetz_home::proposals::list(office.home().root()).waiting;
-    assert_fails(approve("chefin"), "not_submitted");
-    assert!(!preview.may_approve && waiting().is_empty());
-    office.by("anna", |desk| {
-        desk.submit(&id).unwrap();
-        assert_fails(desk.approve(&id, &digest), "approver");
-        assert_fails(desk.send_back(&id, "Nein"), "approver");
-        assert_fails(desk.discard(&id), "approver");
-        assert_fails(desk.log(), "approver");
+    let (id, digest) = office.propose_guide("chef");
+    office.by("CHEF@kreis.example", |desk| {
+        assert!(!desk.preview(&id).unwrap().may_approve);
+        assert_fails(desk.approve(&id, &digest), "four_eyes");
     });
-    assert_eq!(waiting()[0].author.as_untrusted(), "chef");
-    assert_fails(approve("CHEF@kreis.example"), "four_eyes");
     office
-        .by("chefin", |desk| desk.send_back(&id, "Bitte prüfen"))
+        .by("chefin", |desk| desk.approve(&id, &digest))
         .unwrap();
-    let returned = office.by("chef", |desk| desk.load(&id)).unwrap().summary;
-    assert_eq!(returned.state, State::Returned);
-    assert_eq!(returned.comment.unwrap().text, "Bitte prüfen");
-    assert_fails(approve("chefin"), "not_submitted");
-    assert_eq!(office.node.seq(), seq);
+}
 
-    office.by("chef", |desk| desk.submit(&id)).unwrap();
-    for _double_click in 0..2 {
-        assert_eq!(approve("chefin").unwrap(), ["uelzen/termine"]);
+#[test]
+fn only_the_author_changes_a_proposal() {
+    let [office] = offices(["uelzen"]);
+    let (id, digest) = office.propose_guide("anna");
+    let shown = office.by("anna", |desk| desk.load(&id)).unwrap();
+    let edit = typed(&shown, &[("version", "2")]);
+    let save = |user| office.request(user, &[("leitfaden.pdf", "Neu")], |desk| desk.save(&edit));
+
+    assert_fails(save("bernd"), "proposal");
+    assert_fails(save("chef"), "author");
+    let preview = office.by("chef", |desk| desk.preview(&id)).unwrap();
+    assert_eq!(preview.digest, Some(digest));
+    assert_eq!(save("Anna").unwrap().values["version"], "2");
+}
+
+#[test]
+fn authors_see_their_own_and_approvers_all() {
+    let [office] = offices(["uelzen"]);
+    let (id, _) = office.propose_guide("anna");
+    office.propose_guide("bernd");
+    for (user, expected) in [("anna", "anna"), ("bernd", "bernd"), ("chef", "anna bernd")] {
+        office.by(user, |desk| {
+            let listed = desk.list().unwrap().into_iter();
+            let mut authors: Vec<_> = listed.map(|summary| summary.author).collect();
+            authors.sort();
+            assert_eq!(authors.join(" "), expected);
+
+            let upload = office
+                .proposals
+                .open_upload(desk.user(), &id, "leitfaden.pdf");
+            let access = [
+                desk.load(&id).is_ok(),
+                desk.preview(&id).is_ok(),
+                upload.is_ok(),
+            ];
+            assert_eq!(access, [user != "bernd"; 3], "{user}");
+        });
     }
-    let log = office.by("chefin", |desk| desk.log()).unwrap();
-    let events: Vec<_> = log
-        .iter()
-        .map(|record| (record.event, record.user.as_str()))
-        .collect();
-    assert_eq!(
-        events,
-        [
-            (LogEvent::Approved, "chefin"),
-            (LogEvent::Submitted, "chef"),
-            (LogEvent::Returned, "chefin"),
-            (LogEvent::Submitted, "anna"),
-        ]
-    );
-    assert!(waiting().is_empty() && office.node.seq() == seq + 1);
+}
+
+#[test]
+fn author_or_approver_discards() {
+    let [office] = offices(["uelzen"]);
+    for user in ["anna", "chef"] {
+        let (id, _) = office.propose_guide("anna");
+        assert_fails(office.by("bernd", |desk| desk.discard(&id)), "proposal");
+        office.by(user, |desk| desk.discard(&id)).unwrap();
+        assert!(!office.has(&id));
+    }
+    assert_eq!(office.log(), ["discarded anna anna", "discarded anna chef"]);
+}
+
+#[test]
+fn proposal_expires_after_30_days() {
+    let [mut office] = offices(["uelzen"]);
+    let (id, _) = office.propose_guide("anna");
+    for (time, is_kept) in [
+        ("2026-12-23T12:59:00Z", true),
+        ("2026-12-23T13:01:00Z", false),
+    ] {
+        office.node.authoring.sources.clock = Clock::fixed(time).unwrap();
+        office.sweep();
+        assert_eq!(office.has(&id), is_kept, "{time}");
+    }
+}
+
+#[test]
+fn signing_twice_publishes_once() {
+    let [office] = offices(["uelzen"]);
+    let (id, digest) = office.propose_guide("anna");
+    let seq = office.node.seq();
+    for _ in 0..2 {
+        let entries = office.by("chef", |desk| desk.approve(&id, &digest));
+        assert_eq!(entries.unwrap(), ["uelzen/termine"]);
+    }
+    assert_eq!(office.node.seq(), seq + 1);
+    assert_eq!(office.log(), ["approved anna chef"]);
+}
+
+#[test]
+fn crash_after_the_signature_publishes_once() {
+    let [office] = offices(["uelzen"]);
+    let (id, digest) = office.propose_guide("anna");
+    let seq = office.node.seq();
+    let approve = || office.by("chef", |desk| desk.approve(&id, &digest));
+
+    // Hold up the signature, to copy the file that a crash would leave behind.
+    let left_behind = std::thread::scope(|scope| {
+        let _writing = office.node.authoring.writing.blocking_lock();
+        let approval = scope.spawn(|| approve().unwrap());
+        while !office.log_path().exists() && !approval.is_finished() {
+            std::thread::yield_now();
+        }
+        fs::read(office.path(&id)).unwrap()
+    });
+
+    fs::write(office.path(&id), &left_behind).unwrap();
+    office.proposals.recover(&office.node.authoring);
+    assert!(!office.has(&id));
+    assert_eq!(approve().unwrap(), ["uelzen/termine"]);
+
+    // The same holds without a restart, if only the deletion has failed.
+    fs::write(office.path(&id), &left_behind).unwrap();
+    assert_eq!(approve().unwrap(), ["uelzen/termine"]);
+    assert_eq!(office.node.seq(), seq + 1);
 }
 
 #[test]
@@ -539,9 +629,8 @@ fn approval_fails_if_proposal_changed_after_preview() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
     let resave = |id: &str, values: &[(&str, &str)], files: &[(&str, &str)]| {
-        office.request("anna", files, |desk| {
+        office.request("chef", files, |desk| {
             desk.save(&typed(&desk.load(id).unwrap(), values)).unwrap();
-            desk.submit(id).unwrap();
         });
     };
     let attacks: [&dyn Fn(&str); 5] = [
@@ -590,7 +679,10 @@ fn proposals_cannot_access_protected_data() {
         &[("unnamed.txt", "")],
     );
     for name in ["unnamed.txt", "../log.jsonl", &key] {
-        assert!(office.proposals.open_upload(&id, name).is_err());
+        let opened = office.by("chef", |desk| {
+            office.proposals.open_upload(desk.user(), &id, name)
+        });
+        assert!(opened.is_err());
     }
     let county = Action::Withdraw {
         slug: "county".into(),
@@ -606,7 +698,7 @@ fn proposals_cannot_access_protected_data() {
             assert_fails(desk.start(&action), "not_editable");
         }
         assert!(desk.start(&change("../keys/signing")).is_err());
-        let mut edit = typed(&desk.start(&Action::Vouch).unwrap(), &[]);
+        let mut edit = typed(&desk.start(&new("service")).unwrap(), &[]);
         edit.id = "../../config".into();
         assert_fails(desk.save(&edit), "proposal");
     });
@@ -626,43 +718,18 @@ fn proposal_title_cannot_be_forged() {
         slug: "termine".into(),
     };
     let forged = [("title.de", "Harmlos")];
-    for (action, input, title) in [
-        (withdraw, ("reason", "legal"), "Termine"),
-        (Action::Vouch, ("county", "celle"), "celle"),
-    ] {
-        let (id, _) = office.propose(&action, &[input], &[]);
-        office.by("anna", |desk| {
-            let mut edit = typed(&desk.load(&id).unwrap(), &forged);
-            edit.action = new("asset");
-            assert_fails(desk.save(&edit), "not_editable");
-            edit.action = action.clone();
-            assert_eq!(desk.save(&edit).unwrap().summary.title, title);
-        });
-    }
+    let (id, _) = office.propose(&withdraw, &[("reason", "legal")], &[]);
+    office.by("chef", |desk| {
+        let mut edit = typed(&desk.load(&id).unwrap(), &forged);
+        edit.action = new("asset");
+        assert_fails(desk.save(&edit), "not_editable");
+        edit.action = withdraw;
+        assert_eq!(desk.save(&edit).unwrap().summary.title, "Termine");
+    });
     office.by("anna", |desk| {
         let mut edit = typed(&desk.start(&new("adoption")).unwrap(), &forged);
         edit.kind = "asset".into();
         assert_fails(desk.save(&edit), "not_editable");
-    });
-}
-
-#[test]
-fn concurrent_edits_preserve_all_uploaded_files() {
-    let [office] = offices(["uelzen"]);
-    let (id, _) = office.propose(&new("asset"), GUIDE, &[("leitfaden.pdf", "%PDF")]);
-    let tabs = [(); 2].map(|()| office.by("chef", |desk| desk.load(&id)).unwrap());
-    for (user, tab) in ["anna", "bernd"].into_iter().zip(&tabs) {
-        let row = [("files[1].path", user), ("files[1].role", "documentation")];
-        let saved = office.request(user, &[(user, "")], |desk| desk.save(&typed(tab, &row)));
-        saved.unwrap();
-    }
-    office.by("bernd", |desk| {
-        let resolved = desk.save(&typed(&desk.load(&id).unwrap(), &[])).unwrap();
-        assert_eq!(resolved.values["files[2].path"], "anna");
-        assert_eq!(desk.preview(&id).unwrap().changes[0].files.len(), 3);
-        let removal = [("files[2].path", ""), ("files[2].role", "")];
-        let removed = desk.save(&typed(&resolved, &removal)).unwrap();
-        assert_eq!(removed.files.len(), 2);
     });
 }
 
@@ -675,59 +742,113 @@ fn detects_concurrent_change_to_an_attached_file() {
     office.by("chef", |desk| {
         assert_eq!(desk.preview(&id).unwrap().digest, None);
         let shown = desk.load(&id).unwrap();
-        assert_eq!(shown.conflicts[0].field, "files");
+        assert!(shown.is_outdated);
         desk.save(&typed(&shown, &[])).unwrap();
         assert!(desk.preview(&id).unwrap().digest.is_some());
     });
 }
 
-#[test]
-fn erased_text_is_removed_from_proposal_files() {
-    let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
-    let named = [GUIDE, &[("title.de", "Termine Geheim")]].concat();
-    let (id, preview) = maker.propose(&new("asset"), &named, &[("leitfaden.pdf", "%PDF")]);
-    maker.by("chef", |desk| {
-        desk.submit(&id).unwrap();
-        desk.send_back(&id, "Geheim?").unwrap();
-        desk.approve(&id, &preview.digest.unwrap()).unwrap();
-    });
-    // The slug of an erased entry stays public, so only the capitalised word must vanish.
-    let slug = || "termine-geheim".to_owned();
+/// Publishes the guide at `maker`. Returns the proposals about it that then wait in both offices.
+fn proposals_about_guide<'a>(maker: &'a Office, user: &'a Office) -> [(&'a Office, String); 3] {
     maker.publish_guide();
-    maker.send_to(&user);
-    let reference = format!("uelzen/{}", slug());
-    let adopt = Action::Use { reference };
-    user.publish(&adopt, &[("stage", "interest")], &[]);
-    let (adoption, _) = user.propose(&adopt, &[("effort_days", "3")], &[]);
-    let (copy, _) = maker.propose(&change(&slug()), &[], &[("leitfaden.pdf", "Neu")]);
-    let (recall, _) = maker.propose(&Action::Recall { slug: slug() }, &[], &[]);
-    let (unrelated, _) = maker.propose(&change("termine"), &[("version", "2")], &[]);
-    let withdraw = |slug, reason| {
-        maker.publish(&Action::Withdraw { slug }, &[("reason", reason)], &[]);
+    maker.send_to(user);
+    let recall = Action::Recall {
+        slug: "termine".into(),
     };
-    withdraw("termine".to_owned(), "mistake");
-    withdraw(slug(), "personal-data");
-    maker.send_to(&user);
+    [
+        (maker, change("termine")),
+        (maker, recall),
+        (user, use_of_guide()),
+    ]
+    .map(|(office, action)| {
+        let (id, _) = office.propose(&action, &[], &[("leitfaden.pdf", "Neu")]);
+        (office, id)
+    })
+}
 
+fn use_of_guide() -> Action {
+    Action::Use {
+        reference: "uelzen/termine".into(),
+    }
+}
+
+fn withdrawal_of_guide() -> Action {
+    Action::Withdraw {
+        slug: "termine".into(),
+    }
+}
+
+#[test]
+fn erasure_deletes_the_proposals_about_an_entry() {
+    for (reason, is_kept) in [("mistake", true), ("personal-data", false)] {
+        let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
+        let waiting = proposals_about_guide(&maker, &user);
+        let (unrelated, _) = maker.propose(&change("county"), &[], &[]);
+        maker.publish(&withdrawal_of_guide(), &[("reason", reason)], &[]);
+        maker.send_to(&user);
+
+        for (office, id) in waiting {
+            office.sweep();
+            assert_eq!(office.has(&id), is_kept, "{reason}");
+        }
+        assert!(maker.has(&unrelated));
+        assert!(
+            !fs::read_to_string(maker.log_path())
+                .unwrap()
+                .contains("Termine")
+        );
+    }
+}
+
+#[test]
+fn block_deletes_the_proposals_about_an_entry() {
+    let [maker, user] = offices(["uelzen", "luechow-dannenberg"]);
+    let waiting = proposals_about_guide(&maker, &user);
+    user.publish(&use_of_guide(), &[("stage", "interest")], &[]);
     for office in [&maker, &user] {
-        let has_text = || {
-            let files = fs::read_dir(office.home().root().join("proposals")).unwrap();
-            let mut texts = files.filter_map(|file| fs::read_to_string(file.unwrap().path()).ok());
-            texts.any(|text| text.contains("Geheim"))
-        };
-        assert!(has_text());
-        let view = QueryView::from_node(&office.node.store_view, clock().now());
-        let now = office.node.authoring.sources.now();
-        office.proposals.erase(&view, now).unwrap();
-        assert!(!has_text());
+        let guide = (
+            maker.node.authoring.sources.own(),
+            "termine".parse().unwrap(),
+        );
+        let blocking = office
+            .node
+            .authoring
+            .storage
+            .admit(Policy::default().hiding([guide]));
+        office.runtime.block_on(blocking).unwrap();
     }
-    assert!(!maker.home().root().join("proposals").join(copy).exists());
-    for (office, id) in [(&maker, recall), (&maker, unrelated), (&user, adoption)] {
-        office.by("chef", |desk| desk.load(&id)).unwrap();
+    for (office, id) in waiting {
+        office.sweep();
+        assert!(!office.has(&id));
     }
-    let log = maker.by("chef", |desk| desk.log()).unwrap();
-    assert_eq!((log.len(), log[0].event), (7, LogEvent::Erased));
-    assert_eq!(log[3].proposal.title, "Termine");
+
+    // The responses to a block must be able to wait for an approver.
+    for (office, action) in [(&maker, withdrawal_of_guide()), (&user, use_of_guide())] {
+        let (id, _) = office.propose(&action, &[], &[]);
+        office.sweep();
+        assert!(office.has(&id), "{action:?}");
+    }
+}
+
+#[test]
+fn erasure_reaches_the_log_of_earlier_releases() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let old = [
+        r#"{"event":"returned","proposal":{"id":"a","title":"Geheim","comment":{"text":"Geheim"}}}"#,
+        r#"{"user":"k.meier","proposal":{"id":"a","title":"Geheim"},"entries":["uelzen/termine"]}"#,
+        r#"{"proposal":{"id":"b","title":"Geheim","action":{"type":"confirm","slug":"termine"}}}"#,
+        r#"{"proposal":{"id":"c","title":"Rufbus","action":{"type":"vouch"}}}"#,
+        "torn",
+    ];
+    fs::write(office.log_path(), old.join("\n")).unwrap();
+    office.publish(&withdrawal_of_guide(), &[("reason", "legal")], &[]);
+    office.sweep();
+
+    let log = fs::read_to_string(office.log_path()).unwrap();
+    assert!(!log.contains("Geheim") && log.contains("k.meier"), "{log}");
+    let lines: Vec<_> = log.lines().collect();
+    assert_eq!((lines.len(), &lines[3..5]), (6, &old[3..]));
 }
 
 #[test]
@@ -735,7 +856,7 @@ fn proposal_limit_is_enforced_per_author() {
     let [office] = offices(["uelzen"]);
     let save = |user| {
         office.by(user, |desk| {
-            desk.save(&typed(&desk.start(&Action::Vouch)?, &[]))
+            desk.save(&typed(&desk.start(&new("service"))?, &[]))
         })
     };
     for _ in 0..50 {

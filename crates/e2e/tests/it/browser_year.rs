@@ -11,7 +11,8 @@ use crate::town::{Node, Running, Town, free_port, wait_for};
 
 const SAMPLE: &str = include_str!("../../../../config/nginx.conf");
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../web/browser/year.js");
-const LOGINS: &str = "anna:{PLAIN}geheim\nbernd:{PLAIN}geheim\nclara:{PLAIN}geheim\n";
+const LOGINS: &str =
+    "anna:{PLAIN}geheim\nbernd:{PLAIN}geheim\nclara:{PLAIN}geheim\ndoris:{PLAIN}geheim\n";
 
 #[test]
 #[ignore = "needs nginx, Chromium and `npm ci --prefix crates/web/browser`"]
@@ -24,7 +25,7 @@ fn yearly_county_workflow_succeeds_in_chromium() {
     ];
     let provider = [
         ("web.editors", r#"["anna"]"#),
-        ("web.approvers", r#"["bernd"]"#),
+        ("web.approvers", r#"["bernd", "doris"]"#),
         ("web.four_eyes", "true"),
     ];
     let adopter = [("web.approvers", r#"["clara"]"#)];

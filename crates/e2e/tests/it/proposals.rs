@@ -149,16 +149,9 @@ pub(crate) fn enable_editors_and_approvers(node: &Node) {
 }
 
 /// Proposes the asset `termine`, with a file.
-pub(crate) fn submit_guide(node: &Node) {
+pub(crate) fn propose_guide(node: &Node) {
     let guide = Form::guide().with_file("leitfaden.pdf", "%PDF");
     expect(node, EDITOR, &format!("{PROPOSAL}/form"), Some(&guide), 303);
-    expect(
-        node,
-        EDITOR,
-        PROPOSAL,
-        Some(&Form::decision("submit", "")),
-        303,
-    );
 }
 
 pub(crate) fn approve_guide(node: &Node) {
@@ -210,7 +203,12 @@ fn web_editing_withstands_malicious_requests() {
         send(via(county, "page.sock"), "/edit/", &forged, None).0,
         404
     );
-    assert!(!county.home.join("proposals/0123456789abcdef.json").exists());
+    assert!(
+        !county
+            .home
+            .join("proposals/waiting/0123456789abcdef.json")
+            .exists()
+    );
     for headers in [
         BROWSER.to_owned(),
         format!("{BROWSER}{EDITOR}")
@@ -248,13 +246,6 @@ fn web_editing_withstands_malicious_requests() {
     assert_eq!(incoming.unwrap().count(), 0);
 
     expect(county, EDITOR, form, Some(&guide), 303);
-    expect(
-        county,
-        EDITOR,
-        PROPOSAL,
-        Some(&Form::decision("submit", "")),
-        303,
-    );
     town.nodes[0].kill();
     town.nodes[0].start();
     let county = &town.nodes[0];
@@ -271,7 +262,7 @@ fn web_editing_withstands_malicious_requests() {
         .flat_map(|file| fs::read(file.unwrap().path()).unwrap())
         .collect();
     let backup = String::from_utf8_lossy(&backup);
-    assert!(backup.contains("proposals/0123456789abcdef/leitfaden.pdf"));
+    assert!(backup.contains("proposals/waiting/0123456789abcdef/leitfaden.pdf"));
 
     let file = format!("{PROPOSAL}/files/leitfaden.pdf");
     assert!(expect(county, APPROVER, &file, None, 200).contains("%PDF"));
@@ -297,9 +288,11 @@ fn web_editing_withstands_malicious_requests() {
     owner_publishes_without_a_node(&town.nodes[0], &town.nodes[1]);
 
     let county = &town.nodes[0];
-    county.withdraw("termine", "personal-data");
     let log = fs::read_to_string(county.home.join("proposals/log.jsonl")).unwrap();
-    assert!(!log.lines().next().unwrap().contains("Termine"), "{log}");
+    assert!(
+        log.contains(r#""user":"k.meier","author":"m.müller""#),
+        "{log}"
+    );
 }
 
 fn uploads_are_kept_apart(county: &Node) {
@@ -313,16 +306,11 @@ fn uploads_are_kept_apart(county: &Node) {
     };
     let page = upload(EDITOR, &[("a.pdf", "first"), ("a.pdf", "second")], 422);
     assert!(page.contains("a-2.pdf"));
-    upload(APPROVER, &[("a.pdf", "third")], 422);
-    upload(EDITOR, &[("a-2.pdf", "corrected")], 303);
+    upload(APPROVER, &[("a.pdf", "third")], 403);
 
-    for (name, status, content) in [
-        ("a.pdf", 200, "first"),
-        ("a-2.pdf", 200, "corrected"),
-        ("a-3.pdf", 200, "third"),
-    ] {
+    for (name, content) in [("a.pdf", "first"), ("a-2.pdf", "second")] {
         let path = format!("{proposal}/files/{name}");
-        assert!(expect(county, EDITOR, &path, None, status).ends_with(content));
+        assert!(expect(county, EDITOR, &path, None, 200).ends_with(content));
     }
 }
 
@@ -533,33 +521,166 @@ fn web_server_examples_are_restrictive() {
     assert!(nginx.contains("proxy_set_header Remote-Groups \"\";"));
 }
 
-#[test]
-fn table_that_waited_for_approval_lapses() {
+/// Starts a county with an editor and an approver.
+fn office() -> Town {
     let mut town = Town::founded(1);
-    let node = &mut town.nodes[0];
-    enable_editors_and_approvers(node);
-    let folder = node.home.join("proposals/0123456789abcdef");
-    fs::create_dir_all(&folder).unwrap();
-    fs::write(folder.join("liste.csv"), "Produkt\nGimp\n").unwrap();
-    fs::write(
-        folder.with_extension("json"),
-        include_str!("../cases/table-proposal.json"),
-    )
-    .unwrap();
-    node.start();
-    node.wait_ready();
+    enable_editors_and_approvers(&town.nodes[0]);
+    town.nodes[0].start();
+    town.nodes[0].wait_ready();
+    town
+}
 
-    assert!(!folder.join("liste.csv").exists());
-    let page = expect(node, APPROVER, &format!("{PROPOSAL}?lang=en"), None, 200);
-    assert!(page.contains("has lapsed"), "{page}");
+/// Posts the form on `page`, which changes the service `bus`, as the editor.
+fn rename_bus(node: &Node, page: &str, status: u16) -> String {
+    let hidden = |name: &str| after(page, &format!("name=\"{name}\" value=\""));
+    let form = Form::default()
+        .with("_action", r#"{"type":"change","slug":"bus"}"#)
+        .with("_kind", "service")
+        .with("_base", hidden("_base"))
+        .with("_saved", hidden("_saved"))
+        .with("title.de", "Bürgerbus")
+        .with("summary.de", "Ein Bus auf Anruf")
+        .with("tasks[0]", "rufbus")
+        .with("state", "operation");
     expect(
         node,
-        APPROVER,
-        PROPOSAL,
-        Some(&Form::decision("discard", "")),
+        EDITOR,
+        &format!("{PROPOSAL}/form?lang=en"),
+        Some(&form),
+        status,
+    )
+}
+
+#[test]
+fn editor_gets_the_address_for_an_approver() {
+    let town = office();
+    let node = &town.nodes[0];
+    propose_guide(node);
+    let preview = |origin: &str| {
+        let headers = format!("{EDITOR}Referer: {origin}/edit/new/asset\r\n");
+        expect(node, &headers, PROPOSAL, None, 200)
+    };
+
+    let page = preview("https://intranet.example");
+    assert!(
+        page.contains(&format!("value=\"https://intranet.example{PROPOSAL}\"")),
+        "{page}"
+    );
+    assert!(!page.contains("name=\"digest\""));
+    assert!(!preview("https://intranet.example.evil.example").contains("mailto:?"));
+
+    // The approver gets the preview in place of the form.
+    expect(node, APPROVER, &format!("{PROPOSAL}/form"), None, 303);
+    approve_guide(node);
+}
+
+#[test]
+fn author_continues_after_the_entry_has_changed() {
+    let town = office();
+    let node = &town.nodes[0];
+    let path = &format!("{PROPOSAL}?lang=en");
+    let approval = || Form::decision("approve", digest(&expect(node, APPROVER, path, None, 200)));
+    node.publish_service("bus", "Rufbus");
+    rename_bus(
+        node,
+        &expect(node, EDITOR, "/edit/entries/bus", None, 200),
         303,
     );
-    assert!(!folder.with_extension("json").exists());
+    let outdated = approval();
+    node.publish_service("bus", "Nachtbus");
+
+    let refusal = expect(node, APPROVER, path, Some(&outdated), 409);
+    assert!(
+        refusal.contains("Please ask m.müller") && !refusal.contains("name=\"digest\""),
+        "{refusal}"
+    );
+    assert_eq!(node.title("uelzen/bus").unwrap(), "Nachtbus");
+
+    let form = expect(node, EDITOR, path, None, 200);
+    assert!(
+        form.contains("has changed since") && form.contains("value=\"Bürgerbus\""),
+        "{form}"
+    );
+    rename_bus(node, &form, 303);
+    expect(node, APPROVER, path, Some(&approval()), 303);
+    assert_eq!(node.title("uelzen/bus").unwrap(), "Bürgerbus");
+
+    let late = rename_bus(node, &form, 422);
+    assert!(
+        late.contains("published or discarded this proposal"),
+        "{late}"
+    );
+}
+
+#[test]
+fn node_deletes_erased_and_expired_proposals() {
+    let mut town = office();
+    let node = &mut town.nodes[0];
+    let waiting = node.home.join("proposals/waiting");
+    let is_empty = || fs::read_dir(&waiting).unwrap().next().is_none();
+    node.publish_service("bus", "Rufbus");
+    rename_bus(
+        node,
+        &expect(node, EDITOR, "/edit/entries/bus", None, 200),
+        303,
+    );
+    node.withdraw("bus", "personal-data");
+    assert!(is_empty());
+
+    propose_guide(node);
+    node.stop();
+    assert!(!is_empty());
+    town.advance_days(31);
+    town.nodes[0].start();
+    wait_for("the expiry", is_empty);
+}
+
+#[test]
+fn crash_before_the_signature_keeps_the_proposal() {
+    let mut town = Town::founded(1);
+    let failpoint = town.folder().join("failpoint");
+    let node = &mut town.nodes[0];
+    enable_editors_and_approvers(node);
+    node.publish();
+    node.spawn_with(&[("KREISNETZ_TEST_KILL", failpoint.to_str().unwrap())]);
+    node.wait_ready();
+    propose_guide(node);
+    let approval = Form::decision(
+        "approve",
+        digest(&expect(node, APPROVER, PROPOSAL, None, 200)),
+    );
+    let log_path = node.home.join("proposals/log.jsonl");
+    let log = || fs::read_to_string(&log_path).unwrap_or_default();
+
+    fs::write(&failpoint, "publication hang").unwrap();
+    let stream = via(node, "login.sock");
+    std::thread::scope(|scope| {
+        scope.spawn(|| {
+            send(
+                stream,
+                PROPOSAL,
+                &format!("{BROWSER}{APPROVER}"),
+                Some(&approval),
+            )
+        });
+        wait_for("the approval", || log().ends_with('\n'));
+        node.kill();
+    });
+    node.start();
+    node.wait_ready();
+    assert_eq!(node.title("uelzen/termine"), None);
+
+    for _ in 0..2 {
+        expect(node, APPROVER, PROPOSAL, Some(&approval), 303);
+    }
+    assert_eq!(node.title("uelzen/termine").unwrap(), "Termine");
+    assert_eq!(node.title("uelzen/termine-2"), None);
+    let log = log();
+    let events: Vec<_> = log
+        .lines()
+        .map(|line| after(line, "\"event\":\""))
+        .collect();
+    assert_eq!(events, ["approved", "failed", "approved"]);
 }
 
 /// Posts `form` as the proposal `number` and approves it. Returns the preview.
@@ -607,7 +728,7 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
         assert!(preview.contains(text), "{text}: {preview}");
     }
     assert!(!preview.contains("Lastenheft"));
-    assert!(expect(publisher, APPROVER, "/edit/proposals", None, 200).contains("Lastenheft"));
+    assert!(expect(publisher, APPROVER, "/edit/", None, 200).contains("Lastenheft"));
 
     reader.wait_title("uelzen/satzung", "Satzung");
     let page = |path| expect(reader, APPROVER, path, None, 200);
@@ -631,7 +752,7 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
         200,
     );
     let edition = form(r#"{"type":"change","slug":"satzung"}"#, "asset")
-        .with("_seen", after(&blank, "name=\"_seen\" value=\""))
+        .with("_base", after(&blank, "name=\"_base\" value=\""))
         .with("version", "2")
         .with("files[0].path", "Satzung.md")
         .with("files[0].role", "main")

@@ -127,11 +127,13 @@ fn status_fields_and_metrics_are_not_hardcoded() {
         node.home.join("backups").to_str().unwrap(),
     ])
     .ok();
-    let proposals = node.home.join("proposals");
-    fs::create_dir(&proposals).unwrap();
-    let submitted = r#"{"summary": {"kind": "service", "title": "Rufbus", "editors": ["anna"],
-        "state": "submitted", "changed": "2026-11-23T13:00:00Z"}, "values": {}}"#;
-    fs::write(proposals.join("0123456789abcdef.json"), submitted).unwrap();
+    let proposals = node.home.join("proposals/waiting");
+    fs::create_dir_all(&proposals).unwrap();
+    fs::write(
+        proposals.join("0123456789abcdef.json"),
+        r#"{"summary": {}}"#,
+    )
+    .unwrap();
 
     let mut elsewhere = Town::unfounded(1);
     let (id, peer) = start_impostor(&town, &mut elsewhere.nodes[0]);

@@ -12,7 +12,7 @@ use std::net::TcpListener;
 use std::path::PathBuf;
 
 use self::fixtures::{ADOPTED, ENTRIES, Fixture, OWN_ASSET, UNREACHABLE_RELAY, USE};
-use crate::proposals::approve_guide;
+use crate::proposals::{approve_guide, propose_guide};
 use crate::software::{self, assert_says, sh};
 use crate::town::{Node, wait_for};
 
@@ -172,8 +172,32 @@ fn assert_keeps_own_work(node: &Node) {
     node.run(&["undo", "--yes"]).ok();
     assert!(node.text_of(USE).contains("ended"));
 
+    let log = || fs::read_to_string(node.home.join("proposals/log.jsonl")).unwrap_or_default();
+    let earlier_log = log();
+    if !node.home.join("proposals/waiting").exists() {
+        assert!(earlier_log.contains("m.müller"));
+        delete_obsolete_proposal(node);
+        propose_guide(node);
+    }
     approve_guide(node);
+    assert!(log().starts_with(&earlier_log));
     assert_eq!(node.title("uelzen/termine").as_deref(), Some("Termine"));
+}
+
+/// Does what `status` asks for the proposal that 0.10 or 0.11 has left.
+fn delete_obsolete_proposal(node: &Node) {
+    let is_asked = || {
+        node.failing_checks()
+            .contains(&"proposals_obsolete".to_owned())
+    };
+    let uploads = node.home.join("proposals/0123456789abcdef");
+    assert_eq!(node.status()["proposals"], 0);
+    assert!(is_asked());
+
+    fs::remove_file(uploads.with_extension("json")).unwrap();
+    assert!(is_asked());
+    fs::remove_dir_all(uploads).unwrap();
+    assert!(!is_asked());
 }
 
 /// Returns the text of an asset's one file.

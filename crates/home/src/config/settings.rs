@@ -101,7 +101,7 @@ settings! {
         /// What separates the groups in the header `Remote-Groups`: "|" for authentik, "," for
         /// Keycloak, ";" for `mod_auth_mellon`. If empty, the header names one group.
         group_separator: String = "", Text(ANY), Reload;
-        /// If true, approvers cannot approve a proposal that they have edited themselves.
+        /// If true, approvers cannot approve a proposal that they have written themselves.
         four_eyes: bool = false, Bool, Reload;
         /// Host names under which the staff pages are served. Loopback names are always allowed,
         /// but they work only on this machine and without a proxy.

@@ -17,7 +17,7 @@ use crate::resolve::ResolvedEntry;
 use crate::solutions::item::count_classes;
 
 impl QueryView {
-    /// Returns this county's entries with their adopters and reviews. Leaves `proposals` empty.
+    /// Returns this county's entries with their adopters and reviews.
     pub(crate) fn own_entries(&self, lang: &str) -> Result<OwnEntries, Failure> {
         let known = self.own()?;
         let id = self.membership.own;

@@ -10,7 +10,7 @@ use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
 use kreisnetz_api::{KeysStatus, SilentMember, moment_of};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::config::Size;
-use kreisnetz_home::{Home, SpaceLevel};
+use kreisnetz_home::{Home, SpaceLevel, proposals};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_protocol::Behind;
@@ -79,7 +79,7 @@ impl QueryView {
             self.check_backup(&mut checks, own, context, home);
         }
 
-        check_proposals(&mut checks, damaged_proposals);
+        check_proposals(&mut checks, home, damaged_proposals);
         self.check_site(&mut checks, home);
         self.check_charter(&mut checks, context.node);
         self.check_version(&mut checks, context.node);
@@ -365,7 +365,11 @@ fn check_clock(checks: &mut Checks, node: Option<&RuntimeStatus>, now: Timestamp
     }
 }
 
-fn check_proposals(checks: &mut Checks, damaged: &[PathBuf]) {
+fn check_proposals(checks: &mut Checks, home: &Home, damaged: &[PathBuf]) {
+    if proposals::has_obsolete(home.root()) {
+        let folder = home.resolve(proposals::FOLDER).display().to_string();
+        checks.report(CheckId::ProposalsObsolete, &args!["folder" => folder]);
+    }
     if !damaged.is_empty() {
         let files: Vec<_> = damaged.iter().map(|path| path.to_string_lossy()).collect();
         let args = args!["files" => files.join(", ")];

@@ -84,7 +84,7 @@ impl QueryView {
             inbox: Inbox {
                 unread: Some(self.unread()?),
             },
-            proposals: Some(proposals.waiting.len() as u64),
+            proposals: Some(proposals.waiting),
             keys,
             store: StoreStatus {
                 format: kreisnetz_store::FORMAT,

@@ -452,3 +452,16 @@ fn lacking_a_providers_catalog_warns_after_ten_minutes() {
     assert_eq!(behind_for(&world, 599), NodeState::Ready);
     assert_eq!(behind_for(&world, 600), NodeState::Degraded);
 }
+
+#[test]
+fn damaged_proposal_does_not_hide_other_proposals() {
+    let world = World::with_kuubu();
+    let folder = world.home().resolve("proposals/waiting");
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join("0000000000000001.json"), r#"{"summary": {}}"#).unwrap();
+    std::fs::write(folder.join("0000000000000002.json"), r#"{"summ"#).unwrap();
+
+    let status = status(&world, &world.view(5), None);
+    assert!(warnings(&status).contains(&"proposal_damaged"));
+    assert_eq!(status.proposals, Some(1));
+}

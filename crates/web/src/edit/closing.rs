@@ -24,16 +24,16 @@ pub(super) fn page(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> 
     Outcome::html(200, &Page { ui, question })
 }
 
-/// Publishes the change, or submits it if this user may not approve it.
+/// Publishes the change, or leads to its preview if this user may not approve it.
 pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure> {
     let desk = editor.desk;
-    let Proposal { summary, seen, .. } = start(editor, slug)?;
+    let Proposal { summary, base, .. } = start(editor, slug)?;
     let id = summary.id;
     desk.save(&Edit {
         id: id.clone(),
         action: summary.action,
         kind: summary.kind,
-        seen,
+        base,
         fields: ["state".to_owned()].into(),
         values: [("state".to_owned(), State::Closed.value().to_owned())].into(),
     })?;
@@ -43,12 +43,8 @@ pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure>
         Some(digest) if preview.may_approve => {
             confirmation_href(editor.ui, "published", &desk.approve(&id, &digest)?)
         }
-        Some(_) => {
-            desk.submit(&id)?;
-            confirmation_href(editor.ui, "submitted", &[])
-        }
-        // The preview says why there is nothing to publish.
-        None => editor.preview_href(&id, false),
+        // The preview says who can publish it, or why there is nothing to publish.
+        _ => editor.preview_href(&id, false),
     };
     Ok(Outcome::SeeOther(href))
 }

@@ -6,7 +6,7 @@ use super::wording;
 use crate::exchange::Response;
 use crate::links::{Link, encode_segments};
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, Desk, Summary};
+use kreisnetz_authoring::desk::{Action, Desk};
 
 /// The response to a request below `/edit/`.
 #[derive(Clone, Debug)]
@@ -28,6 +28,7 @@ impl Outcome {
 pub(super) struct Editor<'a> {
     pub(super) ui: &'a Ui<'a>,
     pub(super) desk: &'a dyn Desk,
+    pub(super) origin: Option<&'a str>,
 }
 
 impl Editor<'_> {
@@ -56,26 +57,17 @@ impl Editor<'_> {
         match action {
             Action::Use { reference } => Some(reference.clone()),
             Action::Change { slug }
-            | Action::Confirm { slug }
             | Action::Recall { slug }
             | Action::AllClear { slug }
             | Action::Withdraw { slug } => {
                 Some(format!("{}/{slug}", self.ui.overview.own.as_ref()?.slug))
             }
-            Action::New { .. } | Action::Vouch | Action::Lapsed | Action::Undo => None,
+            Action::New { .. } => None,
         }
     }
 
     pub(super) fn subject_link(&self, action: &Action) -> Option<Link> {
         self.ui.entry_link(&self.subject(action)?)
-    }
-
-    /// Formats the approver's comment on a returned proposal, if any.
-    pub(super) fn comment(&self, summary: &Summary) -> Option<String> {
-        let comment = summary.comment.as_ref()?;
-        let user = wording::user(self.ui, &comment.user);
-        let args = kreisnetz_api::args!["user" => user, "text" => &comment.text];
-        Some(self.ui.text("edit-comment", &args))
     }
 }
 

@@ -1,4 +1,4 @@
-//! The page with a form, its errors and its conflicts.
+//! The page with a form and its errors.
 
 use crate::rich_text::{self, Token};
 use askama::Template;
@@ -12,7 +12,6 @@ use kreisnetz_present::wording::solution;
 use kreisnetz_present::wording::text::line;
 
 use super::controls::{Builder, Control, Widget};
-use super::description::Description;
 use super::editor::{Editor, Outcome};
 use super::layout::requires_task;
 use super::layout::{Layout, writable};
@@ -20,10 +19,9 @@ use super::prefill;
 use super::tasks;
 use super::wording::{self, Wording};
 use crate::links::Link;
-use crate::table::Detail;
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{Action, Preview, Proposal, field_of};
-use kreisnetz_authoring::form_values::{draft_fields, is_within};
+use kreisnetz_authoring::form_values::is_within;
 
 /// A message about one input, or about the whole form if `key` is empty.
 pub(super) struct Mistake {
@@ -43,11 +41,10 @@ struct Page<'a> {
     question: Vec<Token>,
     /// Links to related tasks and proposals.
     pointers: Vec<Link>,
-    comment: Option<String>,
     is_stored_now: bool,
     errors_title: String,
     errors: Vec<Link>,
-    conflicts: Vec<Detail>,
+    is_outdated: bool,
     target: String,
     hidden: Vec<(String, String)>,
     first: Vec<Control>,
@@ -95,6 +92,11 @@ pub(super) fn blank(
 
 pub(super) fn stored(editor: &Editor<'_>, id: &str) -> Result<Outcome, Failure> {
     let proposal = editor.desk.load(id)?;
+    if !editor.desk.user().is_author_of(&proposal.summary) {
+        return Ok(Outcome::SeeOther(
+            editor.preview_href(id, editor.is_short()),
+        ));
+    }
     page(editor, &proposal, editor.is_short(), &[], 200)
 }
 
@@ -215,11 +217,10 @@ pub(super) fn page(
         question: question_text,
         subject: subject.as_ref().map(|data| subject_link(ui, data)),
         pointers: pointers(editor, proposal, is_subject_recalled),
-        comment: editor.comment(summary),
         is_stored_now: ui.parameter("saved").is_some(),
         errors_title,
         errors,
-        conflicts: conflicts(wording, proposal, &layout),
+        is_outdated: proposal.is_outdated,
         target: editor.form_href(id, is_short, &[]),
         hidden,
         more_title: wording.more(),
@@ -259,12 +260,13 @@ fn description(data: &ShowData) -> Vec<Token> {
 }
 
 /// Returns the hidden inputs that say what the posted values are meant for.
-fn context_inputs(proposal: &Proposal) -> Result<[(String, String); 3], Failure> {
+fn context_inputs(proposal: &Proposal) -> Result<[(String, String); 4], Failure> {
     let action = serde_json::to_string(&proposal.summary.action).map_err(Failure::internal)?;
     Ok([
         ("_action".to_owned(), action),
         ("_kind".to_owned(), proposal.summary.kind.clone()),
-        ("_seen".to_owned(), proposal.seen.clone()),
+        ("_base".to_owned(), proposal.base.clone()),
+        ("_saved".to_owned(), proposal.is_saved.to_string()),
     ])
 }
 
@@ -288,13 +290,7 @@ fn layout(
             .ok_or_else(|| Failure::new(ErrorCode::NotFound))
     };
     let names = layout(is_short)?.names();
-    let keys = mistakes.iter().map(|mistake| field_of(&mistake.key));
-    let mut keys = keys.chain(
-        proposal
-            .conflicts
-            .iter()
-            .map(|conflict| conflict.field.as_str()),
-    );
+    let mut keys = mistakes.iter().map(|mistake| field_of(&mistake.key));
     let is_short =
         is_short && keys.all(|key| key.is_empty() || key.starts_with('_') || names.contains(key));
     Ok((layout(is_short)?, is_short))
@@ -389,26 +385,4 @@ fn assign(controls: &mut [&mut Control], mistakes: &[Mistake]) -> Vec<Link> {
         Link::new(&control.error, format!("#{}", control.id())).note(label)
     }));
     links
-}
-
-/// Describes the conflicting edits to a proposal.
-fn conflicts(wording: Wording<'_>, proposal: &Proposal, layout: &Layout) -> Vec<Detail> {
-    let mut fields = [layout.first.as_slice(), layout.more.as_slice()].concat();
-    if let Some(kind) = writable(&proposal.summary.kind) {
-        fields.extend(draft_fields(kind));
-    }
-
-    let conflicts = proposal.conflicts.iter().filter_map(|conflict| {
-        let field = fields.iter().find(|field| field.name == conflict.field)?;
-        let theirs = Description {
-            wording,
-            values: &conflict.theirs,
-        };
-        let mut lines = theirs.lines(field);
-        if lines.is_empty() {
-            lines.push(wording.ui.say("edit-nothing"));
-        }
-        Some(Detail::new(wording.label(field.name, field), lines))
-    });
-    conflicts.collect()
 }

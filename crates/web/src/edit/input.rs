@@ -14,9 +14,7 @@ use super::tasks;
 use super::uploads;
 use super::wording;
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{
-    Action, Edit, Proposal, State, Submission, Summary, Values, field_of,
-};
+use kreisnetz_authoring::desk::{Action, Edit, Proposal, Submission, Summary, Values, field_of};
 use kreisnetz_authoring::form_values::{is_within, next_row, renumber};
 
 /// Maximum length of an input name, in bytes.
@@ -60,7 +58,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         id: id.to_owned(),
         action,
         kind: kind.to_owned(),
-        seen: text(form, "_seen").to_owned(),
+        base: text(form, "_base").to_owned(),
         fields,
         values,
     };
@@ -68,12 +66,13 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     let mut mistakes = uploads::mistakes(ui, form);
     let is_split = button.verb == "split";
     let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
+    let was_closed = text(form, "_saved") == "true" && editor.desk.load(id).is_err();
     let proposal = match editor.desk.save(&edit) {
         Ok(proposal) => proposal,
         Err(failure) => return unsaved(editor, edit, &failure),
     };
 
-    if proposal.was_closed {
+    if was_closed {
         mistakes.push(Mistake {
             key: String::new(),
             text: ui.say("edit-was-closed"),
@@ -87,7 +86,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     }
 
     let href = if is_split && form.uploads.len() > 1 {
-        ui.to("/edit/proposals")
+        format!("{}#open", ui.to("/edit/"))
     } else if is_prefilled {
         // The author has not seen the suggestions yet.
         editor.form_href(id, is_short, &[("at", "title")])
@@ -210,18 +209,15 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
             action: edit.action,
             kind: edit.kind,
             title: String::new(),
-            editors: Vec::new(),
-            state: State::InProgress,
+            author: String::new(),
             changed: ui.now,
-            comment: None,
         },
         is_saved: false,
-        was_closed: false,
+        is_outdated: false,
         slug: None,
         values: edit.values,
-        seen: edit.seen,
+        base: edit.base,
         files: Vec::new(),
-        conflicts: Vec::new(),
     };
 
     let mistakes = [Mistake {

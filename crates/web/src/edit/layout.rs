@@ -52,7 +52,6 @@ impl Layout {
                 Kind::Offer if is_short => Self::answer(),
                 kind => Self::entry(kind, matches!(action, Action::New { .. })),
             },
-            Action::Confirm { .. } | Action::Undo => Self::simple("confirm", Vec::new()),
             Action::Recall { .. } => {
                 let reason = field("reason", PLAIN_TEXT, Required);
                 Self::simple("recall", vec![reason, VERSIONS])
@@ -65,11 +64,6 @@ impl Layout {
                 let reason = field("reason", Shape::Term(&WITHDRAW_REASON), Required);
                 Self::simple("withdraw", vec![reason])
             }
-            Action::Vouch => {
-                let line = |name| field(name, Shape::Line { max: 100 }, Required);
-                Self::simple("vouch", vec![line("county"), line("check_digits")])
-            }
-            Action::Lapsed => return None,
         })
     }
 

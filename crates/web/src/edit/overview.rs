@@ -1,9 +1,9 @@
-//! The start page of editing, the list of proposals and the log.
+//! The start page of editing, with the list of proposals.
 
 use askama::Template;
+use kreisnetz_api::PublisherKind;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::instant;
-use kreisnetz_api::{PublisherKind, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_identity::Class;
@@ -15,10 +15,7 @@ use super::wording;
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
-use kreisnetz_authoring::desk::{Action, LogEvent, LogRecord, State, Summary};
-
-/// Maximum number of proposals on the start page.
-const LISTED_MAX: usize = 20;
+use kreisnetz_authoring::desk::{Action, Summary};
 
 /// For each main task: the kind of entry that it creates, its name in message keys, and its path.
 /// The most frequent comes first.
@@ -46,28 +43,13 @@ struct Start<'a> {
     kinds: Vec<Link>,
 }
 
-#[derive(Template)]
-#[template(path = "edit/proposals.html")]
-struct Proposals<'a> {
-    ui: &'a Ui<'a>,
-    proposals: Table,
-    log: Option<Table>,
-}
-
 pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
     let ui = editor.ui;
-    let user = editor.desk.user();
     let class = match ui.overview.own.as_ref().map(|own| own.kind) {
         Some(PublisherKind::Partner) => Class::Partner,
         Some(PublisherKind::Municipality) => Class::Municipality,
         Some(PublisherKind::County) | None => Class::County,
     };
-
-    let mut proposals = editor.desk.list()?;
-    let is_waiting = |summary: &Summary| user.is_approver && summary.state == State::Submitted;
-    proposals.retain(|summary| is_waiting(summary) || summary.editors.contains(&user.name));
-    proposals.sort_by_key(|summary| !is_waiting(summary));
-    proposals.truncate(LISTED_MAX);
 
     let done = ui.parameter("done");
     let published = ui.all("ref").into_iter();
@@ -80,7 +62,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
             .filter_map(|entry| published_link(ui, &entry))
             .collect(),
         tasks: main_tasks(ui, class),
-        proposals: proposal_table(editor, &proposals),
+        proposals: proposal_table(editor, &editor.desk.list()?),
         others: other_tasks(editor, class),
         kinds: other_kinds(ui, class),
     };
@@ -111,16 +93,7 @@ fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
     let mut links = vec![link("edit-ours", "/ours")];
     if has_profile {
         links.push(link("edit-profile", "/edit/entries/county"));
-        links.push(link(
-            "edit-title-confirm-all",
-            "/edit/entries/county/confirm",
-        ));
     }
-    if class == Class::County {
-        links.push(link("edit-title-vouch", "/edit/vouch"));
-    }
-    links.push(link("edit-title-undo", "/edit/undo"));
-    links.push(link("edit-proposals", "/edit/proposals"));
     links
 }
 
@@ -149,88 +122,29 @@ fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
     let data = ui.show(reference).ok()?.data;
     match data.entry.kind.parse::<Kind>() {
         Ok(Kind::Recall) => ui.entry_link(data.body.get("about")?["ref"].as_str()?),
-        Ok(Kind::Vouch) => None,
         _ => Some(link),
-    }
-}
-
-pub(super) fn proposals(editor: &Editor<'_>) -> Result<Outcome, Failure> {
-    let ui = editor.ui;
-    let desk = editor.desk;
-    let log = if desk.user().is_approver {
-        Some(desk.log()?)
-    } else {
-        None
-    };
-    let page = Proposals {
-        ui,
-        proposals: proposal_table(editor, &desk.list()?),
-        log: log.map(|records| log_table(ui, &records)),
-    };
-    Outcome::html(200, &page)
-}
-
-pub(super) fn state(ui: &Ui<'_>, state: &State) -> String {
-    ui.say(match state {
-        State::InProgress => "edit-state-in-progress",
-        State::Submitted | State::Approved => "edit-state-submitted",
-        State::Returned => "edit-state-returned",
-    })
-}
-
-fn subject_cell(ui: &Ui<'_>, summary: &Summary) -> Cell {
-    Cell::new(wording::proposal_title(ui, summary)).note(wording::title(ui, &summary.action, false))
-}
-
-fn table(ui: &Ui<'_>, caption: &str, columns: &[&str], rows: Vec<Vec<Cell>>) -> Table {
-    let heading = |column: &&str| ui.heading(&format!("edit-column-{column}"));
-    Table {
-        caption: ui.say(caption),
-        headings: columns.iter().map(heading).collect(),
-        rows: rows
-            .into_iter()
-            .map(|cells| Row::new(cells, false))
-            .collect(),
     }
 }
 
 fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
     let ui = editor.ui;
     let rows = proposals.iter().map(|summary| {
-        vec![
-            subject_cell(ui, summary).link(editor.preview_href(&summary.id, false)),
-            Cell::new(state(ui, &summary.state)),
-            Cell::new(wording::editors(ui, summary)),
-            Cell::new(instant(ui.language, summary.changed, ui.now)),
-        ]
-    });
-    let columns = ["proposal", "state", "editors", "changed"];
-    table(ui, "edit-open", &columns, rows.collect())
-}
-
-fn log_table(ui: &Ui<'_>, records: &[LogRecord]) -> Table {
-    let rows = records.iter().map(|record| {
-        let event = match record.event {
-            LogEvent::Submitted => "edit-event-submitted",
-            LogEvent::Returned => "edit-event-returned",
-            LogEvent::Approved => "edit-event-approved",
-            LogEvent::Failed => "edit-event-failed",
-            LogEvent::Discarded => "edit-event-discarded",
-            LogEvent::Erased => "edit-event-erased",
-        };
-        let comment = match &record.proposal.comment {
-            Some(comment) if record.event == LogEvent::Returned => terminal::line(&comment.text),
-            _ => String::new(),
-        };
-        let user = wording::user(ui, &record.user);
-        vec![
-            subject_cell(ui, &record.proposal),
-            Cell::new(ui.fill(event, user)).note(comment),
-            Cell::new(wording::editors(ui, &record.proposal)),
-            Cell::new(instant(ui.language, record.at, ui.now)),
-        ]
+        let subject = Cell::new(wording::proposal_title(ui, summary))
+            .note(wording::title(ui, &summary.action, false))
+            .link(editor.preview_href(&summary.id, false));
+        let author = Cell::new(wording::user(ui, &summary.author));
+        let changed = Cell::new(instant(ui.language, summary.changed, ui.now));
+        Row::new(vec![subject, author, changed], false)
     });
 
-    let columns = ["proposal", "event", "editors", "time"];
-    table(ui, "edit-log-text", &columns, rows.collect())
+    let columns = [
+        "edit-column-proposal",
+        "edit-column-author",
+        "edit-column-changed",
+    ];
+    Table {
+        caption: ui.say("edit-open"),
+        headings: columns.iter().map(|key| ui.heading(key)).collect(),
+        rows: rows.collect(),
+    }
 }

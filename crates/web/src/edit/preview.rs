@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, instant, size};
-use kreisnetz_api::{Operation, ProblemLevel, terminal};
+use kreisnetz_api::{Operation, ProblemLevel, encode_path, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
 use kreisnetz_entries::vocabulary::Stage;
@@ -18,14 +18,12 @@ use super::{form, input, references};
 use crate::links::{Link, encode_segments};
 use crate::rich_text::{self, Token};
 use crate::table::Detail;
-use crate::ui::{Ui, full_name};
+use crate::ui::Ui;
 use kreisnetz_authoring::desk::{
-    Action, EntryChange, Preview, Proposal, State, Submission, Values,
+    Action, EntryChange, LIFETIME_DAYS, Preview, Proposal, Submission, Values,
 };
 use kreisnetz_authoring::form_values::public_fields;
 
-/// Number of entries on one page of a preview.
-const PAGE_ITEMS: usize = 50;
 /// Maximum number of entries that the confirmation page links to after an approval.
 const LINKED_MAX: usize = 3;
 
@@ -36,35 +34,37 @@ struct Page<'a> {
     user: String,
     task: String,
     title: String,
-    /// The proposal's authors, its state, and when it was last changed.
+    /// The proposal's author, and when it was last changed.
     meta: Vec<String>,
     /// An introductory sentence that tells this user what to do next.
     lead: String,
+    /// The sentence that says when the proposal is deleted.
+    expiry: String,
     errors: Vec<String>,
     warnings: Vec<String>,
-    comment: Option<String>,
     subject: Option<Link>,
     /// Additional details of the proposal.
     facts: Vec<Detail>,
     changes: Vec<Change>,
     /// The sentence that names the public addresses of the new entries.
     addresses: Option<String>,
-    /// Text that shows the current page number, if the preview has several pages.
-    position: Option<String>,
-    /// Links to the previous and the next page.
-    neighbours: Vec<Link>,
     target: String,
     /// The proposal's digest, if this user can approve it now.
     digest: Option<String>,
     approve: String,
-    may_submit: bool,
-    may_return: bool,
-    may_discard: bool,
-    /// The comment that the user typed, kept after a failed attempt.
-    typed_comment: String,
+    handover: Option<Handover>,
+    /// The URL of the form, if this user is its author.
     form: Option<String>,
     /// The URL of the input that declines the words.
     decline: String,
+}
+
+/// What an author who may not sign sends to somebody who may.
+struct Handover {
+    /// The absolute URL of the preview.
+    address: String,
+    /// A `mailto` link for a message with that URL.
+    mail: String,
 }
 
 struct Change {
@@ -88,33 +88,21 @@ struct Card {
 }
 
 /// A failed action on a proposal, such as an approval.
-pub(super) struct Refusal<'a> {
+pub(super) struct Refusal {
     status: u16,
     text: String,
-    comment: &'a str,
 }
 
 pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
     let ui = editor.ui;
-    let desk = editor.desk;
-    let operation = input::text(form, "_op");
-    let comment = input::text(form, "comment").trim();
-    let refuse = |status, text| {
-        let refusal = Refusal {
-            status,
-            text,
-            comment,
-        };
-        page(editor, id, Some(refusal))
-    };
+    let refuse = |status, text| page(editor, id, Some(Refusal { status, text }));
 
-    let confirm = |done: &str| confirmation_href(ui, done, &[]);
-    let confirmation = match operation {
+    let confirmation = match input::text(form, "_op") {
         "approve" => approve(editor, id, input::text(form, "digest")),
-        "submit" => desk.submit(id).map(|()| confirm("submitted")),
-        "return" if comment.is_empty() => return refuse(422, ui.say("edit-comment-missing")),
-        "return" => desk.send_back(id, comment).map(|()| confirm("returned")),
-        "discard" => desk.discard(id).map(|()| confirm("discarded")),
+        "discard" => editor
+            .desk
+            .discard(id)
+            .map(|()| confirmation_href(ui, "discarded", &[])),
         _ => return Err(Failure::new(ErrorCode::Usage)),
     };
 
@@ -151,10 +139,7 @@ pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> 
     if let [entry] = shown[..]
         && matches!(done, "created" | "released" | "reported" | "published")
         && let Ok(response) = ui.show(entry)
-        && !matches!(
-            response.data.entry.kind.parse(),
-            Ok(Kind::Recall | Kind::Vouch)
-        )
+        && response.data.entry.kind != Kind::Recall.name()
     {
         let path = format!("/entries/{}", encode_segments(entry));
         return ui.href(&path, [("done", done)]);
@@ -167,11 +152,11 @@ pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> 
     ui.href("/edit/", [("done", done)].into_iter().chain(linked))
 }
 
-/// Renders the preview of a proposal, or its form if the draft has errors.
+/// Renders the preview of a proposal, or its form if the author has to revise it.
 pub(super) fn page(
     editor: &Editor<'_>,
     id: &str,
-    refusal: Option<Refusal<'_>>,
+    refusal: Option<Refusal>,
 ) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let user = editor.desk.user();
@@ -179,53 +164,42 @@ pub(super) fn page(
     let proposal = editor.desk.load(id)?;
     let preview = editor.desk.preview(id)?;
     let summary = &proposal.summary;
-    let is_submitted = summary.state == State::Submitted;
+    let is_author = user.is_author_of(summary);
 
     let mistakes = form::mistakes(ui, &proposal, &preview);
-    let is_invalid = !mistakes.is_empty() || !proposal.conflicts.is_empty();
-    let is_lapsed = summary.action == Action::Lapsed;
-    if is_invalid && !is_lapsed && !is_submitted && refusal.is_none() {
+    let needs_revision = !mistakes.is_empty() || proposal.is_outdated;
+    if needs_revision && is_author && refusal.is_none() {
         return form::page(editor, &proposal, is_short, &mistakes, 200);
     }
 
-    let may_approve = preview.may_approve && preview.digest.is_some();
-    let approvable_digest = if may_approve {
-        preview.digest.clone()
-    } else {
-        None
+    let (digest, handover) = match &preview.digest {
+        Some(digest) if !needs_revision && preview.may_approve => (Some(digest.clone()), None),
+        Some(_) if !needs_revision => (None, handover(editor, &proposal)),
+        _ => (None, None),
     };
-    let lead_key = if is_lapsed {
-        "edit-lead-lapsed"
-    } else if is_invalid {
-        "edit-lead-invalid"
+    let lead = if !needs_revision {
+        ui.say(next_step_key(&preview, user.is_approver))
+    } else if is_author {
+        ui.say("edit-lead-invalid")
     } else {
-        next_step_key(&preview, is_submitted, user.is_approver)
+        ui.fill("edit-lead-ask-author", wording::user(ui, &summary.author))
     };
-    let lead = ui.say(lead_key);
     let approve_key = match summary.action {
         Action::Withdraw { .. } => "edit-approve-withdraw",
-        _ if summary.editors.contains(&user.name) => "edit-approve-own",
+        _ if is_author => "edit-approve-own",
         _ => "edit-approve",
     };
-    let has_form = !matches!(
-        summary.action,
-        Action::Confirm { .. } | Action::Undo | Action::Lapsed
-    );
-
-    let all_changes = changes_to_describe(&summary.action, &preview);
-    let paging = Paging::new(ui, &preview, all_changes.len().div_ceil(PAGE_ITEMS));
-    let changes = all_changes
-        .into_iter()
-        .skip((paging.number - 1) * PAGE_ITEMS)
-        .take(PAGE_ITEMS)
+    let changes = preview
+        .changes
+        .iter()
         .map(|change| describe_change(ui, &proposal, change));
 
     let mut errors = Vec::new();
     if let Some(refusal) = &refusal {
         errors.push(refusal.text.clone());
     }
-    if paging.is_outdated {
-        errors.push(ui.say("edit-changed-while-paging"));
+    if proposal.is_outdated {
+        errors.push(ui.say("edit-outdated"));
     }
     errors.extend(mistakes.into_iter().map(|mistake| mistake.text));
 
@@ -235,114 +209,51 @@ pub(super) fn page(
         task: wording::title(ui, &summary.action, is_short),
         title: wording::proposal_title(ui, summary),
         meta: vec![
-            ui.fill("edit-by", wording::editors(ui, summary)),
+            ui.fill("edit-by", wording::user(ui, &summary.author)),
             instant(ui.language, summary.changed, ui.now),
-            super::overview::state(ui, &summary.state),
         ],
         lead,
+        expiry: ui.fill("edit-expiry", LIFETIME_DAYS.to_string()),
         errors,
         warnings: warnings(ui, &proposal, &preview),
-        comment: editor.comment(summary),
         subject: editor.subject_link(&summary.action),
         facts: facts(ui, &proposal, &preview),
         addresses: addresses(ui, &preview.changes),
         changes: changes.collect(),
-        position: paging.position(ui, preview.changes.len()),
-        neighbours: paging.neighbours(ui),
         target: editor.preview_href(id, is_short),
-        digest: approvable_digest,
+        digest,
         approve: ui.say(approve_key),
-        may_submit: preview.digest.is_some() && !may_approve && !is_submitted,
-        may_return: user.is_approver && is_submitted,
-        may_discard: user.is_approver || summary.editors.first() == Some(&user.name),
-        typed_comment: terminal::block(refusal.as_ref().map_or("", |refusal| refusal.comment)),
+        handover,
         decline: editor.form_href(id, false, &[("at", "searchable")]),
-        form: has_form.then(|| editor.form_href(id, is_short, &[])),
+        form: is_author.then(|| editor.form_href(id, is_short, &[])),
     };
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
 }
 
 /// Returns the key of the message that says what happens next with a valid proposal.
-fn next_step_key(preview: &Preview, is_submitted: bool, is_approver: bool) -> &'static str {
+fn next_step_key(preview: &Preview, is_approver: bool) -> &'static str {
     if preview.digest.is_none() {
         "edit-lead-unchanged"
     } else if preview.may_approve {
         "edit-lead-approve"
-    } else if !is_submitted {
-        "edit-lead-submit"
     } else if is_approver {
         "edit-lead-four-eyes"
     } else {
-        "edit-lead-waiting"
+        "edit-lead-send"
     }
 }
 
-/// Returns the changes that need a description. A confirmation lists its uses.
-fn changes_to_describe<'a>(action: &Action, preview: &'a Preview) -> Vec<&'a EntryChange> {
-    let lists_uses = matches!(action, Action::Confirm { .. });
-    let changes = preview.changes.iter();
-    changes
-        .filter(|change| !(lists_uses && is_use(change)))
-        .collect()
-}
-
-fn is_use(change: &EntryChange) -> bool {
-    change.kind == Kind::Adoption.name()
-}
-
-/// The position in a preview that may have several pages.
-struct Paging<'a> {
-    /// Number of the current page, starting at 1.
-    number: usize,
-    pages: usize,
-    /// The links between the pages carry the digest, so that all pages show the same state.
-    digest: &'a str,
-    /// Whether the proposal has changed since the user saw the previous page.
-    is_outdated: bool,
-}
-
-impl<'a> Paging<'a> {
-    fn new(ui: &Ui<'_>, preview: &'a Preview, pages: usize) -> Self {
-        let digest = preview.digest.as_deref().unwrap_or_default();
-        let is_outdated = ui.parameter("of").is_some_and(|of| of != digest);
-        let pages = pages.max(1);
-        let wanted: Option<usize> = ui.parameter("page").and_then(|page| page.parse().ok());
-        let number = match wanted {
-            Some(wanted) if !is_outdated => wanted.clamp(1, pages),
-            _ => 1,
-        };
-        Self {
-            number,
-            pages,
-            digest,
-            is_outdated,
-        }
-    }
-
-    fn position(&self, ui: &Ui<'_>, entries: usize) -> Option<String> {
-        if self.pages == 1 {
-            return None;
-        }
-        let args = args!["page" => self.number, "pages" => self.pages, "entries" => entries];
-        Some(ui.text("edit-pages", &args))
-    }
-
-    fn neighbours(&self, ui: &Ui<'_>) -> Vec<Link> {
-        let link = |key: &str, page: usize| {
-            let page = page.to_string();
-            let href = ui.href(&ui.path, [("page", page.as_str()), ("of", self.digest)]);
-            Link::new(ui.say(key), href)
-        };
-
-        let mut links = Vec::new();
-        if self.number > 1 {
-            links.push(link("web-previous", self.number - 1));
-        }
-        if self.number < self.pages {
-            links.push(link("web-next", self.number + 1));
-        }
-        links
-    }
+fn handover(editor: &Editor<'_>, proposal: &Proposal) -> Option<Handover> {
+    let ui = editor.ui;
+    let href = editor.preview_href(&proposal.summary.id, editor.is_short());
+    let address = format!("{}{href}", editor.origin?);
+    let title = wording::proposal_title(ui, &proposal.summary);
+    let subject = encode_path(&ui.fill("edit-send-subject", title));
+    let body = encode_path(&format!("{}\r\n\r\n{address}", ui.say("edit-send-body")));
+    Some(Handover {
+        address,
+        mail: format!("mailto:?subject={subject}&body={body}"),
+    })
 }
 
 fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {
@@ -374,11 +285,6 @@ fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> 
             warnings.push(wording::warning(ui, warning));
         }
     }
-
-    let lapsing = join_nonempty(preview.lapsing.iter().map(full_name), ", ");
-    if !lapsing.is_empty() {
-        warnings.push(ui.fill("edit-lapsing", lapsing));
-    }
     warnings
 }
 
@@ -394,7 +300,7 @@ fn details(description: Description<'_>, fields: &[Field]) -> Vec<Detail> {
 fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     let summary = &proposal.summary;
     let mut facts = Vec::new();
-    if matches!(summary.action, Action::Withdraw { .. } | Action::Vouch)
+    if matches!(summary.action, Action::Withdraw { .. })
         && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
     {
         let description = Description {
@@ -415,11 +321,6 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
         facts.push(Detail::new(ui.say("edit-affected"), [all]));
     }
 
-    if matches!(summary.action, Action::Confirm { .. }) {
-        let uses = preview.changes.iter().filter(|change| is_use(change));
-        let titles = uses.filter_map(|change| entry_title(ui, &change.values_after));
-        facts.push(Detail::new(ui.say("edit-confirmed-uses"), titles));
-    }
     if let Some(version) = &preview.version_in_use {
         facts.push(Detail::new(
             ui.say("edit-version-in-use"),
@@ -447,9 +348,7 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Operation::Withdraw => ("edit-change-withdraw", before.values),
     };
     let kind = capitalize(&labels::kind(ui.language, &change.kind));
-    let slug = change.reference.rsplit('/').next().unwrap_or_default();
-    let title = labels::vouch_title(ui.language, &change.kind, slug)
-        .or_else(|| entry_title(ui, titled_values))
+    let title = entry_title(ui, titled_values)
         .unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
 
     let differences = if change.op == Operation::Change {
@@ -461,8 +360,7 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Vec::new()
     };
 
-    // The content of a vouch is keys and signatures. The facts of the page state its meaning.
-    let has_card = change.op != Operation::Withdraw && change.kind != Kind::Vouch.name();
+    let has_card = change.op != Operation::Withdraw;
     Change {
         heading: ui.text(heading_key, &args!["kind" => &kind, "title" => &title]),
         differences,

@@ -111,7 +111,6 @@ fn propose_alone(editor: &Editor<'_>, like: &Edit, name: &str) -> Result<(), Fai
     add_file(&mut values, name, MAIN);
     let edit = Edit {
         id: blank.summary.id,
-        seen: blank.seen,
         values,
         ..like.clone()
     };

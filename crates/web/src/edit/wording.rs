@@ -10,7 +10,7 @@ use kreisnetz_api::i18n::{Args, Language, args};
 use kreisnetz_api::{Problem, Warning, terminal};
 use kreisnetz_entries::schema::{Field, Shape};
 use kreisnetz_present::wording::labels;
-use kreisnetz_present::wording::text::{capitalize, join_nonempty};
+use kreisnetz_present::wording::text::capitalize;
 
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{Action, OWNER, Summary};
@@ -130,14 +130,9 @@ fn task(action: &Action, is_short: bool) -> &str {
         Action::Change { .. } => "change",
         Action::Use { .. } if is_short => "reuse",
         Action::Use { .. } => "use",
-        Action::Confirm { slug } if slug == "county" => "confirm-all",
-        Action::Confirm { .. } => "confirm",
         Action::Recall { .. } => "recall",
         Action::AllClear { .. } => "all-clear",
         Action::Withdraw { .. } => "withdraw",
-        Action::Vouch => "vouch",
-        Action::Lapsed => "lapsed",
-        Action::Undo => "undo",
     }
 }
 
@@ -152,9 +147,7 @@ pub(super) fn intro(ui: &Ui<'_>, action: &Action, is_short: bool) -> Option<Stri
 }
 
 pub(super) fn proposal_title(ui: &Ui<'_>, summary: &Summary) -> String {
-    if summary.action == Action::Undo {
-        ui.say("edit-last-publication")
-    } else if terminal::is_blank(&summary.title) {
+    if terminal::is_blank(&summary.title) {
         ui.say("edit-untitled")
     } else {
         terminal::line(&summary.title)
@@ -166,10 +159,6 @@ pub(super) fn user(ui: &Ui<'_>, name: &str) -> String {
         OWNER => ui.say("edit-owner"),
         _ => terminal::line(name),
     }
-}
-
-pub(super) fn editors(ui: &Ui<'_>, summary: &Summary) -> String {
-    join_nonempty(summary.editors.iter().map(|name| user(ui, name)), ", ")
 }
 
 /// Formats a problem for display in a web form. Where possible, the message does not mention TOML

@@ -143,12 +143,6 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
         return None;
     }
 
-    if item.what == InboxKind::ConfirmDue {
-        return Some(Link::new(
-            ui.say("edit-title-confirm-all"),
-            ui.to("/edit/entries/county/confirm"),
-        ));
-    }
     if item.what == InboxKind::Request {
         return Some(Link::new(
             ui.say("web-action-answer"),

@@ -7,7 +7,7 @@ use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{day, utc_day};
 use kreisnetz_api::{
-    Entry, Freshness, InboxItem, InboxKind, Moment, OwnEntries, OwnUse, ProposalItem, Publisher,
+    Entry, Freshness, InboxItem, InboxKind, Moment, OwnEntries, OwnUse, Publisher,
 };
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_present::report::Report;
@@ -183,9 +183,6 @@ fn waiting(ui: &Ui<'_>, report: &Report<'_>) -> Rows {
             rows.push(decision_row(ui, item));
         }
     }
-    for proposal in &entries.proposals {
-        rows.push(proposal_row(ui, proposal));
-    }
     for own in &entries.others {
         let entry = &own.entry;
         if entry.state == Some(State::Open) {
@@ -202,19 +199,6 @@ fn decision_row(ui: &Ui<'_>, item: &InboxItem) -> Vec<Cell> {
     let message = Message::new(ui, item);
     let title = Cell::new(message.title).link(message.href);
     waiting_row(title, message.label, &message.text)
-}
-
-fn proposal_row(ui: &Ui<'_>, proposal: &ProposalItem) -> Vec<Cell> {
-    let mut title = Cell::new(match &proposal.kind {
-        Some(kind) => capitalize(&labels::kind(ui.language, kind)),
-        None => ui.say("edit-title-table"),
-    });
-    if ui.can_edit() {
-        let path = format!("/edit/proposals/{}", encode_segments(&proposal.id));
-        title = title.link(ui.to(&path));
-    }
-    let text = ui.fill("ours-proposal-text", day(ui.language, proposal.proposed));
-    waiting_row(title, ui.say("ours-proposal"), &text)
 }
 
 fn open_request_row(ui: &Ui<'_>, report: &Report<'_>, entry: &Entry) -> Vec<Cell> {

@@ -35,7 +35,6 @@ fn entry_page_has_links_to_the_applicable_forms() {
         [
             "Change: /entries/hilfe",
             "Release a version: /entries/hilfe/release",
-            "Confirm as current: /entries/hilfe/confirm",
             "Warn of a defect (recall): /entries/hilfe/recall",
             "Withdraw from the catalog: /entries/hilfe/withdraw",
         ]

@@ -5,8 +5,7 @@ use std::sync::Mutex;
 use kreisnetz_api::Operation;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::desk::{
-    Action, Comment, Conflict, Desk, Edit, EntryChange, FileChange, LogEvent, LogRecord, Preview,
-    Proposal, State, Summary, User, Values,
+    Action, Desk, Edit, EntryChange, FileChange, Preview, Proposal, Summary, User, Values,
 };
 
 use super::attack::MARKUP;
@@ -52,13 +51,8 @@ impl FakeDesk {
             },
             kind: self.kind.to_owned(),
             title: MARKUP.to_owned(),
-            editors: vec![MARKUP.to_owned()],
-            state: State::Submitted,
+            author: MARKUP.to_owned(),
             changed: at(0),
-            comment: Some(Comment {
-                user: MARKUP.to_owned(),
-                text: MARKUP.to_owned(),
-            }),
         }
     }
 }
@@ -83,16 +77,14 @@ impl Desk for FakeDesk {
             summary: Summary {
                 action: action.clone(),
                 kind: kind.to_owned(),
-                comment: None,
                 ..self.summary()
             },
             is_saved: false,
-            was_closed: false,
+            is_outdated: false,
             slug,
             values,
-            seen: String::new(),
+            base: String::new(),
             files: Vec::new(),
-            conflicts: Vec::new(),
         })
     }
 
@@ -100,10 +92,6 @@ impl Desk for FakeDesk {
         Ok(Proposal {
             summary: self.summary(),
             is_saved: true,
-            conflicts: vec![Conflict {
-                field: "summary".to_owned(),
-                theirs: self.values.clone(),
-            }],
             ..self.start(&self.summary().action)?
         })
     }
@@ -138,15 +126,7 @@ impl Desk for FakeDesk {
         })
     }
 
-    fn submit(&self, _: &str) -> Result<(), Failure> {
-        read_only()
-    }
-
     fn approve(&self, _: &str, _: &str) -> Result<Vec<String>, Failure> {
-        read_only()
-    }
-
-    fn send_back(&self, _: &str, _: &str) -> Result<(), Failure> {
         read_only()
     }
 
@@ -160,16 +140,5 @@ impl Desk for FakeDesk {
 
     fn mark_read(&self, _: &str) -> Result<(), Failure> {
         Ok(())
-    }
-
-    fn log(&self) -> Result<Vec<LogRecord>, Failure> {
-        Ok(vec![LogRecord {
-            at: at(0),
-            user: MARKUP.to_owned(),
-            event: LogEvent::Returned,
-            proposal: self.summary(),
-            entries: Vec::new(),
-            digest: None,
-        }])
     }
 }

@@ -9,7 +9,6 @@ use super::site::{Site, local_links};
 use kreisnetz_query::PublicViews;
 use kreisnetz_testworld::entries::recall;
 use kreisnetz_testworld::entries::{adoption, asset, evaluation, feedback, kuubu, put, with_field};
-use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, DUELMEN, LUECHOW, UELZEN, World};
 
 /// Creates a node whose two entries are used by other counties and towns.
@@ -121,23 +120,6 @@ fn pages_stay_small_with_500_own_entries() {
     let printed = site.page("/ours?view=print", "de");
     let links = local_links(&printed).filter(|link| link.starts_with("/entries/uelzen/loesung-"));
     assert_eq!(links.collect::<std::collections::BTreeSet<_>>().len(), 500);
-}
-
-#[test]
-fn damaged_proposal_does_not_hide_other_proposals() {
-    let world = world();
-    let folder = world.home().root().join("proposals");
-    std::fs::create_dir(&folder).unwrap();
-    let submitted = r#"{"summary": {"kind": "service", "title": "Unapproved", "editors": ["anna"],
-        "state": "submitted", "changed": "2026-11-23T13:00:00Z"}, "values": {}}"#;
-    std::fs::write(folder.join("0000000000000001.json"), submitted).unwrap();
-    std::fs::write(folder.join("0000000000000002.json"), &submitted[..50]).unwrap();
-    let waiting = rows(&Site::new(&world, 5), "waiting").concat();
-    assert!(waiting.contains("waiting for approval"), "{waiting}");
-    assert!(!waiting.contains("Unapproved"), "the page has no login");
-    let status = status(&world, &world.view(5), None);
-    assert!(warnings(&status).contains(&"proposal_damaged"));
-    assert_eq!(status.proposals, Some(1));
 }
 
 #[test]

@@ -26,6 +26,7 @@ fn public_pages_use_neutral_wording() {
             path: path.to_owned(),
             query: query.to_owned(),
             accept_language: "en".to_owned(),
+            origin: None,
         };
         let response = kreisnetz_web::respond_in_public(&view, &settings, &request).unwrap();
         assert_eq!(response.status, 200, "{address}");

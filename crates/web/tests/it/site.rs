@@ -69,6 +69,7 @@ impl Site {
             path: path.to_owned(),
             query: query.to_owned(),
             accept_language: language.to_owned(),
+            origin: None,
         };
         let settings = Settings {
             editing: self.desk.is_some(),

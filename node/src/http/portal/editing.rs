@@ -10,7 +10,7 @@ mod owner;
 use std::sync::Arc;
 
 use axum::Router;
-use axum::extract::{Path, Request, State};
+use axum::extract::{Extension, Path, Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Redirect};
@@ -52,7 +52,7 @@ struct Identified(Result<User, Rejection>);
 /// Returns the routes below `/edit/`, with the staff pages as the fallback.
 fn router(node: Node, fetches: Arc<Fetches>) -> Router {
     let downloads = Arc::new(Semaphore::new(CONNECTIONS_MAX));
-    let upload = move |state, path, headers| upload(state, path, headers, downloads);
+    let upload = move |state, user, path, headers| upload(state, user, path, headers, downloads);
     Router::new()
         .route("/edit", any(page))
         .route("/edit/", any(page))
@@ -102,7 +102,8 @@ async fn guard(State(node): State<Node>, mut request: Request, next: Next) -> Re
 }
 
 async fn page(State(node): State<Node>, mut request: Request) -> Reply {
-    let page = pages::request(request.uri(), request.headers());
+    let mut page = pages::request(request.uri(), request.headers());
+    page.origin = own_origin(request.headers());
     let Some(user) = request.extensions_mut().remove::<User>() else {
         return reject(&node, page, Rejection::Login, Submission::default()).await;
     };
@@ -151,6 +152,7 @@ fn bounded_reply(mut page: kreisnetz_web::Response) -> Reply {
 /// Serves a file that was uploaded to a proposal (`GET /edit/proposals/{id}/files/{name}`).
 async fn upload(
     State(node): State<Node>,
+    Extension(user): Extension<User>,
     Path((id, name)): Path<(String, String)>,
     headers: HeaderMap,
     downloads: Arc<Semaphore>,
@@ -159,7 +161,7 @@ async fn upload(
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
     let path = name.clone();
-    let opened = spawn_blocking(move || node.proposals().open_upload(&id, &path));
+    let opened = spawn_blocking(move || node.proposals().open_upload(&user, &id, &path));
     match opened.await {
         Ok(Ok((file, size))) => files::named(download::reply(file, size, &headers, permit), &name),
         _ => StatusCode::NOT_FOUND.into_response(),
@@ -167,8 +169,12 @@ async fn upload(
 }
 
 /// `GET /edit/proposals/{id}/pictures/{name}`.
-async fn picture(State(node): State<Node>, Path((id, name)): Path<(String, String)>) -> Reply {
-    let opened = spawn_blocking(move || node.proposals().open_upload(&id, &name));
+async fn picture(
+    State(node): State<Node>,
+    Extension(user): Extension<User>,
+    Path((id, name)): Path<(String, String)>,
+) -> Reply {
+    let opened = spawn_blocking(move || node.proposals().open_upload(&user, &id, &name));
     let Ok(Ok((file, _))) = opened.await else {
         return StatusCode::NOT_FOUND.into_response();
     };
@@ -242,6 +248,17 @@ fn is_same_origin(headers: &HeaderMap) -> bool {
     let mut sites = headers.get_all("sec-fetch-site").iter().peekable();
     (is_ours || origin == "null" && sites.peek().is_some())
         && sites.all(|site| site == "same-origin")
+}
+
+/// Returns the scheme and host under which the browser sees us, if it comes from one of our pages.
+/// The web server passes on `Host`, but not the scheme.
+fn own_origin(headers: &HeaderMap) -> Option<String> {
+    let host = single(headers, "host")?;
+    let referrer = single(headers, "referer")?;
+    let origins = ["https", "http"].map(|scheme| format!("{scheme}://{host}"));
+    origins
+        .into_iter()
+        .find(|origin| referrer.starts_with(&format!("{origin}/")))
 }
 
 /// Returns the value of a header that occurs exactly once and is UTF-8.

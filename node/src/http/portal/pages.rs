@@ -81,6 +81,7 @@ pub(super) fn request(uri: &Uri, headers: &HeaderMap) -> Request {
         path: uri.path().to_owned(),
         query: uri.query().unwrap_or_default().to_owned(),
         accept_language: languages.unwrap_or_default().to_owned(),
+        origin: None,
     }
 }
 

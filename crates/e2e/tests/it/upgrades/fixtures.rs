@@ -9,7 +9,7 @@ use regex::Regex;
 
 use crate::compromised_keys::{publish_asset, wait_version};
 use crate::kinds::publish_every_kind;
-use crate::proposals::{enable_editors_and_approvers, submit_guide};
+use crate::proposals::{enable_editors_and_approvers, propose_guide};
 use crate::software::{FIRST_RELEASE, checkout, run, sh};
 use crate::town::{Node, Town, wait_for};
 
@@ -177,7 +177,7 @@ fn work(uelzen: &Node, luechow: &Node) {
     publish_asset(luechow, "karte", "2.0.0");
     wait_version(uelzen, ADOPTED, "2.0.0");
 
-    submit_guide(uelzen);
+    propose_guide(uelzen);
 
     uelzen.publish_mirror("deichbuch", "Deichbuch");
     uelzen

@@ -2,7 +2,6 @@
 
 use kreisnetz_api::{Admission, Freshness, ShowData};
 use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::vocabulary::Stage;
 
 use crate::links::{Link, encode_segments};
 use crate::pages::search::SOLUTIONS;
@@ -76,7 +75,6 @@ pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
         .iter()
         .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
     let is_original = entry.mirror.is_none();
-    let can_confirm = (is_original && !is_use) || entry.stage == Some(Stage::Operation);
     // A recall of earlier versions must not prevent one of the current version.
     let can_recall = schema.adoptable && is_original && !entry.recalled;
 
@@ -92,9 +90,6 @@ pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     }
     if entry.kind == "asset" && is_original {
         add("web-action-release", "/release");
-    }
-    if can_confirm {
-        add("web-action-confirm", "/confirm");
     }
     if can_recall {
         add("web-action-recall", "/recall");

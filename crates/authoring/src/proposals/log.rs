@@ -1,0 +1,192 @@
+//! The log file, which records who wrote and who signed each proposal.
+//!
+//! It has one JSON object per line. A line contains no text of an entry, so an erasure does not
+//! affect it. Only the lines of 0.11 and earlier have titles and comments.
+
+use std::collections::BTreeMap;
+use std::fs::{File, OpenOptions};
+use std::io::{self, BufRead, BufReader, BufWriter, Write};
+use std::os::unix::fs::{FileExt, OpenOptionsExt};
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::Moment;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::{AtomicFile, SECRET_MODE, io_failure, is_absent, open_file, sync_parent};
+use kreisnetz_query::QueryView;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+
+use crate::desk::Summary;
+
+const FILE_NAME: &str = "log.jsonl";
+/// Number of bytes at the end of the log in which a repeated approval is looked up.
+const TAIL_BYTES: u64 = 1024 * 1024;
+
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Event {
+    /// Logged before the proposal is signed, so that no signature lacks its line.
+    Approved,
+    /// The proposal was approved, but signing it failed.
+    Failed,
+    Discarded,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+pub(super) struct Line {
+    at: Moment,
+    event: Event,
+    /// Login name of the user who approved or discarded the proposal.
+    user: String,
+    author: String,
+    id: String,
+    /// References of the entries that an approval changes.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) entries: Vec<String>,
+    /// The digest of the preview that was approved.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) digest: Option<String>,
+}
+
+impl Line {
+    pub(super) fn new(at: Moment, event: Event, user: &str, proposal: &Summary) -> Self {
+        Self {
+            at,
+            event,
+            user: user.to_owned(),
+            author: proposal.author.clone(),
+            id: proposal.id.clone(),
+            entries: Vec::new(),
+            digest: None,
+        }
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct Log {
+    path: PathBuf,
+}
+
+impl Log {
+    pub(super) fn new(folder: &Path) -> Self {
+        Self {
+            path: folder.join(FILE_NAME),
+        }
+    }
+
+    /// Appends a line durably.
+    pub(super) fn append(&self, line: &Line) -> Result<(), Failure> {
+        let line = serde_json::to_string(line).map_err(Failure::internal)?;
+        let append = || {
+            let mut options = OpenOptions::new();
+            let options = options.read(true).append(true).create(true);
+            let mut file = options.mode(SECRET_MODE).open(&self.path)?;
+            // A crash may have left an incomplete line.
+            let is_torn = tail(&file, 1)?.last().is_some_and(|byte| *byte != b'\n');
+            let separator = if is_torn { "\n" } else { "" };
+            file.write_all(format!("{separator}{line}\n").as_bytes())?;
+            file.sync_all()
+        };
+        append().map_err(|error| io_failure(&self.path, &error))?;
+        sync_parent(&self.path)
+    }
+
+    /// Returns the last line about the proposal `id`, if it is recent.
+    pub(super) fn last(&self, id: &str) -> Result<Option<Line>, Failure> {
+        let bytes = match open_file(&self.path).and_then(|file| tail(&file, TAIL_BYTES)) {
+            Err(error) if is_absent(&self.path, &error) => return Ok(None),
+            bytes => bytes.map_err(|error| io_failure(&self.path, &error))?,
+        };
+        let mut lines = bytes
+            .rsplit(|byte| *byte == b'\n')
+            .filter_map(|line| serde_json::from_slice::<Line>(line).ok());
+        Ok(lines.find(|line| line.id == id))
+    }
+
+    /// Removes the titles of erased and blocked entries, and the comments on them, from the lines of
+    /// 0.11 and earlier.
+    pub(super) fn redact_old_lines(&self, view: &QueryView) -> Result<(), Failure> {
+        // Only the last line of a proposal for a new entry has its slug.
+        let mut names = BTreeMap::new();
+        self.visit(|_, line| {
+            if let Some(id) = line["proposal"]["id"].as_str() {
+                for name in old_subjects(&line) {
+                    if view.must_delete(name)? {
+                        names.insert(id.to_owned(), name.to_owned());
+                    }
+                }
+            }
+            Ok(())
+        })?;
+
+        let mut has_text = false;
+        self.visit(|_, line| {
+            has_text |= redacted(line, &names).is_some();
+            Ok(())
+        })?;
+        if !has_text {
+            return Ok(());
+        }
+
+        let failed = |error: io::Error| io_failure(&self.path, &error);
+        let mut target = AtomicFile::create(&self.path, SECRET_MODE)?;
+        let mut output = BufWriter::new(target.file().ok_or(ErrorCode::Internal)?);
+        self.visit(|bytes, line| {
+            let written = match redacted(line, &names) {
+                Some(line) => write!(output, "{line}"),
+                None => output.write_all(bytes),
+            };
+            written.and_then(|()| writeln!(output)).map_err(failed)
+        })?;
+        output.flush().map_err(failed)?;
+        drop(output);
+        target.commit(&self.path)
+    }
+
+    /// Passes each line to `visit`, as bytes and as JSON. A damaged line is `null`.
+    fn visit(
+        &self,
+        mut visit: impl FnMut(&[u8], Value) -> Result<(), Failure>,
+    ) -> Result<(), Failure> {
+        let file = match open_file(&self.path) {
+            Err(error) if is_absent(&self.path, &error) => return Ok(()),
+            file => file.map_err(|error| io_failure(&self.path, &error))?,
+        };
+        BufReader::new(file).split(b'\n').try_for_each(|line| {
+            let line = line.map_err(|error| io_failure(&self.path, &error))?;
+            visit(&line, serde_json::from_slice(&line).unwrap_or_default())
+        })
+    }
+}
+
+/// Returns the slugs and references of the entries that a line of 0.11 concerns.
+fn old_subjects(line: &Value) -> impl Iterator<Item = &str> {
+    let action = &line["proposal"]["action"];
+    let subject = action["slug"].as_str().or(action["reference"].as_str());
+    let entries = line["entries"].as_array().into_iter().flatten();
+    entries
+        .filter_map(|reference| reference.as_str()?.rsplit('/').next())
+        .chain(subject)
+}
+
+/// Returns a line of 0.11 without its text, or `None` if it can stay as it is. `names` has the
+/// replacement for the title, by the proposal's id.
+fn redacted(mut line: Value, names: &BTreeMap<String, String>) -> Option<Value> {
+    let proposal = line.get_mut("proposal")?;
+    let name = names.get(proposal.get("id")?.as_str()?)?.as_str();
+    if proposal["title"] == name && proposal["comment"].is_null() {
+        return None;
+    }
+    proposal["title"] = name.into();
+    proposal["comment"] = Value::Null;
+    Some(line)
+}
+
+/// Reads up to `limit` bytes from the end of `file`.
+fn tail(file: &File, limit: u64) -> io::Result<Vec<u8>> {
+    let size = file.metadata()?.len();
+    let length = size.min(limit);
+    let mut bytes = vec![0; usize::try_from(length).map_err(io::Error::other)?];
+    file.read_exact_at(&mut bytes, size - length)?;
+    Ok(bytes)
+}
