@@ -56,7 +56,6 @@ pub use response::inbox::*;
 pub use response::init::*;
 pub use response::invitation::*;
 pub use response::overview::*;
-pub use response::own_entries::*;
 pub use response::peers::*;
 pub use response::publish::*;
 pub use response::publisher::*;

@@ -22,7 +22,6 @@ pub(super) mod inbox;
 pub(super) mod init;
 pub(super) mod invitation;
 pub(super) mod overview;
-pub(super) mod own_entries;
 pub(super) mod peers;
 pub(super) mod publish;
 pub(super) mod publisher;

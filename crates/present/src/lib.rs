@@ -1,5 +1,3 @@
-//! Presentation of API responses as localised text: [`wording`] in general, and [`report`] for the
-//! county's own entries.
+//! Presentation of API responses as localised text.
 
-pub mod report;
 pub mod wording;

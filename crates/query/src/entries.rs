@@ -5,7 +5,6 @@ pub(crate) mod asset;
 pub(crate) mod bytes;
 pub(crate) mod difference;
 pub(crate) mod json;
-pub(crate) mod own_entries;
 pub(crate) mod pictures;
 pub(crate) mod recalls;
 pub(crate) mod releases;

@@ -36,8 +36,6 @@ pub trait PageSource {
 
     /// Returns up to `limit` open requests, newest first and one per county.
     fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure>;
-    /// Returns this county's entries.
-    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure>;
     /// Returns up to `limit` solutions that a member uses or plans to use.
     fn uses(
         &self,
@@ -123,10 +121,6 @@ impl PageSource for Context<'_> {
 
     fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure> {
         self.catalogs.open_requests(limit, language.tag())
-    }
-
-    fn own_entries(&self, language: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
-        self.catalogs.own_entries(language.tag())
     }
 
     fn uses(

@@ -8,7 +8,6 @@ pub(crate) mod files;
 pub(crate) mod info;
 pub(crate) mod map;
 pub(crate) mod news;
-pub(crate) mod ours;
 pub(crate) mod public;
 pub(crate) mod publisher;
 pub(crate) mod search;

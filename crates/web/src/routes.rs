@@ -8,7 +8,7 @@ use kreisnetz_query::page_source::PublicSource;
 use crate::assets::NOTICES;
 use crate::exchange::{Request, Response, Settings};
 use crate::pages::{
-    compare, entry, error, files, info, map, news, ours, public, publisher, search, start, status,
+    compare, entry, error, files, info, map, news, public, publisher, search, start, status,
 };
 use crate::pages::{task, tasks};
 use crate::ui::Ui;
@@ -132,7 +132,6 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["map"], "") => map::page(ui),
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
-        (["ours"], "") => ours::page(ui),
         (["status"], "") => status::page(ui),
         ([name @ ("about" | "accessibility" | "easy")], "") => info::page(ui, name),
         (["contribute"], "") if !ui.can_edit() => info::page(ui, "contribute"),

@@ -387,16 +387,25 @@ impl Ui<'_> {
         (peers.connected == 0 || peers.cut_off).then(|| self.say("edit-no-peers"))
     }
 
+    /// Returns the path of our county's page. A reader has none, and gets the list of counties.
+    pub(crate) fn own_county_path(&self) -> String {
+        match &self.overview.own {
+            Some(own) => format!("/publishers/{}", encode_segments(&own.slug)),
+            None => "/map".to_owned(),
+        }
+    }
+
     /// Returns the path of the menu item that this page belongs to.
     fn section(&self) -> &str {
         match self.path.split('/').nth(1) {
             Some("tasks") => "/tasks",
-            Some("publishers") => "/map",
+            Some("publishers") if self.path != self.own_county_path() => "/map",
             _ => &self.path,
         }
     }
 
     pub(crate) fn menu(&self) -> Vec<Link> {
+        let own_path = self.own_county_path();
         let item =
             |key, path| Link::new(self.say(key), self.to(path)).current(self.section() == path);
         if !self.has_county() {
@@ -425,7 +434,7 @@ impl Ui<'_> {
             item("tasks-title", "/tasks"),
             item("web-counties", "/map"),
             item("web-news", "/new").note(news_count),
-            item("ours-title", "/ours"),
+            item("web-our-county", &own_path),
             if self.can_edit() {
                 item("web-contribute", "/edit/").current(self.path.starts_with("/edit"))
             } else {

@@ -54,6 +54,8 @@ web-counties = Kreise
 web-county = Kreis
 web-county-also-ours = auch bei uns
 web-county-compared = Im Vergleich
+web-county-edit = Einträge ändern
+web-county-edit-lead = Für eine neue Version, zum Zurückziehen oder zum Ändern unserer Nutzung öffnen Sie bitte die Seite des Eintrags.
 web-county-from-others = Eingesetzte Software
 web-county-key = Amtlicher Schlüssel
 web-county-no-field = Ohne Angabe einer Aufgabe
@@ -446,6 +448,7 @@ web-order-fresh = Aktualität
 web-order-relevance = Relevanz
 web-order-similar = Nutzung in ähnlichen Kreisen
 
+web-our-county = Unser Kreis
 web-our-entry = Unser Eintrag:
 web-outdated =
     Seit { $days ->

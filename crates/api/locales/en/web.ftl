@@ -54,6 +54,8 @@ web-counties = Counties
 web-county = County
 web-county-also-ours = we use it too
 web-county-compared = In comparison
+web-county-edit = Change entries
+web-county-edit-lead = To release a version, withdraw an entry or change our use of a solution, open its page.
 web-county-from-others = Software in use
 web-county-key = Official key
 web-county-no-field = No task named
@@ -450,6 +452,7 @@ web-order-fresh = newest
 web-order-relevance = best match
 web-order-similar = used in similar counties
 
+web-our-county = Our county
 web-our-entry = Our entry:
 web-outdated =
     Not compared with other counties for { $days ->

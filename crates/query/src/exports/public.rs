@@ -301,10 +301,6 @@ impl PageSource for PublicView {
         Ok(response)
     }
 
-    fn own_entries(&self, _: Language) -> Result<kreisnetz_api::OwnEntries, Failure> {
-        Err(ErrorCode::NotFound.into())
-    }
-
     fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData> {
         redact(self.view.describe_publisher(request))
     }

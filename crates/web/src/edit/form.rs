@@ -334,7 +334,7 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     let mut pointers = Vec::new();
     match action {
         Action::New { kind } if kind == Kind::Asset.name() => {
-            pointers.push(pointer("edition", ui.to("/ours")));
+            pointers.push(pointer("edition", ui.to(&ui.own_county_path())));
             pointers.push(pointer("service", ui.to("/edit/new/service")));
         }
         Action::New { kind } if kind == Kind::Request.name() => {

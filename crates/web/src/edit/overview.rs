@@ -63,7 +63,7 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
             .collect(),
         tasks: main_tasks(ui, class),
         proposals: proposal_table(editor, &editor.desk.list()?),
-        others: other_tasks(editor, class),
+        others: other_tasks(editor),
         kinds: other_kinds(ui, class),
     };
     Outcome::html(200, &page)
@@ -84,13 +84,13 @@ fn main_tasks(ui: &Ui<'_>, class: Class) -> Vec<Link> {
         .collect()
 }
 
-fn other_tasks(editor: &Editor<'_>, class: Class) -> Vec<Link> {
+fn other_tasks(editor: &Editor<'_>) -> Vec<Link> {
     let ui = editor.ui;
     let link = |key: &str, path: &str| Link::new(ui.say(key), ui.to(path));
     let slug = Kind::County.name().to_owned();
     let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
 
-    let mut links = vec![link("edit-ours", "/ours")];
+    let mut links = vec![link("edit-ours", &ui.own_county_path())];
     if has_profile {
         links.push(link("edit-profile", "/edit/entries/county"));
     }

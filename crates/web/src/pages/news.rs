@@ -78,10 +78,7 @@ impl Message {
                 InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
             ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
-            href: match item.what {
-                InboxKind::ConfirmDue => ui.to("/ours"),
-                _ => ui.entry_href(&item.reference),
-            },
+            href: ui.entry_href(&item.reference),
             text: notices::summary(ui.language, item, &about),
             details: Vec::new(),
             action: action(ui, item),

@@ -5,8 +5,8 @@ use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{
-    Admission, Publisher, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    UsedSolution,
+    Admission, Entry, Publisher, PublisherData, PublisherRequest, SearchData, SearchRequest,
+    ShowData, UsedSolution,
 };
 use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::vocabulary::{Availability, Stage, TOPIC};
@@ -17,7 +17,7 @@ use crate::card::{Card, SHARED};
 use crate::exchange::Response;
 use crate::geometry::{self, Geometry, Shape};
 use crate::icons;
-use crate::links::{Link, mailto};
+use crate::links::{Link, encode_segments, mailto};
 use crate::table::{Cell, Detail, Figure, Row, Table};
 use crate::teaser::Teaser;
 use crate::ui::{Ui, county_of, full_name};
@@ -50,6 +50,8 @@ struct Page<'a> {
     uses: Vec<Field>,
     /// The entries that are no cards, with their heading.
     lists: [(String, Vec<Teaser>); 1],
+    /// The forms of the entries on this page, if they are ours and can be edited.
+    forms: Vec<Link>,
     contact: Option<Link>,
     everything: Link,
     details: Vec<Detail>,
@@ -95,6 +97,12 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     others.extend(offered_by(ui, publisher, |schema| !schema.adoptable, &[])?.items);
     let uses = ui.source.uses(&publisher.id, USES_MAX, ui.language)?;
 
+    let hits = shared.items.iter().chain(&others);
+    let entries = hits
+        .map(|hit| &hit.entry)
+        .chain(profile.map(|profile| &profile.entry));
+    let forms = form_links(ui, entries);
+
     let summary = profile.and_then(|profile| {
         let text = profile.entry.summary.as_ref()?;
         Some((profile.entry.lang.as_str(), line(text)))
@@ -130,6 +138,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             ui.fill("web-county-offers", &publisher.name),
             Teaser::list(ui, &others),
         )],
+        forms,
         contact,
         everything: Link::new(
             ui.fill("web-only-from", &publisher.name),
@@ -140,6 +149,24 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             .map(|profile| similar(ui, profile))
             .unwrap_or_default(),
     })
+}
+
+fn form_links<'a>(ui: &Ui<'_>, entries: impl Iterator<Item = &'a Entry>) -> Vec<Link> {
+    if !ui.can_edit() {
+        return Vec::new();
+    }
+    let link = |entry: &Entry| {
+        let (_, slug) = entry.reference.split_once('/')?;
+        let path = format!("/edit/entries/{}", encode_segments(slug));
+        Some(
+            Link::new(line(&entry.title), ui.to(&path))
+                .note(labels::kind(ui.language, &entry.kind)),
+        )
+    };
+    entries
+        .filter(|entry| entry.is_own())
+        .filter_map(link)
+        .collect()
 }
 
 fn figures(ui: &Ui<'_>, shared: u64, used: usize) -> Vec<Figure> {

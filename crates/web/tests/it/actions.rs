@@ -52,6 +52,26 @@ fn entry_page_has_links_to_the_applicable_forms() {
     }
 }
 
+#[test]
+fn only_our_county_page_links_to_the_forms() {
+    let mut world = World::with_kuubu();
+    let profile = kreisnetz_testworld::entries::county(220_000);
+    world.publish(COESFELD, vec![profile, asset("hilfe", "Hilfe im Ort", "1")]);
+    let own = "/publishers/coesfeld";
+    let site = Site::new(&world, 0);
+    assert!(forms(&site, own).is_empty());
+    assert!(local_links(&site.page("/about", "en")).any(|link| link == own));
+
+    let site = site.with_forms();
+    let links = forms(&site, own);
+    let paths: Vec<_> = links
+        .iter()
+        .filter_map(|link| link.rsplit(' ').next())
+        .collect();
+    assert_eq!(paths, ["/entries/hilfe", "/entries/county"]);
+    assert!(forms(&site, "/publishers/uelzen").is_empty());
+}
+
 /// Returns the query string that the search form submits when the checkbox for `reference` is
 /// ticked.
 fn submit(page: &Element, reference: &str) -> String {

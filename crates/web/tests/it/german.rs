@@ -22,7 +22,6 @@ fn german_pages_contain_no_internal_codes() {
     for address in [
         "/",
         "/new",
-        "/ours",
         "/status",
         "/entries/uelzen/heidehelfer",
         "/entries/luechow-dannenberg/nutzung-huhu-plattform",

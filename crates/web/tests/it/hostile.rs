@@ -146,8 +146,6 @@ fn run_attack(world: &mut World, attack: Attack) -> Site {
             "/new",
             "/new.atom",
             "/entries?q=evil&all=yes",
-            "/ours",
-            "/ours?view=print",
             "/publishers/uelzen",
             HEIDEHELFER,
             super::routes::COMPARISON,

@@ -16,7 +16,6 @@ mod hostile;
 mod html;
 mod invariants;
 mod names;
-mod ours;
 mod prices;
 mod public;
 mod routes;

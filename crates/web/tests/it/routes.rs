@@ -44,7 +44,7 @@ fn crawl_all_routes(language: &str, other: &str) {
         .collect();
     let routes = "/entries/uelzen/heidehelfer /entries/uelzen/heidehelfer.json \
         /publishers/uelzen /map \
-        /new /new.atom /ours /status /about /accessibility /easy /contribute \
+        /new /new.atom /status /about /accessibility /easy /contribute \
         /licences.txt";
     for route in routes.split(' ') {
         assert!(paths.contains(route), "no link leads to {route}");

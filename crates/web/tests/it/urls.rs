@@ -25,7 +25,7 @@ fn odd_urls_cause_no_server_error() {
         &long,
         &many,
     ];
-    let prefixes = "/ /entries/uelzen/ /publishers/ /?lang= /entries?q= /ours?list= /ours?list=uses&page= \
+    let prefixes = "/ /entries/uelzen/ /publishers/ /?lang= /entries?q= \
         /entries.json?kind= /entries?kind= /entries?topic= /entries?publisher= /entries?proven= \
         /entries?land= /entries?model= /entries?audience= /entries?sort= /entries?page= \
         /compare?ref=uelzen/kuubu&ref= /map?land= /map?show= /map?ref= \

@@ -1,6 +1,6 @@
 //! The table and the map of a solution's users.
 
-use kreisnetz_api::i18n::{args, day, utc_day};
+use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{Adopter, ShowData};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_present::wording::text::{capitalize, quoted};
@@ -79,16 +79,10 @@ impl Usage {
 impl Row {
     fn new(ui: &Ui<'_>, adopter: &Adopter, user: UserRow) -> Self {
         let language = ui.language;
-        let dated = match adopter.confirmed {
-            Some(confirmed) => ui.text(
-                "ours-confirmed-on",
-                &args!["day" => day(language, confirmed)],
-            ),
-            None => ui.text(
-                "origin-updated",
-                &args!["day" => utc_day(language, adopter.updated)],
-            ),
-        };
+        let dated = ui.text(
+            "origin-updated",
+            &args!["day" => utc_day(language, adopter.updated)],
+        );
         let details = [
             adopters::operating_model(language, adopter),
             adopters::provider(language, adopter),
