@@ -103,21 +103,12 @@ pub enum Freshness {
 /// Number of counties that use an entry, by state of adoption.
 #[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionCounts {
-    /// Number of counties that confirmed using the solution in the last 12 months.
-    pub confirmed: u64,
-    /// Number of counties whose use of the solution was not confirmed in the last 12 months.
-    pub unconfirmed: u64,
+    /// Number of counties that have the solution in operation.
+    pub in_use: u64,
     /// Number of counties that are still planning or rolling out the solution.
     pub on_the_way: u64,
     /// Number of counties that no longer use the solution.
     pub ended: u64,
-}
-
-impl AdoptionCounts {
-    /// Number of counties that currently operate the entry, whether confirmed or not.
-    pub const fn running(self) -> u64 {
-        self.confirmed + self.unconfirmed
-    }
 }
 
 /// The number and size of an entry's files.

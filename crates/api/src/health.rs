@@ -129,8 +129,6 @@ checks! {
     FewCopies "few_copies" Warning;
     /// Support for an adopted entry is ending, and the notice about it is still unread.
     SupportEnding "support_ending" Warning;
-    /// Some local entries have not been changed or confirmed for a year.
-    EntriesOld "entries_old" Warning;
 }
 
 impl CheckId {
@@ -152,7 +150,6 @@ impl CheckId {
                 | Self::ProviderBehind
                 | Self::LastCopy
                 | Self::SupportEnding
-                | Self::EntriesOld
         )
     }
 }

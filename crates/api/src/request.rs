@@ -206,7 +206,7 @@ pub struct SearchRequest {
     /// Only entries adopted by the given county.
     pub adopted_by: Option<String>,
 
-    /// Minimum number of confirmed adopters.
+    /// Minimum number of counties that use the entry.
     #[schemars(range(max = 100))]
     pub min_adopters: Option<u64>,
     /// Only entries that have all of these: `files`, `cost` or `evaluation`.
@@ -455,9 +455,7 @@ pub struct PublishRequest {
     pub drafts: Vec<DraftText>,
     /// Whether to mirror the solutions and products that are built into the program.
     pub starter: bool,
-    /// Whether to confirm that all entries are still accurate.
-    pub confirm: bool,
-    /// A former county or former identity whose entries are republished. Excludes the fields above.
+    /// An earlier identity of this county whose entries are republished. Excludes the fields above.
     pub from: Option<String>,
     /// With `from`, the entries to take. If empty, all are taken.
     pub slugs: Vec<String>,

@@ -79,8 +79,7 @@ pub(crate) struct PlannedAdoption {
 impl<N: Announce> Authoring<N> {
     /// Publishes an adoption. A dry run only returns the plan.
     ///
-    /// If the adoption already exists, only the fields set in the request are changed. If its stage
-    /// is `operation`, its confirmation date is renewed too.
+    /// If the adoption already exists, only the fields set in the request are changed.
     ///
     /// # Errors
     ///
@@ -314,21 +313,17 @@ pub(crate) fn plan(
     let selection = select(&planner, request, values)?;
     check_estimate(selection.before.as_ref(), request)?;
 
-    // An adoption that is signed again right after a release would show who has updated.
-    let confirms = !request.update && !request.reference.contains('@');
-    let planned = add(&mut planner, request, selection, values, folder, confirms)?;
+    let planned = add(&mut planner, request, selection, values, folder)?;
     Ok((planner.finish()?, planned))
 }
 
-/// Adds the adoption of `selection` to the plan. If it `confirms` the use, it gets today's date even
-/// if nothing else changes.
+/// Adds the adoption of `selection` to the plan.
 fn add(
     planner: &mut Planner<'_>,
     request: &AdoptRequest,
     selection: Selection,
     values: &Values,
     folder: Option<PathBuf>,
-    confirms: bool,
 ) -> Result<PlannedAdoption, Failure> {
     let sources = planner.sources;
     let Selection {
@@ -350,13 +345,6 @@ fn add(
     }
     if let Some((_, target)) = &entry {
         target.set_fields(&sources.store_view.reader, &mut fields);
-    }
-
-    if confirms {
-        fields.insert(
-            "confirmed_on".into(),
-            sources.clock.today().to_string().into(),
-        );
     }
 
     let slug = match &before {
@@ -656,7 +644,7 @@ fn select_version(
     let digest = match leaf.content() {
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } => {
-            // An existing adoption can still be ended or confirmed.
+            // An existing adoption can still be changed or ended.
             let Some(mut version) = existing else {
                 return Err(Failure::new(ErrorCode::Withdrawn)
                     .detail("reason")

@@ -97,7 +97,7 @@ pub enum Action {
     /// The form contains the adoption's fields and two checkboxes: `update` (we use the entry's
     /// current version) and `despite_recall`.
     ///
-    /// The node sets `about` and `confirmed_on` itself. It also fills in the date of the current
+    /// The node sets `about` itself. It also fills in the date of the current
     /// stage if the form omits it.
     Use { reference: String },
     /// Recalls versions of one of our entries. The form fields are `reason` and `versions`

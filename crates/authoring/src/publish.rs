@@ -7,11 +7,6 @@ use std::time::Duration;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, Operation, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::Entry;
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Verified;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead};
 
@@ -285,54 +280,5 @@ pub(crate) fn plan(
     if request.starter {
         starter::add(&mut planner)?;
     }
-    if request.confirm {
-        let profile = Kind::County.name().parse().map_err(Failure::internal)?;
-        confirm(&mut planner, &profile)?;
-    }
     planner.finish()
-}
-
-/// States that an entry is still accurate. For the profile, that holds for all entries, and renews
-/// each use in operation.
-pub(crate) fn confirm(planner: &mut Planner<'_>, slug: &Slug) -> Result<(), Failure> {
-    let before = planner.sources.published(slug)?;
-    let before = before.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", slug))?;
-    let today = planner.sources.clock.today();
-    if before.kind() == Some(Kind::County) {
-        for entry in planner.sources.all_published(Kind::Adoption)? {
-            let adoption = entry.adoption();
-            let is_in_operation =
-                adoption.is_some_and(|adoption| adoption.stage() == Stage::Operation);
-            if is_in_operation && !planner.is_retired(entry.slug())? {
-                renew_use(planner, &entry)?;
-            }
-        }
-    }
-    if matches!(before.kind(), Some(Kind::County | Kind::Adoption)) {
-        let mut fields = planner.fields(Some(&before));
-        fields.insert("confirmed_on".into(), today.to_string().into());
-        return planner.add_fields(slug, &fields, None);
-    }
-    if before.modified() < Some(today) {
-        let mut root = before.root().clone();
-        root.insert("modified", Tree::from(today.to_string()));
-        let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
-        planner.set.put(&entry, Some(&before));
-    }
-    Ok(())
-}
-
-/// Sets only the dates of a use, so that this also works if the adopted entry is gone.
-fn renew_use(planner: &mut Planner<'_>, before: &Entry) -> Result<(), Failure> {
-    let today = Tree::from(planner.sources.clock.today().to_string());
-    let mut root = before.root().clone();
-    if let Some(Tree::Map(body)) = root.get_mut("body")
-        && body.get("confirmed_on") != Some(&today)
-    {
-        body.insert("confirmed_on", today.clone());
-        root.insert("modified", today);
-        let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
-        planner.set.put(&entry, Some(before));
-    }
-    Ok(())
 }

@@ -671,26 +671,13 @@ async fn tracks_reuse_of_an_entry_through_its_stages() {
     let subject = (view.own(), "buergerbus".parse().unwrap());
     let counted = Solutions::new(&view.derived, &view.membership)
         .of_entry(&subject)
-        .counties(clock().today());
+        .counties();
     let counted: Vec<_> = counted
         .iter()
         .filter(|one| one.adoption().is_some())
-        .map(|one| {
-            (
-                one.known.slug(),
-                one.stage().value(),
-                one.class(clock().today()),
-            )
-        })
+        .map(|one| (one.known.slug(), one.stage().value()))
         .collect();
-    assert_eq!(
-        counted,
-        [(
-            "luechow-dannenberg".to_owned(),
-            "operation",
-            kreisnetz_replica::derived::AdoptionClass::Confirmed
-        )]
-    );
+    assert_eq!(counted, [("luechow-dannenberg".to_owned(), "operation")]);
 
     let ended = adopt(&luechow, "uelzen/buergerbus", |request| {
         request.stage = Some("ended".into());
@@ -1108,7 +1095,6 @@ async fn records_the_date_of_each_status_change() {
         let entry = own_entry(&luechow, "nachnutzung-buergerbus");
         let view = entry.adoption().unwrap();
         assert_eq!(view.since(), (stage != "interest").then(|| clock().today()));
-        assert_eq!(view.confirmed_on().is_some(), stage == "operation");
     }
 }
 

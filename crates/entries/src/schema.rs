@@ -146,8 +146,6 @@ pub struct Schema {
     /// Whether entries of this kind describe something that the publisher does not own, such as a
     /// funding programme.
     pub third_party: bool,
-    /// Whether entries of this kind need a yearly confirmation.
-    pub can_go_stale: bool,
     /// The body field with the last day on which an entry appears in search results.
     pub expiry: Option<&'static str>,
     pub listing: Listing,
@@ -177,7 +175,6 @@ impl Schema {
         change_rules: |_, _| Vec::new(),
         adoptable: false,
         third_party: false,
-        can_go_stale: true,
         expiry: None,
         listing: Listing::Publisher,
         facets: &[],

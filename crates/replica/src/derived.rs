@@ -36,7 +36,7 @@ mod version_names;
 mod versions;
 mod vouches;
 
-pub use adoptions::{Adoption, AdoptionClass, Amounts, VersionInUse};
+pub use adoptions::{Adoption, Amounts, VersionInUse};
 pub use entry_map::Subject;
 pub use erasure::is_erasure;
 pub use known_publisher::KnownPublisher;

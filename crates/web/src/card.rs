@@ -96,7 +96,7 @@ impl Card {
             ),
         };
 
-        let usage = match entry.adopters.running() {
+        let usage = match entry.adopters.in_use {
             0 => adopters::other_counts(language, entry.adopters),
             count if used_by.len() <= NAMES_MAX && count == used_by.len() as u64 => {
                 format_list(language, used_by.iter().map(line), NAMES_MAX)

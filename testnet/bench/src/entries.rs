@@ -86,7 +86,6 @@ enum Body {
         costs: Costs,
         stage: &'static str,
         provider: String,
-        confirmed_on: &'static str,
     },
 }
 
@@ -207,7 +206,6 @@ fn adoption(catalog: usize, index: usize, random: &mut Random) -> Body {
         },
         stage: "operation",
         provider: Random(random.next() % PROVIDERS).text(24),
-        confirmed_on: DAY,
     }
 }
 

@@ -1,6 +1,5 @@
 column-address = Adresse
 column-compared = Verglichen
-column-confirm-by = Bestätigen bis
 column-counts = Zählt
 column-county = Kreis
 column-delay = Dauer

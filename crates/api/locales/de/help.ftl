@@ -11,7 +11,6 @@ help-check-copies_refused = Dieser Knoten soll eine Kopie dieser Dateien aufbewa
 help-check-disk_low = Der Betrieb ist noch nicht eingeschränkt. Wird der Platz noch knapper, nimmt der Knoten erst keine Dateien und dann keine fremden Kataloge mehr an. Die Warnschwelle steht in health.disk_free_min.
 help-check-disk_scarce = Der restliche Speicherplatz ist für Ihren Kreis reserviert: Sie können weiter veröffentlichen und zurückziehen. Kataloge und Dateien anderer werden geladen, sobald wieder Platz ist.
 help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet und zählen als eines. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
-help-check-entries_old = Einige Ihrer Einträge sind älter als ein Jahr. Sie werden weiterhin gefunden und mit ihrem Alter angezeigt. Berichtigen Sie Überholtes oder ziehen Sie es zurück, und bestätigen Sie den Rest mit `kreisnetz veröffentlichen --confirm`. Das gilt auch für alle Software in Betrieb; Nachnutzer sehen keine neue Version.
 help-check-entry_blocked = Eine Mehrheit der Treuhänder hat diese Einträge gesperrt; die anderen Knoten haben sie gelöscht. Ihr Knoten und seine Sicherungen bewahren sie verborgen auf, und sie erscheinen wieder, wenn die Treuhänder die Sperre aufheben. Fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt, ziehen Sie die Einträge zurück; damit sind sie auch hier gelöscht.
 help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der Knoten seine Datenbank in eine neue Datei. Das ist fehlgeschlagen, meist aus Platzmangel. Der Grund steht im Protokoll unter erasure_overdue.
 help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Entweder gelang das bei keinem anderen Mitglied, oder zu vielen fehlen die Dateien, etwa aus Platzmangel. Im Übrigen führt ein Mitglied, das von hier nicht erreichbar ist, zu keiner Warnung. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
@@ -53,8 +52,8 @@ help-command-adopt =
     kreisnetz nachnutzen EINTRAG: meldet die Nutzung durch Ihren Kreis
 
     Ohne --stage bekunden Sie zunächst nur Interesse. Ein erneuter Aufruf ändert
-    nur die genannten Angaben und bestätigt den laufenden Betrieb. Eine ältere
-    Version geben Sie so an: uelzen/heidehelfer@2.0.0
+    nur die genannten Angaben. Eine ältere Version geben Sie so an:
+    uelzen/heidehelfer@2.0.0
     Ihre Kosten gehen nur bei Einführung und Betrieb in den Preisvergleich ein.
 
     Ein Dokument gilt ohne --stage als in Betrieb. Ein gekauftes Produkt ohne
@@ -212,8 +211,8 @@ help-command-import =
 help-command-inbox =
     kreisnetz posteingang: Neuigkeiten, die Ihren Kreis betreffen
 
-    Zu Ihren Nachnutzungen: Rückrufe, neue Versionen, Ende der Wartung und fällige
-    Bestätigungen. Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
+    Zu Ihren Nachnutzungen: Rückrufe, neue Versionen und das Ende der Wartung.
+    Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
     Ein Rückruf bleibt stehen, solange er Ihre Nachnutzung betrifft.
 
       inbox read ID        diese als gelesen markieren
@@ -306,7 +305,6 @@ help-command-publish =
       --allow-older        eine ältere Version als die aktuelle veröffentlichen
       --starter            auch die 264 mitgelieferten Lösungen veröffentlichen
       --wait N             warten, bis N andere Knoten den Stand haben
-      --confirm            alle Einträge und Nutzungen jährlich bestätigen
       --from KREIS         die Einträge Ihrer früheren Identität übernehmen;
                            PFAD wählt dann Einträge aus
 
@@ -353,7 +351,7 @@ help-command-search =
       --licence LIZENZ     SPDX-Kennung, oder copyleft, permissive, open-data …
       --publisher KREIS    nur von diesem Kreis
       --adopted-by KREIS   von diesem Kreis nachgenutzt
-      --min-adopters N     von mindestens N Kreisen genutzt, bestätigt
+      --min-adopters N     von mindestens N Kreisen genutzt
       --where FACETTE=WERT auch mehrmals: task, state, type, operating_model, privacy,
                            funding, lang, year, audience … (alle: --json)
       --has files,cost,evaluation

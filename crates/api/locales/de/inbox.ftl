@@ -1,5 +1,4 @@
 inbox-about-own = zu { $ref }
-inbox-confirm-how = Ist Ihre Software noch wie gemeldet in Betrieb? Bestätigen Sie das einmal im Jahr: kreisnetz veröffentlichen --confirm
 inbox-count =
     { $unread ->
         [one] 1 Nachricht ist ungelesen
@@ -25,7 +24,6 @@ inbox-what-all_clear = Entwarnung
 inbox-what-answer = Antwort
 inbox-what-blocked = gesperrt
 inbox-what-charter = Satzung geändert
-inbox-what-confirm_due = Bestätigung fällig
 inbox-what-discontinued = eingestellt
 inbox-what-files_changed = Dateien geändert
 inbox-what-handed_over = Nachfolger benannt

@@ -22,7 +22,6 @@ mail-heading =
         [handed_over] { $county } hat den Nachfolger einer Lösung benannt, die wir nutzen oder erwägen
         [continued] { $county } führt eine Lösung fort, die wir nutzen oder erwägen
         [new_identity] { $county } ist dem Netz neu beigetreten
-        [confirm_due] Bitte bestätigen Sie, dass wir eine Lösung weiter nutzen
         [new_version] { $county } hat eine neue Version veröffentlicht
         [revised] { $county } hat einen Eintrag überarbeitet
         [answer] { $county } hat geantwortet

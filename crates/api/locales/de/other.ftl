@@ -543,11 +543,6 @@ use-running =
         [one] 1 Kreis nutzt es
        *[other] { $count } Kreise nutzen es
     }
-use-unconfirmed =
-    { $running ->
-        [one] seit über einem Jahr unbestätigt
-       *[other] { $count } davon seit über einem Jahr unbestätigt
-    }
 
 version-change = { $before } → { $after }
 version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }

@@ -50,7 +50,6 @@ problem-dates_out_of_order =
     { $after ->
         [until] Der Beginn muss vor dem Ende liegen
         [closes] Der Beginn muss vor dem Ende liegen
-        [confirmed_on] Die Bestätigung darf nicht vor dem Beginn des Betriebs liegen
        *[stage] Die Stufe „{ TERM($before, of: "stage") }“ muss vor der Stufe „{ TERM($after, of: "stage") }“ beginnen
     }
 problem-document_attachments = Angehängte oder eingebettete Dateien in { $names }, etwa die ganze Excel-Arbeitsmappe hinter einem Diagramm. Löschen Sie sie oder drucken Sie in eine neue PDF-Datei

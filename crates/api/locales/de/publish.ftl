@@ -5,7 +5,6 @@ publish-addresses =
        *[other] Öffentliche Adressen, die auch nach einer Löschung sichtbar bleiben:
     } { $refs }
 publish-change = geändert
-publish-confirms = Damit bestätigen Sie, dass alle Ihre Einträge noch zutreffen und die aufgeführte Software weiter in Betrieb ist.
 publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):
 publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
 publish-files =

@@ -199,7 +199,6 @@ web-health-disk_full = Der Datenträger ist voll.
 web-health-disk_low = Der Speicherplatz wird knapp.
 web-health-disk_scarce = Der Datenträger ist fast voll.
 web-health-disputed = Zwei Mitglieder beanspruchen denselben amtlichen Schlüssel.
-web-health-entries_old = Einträge unseres Kreises sind seit einem Jahr unbestätigt.
 web-health-entry_blocked = Ein Eintrag unseres Kreises wurde gesperrt.
 web-health-erasure_overdue = Eine Löschung ist überfällig.
 web-health-few_copies = Von unseren Dateien gibt es zu wenige Kopien.
@@ -313,7 +312,7 @@ web-join-text =
     Software, Konzepte und Vertragsmuster anderer Kreise können Sie nachnutzen. Ihre eigenen Ergebnisse bleiben verfügbar, auch wenn eine Förderung endet.
     # Was es kostet
     Das Programm ist freie Software. Lizenzkosten und Mitgliedsbeiträge fallen nicht an.
-    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben und bestätigt sie einmal im Jahr.
+    Ihre IT benötigt einen kleinen Linux-Rechner. Eine Stelle im Haus pflegt die Angaben.
     # Was Sie entscheiden
     Sie bestimmen, was Ihr Kreis veröffentlicht. Alles Veröffentlichte ist öffentlich, auch Preise. Personenbezogene Daten gehören nicht hinein.
     Teilnehmende Kreise bestätigen, dass die Anfrage aus Ihrem Haus stammt. Sie können jederzeit wieder austreten.
@@ -383,7 +382,6 @@ web-news-label-adoption = Nachnutzung
 web-news-label-all_clear = Entwarnung
 web-news-label-answer = Antwort
 web-news-label-blocked = Gesperrt
-web-news-label-confirm_due = Bestätigung fällig
 web-news-label-discontinued = Eingestellt
 web-news-label-files_changed = Dateien geändert
 web-news-label-handed_over = Nachfolger benannt
@@ -415,7 +413,6 @@ web-news-text-adoption =
        *[other] { $name } nutzt jetzt „{ $about }“.
     }
 web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
-web-news-text-confirm_due = Ist unsere Software noch wie gemeldet in Betrieb? Bitte bestätigen Sie das einmal im Jahr.
 web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
 web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
 web-news-text-refused = Dieser Eintrag unseres Kreises enthält Fehler und erscheint deshalb nicht in der Suche.

@@ -1,6 +1,5 @@
 column-address = Address
 column-compared = Compared
-column-confirm-by = Confirm by
 column-counts = Counts
 column-county = County
 column-delay = Delay

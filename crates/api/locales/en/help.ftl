@@ -11,7 +11,6 @@ help-check-copies_refused = This node should keep a copy of these files, and no 
 help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
 help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
-help-check-entries_old = Some of your entries are more than a year old. They are still found, and shown with their age. Correct or withdraw what is outdated, and confirm the rest with `kreisnetz publish --confirm`. That also renews each use in operation; adopters see no new version.
 help-check-entry_blocked = A majority of the trustees has blocked these entries, and the other nodes have deleted them. Your node and its backups keep them, hidden, and they return when the trustees lift the block. Ask a trustee for the reason. If the block is justified, withdraw the entries, which deletes them here too.
 help-check-erasure_overdue = To destroy deleted entries, the node copies its database into a new file. This has failed, usually for lack of space. The log gives the reason under erasure_overdue.
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
@@ -53,8 +52,8 @@ help-command-adopt =
     kreisnetz adopt REF: publish a signed statement that your county uses an entry
 
     The initial stage defaults to interest. Running it again changes only the
-    values you give, and confirms that the entry is still in operation. Your costs
-    count towards its price only during introduction and operation.
+    values you give. Your costs count towards the entry's price only during
+    introduction and operation.
 
     A document's stage defaults to operation. If you have bought something that
     has no entry, describe it as a service: kreisnetz new service
@@ -207,8 +206,8 @@ help-command-import =
 help-command-inbox =
     kreisnetz inbox: show news that concerns your county
 
-    For entries you adopted: recalls, new versions, end of support and due
-    confirmations. For your own entries: adopters, evaluations and feedback. A
+    For entries you adopted: recalls, new versions and the end of support.
+    For your own entries: adopters, evaluations and feedback. A
     recall stays until you update, end the adoption or get the all-clear.
 
       inbox read ID        mark a message as read
@@ -299,7 +298,6 @@ help-command-publish =
       --allow-older        publish a version that is older than the current one
       --starter            also publish the built-in list of 264 solutions
       --wait N             wait until N other nodes have the new catalog
-      --confirm            confirm once a year that all entries and uses hold
       --from COUNTY        take the entries of your county's previous identity;
                            PATH then selects slugs
 
@@ -345,7 +343,7 @@ help-command-search =
       --licence L          SPDX identifier, or copyleft, permissive, open-data …
       --publisher COUNTY   published by this county
       --adopted-by COUNTY  adopted by this county
-      --min-adopters N     in confirmed use by at least N counties
+      --min-adopters N     in use by at least N counties
       --where FACET=VALUE  repeatable: task, state, type, operating_model, privacy,
                            funding, lang, year, audience … (--json lists all)
       --has files,cost,evaluation

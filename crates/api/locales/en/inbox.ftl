@@ -1,5 +1,4 @@
 inbox-about-own = for { $ref }
-inbox-confirm-how = Is your software still in operation as reported? Confirm that once a year: kreisnetz publish --confirm
 inbox-count =
     { $unread ->
         [one] 1 message is unread
@@ -25,7 +24,6 @@ inbox-what-all_clear = all-clear
 inbox-what-answer = answer
 inbox-what-blocked = blocked
 inbox-what-charter = charter changed
-inbox-what-confirm_due = confirmation due
 inbox-what-discontinued = discontinued
 inbox-what-files_changed = files changed
 inbox-what-handed_over = handed over

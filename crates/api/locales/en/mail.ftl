@@ -22,7 +22,6 @@ mail-heading =
         [handed_over] { $county } has named the successor of a solution that we use or consider
         [continued] { $county } continues a solution that we use or consider
         [new_identity] { $county } has joined the network anew
-        [confirm_due] Please confirm that we still use a solution
         [new_version] { $county } has published a new version
         [revised] { $county } has revised an entry
         [answer] { $county } has answered

@@ -526,11 +526,6 @@ use-running =
         [one] 1 county uses it
        *[other] { $count } counties use it
     }
-use-unconfirmed =
-    { $running ->
-        [one] unconfirmed for over a year
-       *[other] { $count } of them unconfirmed for over a year
-    }
 
 version-change = { $before } → { $after }
 version-plain = kreisnetz { $version } ({ $target }), format { $format }, counties as of { $counties }, { $licence }

@@ -5,7 +5,6 @@ publish-addresses =
        *[other] Public addresses, which stay even if the entries are erased:
     } { $refs }
 publish-change = changed
-publish-confirms = This confirms that all your entries are still accurate, and that the listed software is still in operation.
 publish-done = Published the catalog of { $name }, no. { $after } (before { $before }):
 publish-done-first = Published the catalog of { $name }, no. { $after } (the first):
 publish-files =

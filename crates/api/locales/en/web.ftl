@@ -199,7 +199,6 @@ web-health-disk_full = The disk is full.
 web-health-disk_low = Disk space is running low.
 web-health-disk_scarce = The disk is almost full.
 web-health-disputed = Two members claim the same official key.
-web-health-entries_old = Entries of our county have not been confirmed for a year.
 web-health-entry_blocked = An entry of our county was blocked.
 web-health-erasure_overdue = An erasure is overdue.
 web-health-few_copies = There are too few copies of our files.
@@ -317,7 +316,7 @@ web-join-text =
     You can reuse the software, concepts and model contracts of others. Your own results remain available when a funding period ends.
     # What it costs
     The program is free software. There are no licence or membership fees.
-    Your IT needs a small Linux machine. One office keeps your entries up to date and confirms them once a year.
+    Your IT needs a small Linux machine. One office keeps your entries up to date.
     # What you decide
     You decide what your county publishes. Whatever it publishes is public, including prices. Personal data does not belong in it.
     Members that already take part confirm that your request comes from your county. You can leave at any time.
@@ -387,7 +386,6 @@ web-news-label-adoption = Adoption
 web-news-label-all_clear = All-clear
 web-news-label-answer = Answer
 web-news-label-blocked = Blocked
-web-news-label-confirm_due = Confirmation due
 web-news-label-discontinued = Discontinued
 web-news-label-files_changed = Files changed
 web-news-label-handed_over = Handed over
@@ -419,7 +417,6 @@ web-news-text-adoption =
        *[other] { $name } now uses “{ $about }”.
     }
 web-news-text-answer = { $name } has answered our question "{ $about }".
-web-news-text-confirm_due = Is our software still in operation as reported? Please confirm that once a year.
 web-news-text-new_version = { $name } offers a new version of something that we adopted.
 web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
 web-news-text-refused = This entry of ours has errors, so searches do not find it.

@@ -43,8 +43,6 @@ pub struct AdoptionItem {
     /// Whether the publisher offers a version that differs from the one in use. Always false for a
     /// discontinued entry.
     pub newer: bool,
-    /// Deadline for confirming that the solution is still in operation.
-    pub confirm_by: Option<Day>,
     pub note: Option<UntrustedText>,
     /// Name of the adopted third-party product, if any.
     pub product: Option<UntrustedText>,

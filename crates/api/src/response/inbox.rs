@@ -134,8 +134,6 @@ pub enum InboxKind {
     RecallOther,
     /// The recall of an entry that this county uses was lifted.
     AllClear,
-    /// This county must confirm that it still uses an adopted solution.
-    ConfirmDue,
     /// An adopted entry has a new version.
     NewVersion,
 
@@ -192,7 +190,6 @@ impl InboxKind {
             Self::HandedOver => "handed_over",
             Self::NewIdentity => "new_identity",
             Self::Revised => "revised",
-            Self::ConfirmDue => "confirm_due",
             Self::NewVersion => "new_version",
             Self::VouchRequest => "vouch_request",
             Self::Adoption => "adoption",

@@ -182,8 +182,6 @@ pub struct Adopter {
     pub stage: Stage,
     /// Day on which this stage began.
     pub since: Option<Day>,
-    /// Day on which the county last confirmed the adoption.
-    pub confirmed: Option<Day>,
     /// The version in use, if the adopter published it.
     pub version: Option<UntrustedText>,
     /// Whether the county may be using a recalled version. If its version is unknown, a recall of

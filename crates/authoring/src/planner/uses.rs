@@ -9,7 +9,6 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Path;
 use kreisnetz_entries::tree::{Tree, TreeMap};
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::{ProductKey, Slug};
 use kreisnetz_replica::derived::Solutions;
 
@@ -92,7 +91,7 @@ pub(crate) fn complete(
 
     let today = Tree::from(planner.today().to_string());
     let keeps_since = carry_over(&mut body, old, "since");
-    let keeps_confirmation = carry_over(&mut body, old, "confirmed_on");
+    carry_over(&mut body, old, "confirmed_on");
 
     if let Some(before) = before
         && body == *old
@@ -103,13 +102,10 @@ pub(crate) fn complete(
 
     // A use may be years old when it is first declared, so only a change of its stage is dated.
     if keeps_since && before.is_some() && body.get("stage") != old.get("stage") {
-        body.insert("since", today.clone());
+        body.insert("since", today);
     }
-    if body.text("stage") != Some(Stage::Operation.value()) {
-        body.remove("confirmed_on");
-    } else if keeps_confirmation {
-        body.insert("confirmed_on", today);
-    }
+    // 0.11 would show this date instead of that of the change.
+    body.remove("confirmed_on");
 
     root.insert("body", Tree::Map(body));
     let entry = Entry::parse(&Tree::Map(root).encode()).map_err(Failure::internal)?;
@@ -151,9 +147,7 @@ fn error(key: Path, slug: &str, actual: &str) -> (Path, Problem) {
 /// Whether we or a member publish a mirror of `product`.
 fn has_mirror(planner: &Planner<'_>, product: &ProductKey) -> bool {
     let solutions = Solutions::new(&planner.view.derived, &planner.view.membership);
-    solutions
-        .product(product)
-        .is_some_and(|solution| solution.descriptions().any(|row| row.mirror.is_some()))
+    solutions.mirrors(product).next().is_some()
 }
 
 /// Returns the slug of another adoption of the same product or entry.

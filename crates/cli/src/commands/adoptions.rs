@@ -45,7 +45,6 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
         Column::text(screen, "column-stage"),
         Column::text(screen, "column-since"),
         Column::text(screen, "column-version"),
-        Column::text(screen, "column-confirm-by"),
         Column::text(screen, "column-state").pipe_only(),
     ];
     let mut table = Table::new(screen, columns);
@@ -95,7 +94,6 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         ),
         date(screen.language, item.since),
         version_cell(item, screen.language),
-        date(screen.language, item.confirm_by),
         Cell::literal(item.provider_state.as_deref().unwrap_or_default()),
     ]
 }

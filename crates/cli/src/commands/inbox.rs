@@ -126,7 +126,6 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
 
 fn notice_text(item: &InboxItem, language: Language) -> Option<String> {
     match item.what {
-        InboxKind::ConfirmDue => Some(language.say("inbox-confirm-how")),
         InboxKind::VouchRequest => {
             let applicant = args![
                 "name" => item.publisher.as_ref().map(labels::publisher).unwrap_or_default(),

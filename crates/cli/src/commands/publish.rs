@@ -44,8 +44,6 @@ pub(super) struct PublishArgs {
     wait: Option<u64>,
     #[arg(long, value_name = "COUNTY")]
     from: Option<String>,
-    #[arg(long, conflicts_with_all = ["from", "paths"])]
-    confirm: bool,
 }
 
 pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<u8, Failure> {
@@ -67,7 +65,6 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         draft.allow_older = args.allow_older;
     }
     input.request.from.clone_from(&args.from);
-    input.request.confirm = args.confirm;
     input.request.starter = args.starter;
 
     let response = sign(session, &node, &mut input, args.wait).await?;
@@ -114,9 +111,7 @@ fn add_paths(
 
 /// Renders the note below the result. Empty if there is nothing to explain.
 fn closing_note(args: &PublishArgs, data: &PublishData, screen: &Screen) -> String {
-    if args.confirm {
-        message_line(screen, "publish-confirms", &Args::default())
-    } else if args.paths.is_empty() && !args.starter && data.changes.is_empty() {
+    if args.paths.is_empty() && !args.starter && data.changes.is_empty() {
         message_line(screen, "publish-what", &Args::default())
     } else {
         String::new()

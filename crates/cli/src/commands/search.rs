@@ -360,7 +360,7 @@ pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
 fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
     let entry = &hit.entry;
     let language = screen.language;
-    let in_use = entry.adopters.running();
+    let in_use = entry.adopters.in_use;
     vec![
         Cell::literal(&entry.reference),
         Cell::new(labels::kind(language, &entry.kind), &entry.kind),

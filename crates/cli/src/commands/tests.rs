@@ -78,7 +78,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
         stage: None,
         tasks: vec!["ehrenamt".into()],
         adopters: AdoptionCounts {
-            confirmed: in_use,
+            in_use,
             ..AdoptionCounts::default()
         },
         evaluations: 0,

@@ -1,5 +1,4 @@
-//! Tests the manual's recipe for a new identity. Also tests confirming that
-//! entries are current.
+//! Tests the manual's recipe for a new identity.
 
 use std::fs;
 
@@ -110,7 +109,7 @@ fn new_identity_inherits_entries() {
     assert_editable(new, "kuubu");
 
     wait_for("the message", || messages(adopter) == ["new_identity"]);
-    assert_eq!(data(new, &["show", "kuubu"])["adopters"]["confirmed"], 1);
+    assert_eq!(data(new, &["show", "kuubu"])["adopters"]["in_use"], 1);
     assert!(adopter.title("celle/vouch-03360").is_some());
     wait_for("one hit", || adopter.search("kuubu") == ["celle/kuubu"]);
     adopter.run(&["adopt", "celle/kuubu", "--yes"]).ok();
@@ -125,28 +124,4 @@ fn new_identity_inherits_entries() {
     ];
     let warnings = new.run(&erase).ok().stderr;
     assert!(warnings.contains("does not erase celle"), "{warnings}");
-}
-
-#[test]
-fn confirming_old_entries_clears_the_health_warning() {
-    let mut town = Town::started(1);
-    town.nodes[0].publish_service("rufbus", "Rufbus");
-    town.nodes[0].stop();
-    town.advance_days(367);
-    let node = &mut town.nodes[0];
-    let is_reminded = |node: &Node| node.failing_checks().contains(&"entries_old".to_owned());
-    assert!(is_reminded(node));
-    node.start();
-    node.wait_responsive();
-    let confirmed = node
-        .run(&["publish", "--confirm", "--yes", "--json"])
-        .ok()
-        .json();
-    let changes = confirmed["data"]["changes"].as_array().unwrap();
-    assert_eq!(
-        (changes.len(), &changes[0]["ref"]),
-        (1, &"uelzen/county".into())
-    );
-    assert!(!is_reminded(node));
-    assert_eq!(data(node, &["show", "rufbus"])["freshness"], "current");
 }

@@ -44,7 +44,7 @@ fn users_are_notified_of_a_product_recall() {
     }
     wait_for("two adopters", || {
         let shown = latecomer.run(&["show", REF, "--json"]);
-        shown.code == 0 && shown.json()["data"]["adopters"]["confirmed"] == 2
+        shown.code == 0 && shown.json()["data"]["adopters"]["in_use"] == 2
     });
 
     publisher

@@ -21,7 +21,7 @@ fn operator_hears_of_interest_and_lists_who_takes_part() {
         .run(&["search", "--where", "availability=joinable", "--json"])
         .json();
     assert_eq!(found["data"]["total"], 1);
-    assert_eq!(found["data"]["items"][0]["adopters"]["confirmed"], 0);
+    assert_eq!(found["data"]["items"][0]["adopters"]["in_use"], 0);
     assert_says(
         &other.run(&["show", "uelzen/raeume"]),
         &["open to other counties", "Zweckvereinbarung", "2,400"],

@@ -121,8 +121,6 @@ pub struct CountyView<'a>(pub(super) &'a TreeMap);
 impl<'a> CountyView<'a> {
     getters! {
         population: uint;
-        /// Returns the day on which the publisher last confirmed its entries.
-        confirmed_on: date;
         /// Returns the day on which the publisher left the network.
         left: date;
     }
@@ -328,8 +326,6 @@ impl<'a> AdoptionView<'a> {
         since: date;
         /// Returns the version in use, if the adopter chose to publish it.
         version: text;
-        /// Returns the date on which the adopter last confirmed its use.
-        confirmed_on: date;
         /// Returns the operating model (vocabulary `operating-model`).
         operating_model: text;
         /// Returns the name of the organisation that operates or supplies the solution.

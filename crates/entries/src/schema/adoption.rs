@@ -17,7 +17,6 @@ pub(super) const ADOPTION: Schema = Schema {
     writers: WITH_AGS,
     origin: Origin::Command,
     has_title: false,
-    can_go_stale: false,
     listing: Listing::Search,
     shown_elsewhere: &["stage"],
     facets: &[Facet::field("stage"), Facet::field("operating_model")],
@@ -100,8 +99,8 @@ pub(super) const ADOPTION: Schema = Schema {
         Field::optional(
             "confirmed_on",
             Shape::PastDate,
-            "zuletzt bestätigt am",
-            "last confirmed on",
+            "zuletzt bestätigt am; wird nicht mehr verwendet",
+            "last confirmed on; no longer used",
         )
         .set_by_command(),
     ],

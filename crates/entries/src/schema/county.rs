@@ -51,8 +51,8 @@ pub(super) const COUNTY: Schema = Schema {
         Field::optional(
             "confirmed_on",
             Shape::PastDate,
-            "Einträge bestätigt am; setzt kreisnetz publish --confirm",
-            "entries confirmed on; set by kreisnetz publish --confirm",
+            "Einträge bestätigt am; wird nicht mehr verwendet",
+            "entries confirmed on; no longer used",
         )
         .set_by_command(),
     ],

@@ -16,7 +16,6 @@ pub(super) const NODE: Schema = Schema {
     origin: Origin::Node,
     singleton: true,
     continuable: false,
-    can_go_stale: false,
     listing: Listing::Hidden,
     overview: &["nodes"],
     body: &[

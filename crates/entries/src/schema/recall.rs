@@ -14,7 +14,6 @@ pub(super) const RECALL: Schema = Schema {
     en: Label::new("recall", "Recalls"),
     has_title: false,
     origin: Origin::Command,
-    can_go_stale: false,
     listing: Listing::Hidden,
     overview: &["about", "versions", "only", "reason", "all_clear"],
     body: &[

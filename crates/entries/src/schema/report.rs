@@ -8,7 +8,6 @@ pub(super) const REPORT: Schema = Schema {
     name: "report",
     de: Label::new("Bericht", "Berichte"),
     en: Label::new("report", "Reports"),
-    can_go_stale: false,
     shown_elsewhere: &["type"],
     facets: &[Facet::field("type"), Facet::field("recommendation")],
     overview: &[

@@ -14,7 +14,6 @@ pub(super) const VOUCH: Schema = Schema {
     writers: &[Class::County],
     origin: Origin::Command,
     continuable: false,
-    can_go_stale: false,
     listing: Listing::Hidden,
     overview: &["class", "ags"],
     body: &[

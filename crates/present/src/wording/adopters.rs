@@ -20,7 +20,7 @@ pub fn usage_summary(
         return language.say("use-none");
     }
 
-    let mut running = count_phrase(language, "use-running", counts.running()).unwrap_or_default();
+    let mut running = count_phrase(language, "use-running", counts.in_use).unwrap_or_default();
     if !names.is_empty() {
         let names = format_list(language, names.iter().map(line), NAMES_MAX);
         running = join_nonempty([running, format!("({names})")], " ");
@@ -28,11 +28,9 @@ pub fn usage_summary(
     join_nonempty([running, other_counts(language, counts)], ", ")
 }
 
-/// Formats the numbers of unconfirmed, in-progress and ended adoptions.
+/// Formats the numbers of in-progress and ended adoptions.
 pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
-    let args = args!["count" => counts.unconfirmed, "running" => counts.running()];
     let parts = [
-        (counts.unconfirmed > 0).then(|| language.text("use-unconfirmed", &args)),
         count_phrase(language, "use-on-the-way", counts.on_the_way),
         count_phrase(language, "use-ended", counts.ended),
     ];
@@ -110,24 +108,4 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
     lines.extend(adopter.contact.iter().map(labels::format_contact));
     lines.retain(|line| !line.is_empty());
     lines
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_user_is_not_one_of_several() {
-        for (confirmed, expected) in [
-            (0, "seit über einem Jahr unbestätigt"),
-            (1, "1 davon seit über einem Jahr unbestätigt"),
-        ] {
-            let counts = AdoptionCounts {
-                confirmed,
-                unconfirmed: 1,
-                ..AdoptionCounts::default()
-            };
-            assert_eq!(other_counts(Language::German, counts), expected);
-        }
-    }
 }

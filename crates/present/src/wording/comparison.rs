@@ -82,7 +82,7 @@ impl<'a> Row<'a> {
     /// Returns the index of the column with the most users, if it leads by more than 10%.
     pub fn most_used(&self) -> Option<usize> {
         let users = |(column, cell): (usize, &Option<FactValue>)| match cell {
-            Some(FactValue::Adoptions(counts)) => Some((counts.running(), column)),
+            Some(FactValue::Adoptions(counts)) => Some((counts.in_use, column)),
             _ => None,
         };
         let columns = self.values.iter().enumerate().map(users);

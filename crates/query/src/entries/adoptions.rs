@@ -1,7 +1,5 @@
 //! The `adoptions` query: the entries this county has adopted, and upstream changes to them.
 
-use jiff::ToSpan;
-use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
@@ -9,7 +7,6 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::vocabulary::STAGE;
-use kreisnetz_entries::vocabulary::Stage;
 
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
@@ -21,8 +18,6 @@ use kreisnetz_replica::derived::{Adoption, Subject};
 const RECALLED: &str = "recalled";
 /// State reported for an entry that its publisher withdrew.
 const WITHDRAWN: &str = "withdrawn";
-/// Months after which an adoption in the `operation` stage must be reconfirmed.
-const RECONFIRM_MONTHS: i32 = 12;
 /// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
 /// State reported for an entry whose publisher is no longer a member.
@@ -114,7 +109,6 @@ impl QueryView {
             notices: self.notices(subject, adoption, LANGUAGE)?,
             version,
             latest_version: latest_version.map(UntrustedText::from),
-            confirm_by: confirm_by(adoption).map(Day::from),
             note: own_entry.and_then(|entry| best_text(entry.description(), LANGUAGE)),
             product: own_entry.and_then(|entry| Some(entry.product()?.name.into())),
             provider: view
@@ -212,13 +206,4 @@ impl Query for AdoptionsRequest {
 
 fn total_bytes(upstream: &ResolvedEntry<'_>) -> Option<u64> {
     Some(upstream.entry.manifest()?.bytes())
-}
-
-/// Returns the day by which an adoption in operation must be reconfirmed.
-fn confirm_by(adoption: &Adoption) -> Option<Date> {
-    if adoption.stage != Stage::Operation {
-        return None;
-    }
-    let confirmed_on = adoption.confirmed_on?;
-    confirmed_on.checked_add(RECONFIRM_MONTHS.months()).ok()
 }

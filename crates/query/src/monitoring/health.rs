@@ -75,7 +75,7 @@ impl QueryView {
             self.check_membership(&mut checks, own, context.node.is_some());
             self.check_adopted(&mut checks);
             self.check_copies(&mut checks);
-            self.check_upkeep(&mut checks, own);
+            self.check_upkeep(&mut checks);
             self.check_backup(&mut checks, own, context, home);
         }
 

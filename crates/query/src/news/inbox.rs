@@ -7,8 +7,6 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::ToSpan;
-use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
@@ -34,9 +32,6 @@ pub const READ_IDS_KEY: &str = "inbox_read_1";
 const ITEMS_MAX: usize = 1_000;
 /// Length of a message id, in hex digits. A shorter id would allow crafted collisions.
 const ID_DIGITS: usize = 16;
-/// Number of months after which the inbox asks the county to reconfirm an adoption. The
-/// confirmation expires one month later.
-const REMIND_MONTHS: i32 = 11;
 /// Wildcard id that matches every message.
 const ALL: &str = "all";
 
@@ -127,7 +122,6 @@ impl QueryView {
             }
         }
 
-        items.extend(self.confirmation_message());
         items.extend(self.recall_messages(lang)?);
         items.extend(self.charter_messages());
 
@@ -224,36 +218,6 @@ impl QueryView {
         }
     }
 
-    /// Returns the day since which our `adoption` has been due for its yearly confirmation.
-    pub(crate) fn confirmation_due(&self, adoption: &Adoption) -> Option<Date> {
-        let due = adoption
-            .confirmed_on?
-            .saturating_add(REMIND_MONTHS.months());
-        (adoption.stage == Stage::Operation && due <= self.today()).then_some(due)
-    }
-
-    /// Returns the one reminder to confirm our uses, if any of them is due.
-    fn confirmation_message(&self) -> Option<InboxItem> {
-        let adoptions = self.derived.adoptions_by(self.membership.own);
-        let due = adoptions
-            .filter_map(|(_, adoption)| self.confirmation_due(adoption))
-            .min()?;
-
-        let own = self.own().ok()?;
-        let profile = format!("{}/county", own.slug());
-        Some(InboxItem {
-            title: Some(own.name().as_ref().into()),
-            next: "kreisnetz publish --confirm".to_owned(),
-            ..self.message(
-                InboxKind::ConfirmDue,
-                &profile,
-                Some(own),
-                midnight(due),
-                &due.to_string(),
-            )
-        })
-    }
-
     /// Adds the messages about our own entries, such as new adoptions.
     fn add_own_entry_messages(
         &self,
@@ -298,7 +262,7 @@ impl QueryView {
         uses.retain(|one| {
             self.derived.adopted_by(one.row) == Some(subject) && !one.row.is_product_use()
         });
-        let counties = Use::one_per_county(&uses, self.today()).into_iter();
+        let counties = Use::one_per_county(&uses).into_iter();
         counties
             .filter_map(|one| Some((one.known, one.adoption()?)))
             .collect()
@@ -541,7 +505,7 @@ impl Query for InboxRequest {
     }
 }
 
-/// Returns the time of an adoption, which `entry` records. The yearly reconfirmation is no new event.
+/// Returns the time of an adoption, which `entry` records. A later correction is no new event.
 fn adopted_at(adopter: &KnownPublisher, adoption: &Adoption, entry: &Entry) -> Moment {
     let issued = entry.issued();
     let is_modified_later = issued < adoption.modified && adoption.since < adoption.modified;

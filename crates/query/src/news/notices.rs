@@ -1,6 +1,5 @@
-//! Notices about adopted entries that lose support or change publisher, and reminders about our own
-//! stale entries. They are computed at query time, so a notice can appear without any catalog
-//! changing.
+//! Notices about adopted entries that lose support or change publisher. They are computed at query
+//! time, so a notice can appear without any catalog changing.
 
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -8,8 +7,7 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of};
-use kreisnetz_entries::schema;
-use kreisnetz_entries::vocabulary::{Stage, State};
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::derived::Silence;
 
 use crate::QueryView;
@@ -90,7 +88,7 @@ impl QueryView {
             return Ok(None);
         };
         let Some(successor) = self
-            .known_solutions([self.solutions().of_entry(&target)], lang)?
+            .most_used(std::iter::once(self.solutions().of_entry(&target)), lang)?
             .pop()
         else {
             return Ok(None);
@@ -336,18 +334,17 @@ impl QueryView {
         losses
     }
 
-    /// Returns the email addresses of the other adopters, confirmed ones first.
+    /// Returns the email addresses of the other adopters, those in operation first.
     fn other_adopter_emails(&self, subject: &Subject) -> Result<Vec<UntrustedText>, Failure> {
-        let today = self.today();
         let solution = self.solutions().of_entry(subject);
-        let mut counted = solution.counties(today);
+        let mut counted = solution.counties();
         counted.retain(|one| {
             let adopter = *one.row.publisher();
             one.stage() != Stage::Ended
                 && adopter != self.membership.own
                 && !solution.is_made_by(one.known)
         });
-        counted.sort_by_key(|one| one.class(today));
+        counted.sort_by_key(|one| one.precedence());
 
         let mut mailboxes = Vec::new();
         for one in counted {
@@ -373,32 +370,8 @@ impl QueryView {
         Ok(unread)
     }
 
-    /// Returns the slugs of our entries that have not been changed or confirmed for a year.
-    pub(crate) fn stale_entries(&self, own: &KnownPublisher) -> Result<Vec<String>, Failure> {
-        let id = self.membership.own;
-        let limit = self.today().saturating_sub(1.year());
-        let mut slugs = Vec::new();
-        if own.last_confirmed() >= Some(limit) {
-            return Ok(slugs);
-        }
-        for leaf in self.reader.leaves(&id).map_err(read_failure)? {
-            if schema::by_name(leaf.kind()).is_none_or(|schema| schema.can_go_stale)
-                && let Some(live) = self.live_entry(&(id, leaf.slug().clone()))?
-                && live.entry.mirror().is_none()
-                && !matches!(
-                    live.entry.state(),
-                    Some(State::Discontinued | State::Closed)
-                )
-                && day_of(own.updated_at(leaf.rev(), Some(&live.entry))) < limit
-            {
-                slugs.push(leaf.slug().to_string());
-            }
-        }
-        Ok(slugs)
-    }
-
-    /// Warns about adopted entries that may become unsupported, and about our own outdated entries.
-    pub(crate) fn check_upkeep(&self, checks: &mut Checks, own: &KnownPublisher) {
+    /// Warns about adopted entries that may become unsupported.
+    pub(crate) fn check_upkeep(&self, checks: &mut Checks) {
         let language = checks.language();
         let notices = self.unread_notices().unwrap_or_default();
         let losses = notices.iter().filter(|item| item.what.is_loss_of_support());
@@ -407,29 +380,13 @@ impl QueryView {
             format!("{} ({kind})", item.reference)
         });
 
-        let mut unconfirmed = self.stale_entries(own).unwrap_or_default();
-        for (_, adoption) in self.derived.adoptions_by(self.membership.own) {
-            let expiry = adoption
-                .confirmed_on
-                .map(|day| day.saturating_add(1.year()));
-            if adoption.stage == Stage::Operation
-                && expiry.is_some_and(|expiry| expiry < self.today())
-            {
-                unconfirmed.push(adoption.slug.to_string());
-            }
+        let mut names: Vec<_> = losses.collect();
+        if names.len() > LISTED_MAX {
+            names.truncate(LISTED_MAX);
+            names.push("…".to_owned());
         }
-
-        for (id, mut names) in [
-            (CheckId::SupportEnding, losses.collect()),
-            (CheckId::EntriesOld, unconfirmed),
-        ] {
-            if names.len() > LISTED_MAX {
-                names.truncate(LISTED_MAX);
-                names.push("…".to_owned());
-            }
-            if !names.is_empty() {
-                checks.report(id, &args!["names" => names.join(", ")]);
-            }
+        if !names.is_empty() {
+            checks.report(CheckId::SupportEnding, &args!["names" => names.join(", ")]);
         }
     }
 }

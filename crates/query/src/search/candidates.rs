@@ -6,14 +6,11 @@
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::Task;
 use kreisnetz_entries::vocabulary::{AssetType, Stage};
-use kreisnetz_replica::derived::{
-    AdoptionClass, Key, Row, Solution, SolutionId, Solutions, Subject, Use,
-};
+use kreisnetz_replica::derived::{Key, Row, Solution, SolutionId, Solutions, Subject, Use};
 use kreisnetz_search::{Match, SearchResults, Tier};
 
 use crate::QueryView;
@@ -67,23 +64,23 @@ impl<'a> Candidate<'a> {
     }
 
     /// See [`Solution::counties`].
-    pub(super) fn counties(&self, today: Date) -> &[Use<'a>] {
-        self.counties.get_or_init(|| self.solution.counties(today))
+    pub(super) fn counties(&self) -> &[Use<'a>] {
+        self.counties.get_or_init(|| self.solution.counties())
     }
 
     /// Counts the counties that use the solution, as its entry shows them.
-    pub(super) fn user_count(&self, today: Date) -> usize {
-        self.counties(today)
+    pub(super) fn user_count(&self) -> usize {
+        self.counties()
             .iter()
             .filter(|one| one.stage() == Stage::Operation)
             .count()
     }
 
-    /// Returns the counties that have confirmed their use. The maker's own use proves nothing.
-    pub(super) fn confirmed(&self, today: Date) -> impl Iterator<Item = &Use<'a>> {
-        let counties = self.counties(today).iter();
+    /// Returns the counties that use the solution, except its maker, whose use proves nothing.
+    pub(super) fn other_users(&self) -> impl Iterator<Item = &Use<'a>> {
+        let counties = self.counties().iter();
         counties.filter(move |one| {
-            one.class(today) == AdoptionClass::Confirmed && !self.solution.is_made_by(one.known)
+            one.stage() == Stage::Operation && !self.solution.is_made_by(one.known)
         })
     }
 

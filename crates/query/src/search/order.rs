@@ -4,11 +4,10 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::vocabulary::{Availability, Stage, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Voice};
-use kreisnetz_replica::derived::{AdoptionClass, KnownPublisher, Row, SolutionId};
+use kreisnetz_replica::derived::{KnownPublisher, Row, SolutionId};
 use kreisnetz_search::Tier;
 
 use super::candidates::{Candidate, UNFINISHED_FACTOR};
@@ -17,14 +16,10 @@ use crate::QueryView;
 use crate::search::filters::require_one_of;
 use crate::solutions::availability;
 
-/// Score boost for each doubling of the number of confirmed users. With this value, a keyword
+/// Score boost for each doubling of the number of users. With this value, a keyword
 /// match with two users outranks a title match without users.
 const BOOST_PER_DOUBLING: f64 = 0.8;
 const USER_BOOST_MAX: f64 = 2.0;
-
-/// Boost for an entry whose users have not confirmed their use for a year. It is smaller than
-/// the boost for one confirmed user.
-const UNCONFIRMED_USE_BOOST: f64 = 0.6;
 
 const EVALUATION_BOOST: f64 = 0.1;
 
@@ -47,7 +42,7 @@ pub(super) enum Order {
     Relevance,
     /// Most recently updated first.
     Fresh,
-    /// Most confirmed users first.
+    /// Most users first.
     Adopters,
     /// What similar counties use first, and then like [`Self::Adopters`].
     Similar,
@@ -113,7 +108,6 @@ pub(super) struct Ranker<'a> {
     has_words: bool,
     /// The weight of each similar county. Empty unless the order is [`Order::Similar`].
     weights: BTreeMap<PublisherId, f64>,
-    today: Date,
 }
 
 impl<'a> Ranker<'a> {
@@ -127,7 +121,6 @@ impl<'a> Ranker<'a> {
             order,
             has_words,
             weights,
-            today: view.today(),
         }
     }
 
@@ -171,10 +164,10 @@ impl<'a> Ranker<'a> {
         let sort_value = match self.order {
             Order::Relevance => 0,
             Order::Fresh => updated.as_seconds(),
-            Order::Adopters | Order::Similar => candidate.confirmed(self.today).count() as u64,
+            Order::Adopters | Order::Similar => candidate.other_users().count() as u64,
         };
         let similarity: f64 = candidate
-            .confirmed(self.today)
+            .other_users()
             .filter_map(|one| self.weights.get(one.row.publisher()))
             .sum();
         let mut boost = self.merits(candidate, row, known, updated).boost();
@@ -237,21 +230,12 @@ impl<'a> Ranker<'a> {
 
         // Nobody can raise a solution alone: neither its maker nor a county that adopts its own mirror.
         let is_mirror = row.mirror.is_some();
-        for one in candidate.counties(self.today) {
-            if candidate.solution.is_made_by(one.known) {
-                continue;
-            }
-            match one.class(self.today) {
-                AdoptionClass::Confirmed => {
-                    merits.confirmed_users += 1;
-                    merits.is_abandoned &= one.known.is_silent(now);
-                }
-                AdoptionClass::Unconfirmed => merits.was_in_use = !is_mirror,
-                AdoptionClass::InProgress | AdoptionClass::Ended => {}
-            }
+        for one in candidate.other_users() {
+            merits.users += 1;
+            merits.is_abandoned &= one.known.is_silent(now);
         }
         if is_mirror {
-            merits.confirmed_users = merits.confirmed_users.saturating_sub(1);
+            merits.users = merits.users.saturating_sub(1);
         }
         merits
     }
@@ -260,23 +244,18 @@ impl<'a> Ranker<'a> {
 /// What raises or lowers the score of a hit, apart from its words.
 #[derive(Clone, Copy, Debug, Default)]
 struct Merits {
-    confirmed_users: u32,
-    /// Whether a county has reported its use, but has not confirmed it for a year.
-    was_in_use: bool,
+    users: u32,
     is_evaluated: bool,
     age_seconds: u64,
-    /// Whether the publisher is inactive, and no active member confirms a use.
+    /// Whether the publisher is inactive, and no active member uses the entry.
     is_abandoned: bool,
     is_only_related: bool,
 }
 
 impl Merits {
     fn boost(self) -> f64 {
-        let by_users = match self.confirmed_users {
-            0 if self.was_in_use => UNCONFIRMED_USE_BOOST,
-            0 => 0.0,
-            users => (BOOST_PER_DOUBLING * (1.0 + f64::from(users)).log2()).min(USER_BOOST_MAX),
-        };
+        let by_users =
+            (BOOST_PER_DOUBLING * (1.0 + f64::from(self.users)).log2()).min(USER_BOOST_MAX);
         let by_evaluation = if self.is_evaluated {
             EVALUATION_BOOST
         } else {
@@ -320,18 +299,8 @@ mod tests {
                 is_evaluated: true,
                 ..plain
             },
-            Merits {
-                was_in_use: true,
-                ..plain
-            },
-            Merits {
-                confirmed_users: 1,
-                ..plain
-            },
-            Merits {
-                confirmed_users: 3,
-                ..plain
-            },
+            Merits { users: 1, ..plain },
+            Merits { users: 3, ..plain },
         ];
         let boosts = ascending.map(Merits::boost);
         assert!(boosts.is_sorted_by(|a, b| a < b), "{boosts:?}");

@@ -266,14 +266,14 @@ impl<'a> Selector<'a> {
         }
 
         let wanted = filters.min_adopters;
-        if wanted > 0 && candidate.user_count(self.today) < wanted {
+        if wanted > 0 && candidate.user_count() < wanted {
             return Verdict::FailsOnly(MIN_ADOPTERS);
         }
         Verdict::Passes
     }
 
     fn has_costs(&self, candidate: &Candidate<'_>) -> bool {
-        let mut counties = candidate.counties(self.today).iter();
+        let mut counties = candidate.counties().iter();
         candidate.row.has_costs
             || counties.any(|one| one.stage().is_in_use() && one.amounts() != Amounts::default())
     }
@@ -322,7 +322,7 @@ impl<'a> Selector<'a> {
         }
 
         if verdict.counts_for(MIN_ADOPTERS) && self.counts(MIN_ADOPTERS) {
-            let users = candidate.user_count(self.today);
+            let users = candidate.user_count();
             let reached = THRESHOLDS.iter().take(users);
             values.extend(reached.map(|number| (MIN_ADOPTERS, number.as_str())));
         }

@@ -92,7 +92,7 @@ impl QueryView {
     ) -> Result<Vec<Adopter>, Failure> {
         users.sort_by_cached_key(|one| {
             (
-                one.class(self.today()),
+                one.precedence(),
                 one.known.identity.class() != Class::County,
                 one.known.slug(),
             )
@@ -119,12 +119,6 @@ impl QueryView {
 
         let known = one.known;
         let distance = self.own().ok().and_then(|own| distance(own, known));
-        // Only operation is confirmed. At other stages, the day is that of the last change.
-        let confirmed_on = if one.stage() == Stage::Operation {
-            one.confirmed_on()
-        } else {
-            None
-        };
         let mut adopter = Adopter {
             publisher: self.membership.publisher(known),
             inhabitants: self.inhabitants(known)?,
@@ -135,7 +129,6 @@ impl QueryView {
             updated: moment_of(known.row_updated_at(one.row)),
             stage: one.stage(),
             since: None,
-            confirmed: confirmed_on.map(Day::from),
             recalled: false,
             version: None,
             operating_model: None,

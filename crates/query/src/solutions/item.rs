@@ -1,6 +1,5 @@
 //! Builds the entry summary shown in lists.
 
-use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{
@@ -8,14 +7,14 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::language::LangMap;
-use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, State};
+use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES, Stage, State};
 use kreisnetz_identity::Timestamp;
 
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::availability;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, AdoptionClass, Solution};
+use kreisnetz_replica::derived::{Adoption, Solution};
 use kreisnetz_system::clock::day_of;
 
 /// Default language for titles.
@@ -36,19 +35,6 @@ pub(crate) fn title(entry: &Entry, language: &str) -> UntrustedText {
 
 pub(crate) fn best_text(text: Option<LangMap<'_>>, lang: &str) -> Option<UntrustedText> {
     Some(text?.best(lang)?.1.into())
-}
-
-pub(crate) fn count_classes(classes: impl Iterator<Item = AdoptionClass>) -> AdoptionCounts {
-    let mut counts = AdoptionCounts::default();
-    for class in classes {
-        match class {
-            AdoptionClass::Confirmed => counts.confirmed += 1,
-            AdoptionClass::Unconfirmed => counts.unconfirmed += 1,
-            AdoptionClass::InProgress => counts.on_the_way += 1,
-            AdoptionClass::Ended => counts.ended += 1,
-        }
-    }
-    counts
 }
 
 /// Maps a language tag to the language used for generated text.
@@ -223,12 +209,7 @@ impl QueryView {
             Freshness::Expired
         } else if self.silent_since(found).is_some() {
             Freshness::Silent
-        } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS
-            && found
-                .known
-                .last_confirmed()
-                .is_none_or(|day| day.saturating_add(1.year()) < self.today())
-        {
+        } else if self.now.since(updated) > UNCHANGED_AFTER_SECONDS {
             Freshness::Unchanged
         } else {
             Freshness::Current
@@ -254,8 +235,15 @@ impl QueryView {
     }
 
     pub(crate) fn adoption_counts(&self, solution: &Solution<'_>) -> AdoptionCounts {
-        let today = self.today();
-        count_classes(solution.counties(today).iter().map(|one| one.class(today)))
+        let mut counts = AdoptionCounts::default();
+        for county in solution.counties() {
+            match county.stage() {
+                Stage::Operation => counts.in_use += 1,
+                Stage::Interest | Stage::Introduction => counts.on_the_way += 1,
+                Stage::Ended => counts.ended += 1,
+            }
+        }
+        counts
     }
 
     /// Returns the version that the adopter uses, or `None` if `adoption` does not reveal it.

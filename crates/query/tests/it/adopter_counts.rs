@@ -36,10 +36,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
     );
     assert_eq!(
         list.items.len() as u64,
-        list.counts.confirmed
-            + list.counts.unconfirmed
-            + list.counts.on_the_way
-            + list.counts.ended
+        list.counts.in_use + list.counts.on_the_way + list.counts.ended
     );
     let found = catalogs
         .search(&SearchRequest {
@@ -52,7 +49,7 @@ fn counts(world: &World, days: u64) -> AdoptionCounts {
         .total;
     assert_eq!(
         found > 0,
-        list.counts.confirmed + list.counts.unconfirmed > 0,
+        list.counts.in_use > 0,
         "index and adopter list agree"
     );
     list.counts
@@ -65,8 +62,7 @@ fn world() -> World {
 }
 
 const NO_ADOPTERS: AdoptionCounts = AdoptionCounts {
-    confirmed: 0,
-    unconfirmed: 0,
+    in_use: 0,
     on_the_way: 0,
     ended: 0,
 };
@@ -138,39 +134,25 @@ fn usage_count_includes_each_county_only_once() {
     assert_eq!(
         counts(&world, 3),
         AdoptionCounts {
-            confirmed: 1,
+            in_use: 1,
             ..NO_ADOPTERS
         }
     );
 }
 
 #[test]
-fn counts_current_unconfirmed_and_former_users_separately() {
+fn counts_current_and_former_users_separately() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
     assert_eq!(
         counts(&world, 3),
         AdoptionCounts {
-            confirmed: 1,
+            in_use: 1,
             ..NO_ADOPTERS
         }
     );
-    // Confirmed on 2026-11-01, 19 days before the first head.
-    assert_eq!(
-        counts(&world, 365 - 19),
-        AdoptionCounts {
-            confirmed: 1,
-            ..NO_ADOPTERS
-        }
-    );
-    assert_eq!(
-        counts(&world, 365 - 18),
-        AdoptionCounts {
-            unconfirmed: 1,
-            ..NO_ADOPTERS
-        }
-    );
+    assert_eq!(counts(&world, 800).in_use, 1, "a use does not expire");
     world.publish(COESFELD, vec![adoption("nutzung", &about, "ended")]);
     assert_eq!(
         counts(&world, 3),

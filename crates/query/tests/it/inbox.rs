@@ -235,19 +235,6 @@ fn blocked_entry_is_not_reported_as_withdrawn() {
 }
 
 #[test]
-fn user_is_reminded_to_confirm_old_usage_record() {
-    let world = adopted();
-    // Confirmed on 2026-11-01, 19 days before the first head.
-    let days_until = |month_days: u64| month_days - 19;
-    assert!(kinds(&world, days_until(333)).is_empty());
-    assert_eq!(kinds(&world, days_until(334)), [InboxKind::ConfirmDue]);
-    assert_eq!(
-        inbox(&world, days_until(334))[0].next,
-        "kreisnetz publish --confirm"
-    );
-}
-
-#[test]
 fn publisher_is_notified_of_reactions_to_its_entries() {
     let mut world = World::new(UELZEN, &[UELZEN, COESFELD, LUECHOW]);
     let broken = put(

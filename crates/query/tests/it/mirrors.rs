@@ -66,7 +66,7 @@ fn assert_shown(world: &World, publishers: &[&str]) {
         expected
     );
     for reference in &expected {
-        assert_eq!(show(world, reference).entry.adopters.running(), 1);
+        assert_eq!(show(world, reference).entry.adopters.in_use, 1);
     }
 }
 

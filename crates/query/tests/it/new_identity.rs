@@ -76,7 +76,7 @@ fn references_resolve_to_the_new_identity_of_a_county() {
     let shown = show(&world, &format!("{}/kuubu", world.id(UELZEN)));
     assert_eq!(shown.entry.publisher.id, world.id(UELZEN_RIVAL).to_string());
     assert_eq!(
-        (shown.entry.adopters.confirmed, shown.entry.evaluations),
+        (shown.entry.adopters.in_use, shown.entry.evaluations),
         (1, 1)
     );
     assert_eq!(

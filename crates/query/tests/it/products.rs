@@ -27,7 +27,7 @@ fn hits(world: &World, words: &str) -> Vec<String> {
         .into_iter()
         .map(|hit| hit.entry);
     let mut hits: Vec<_> = entries
-        .map(|entry| format!("{} {}", entry.reference, entry.adopters.running()))
+        .map(|entry| format!("{} {}", entry.reference, entry.adopters.in_use))
         .collect();
     hits.sort();
     hits
@@ -140,7 +140,7 @@ fn dishonest_member_cannot_take_over_a_product() {
             .as_untrusted()
             .eq_ignore_ascii_case("Session")
     );
-    assert_eq!((shown.entry.adopters.running(), shown.links.len()), (4, 0));
+    assert_eq!((shown.entry.adopters.in_use, shown.links.len()), (4, 0));
     assert!(
         show(&world, &format!("{}/session", world.id(BEVENSEN)))
             .adopters_list

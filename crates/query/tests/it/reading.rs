@@ -37,8 +37,8 @@ fn adopters(catalogs: &QueryView, all: bool) -> kreisnetz_api::AdoptersData {
         .data
 }
 
-fn confirmed(catalogs: &QueryView) -> u64 {
-    adopters(catalogs, false).counts.confirmed
+fn in_use(catalogs: &QueryView) -> u64 {
+    adopters(catalogs, false).counts.in_use
 }
 
 #[test]
@@ -249,11 +249,7 @@ fn usage_counts_are_aggregated_by_county() {
     world.publish(DUELMEN, vec![adoption("b", &about, "operation")]);
     let data = adopters(&world.view(3), false);
     assert_eq!(
-        (
-            data.counts.confirmed,
-            data.counts.on_the_way,
-            data.items.len()
-        ),
+        (data.counts.in_use, data.counts.on_the_way, data.items.len()),
         (1, 0, 2)
     );
     assert_eq!(
@@ -264,27 +260,9 @@ fn usage_counts_are_aggregated_by_county() {
     world.publish(DUELMEN, vec![adoption("b", &about, "ended")]);
     let data = adopters(&world.view(3), false);
     assert_eq!(
-        (data.counts.confirmed, data.counts.on_the_way),
+        (data.counts.in_use, data.counts.on_the_way),
         (0, 1),
         "ending an adoption lowers the count immediately"
-    );
-    let all = adopters(&world.view(3), true).items;
-    assert!(all.iter().all(|item| item.confirmed.is_none()));
-}
-
-#[test]
-fn reuse_counts_as_unconfirmed_after_a_year() {
-    let mut world = World::with_kuubu();
-    let about = world.entry_ref(UELZEN, "kuubu");
-    world.publish(COESFELD, vec![adoption("a", &about, "operation")]);
-    // Confirmed on 2026-11-01, 19 days before the first head.
-    assert_eq!(confirmed(&world.view(365 - 19)), 1);
-    assert_eq!(
-        (
-            confirmed(&world.view(365 - 18)),
-            adopters(&world.view(365 - 18), false).counts.unconfirmed
-        ),
-        (0, 1)
     );
 }
 
@@ -300,10 +278,10 @@ fn own_and_invalid_usage_records_are_not_counted() {
         &json!({ "kind": "adoption", "title": { "de": "ohne alles" }, "body": { "stage": "operation" } }),
     );
     world.publish(COESFELD, vec![broken]);
-    assert_eq!(confirmed(&world.view(3)), 0);
+    assert_eq!(in_use(&world.view(3)), 0);
     world.publish(COESFELD, vec![adoption("nutzung", &about, "operation")]);
     assert_eq!(
-        confirmed(&world.view(3)),
+        in_use(&world.view(3)),
         1,
         "the same adoption by a member counts"
     );
@@ -418,7 +396,7 @@ fn filters_search_results_by_who_uses_them() {
     };
     let response = catalogs.search(&used).unwrap();
     assert_eq!(references(&response), ["uelzen/kuubu"]);
-    assert_eq!(response.data.items[0].entry.adopters.confirmed, 1);
+    assert_eq!(response.data.items[0].entry.adopters.in_use, 1);
     assert!(!response.data.facets.contains_key("adopted_by"));
     let more = SearchRequest {
         min_adopters: Some(2),
@@ -485,10 +463,7 @@ fn lists_details_of_reused_entries() {
         (item.costs.year_cents, item.costs.once_cents),
         (Some(390_000), None)
     );
-    assert_eq!(
-        (item.confirm_by.unwrap().to_string().as_str(), item.newer),
-        ("2027-11-01", false)
-    );
+    assert!(!item.newer);
     assert_eq!(item.provider_state.as_deref(), Some("operation"));
     assert!(list(&world, true).is_empty());
 

@@ -104,7 +104,7 @@ fn services_add_their_county_once_and_without_a_price() {
 
     let shown = show(&world, "uelzen/kuubu");
     assert_eq!(slugs(&shown.adopters_list), ["celle", "coesfeld", "uelzen"]);
-    assert_eq!(shown.entry.adopters.running(), 3);
+    assert_eq!(shown.entry.adopters.in_use, 3);
     let mut priced = shown.adopters_list;
     priced.retain(|user| user.costs.year_cents.is_some());
     assert_eq!(slugs(&priced), ["coesfeld"]);

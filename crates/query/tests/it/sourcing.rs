@@ -1,6 +1,6 @@
 //! Providers, offers, papers and notes beside a solution.
 
-use kreisnetz_api::{AdoptionsRequest, InboxRequest, ShowData, ShowRequest};
+use kreisnetz_api::{AdoptionsRequest, ShowData, ShowRequest};
 use kreisnetz_testworld::entries::kuubu;
 use kreisnetz_testworld::scenarios::sourcing::{
     DETAILS, PRODUCT, offer, paper, product_use, product_world, with_ref,
@@ -103,22 +103,4 @@ fn external_products_have_no_update_notifications() {
         (false, None, 0)
     );
     assert_eq!((&item.provider_state, item.silent_since), (&None, None));
-}
-
-#[test]
-fn user_is_reminded_to_confirm_old_product_entry() {
-    let mut world = World::with_kuubu();
-    world.publish(COESFELD, vec![product_use("Rechenzentrum Nord", "gut")]);
-    let is_due = |days| {
-        let items = world
-            .view(days)
-            .inbox(&InboxRequest::default())
-            .unwrap()
-            .data
-            .items;
-        items
-            .iter()
-            .any(|item| item.next == "kreisnetz publish --confirm")
-    };
-    assert!(!is_due(5) && is_due(400));
 }

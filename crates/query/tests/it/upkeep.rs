@@ -1,11 +1,11 @@
-//! Notices about entries that lose support, and reminders about stale entries.
+//! Notices about entries that lose support.
 
 use kreisnetz_api::{AdoptionsRequest, InboxItem, InboxKind, InboxRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 
 use super::output::page;
-use kreisnetz_testworld::entries::{adoption, county, kuubu, put, with_envelope, with_field};
+use kreisnetz_testworld::entries::{adoption, county, kuubu, with_envelope, with_field};
 use kreisnetz_testworld::status::{status, warnings};
 use kreisnetz_testworld::world::{COESFELD, DAY, LUECHOW, START, UELZEN, World};
 
@@ -41,7 +41,7 @@ fn inbox(world: &World, day: u64) -> Vec<InboxItem> {
 fn failing_checks(world: &World, day: u64) -> Vec<String> {
     let status = status(world, &world.view(day), None);
     let mut failing = warnings(&status);
-    failing.retain(|id| ["support_ending", "entries_old"].contains(id));
+    failing.retain(|id| *id == "support_ending");
     failing.into_iter().map(str::to_owned).collect()
 }
 
@@ -136,29 +136,6 @@ fn start_page_omits_entry_that_is_no_longer_maintained() {
         vec![with_field(kuubu("1.4.0"), "state", "discontinued".into())],
     );
     assert!(!is_listed_as_used(&world, 3));
-}
-
-#[test]
-fn warns_about_entries_older_than_one_year() {
-    let mut world = adopted(UELZEN, kuubu("1.4.0"));
-    assert!(failing_checks(&world, 365).is_empty());
-    assert_eq!(failing_checks(&world, 366), ["entries_old"]);
-    let profile = county(92_000);
-    let profile = with_field(profile, "confirmed_on", Tree::from("2027-11-21"));
-    let profile = with_envelope(profile, "modified", "2027-11-21");
-    world.publish_at(UELZEN, vec![profile], START.plus(366 * DAY));
-    assert!(failing_checks(&world, 366).is_empty() && failing_checks(&world, 732).is_empty());
-    assert_eq!(failing_checks(&world, 733), ["entries_old"]);
-}
-
-#[test]
-fn closed_question_needs_no_confirmation() {
-    for (state, expected) in [("open", 1), ("closed", 0)] {
-        let mut world = World::new(UELZEN, &[UELZEN, COESFELD]);
-        let question = serde_json::json!({ "kind": "request", "title": { "de": "Drohnen" }, "tasks": ["ehrenamt"], "body": { "state": state } });
-        world.publish(UELZEN, vec![put("frage", &question)]);
-        assert_eq!(failing_checks(&world, 400).len(), expected, "{state}");
-    }
 }
 
 #[test]

@@ -3,7 +3,6 @@
 //! Every valid adoption is kept, regardless of its publisher. Whether and how it counts is decided by
 //! [`Solution`](super::Solution).
 
-use jiff::ToSpan;
 use jiff::civil::Date;
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -12,9 +11,6 @@ use kreisnetz_identity::{Digest, PublisherId};
 use serde::{Deserialize, Serialize};
 
 use super::Subject;
-
-/// Number of months for which a confirmation of use stays valid.
-const CONFIRMED_MONTHS: i32 = 12;
 
 /// A county's statement about its use of an entry.
 #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -33,8 +29,6 @@ pub struct Adoption {
     pub stage: Stage,
     /// Start date of the current stage.
     pub since: Option<Date>,
-    /// Date on which the adopter last confirmed the adoption, or else changed it.
-    pub confirmed_on: Option<Date>,
     pub amounts: Amounts,
 }
 
@@ -77,35 +71,6 @@ impl Amounts {
     }
 }
 
-/// The status of an adoption. The variants are ordered from strongest to weakest evidence of use.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-pub enum AdoptionClass {
-    /// In operation, confirmed within 12 months.
-    Confirmed,
-    /// In operation, but not confirmed within 12 months.
-    Unconfirmed,
-    /// Interest or introduction.
-    InProgress,
-    /// No longer in use.
-    Ended,
-}
-
-impl AdoptionClass {
-    pub(super) fn of(stage: Stage, confirmed_on: Option<Date>, today: Date) -> Self {
-        let is_fresh = |confirmed: Date| {
-            confirmed
-                .checked_add(CONFIRMED_MONTHS.months())
-                .is_ok_and(|until| until >= today)
-        };
-        match stage {
-            Stage::Operation if confirmed_on.is_some_and(is_fresh) => Self::Confirmed,
-            Stage::Operation => Self::Unconfirmed,
-            Stage::Ended => Self::Ended,
-            Stage::Interest | Stage::Introduction => Self::InProgress,
-        }
-    }
-}
-
 impl Adoption {
     /// Returns `None` if `entry` is not an adoption, or if `adopter` adopts one of its own entries.
     pub fn from_entry(adopter: PublisherId, rev: u64, entry: &Entry) -> Option<Self> {
@@ -134,7 +99,6 @@ impl Adoption {
             version: is_version_stated.then(|| Box::new(version)),
             stage: view.stage(),
             since: view.since(),
-            confirmed_on: view.confirmed_on().or(entry.modified()),
             amounts: Amounts::stated_in(entry),
         })
     }
@@ -152,25 +116,5 @@ impl Adoption {
     /// Whether the adoption names an outside product, and not another publisher's entry.
     pub fn names_product(&self) -> bool {
         self.target.0 == self.adopter
-    }
-
-    pub fn class(&self, today: Date) -> AdoptionClass {
-        AdoptionClass::of(self.stage, self.confirmed_on, today)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use jiff::civil::date;
-
-    use super::*;
-
-    #[test]
-    fn confirmation_expires_after_twelve_months() {
-        let confirmed_on = Some(date(2025, 11, 23));
-        let class = |stage, day| AdoptionClass::of(stage, confirmed_on, date(2026, 11, day));
-        assert_eq!(class(Stage::Operation, 23), AdoptionClass::Confirmed);
-        assert_eq!(class(Stage::Operation, 24), AdoptionClass::Unconfirmed);
-        assert_eq!(class(Stage::Interest, 23), AdoptionClass::InProgress);
     }
 }

@@ -16,7 +16,6 @@ use kreisnetz_entries::text;
 use kreisnetz_identity::{Ags, Class, FIRST_EPOCH, Identity, Timestamp, Verified, Voice};
 
 use super::{ArrivalTimes, Postdated, Row};
-use kreisnetz_system::clock::day_of;
 
 /// Maximum number of signing times kept per publisher.
 pub(super) const ISSUED_MAX: usize = 64;
@@ -48,8 +47,6 @@ pub struct KnownPublisher {
     pub is_disputed: bool,
     /// Two different heads with the same sequence number, both signed with the current key.
     pub conflict: Option<Arc<Conflict>>,
-    /// The date on which the publisher last confirmed that its entries are up to date.
-    pub confirmed_on: Option<Date>,
     /// Whether its `county` entry says that it has left the network.
     pub has_left: bool,
 }
@@ -65,7 +62,6 @@ impl KnownPublisher {
             postdated: None,
             is_disputed: false,
             conflict: None,
-            confirmed_on: None,
             has_left: false,
         }
     }
@@ -260,13 +256,6 @@ impl KnownPublisher {
             Some(checked) => checked.min(published),
             None => published,
         }
-    }
-
-    /// Returns the date on which the publisher last confirmed that its entries are up to date. A
-    /// date after the publisher's latest head is ignored.
-    pub fn last_confirmed(&self) -> Option<Date> {
-        let limit = day_of(self.last_signed()?);
-        self.confirmed_on.filter(|day| *day <= limit)
     }
 
     /// Whether this publisher may vouch for `other`.

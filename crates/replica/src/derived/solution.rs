@@ -15,9 +15,7 @@ use kreisnetz_entries::vocabulary::{ReportType, Stage};
 use kreisnetz_identity::{Class, PublisherId, Voice};
 
 use super::read_model::RowList;
-use super::{
-    Adoption, AdoptionClass, Amounts, Derived, Key, KnownPublisher, MembershipView, Row, Subject,
-};
+use super::{Adoption, Amounts, Derived, Key, KnownPublisher, MembershipView, Row, Subject};
 
 #[derive(Clone, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum SolutionId<'a> {
@@ -307,8 +305,8 @@ impl<'a> Solution<'a> {
     }
 
     /// Returns the most advanced use of each county, which may be a municipality's.
-    pub fn counties(&self, today: Date) -> Vec<Use<'a>> {
-        Use::one_per_county(&self.users(), today)
+    pub fn counties(&self) -> Vec<Use<'a>> {
+        Use::one_per_county(&self.users())
     }
 
     /// Counts the counties and partners that have evaluated the solution, other than its maker.
@@ -358,9 +356,9 @@ impl<'a> Use<'a> {
     }
 
     /// Selects the most advanced use of each county. `uses` must be sorted by AGS.
-    pub fn one_per_county(uses: &[Self], today: Date) -> Vec<Self> {
+    pub fn one_per_county(uses: &[Self]) -> Vec<Self> {
         uses.chunk_by(|a, b| a.known.voice() == b.known.voice())
-            .filter_map(|county| county.iter().min_by_key(|one| one.class(today)))
+            .filter_map(|county| county.iter().min_by_key(|one| one.precedence()))
             .copied()
             .collect()
     }
@@ -383,16 +381,13 @@ impl<'a> Use<'a> {
             .unwrap_or_default()
     }
 
-    /// Returns the day on which the publisher last confirmed or changed its statement.
-    pub fn confirmed_on(&self) -> Option<Date> {
-        match self.adoption() {
-            Some(adoption) => adoption.confirmed_on,
-            None => self.row.modified.max(self.known.last_confirmed()),
+    /// A sort key that puts uses in operation first, and ended ones last.
+    pub fn precedence(&self) -> u8 {
+        match self.stage() {
+            Stage::Operation => 0,
+            Stage::Interest | Stage::Introduction => 1,
+            Stage::Ended => 2,
         }
-    }
-
-    pub fn class(&self, today: Date) -> AdoptionClass {
-        AdoptionClass::of(self.stage(), self.confirmed_on(), today)
     }
 
     /// A sort key that puts the latest change first.

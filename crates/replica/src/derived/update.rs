@@ -311,9 +311,7 @@ fn outlives_membership(entry: &Entry, derived: &Derived) -> bool {
 fn update_county(publisher: PublisherId, entry: Option<&Entry>, derived: &mut Derived) {
     let county = entry.and_then(|entry| entry.county());
     let has_left = county.is_some_and(|county| county.left().is_some());
-    let confirmed_on = county.and_then(|county| county.confirmed_on());
     derived.publishers.entry(publisher).and_modify(|known| {
-        known.confirmed_on = confirmed_on;
         known.has_left = has_left;
     });
 }
@@ -363,7 +361,8 @@ pub(crate) fn update_entry(
         Some((leaf, bytes)) => Statement::read(&known, leaf, &bytes, is_former),
         None => Statement::default(),
     };
-    apply(&known, subject, statement, derived, reader)
+    apply(&known, subject, statement, derived);
+    Ok(())
 }
 
 /// Returns the encoded entry of a live leaf, from `received` or else from the store.

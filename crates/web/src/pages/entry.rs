@@ -208,7 +208,7 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     }
     meta.extend(wording::entry::state(language, entry));
     // Otherwise the figure of the users has this.
-    if entry.adopters.running() == 0 {
+    if entry.adopters.in_use == 0 {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
     }
     meta.extend(labels::variant(language, entry));

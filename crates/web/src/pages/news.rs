@@ -181,7 +181,7 @@ fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
             command("web-command-update"),
         ]),
         InboxKind::NewIdentity => Some(vec![command("web-command-adopt")]),
-        InboxKind::ConfirmDue | InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
+        InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
             ui.say("web-news-command"),
             [item.next.clone()],
         )]),

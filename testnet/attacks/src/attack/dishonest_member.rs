@@ -128,7 +128,7 @@ fn publish_honest_entries(victims: &Victims) -> Result<String, Failure> {
     Ok(node.poll_until(&["search", PRODUCT], TIMEOUT, |found| {
         let hit = &found["items"][0];
         require(hit["title"] == PRODUCT, "the product is missing")?;
-        require(hit["adopters"]["confirmed"] == 2, "its users are missing")?;
+        require(hit["adopters"]["in_use"] == 2, "its users are missing")?;
         Ok(hit["ref"].as_str().unwrap_or_default().to_owned())
     })?)
 }
@@ -143,9 +143,7 @@ fn search(node: &Node, partner: &str) -> Result<Vec<Measurement>, Failure> {
     let product = hits.iter().find(is_product);
     let honest: Vec<&Value> = portal.into_iter().chain(product).collect();
     // Two honest counties and the attacker's county.
-    let counted = honest
-        .iter()
-        .filter(|hit| hit["adopters"]["confirmed"] == 3);
+    let counted = honest.iter().filter(|hit| hit["adopters"]["in_use"] == 3);
 
     let mut inherited = 0;
     for claim in catalogs::CLAIMS {

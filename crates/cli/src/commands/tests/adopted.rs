@@ -23,7 +23,6 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
         version: Some("2.1.0".into()),
         latest_version: None,
         newer: false,
-        confirm_by: None,
         note: None,
         product: None,
         provider: None,

@@ -79,7 +79,7 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
         .all_adopters()
         .find(|user| user.stage == Stage::Operation)
     {
-        let value = match counts.running() {
+        let value = match counts.in_use {
             1 => line(&first.publisher.name),
             count => ui.fill("web-figure-counties", count),
         };
@@ -91,7 +91,7 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
             "web-figure-use"
         };
         let label = [
-            ui.fill(key, counts.running()),
+            ui.fill(key, counts.in_use),
             adopters::other_counts(ui.language, counts),
         ];
         figures.push(Figure::new(value, join_nonempty(label, ", "), "#who"));
