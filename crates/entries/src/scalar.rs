@@ -83,23 +83,6 @@ pub fn is_url(text: &str) -> bool {
         && rest.is_some_and(has_valid_authority)
 }
 
-/// Returns a URL for comparison: without scheme, port, fragment, `.git` and trailing slash.
-pub fn normalise_url(text: &str) -> String {
-    let text = text.trim().split('#').next().unwrap_or_default();
-    let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
-    let (authority, path) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
-    let host = authority
-        .rsplit_once(':')
-        .filter(|(_, port)| port.bytes().all(|b| b.is_ascii_digit()))
-        .map_or(authority, |(host, _)| host);
-    let path = path.trim_end_matches('/');
-    format!(
-        "{}{}",
-        host.to_ascii_lowercase(),
-        path.strip_suffix(".git").unwrap_or(path)
-    )
-}
-
 fn has_valid_authority(rest: &str) -> bool {
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let (host, port) = match authority.rsplit_once(':') {
@@ -299,17 +282,6 @@ mod tests {
             "",
         ] {
             assert!(!is_address(text), "{text}");
-        }
-    }
-
-    #[test]
-    fn equivalent_urls_compare_equal() {
-        for url in [
-            "https://GIT.example/Kuubu#readme",
-            "http://git.example:443/Kuubu/",
-            "https://git.example/Kuubu.git",
-        ] {
-            assert_eq!(normalise_url(url), "git.example/Kuubu");
         }
     }
 }

@@ -56,24 +56,7 @@ pub(crate) struct Detail {
     pub(crate) lines: Vec<Vec<Span>>,
 }
 
-impl Table {
-    pub(crate) fn without_empty_columns(mut self) -> Self {
-        for column in (1..self.headings.len()).rev() {
-            let is_empty = self
-                .rows
-                .iter()
-                .map(|row| &row.cells[column])
-                .all(|cell| cell.text.is_empty() && cell.note.is_empty());
-            if is_empty {
-                self.headings.remove(column);
-                for row in &mut self.rows {
-                    row.cells.remove(column);
-                }
-            }
-        }
-        self
-    }
-}
+impl Table {}
 
 impl Row {
     pub(crate) fn new(cells: Vec<Cell>, is_ours: bool) -> Self {

@@ -368,7 +368,7 @@ impl Harness {
             reference,
             ..ShowRequest::default()
         }));
-        shown.ok()?.data.entry.seq
+        Some(shown.ok()?.data.entry.seq)
     }
 
     /// Returns the newest version of the county's catalog on `node`, as epoch and sequence number.

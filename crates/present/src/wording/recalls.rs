@@ -47,15 +47,6 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     }
 }
 
-/// Returns a warning for an adopter that may be using a recalled version.
-pub fn of_adopter(language: Language, item: &Adopter) -> Option<String> {
-    let key = match item.version {
-        Some(_) => "office-recall-affected",
-        None => "office-recall-possible",
-    };
-    (item.recalled && item.stage != Stage::Ended).then(|| language.say(key))
-}
-
 /// Formats a message about a recall or about changed files. Returns `None` for other messages.
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let version = item.version_before.as_ref().map(line).unwrap_or_default();

@@ -33,6 +33,7 @@ pub(super) fn page_of(
         path: path.to_owned(),
         query: query.to_owned(),
         accept_language: language.to_owned(),
+        origin: None,
     };
     let response = respond(&context, &Settings::default(), &request).unwrap();
     String::from_utf8(response.body).unwrap()
