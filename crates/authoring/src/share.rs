@@ -13,11 +13,12 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
+use kreisnetz_entries::encoding::decode;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::text;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES};
-use kreisnetz_home::{Home, decode, io_failure, read_prefix};
+use kreisnetz_home::{Home, io_failure, read_prefix};
 use toml::{Table, Value, toml};
 
 use crate::files::git::{self, Checkout};

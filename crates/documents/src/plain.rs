@@ -1,6 +1,6 @@
 //! Markdown and plain text.
 
-use kreisnetz_home::decode;
+use kreisnetz_entries::encoding::decode;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use crate::{Hidden, Obstacle, Text};

@@ -13,6 +13,7 @@
 pub mod confusable;
 pub mod county;
 pub mod draft;
+pub mod encoding;
 pub mod entry;
 mod entry_ref;
 pub mod kind;

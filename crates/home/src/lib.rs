@@ -23,7 +23,6 @@ pub mod reader;
 mod scratch;
 mod signer;
 pub mod store;
-mod text;
 mod write;
 
 pub use atomic_file::AtomicFile;
@@ -36,7 +35,6 @@ pub(crate) use owner::SYSTEM_HOME;
 pub use read::{is_absent, open_file, read_file, read_prefix, read_text};
 pub use scratch::Scratch;
 pub use store::{open_reader, own_identity};
-pub use text::{DecodeError, decode};
 pub use write::{DASH, create_folder, io_failure, replace, require_absent, sync_parent, write_new};
 
 use std::io::ErrorKind;

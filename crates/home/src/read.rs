@@ -9,7 +9,7 @@ use std::path::Path;
 
 use rustix::fs::{FileType, Mode, OFlags, fstat, open};
 
-use super::text::decode;
+use kreisnetz_entries::encoding::decode;
 
 /// Reason for refusing to read a file.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]

@@ -16,7 +16,8 @@ use super::archive::{ArchiveError, read_bytes, read_string, walk};
 use super::foreign::ForeignSet;
 use super::members::is_restorable;
 use super::{CATALOG, IN_MEMORY_BYTES_MAX, METADATA, Metadata, SCHEMA};
-use kreisnetz_home::{charter_file, decode, io_failure, open_file};
+use kreisnetz_entries::encoding::decode;
+use kreisnetz_home::{charter_file, io_failure, open_file};
 
 #[derive(Debug)]
 pub(super) enum WalkError {

@@ -6,7 +6,7 @@
 use std::fmt;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_home::decode;
+use kreisnetz_entries::encoding::decode;
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_saphyr::{
     DuplicateKeyPolicy, Location, NonFiniteFloatPolicy, Spanned, UserMessageFormatter,

@@ -14,7 +14,8 @@ use kreisnetz_api::i18n::{Args, args, utc_day};
 use kreisnetz_api::{
     ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry,
 };
-use kreisnetz_home::{DASH, decode, io_failure, read_prefix};
+use kreisnetz_entries::encoding::decode;
+use kreisnetz_home::{DASH, io_failure, read_prefix};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_present::wording::labels;
 use rustix::fs::{MemfdFlags, memfd_create};
