@@ -36,9 +36,9 @@ use kreisnetz_net::handle::NetworkHandle;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
+use kreisnetz_home::clock::Clock;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
-use kreisnetz_system::clock::Clock;
 
 use crate::timing::Timing;
 

@@ -40,9 +40,9 @@ use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::Notify;
 use tracing_subscriber::util::SubscriberInitExt;
 

@@ -25,11 +25,11 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::{Check, InboxItem, Level, StatusRequest};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_query::{MailError, MailProblem, QueryView};
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 

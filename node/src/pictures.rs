@@ -3,8 +3,8 @@
 use std::io::Read;
 
 use kreisnetz_authoring::files::pictures::{Encoded, INPUT_BYTES_MAX, reencode};
+use kreisnetz_home::blocking::spawn_blocking;
 pub(crate) use kreisnetz_query::PictureRole as Role;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::Semaphore;
 
 /// Allows one conversion at a time in the whole process.

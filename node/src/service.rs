@@ -37,6 +37,8 @@ use kreisnetz_authoring::Authoring;
 use kreisnetz_authoring::proposals::Proposals;
 use kreisnetz_catalog::{Head, Rank};
 use kreisnetz_entries::LocalNode;
+use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
@@ -45,8 +47,6 @@ use kreisnetz_query::{Context, HomeView, Query, QueryView};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{StorageHandle, StoreView};
-use kreisnetz_system::blocking::spawn_blocking;
-use kreisnetz_system::clock::Clock;
 use tokio::sync::{Semaphore, watch};
 
 use crate::assets::Assets;

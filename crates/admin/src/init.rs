@@ -29,12 +29,12 @@ use kreisnetz_identity::{
 };
 
 use crate::recovery_sheet::NewSheet;
+use kreisnetz_home::clock::Clock;
+use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{
     FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
     peer_id, read_key, store, write_key, write_new,
 };
-use kreisnetz_system::clock::Clock;
-use kreisnetz_system::entropy::Entropy;
 use plan::Plan;
 
 #[derive(Debug)]

@@ -35,10 +35,10 @@ use kreisnetz_identity::{
 
 use crate::recovery_sheet::RecoverySheet;
 use install::Installation;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, HomeLock, charter_file, peer_id};
-use kreisnetz_system::clock::Clock;
-use kreisnetz_system::entropy::Entropy;
 use local::{LocalState, SourceFile};
 use remote::{Fetched, Peers};
 use selection::Selection;

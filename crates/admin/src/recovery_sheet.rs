@@ -234,7 +234,7 @@ mod tests {
     use kreisnetz_identity::NetworkId;
 
     use super::*;
-    use kreisnetz_system::entropy::Entropy;
+    use kreisnetz_home::entropy::Entropy;
 
     fn with_sheet(language: Language, test: impl FnOnce(NewSheet<'_>)) {
         let charter = Chain::unfounded(NetworkId::production(), "testnet");

@@ -50,17 +50,17 @@ use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
 use kreisnetz_home::Home;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_query::QueryView;
 use kreisnetz_store::StoreReader;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Mutex, watch};
 
+use kreisnetz_home::clock::Clock;
 use kreisnetz_replica::derived::{Derived, MembershipView, Suggester};
 use kreisnetz_replica::files::OwnFiles;
 use kreisnetz_replica::storage::{PublishCommand, PublishedHead, StorageHandle, StoreView};
-use kreisnetz_system::clock::Clock;
 
 /// Maximum number of planning attempts if the catalog changes concurrently.
 const PLAN_ATTEMPTS_MAX: usize = 4;

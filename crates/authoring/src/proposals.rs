@@ -24,9 +24,9 @@ use crate::share::{document, is_software};
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
 use kreisnetz_query::Context;
-use kreisnetz_system::entropy::token;
 use tokio::runtime::Handle;
 
 use self::log::{Event, Line};

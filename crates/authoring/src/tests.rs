@@ -20,13 +20,13 @@ use kreisnetz_api::{Problem, PublishData, UndoRequest};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Chain, Delta, Since};
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Assets, Config};
 use kreisnetz_home::{Home, own_identity};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_replica::derived::Solutions;
 use kreisnetz_replica::storage;
 use kreisnetz_search::{DocumentId, Query, Tier};
-use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_testworld::home::test_home;
 use tempfile::TempDir;
 
@@ -162,7 +162,7 @@ impl TestNode {
             fs::read_to_string(self.folder.path().join(&path)).unwrap(),
         )
         .unwrap();
-        let staging = kreisnetz_system::entropy::token();
+        let staging = kreisnetz_home::entropy::token();
         let target = self.authoring.sources.upload(&staging).unwrap();
         let problems =
             crate::files::stage(&self.home(), &mut draft, &self.drafts(), &target).unwrap();

@@ -19,11 +19,11 @@ use kreisnetz_api::{
 use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, stored_path};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::reference::Reference;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{Home, io_failure, open_file};
 use kreisnetz_query::describe_file;
 use kreisnetz_replica::bundle::chunks::{ChunkReader, into_failure};
 use kreisnetz_replica::files::hazard_failure;
-use kreisnetz_system::blocking::spawn_blocking;
 use kreisnetz_web::site::page_of;
 use tokio::sync::watch;
 

@@ -6,12 +6,12 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, HomeLock};
 use kreisnetz_node::daemon::Contact;
 use kreisnetz_query::{Query, StoppedNode};
 use kreisnetz_replica::bundle::Export;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::sleep;
 
 use crate::client::{Client, FromBody};

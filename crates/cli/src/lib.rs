@@ -46,8 +46,8 @@ use std::process::ExitCode;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::moment_of;
-use kreisnetz_system::clock::Clock;
-use kreisnetz_system::hardening::protect_memory;
+use kreisnetz_home::clock::Clock;
+use kreisnetz_home::hardening::protect_memory;
 use rustix::termios::tcgetwinsize;
 
 use commands::GRAMMAR;
@@ -61,7 +61,7 @@ pub fn main() -> ExitCode {
 
     // Best effort: a sandbox may forbid this.
     let _ = protect_memory();
-    kreisnetz_system::panics::install_hook();
+    kreisnetz_home::panics::install_hook();
     let sources = kreisnetz_home::config::Sources::from_process(None);
     // Tests can override the clock. An invalid override is reported by the commands that sign.
     let clock = Clock::from_variables(&sources.variables).unwrap_or(Clock::System);

@@ -1,21 +1,29 @@
 //! The node's home folder: file layout, permissions, and helpers for safe reads and writes.
+//!
+//! The other services of the operating system are here too: clock, entropy, threads and the
+//! protection of memory.
 
 // Tests may read back the files they wrote.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
 mod atomic_file;
 pub mod backup_files;
+pub mod blocking;
 pub mod charter_file;
+pub mod clock;
 pub mod config;
 mod credential;
 pub mod disk_space;
+pub mod entropy;
 pub mod failpoint;
 mod file_system;
+pub mod hardening;
 pub mod identity_file;
 mod instance;
 mod key;
 mod lock;
 mod owner;
+pub mod panics;
 pub mod policy;
 pub mod proposals;
 mod read;
@@ -23,6 +31,7 @@ pub mod reader;
 mod scratch;
 mod signer;
 pub mod store;
+pub mod threads;
 mod write;
 
 pub use atomic_file::AtomicFile;

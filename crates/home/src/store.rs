@@ -8,8 +8,8 @@ use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::Identity;
 use kreisnetz_store::{FORMAT, OpenError, ReadError, StorageError, Store, StoreReader};
 
+use crate::panics::catch_silently;
 use crate::{Home, HomeLock};
-use kreisnetz_system::panics::catch_silently;
 
 /// Opens the store for writing. The caller must hold the home lock.
 pub fn open(home: &Home) -> Result<Store, Failure> {

@@ -41,10 +41,10 @@ use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, mome
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 
+use kreisnetz_home::clock::day_of;
 use kreisnetz_replica::derived::{Derived, MembershipView, Solutions};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
-use kreisnetz_system::clock::day_of;
 
 /// A snapshot of the state that queries read.
 #[derive(Clone, Debug)]

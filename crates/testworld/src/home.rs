@@ -5,7 +5,7 @@ use std::path::Path;
 use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_home::Home;
-use kreisnetz_system::clock::Clock;
+use kreisnetz_home::clock::Clock;
 
 /// Initialises a node's home directory in `folder/home`.
 pub fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {

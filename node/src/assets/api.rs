@@ -8,10 +8,10 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FetchProgress, Publisher};
 use kreisnetz_blobs::{Blob, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_query::describe_file;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
 
 use super::Assets;

@@ -8,10 +8,10 @@ use std::sync::Arc;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::bundle::chunks::into_failure;
 use kreisnetz_replica::files::{NamedAsset, hazard_failure};
-use kreisnetz_system::blocking::spawn_blocking;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -116,7 +116,7 @@ impl Archive {
     }
 
     fn today(&self) -> Option<DateTime> {
-        let day = kreisnetz_system::clock::day_of(self.assets.clock.now());
+        let day = kreisnetz_home::clock::day_of(self.assets.clock.now());
         let month = day.month().unsigned_abs();
         let date = day.day().unsigned_abs();
         DateTime::from_date_and_time(day.year().unsigned_abs(), month, date, 0, 0, 0).ok()

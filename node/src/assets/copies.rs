@@ -21,10 +21,10 @@ use futures::{StreamExt, stream};
 use kreisnetz_address::Contact;
 use kreisnetz_blobs::{Blob, Purpose};
 use kreisnetz_entries::manifest::{Manifest, group_count};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
 use kreisnetz_net::streams::SyncStream;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{

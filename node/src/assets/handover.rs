@@ -11,10 +11,10 @@ use kreisnetz_address::Contact;
 use kreisnetz_api::HandoverAsset;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::copies::{self, Audit};
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::timeout;
 
 use super::copies::{Sample, challenge};

@@ -7,8 +7,8 @@ use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::timeout;
 
 use super::holders::{Holder, first_answer};

@@ -16,6 +16,7 @@ use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
 use kreisnetz_entries::path::SafePath;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Offence, Reason};
@@ -23,7 +24,6 @@ use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
 use kreisnetz_query::{Gallery, Picture};
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 

@@ -24,13 +24,13 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, SanitisedEntry, Status};
 use kreisnetz_entries::schema::{self, Schema};
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId, Timestamp};
 use kreisnetz_query::FilesStatus;
 use kreisnetz_replica::derived::{Derived, Subject, copies};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::{Instant, sleep};
 
 use super::Assets;

@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_blobs::Blob;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::time::sleep;
 
 use super::Assets;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use kreisnetz_api::health::Component;
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 

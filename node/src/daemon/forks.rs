@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use tokio::sync::watch;
 use tokio::time::timeout;
 

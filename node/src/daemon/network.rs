@@ -7,7 +7,9 @@ use std::time::Duration;
 use ipnet::IpNet;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::Config;
+use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, read_key};
 use kreisnetz_identity::{Delegation, KeyRole, NetworkId, SecretKey, Signed};
 use kreisnetz_net::addresses::AddressSource;
@@ -23,8 +25,6 @@ use kreisnetz_protocol::Config as EngineConfig;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::derived::MembershipView;
 use kreisnetz_replica::network_view;
-use kreisnetz_system::clock::Clock;
-use kreisnetz_system::entropy::Entropy;
 use rand_core::Rng;
 use tokio::sync::mpsc;
 

@@ -11,7 +11,7 @@ use std::{io, process, thread};
 use kreisnetz_api::terminal;
 use rustix::time::{ClockId, clock_gettime};
 
-use kreisnetz_system::threads::main_cpu_time;
+use kreisnetz_home::threads::main_cpu_time;
 
 /// Send timeout, in case systemd's queue is full.
 const SEND_TIMEOUT: Duration = Duration::from_secs(5);

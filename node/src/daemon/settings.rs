@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::service::{Node, Settings, SharedSettings};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use tokio::sync::{Notify, watch};
 use tokio_util::sync::CancellationToken;
 

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_net::handle::NetworkHandle;
 use kreisnetz_replica::address_book::AddressBook;
-use kreisnetz_system::blocking::spawn_blocking;
-use kreisnetz_system::clock::Clock;
 
 /// Interval for checking which publishers are inactive.
 const SILENCE_CHECK_INTERVAL: Duration = Duration::from_secs(60);

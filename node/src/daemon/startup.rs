@@ -8,6 +8,7 @@ use futures::future::BoxFuture;
 use kreisnetz_address::Contact;
 use kreisnetz_admin::outbound;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, policy};
 use kreisnetz_net::addresses::AddressSource;
@@ -18,7 +19,6 @@ use kreisnetz_net::storing::StoreJob;
 use kreisnetz_net::swarm::dial_rules;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::storage::{self, Storage, StoreView};
-use kreisnetz_system::clock::Clock;
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 

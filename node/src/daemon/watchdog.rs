@@ -16,7 +16,7 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::notify::Notifier;
 use crate::service::Node;
-use kreisnetz_system::threads::cpu_time;
+use kreisnetz_home::threads::cpu_time;
 
 /// Number of probe rounds per watchdog timeout.
 const ROUNDS: u32 = 6;

@@ -5,8 +5,8 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::bundle::chunks::{self, ChunkWriter};
-use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::http::reply::{Reply, octet_stream};
 

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use kreisnetz_api::{Check, InboxItem, Level};
 use kreisnetz_home::Home;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Config, Sources, load_without_files};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_system::blocking::spawn_blocking;
 use serde_json::json;
 
 use super::compose::{Composer, body};

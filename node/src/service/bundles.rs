@@ -7,10 +7,10 @@ use kreisnetz_api::{
     AnswerSource, ApiResponse, ApiResult, BundleIntegrity, ExportRequest, ImportData,
     ImportRequest, Moment, moment_of,
 };
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
 use kreisnetz_replica::bundle::{Export, Importer};
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::runtime::Handle;
 
 use super::Node;

@@ -9,7 +9,7 @@ use kreisnetz_authoring::desk::{Action, Rejection, Submission, User};
 use kreisnetz_authoring::proposals::{ProposalDesk, Proposals, ReceivedFile};
 use kreisnetz_authoring::{lost_entries, undo};
 use kreisnetz_entries::Slug;
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_web::{Outcome, Request, Response, Settings};
 use tokio::runtime::Handle;
 use tokio::sync::{Semaphore, SemaphorePermit};

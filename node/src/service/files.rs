@@ -7,8 +7,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
 };
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::files::NamedAsset;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
 
 use super::{Handler, Node};

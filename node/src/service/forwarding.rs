@@ -6,11 +6,11 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::network_view;
 use kreisnetz_replica::storage::throttle;
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Mutex, watch};
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;

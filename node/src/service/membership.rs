@@ -7,8 +7,8 @@ use kreisnetz_api::{
 };
 use kreisnetz_catalog::CHAIN_BYTES_MAX;
 use kreisnetz_catalog::admission::Register;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::policy::{self, Decision};
-use kreisnetz_system::blocking::spawn_blocking;
 
 use super::{BODY_BYTES_MAX, Handler, Node};
 

@@ -7,10 +7,10 @@ use std::sync::Arc;
 use kreisnetz_api::FetchData;
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::Web;
 use kreisnetz_query::{Offer, PublicView, PublicViews, QueryView};
 use kreisnetz_replica::files::AssetFiles;
-use kreisnetz_system::blocking::spawn_blocking;
 
 use super::Node;
 use crate::assets::Assets;

@@ -4,9 +4,9 @@ use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
 use kreisnetz_blobs::Purpose;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::derived::Subject;
 use kreisnetz_replica::files::{AssetFiles, OwnFiles};
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::watch;
 
 use super::Node;

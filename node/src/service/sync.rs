@@ -12,6 +12,8 @@ use kreisnetz_address::display_address;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_catalog::{Rank, Ranked};
+use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::clock::day_of;
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
@@ -19,8 +21,6 @@ use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{Derived, MembershipView};
-use kreisnetz_system::blocking::spawn_blocking;
-use kreisnetz_system::clock::day_of;
 use tokio::sync::OwnedMutexGuard;
 use tokio::time::{Instant, sleep};
 

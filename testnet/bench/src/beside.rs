@@ -10,7 +10,7 @@ use anyhow::{Context, ensure};
 use clap::{Args, Subcommand};
 use kreisnetz_home::Home;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_system::clock::Clock;
+use kreisnetz_home::clock::Clock;
 
 use crate::blobs::iroh_blobs;
 use crate::catalogs::Sizes;

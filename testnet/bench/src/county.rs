@@ -26,7 +26,7 @@ use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::network_view;
 use kreisnetz_replica::storage::{self, PublishCommand, PublishedHead, StorageHandle, StoreView};
 use kreisnetz_search::{Query, Tier};
-use kreisnetz_system::clock::Clock;
+use kreisnetz_home::clock::Clock;
 use tokio::runtime::Runtime;
 use tokio::sync::broadcast::Receiver;
 use tokio::sync::broadcast::error::RecvError;

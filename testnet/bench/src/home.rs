@@ -8,8 +8,8 @@ use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::Store;
-use kreisnetz_system::clock::Clock;
-use kreisnetz_system::entropy::Entropy;
+use kreisnetz_home::clock::Clock;
+use kreisnetz_home::entropy::Entropy;
 
 use crate::catalogs::Sizes;
 use crate::publisher::{NETWORK, Publisher, network_id};

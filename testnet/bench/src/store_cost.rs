@@ -7,7 +7,7 @@ use anyhow::Context;
 use kreisnetz_catalog::LeafTree;
 use kreisnetz_home::Home;
 use kreisnetz_store::{ApplyOutcome, Store};
-use kreisnetz_system::clock::Clock;
+use kreisnetz_home::clock::Clock;
 use serde::{Deserialize, Serialize};
 
 use crate::catalogs::change;

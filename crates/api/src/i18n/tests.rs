@@ -99,7 +99,6 @@ fn sources() -> String {
         "../present/src",
         "../query/src",
         "../replica/src",
-        "../system/src",
         "../../node/src",
         "../web/src",
         "../web/templates",

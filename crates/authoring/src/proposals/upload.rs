@@ -11,8 +11,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::BlobStore;
 use kreisnetz_entries::path::{PATH_PART_BYTES_MAX, SafePath};
 use kreisnetz_entries::text;
+use kreisnetz_home::entropy::token;
 use kreisnetz_home::{FOLDER_MODE, SECRET_MODE, create_folder, io_failure, sync_parent};
-use kreisnetz_system::entropy::token;
 
 const MIB: u64 = 1024 * 1024;
 /// Maximum total size of the files in one request.

@@ -6,9 +6,9 @@ use kreisnetz_catalog::admission::VOUCHES_MAX;
 use kreisnetz_identity::PublisherId;
 
 use super::*;
+use kreisnetz_home::entropy::Entropy;
 use kreisnetz_query::QueryView;
 use kreisnetz_replica::derived::{MembershipView, NamingError};
-use kreisnetz_system::entropy::Entropy;
 
 async fn vouch(node: &TestNode, county: &str) -> Result<VouchData, Failure> {
     vouch_with(node, county, |_| {}).await

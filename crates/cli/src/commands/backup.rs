@@ -11,12 +11,12 @@ use kreisnetz_api::{
     AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
     PublisherRequest, StatusRequest, terminal,
 };
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::load_lenient;
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
 use kreisnetz_present::wording::text::format_list;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
-use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::connect::{Backend, open};
 use crate::invocation::{Invocation, block_on};

@@ -12,10 +12,10 @@ use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
 use kreisnetz_api::{PublisherRequest, VouchersRequest};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::config::{Sources, load};
+use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{Home, identity_file};
 use kreisnetz_identity::Class;
 use kreisnetz_present::wording::labels;
-use kreisnetz_system::entropy::Entropy;
 
 use crate::connect::{open, open_store};
 use crate::invocation::{Invocation, block_on};

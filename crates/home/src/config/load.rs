@@ -12,8 +12,8 @@ use toml::{Table, Value};
 use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
 use super::location::{HomeLocation, SYSTEM_RUNTIME_DIR, find_home, first_folder};
 use super::settings::Config;
+use crate::clock::{Clock, InvalidClock, NOW_VARIABLE};
 use crate::{Home, Instance, SYSTEM_HOME, is_absent};
-use kreisnetz_system::clock::{Clock, InvalidClock, NOW_VARIABLE};
 
 /// Maximum length of a Unix socket path (`sun_path` in unix(7), excluding the trailing NUL).
 const SOCKET_PATH_BYTES_MAX: usize = 107;

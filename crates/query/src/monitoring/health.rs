@@ -9,6 +9,7 @@ use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
 use kreisnetz_api::{KeysStatus, SilentMember, moment_of};
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_home::clock::ClockComparison;
 use kreisnetz_home::config::Size;
 use kreisnetz_home::{Home, SpaceLevel, proposals};
 use kreisnetz_identity::Timestamp;
@@ -16,7 +17,6 @@ use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_protocol::Behind;
 use kreisnetz_replica::derived::{KnownPublisher, Subject};
 use kreisnetz_replica::index::IndexState;
-use kreisnetz_system::clock::ClockComparison;
 
 use crate::monitoring::status::Disk;
 use crate::sources::stopped::modified_time;

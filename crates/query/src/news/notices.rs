@@ -13,9 +13,9 @@ use kreisnetz_replica::derived::Silence;
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::usage::maintained_until;
+use kreisnetz_home::clock::day_of;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, KnownPublisher, Subject, in_use, successor_chain};
-use kreisnetz_system::clock::day_of;
 
 /// Adopters are warned this many days before maintenance ends.
 const WARNING_DAYS: i32 = 180;

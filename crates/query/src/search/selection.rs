@@ -14,9 +14,9 @@ use kreisnetz_api::facets::MIN_ADOPTERS;
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_entries::county::CountyType;
 use kreisnetz_entries::vocabulary::MODEL_REGION;
+use kreisnetz_home::clock::day_of;
 use kreisnetz_identity::{Class, PublisherId};
 use kreisnetz_replica::derived::{Amounts, KnownPublisher, Row};
-use kreisnetz_system::clock::day_of;
 
 use super::candidates::Candidate;
 use crate::QueryView;

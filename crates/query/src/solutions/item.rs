@@ -13,9 +13,9 @@ use kreisnetz_identity::Timestamp;
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::availability;
+use kreisnetz_home::clock::day_of;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, Solution};
-use kreisnetz_system::clock::day_of;
 
 /// Default language for titles.
 const LANGUAGE: &str = "en";

@@ -132,7 +132,7 @@ pub fn into_failure(error: io::Error, context: &str) -> Failure {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use kreisnetz_system::blocking::spawn_blocking;
+    use kreisnetz_home::blocking::spawn_blocking;
 
     use super::*;
 

@@ -7,15 +7,15 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{AnswerSource, Moment, SkippedPublisher};
 use kreisnetz_bundle::{Totals, WriteError, Writer};
 use kreisnetz_catalog::{Chain, Since};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Identity, PublisherId};
 use kreisnetz_store::{DeltaStream, ReadError, StoreReader};
-use kreisnetz_system::blocking::spawn_blocking;
 use serde::{Deserialize, Serialize};
 use tokio::sync::mpsc;
 
 use crate::bundle::chunks::{self, Chunk, ChunkWriter};
+use kreisnetz_home::panics::catch_silently;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_system::panics::catch_silently;
 
 /// The catalogs to export as a bundle.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq, Serialize)]

@@ -7,7 +7,7 @@ use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use kreisnetz_system::clock::EARLIEST_PLAUSIBLE;
+use kreisnetz_home::clock::EARLIEST_PLAUSIBLE;
 
 /// Maximum time that a timestamp may be ahead of the local clock.
 const TOLERANCE_SECONDS: u64 = 24 * 60 * 60;

@@ -21,8 +21,8 @@ use super::cache::{self, Fingerprint, Parts};
 use super::known_publisher::ISSUED_MAX;
 use super::{Derived, KnownPublisher, Postdated, Recall, Row, Subject};
 use kreisnetz_home::Home;
+use kreisnetz_home::panics::catch_silently;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_system::panics::catch_silently;
 
 /// Maximum number of threads that read the store at startup.
 const THREADS_MAX: usize = 4;

@@ -19,8 +19,8 @@ use super::backlog::{Backlog, Work};
 use super::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
 use crate::derived::{Derived, MembershipView};
 use crate::index::view::{IndexState, IndexView};
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::disk_space::is_full;
-use kreisnetz_system::clock::Clock;
 
 const THREAD_NAME: &str = "index";
 /// Initial back-off after an index failure. Doubles with each consecutive failure.

@@ -8,10 +8,10 @@ use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
 use kreisnetz_store::{HeadInspection, StoreReader};
-use kreisnetz_system::blocking::spawn_blocking;
 use tokio::sync::{Semaphore, mpsc, oneshot, watch};
 
 use super::command::{Command, Put, PutIdentity};

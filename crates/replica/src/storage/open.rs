@@ -21,11 +21,11 @@ use crate::index::indexer::Indexer;
 use crate::index::updater::{IndexContext, IndexError, IndexUpdater, catch_panic};
 use crate::storage::admission::AdmissionTracker;
 use crate::storage::pinned_entries::pinned_versions;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::disk_space::{DiskSpace, is_full};
 use kreisnetz_home::failpoint::Failpoint;
 use kreisnetz_home::store::{self};
 use kreisnetz_home::{Home, charter_file};
-use kreisnetz_system::clock::Clock;
 
 /// Maximum number of changes indexed synchronously at startup. A larger backlog is indexed in the
 /// background.

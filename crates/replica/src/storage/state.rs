@@ -19,9 +19,9 @@ use crate::derived::update::{apply_update, update_entry};
 use crate::derived::{Derived, KnownPublisher, MembershipView, NOBODY, Postdated, Subject};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
+use kreisnetz_home::clock::Clock;
 use kreisnetz_home::disk_space::DiskSpace;
 use kreisnetz_home::store;
-use kreisnetz_system::clock::Clock;
 
 /// Everything that the storage thread owns. There is one per process.
 #[derive(Debug)]

@@ -16,7 +16,7 @@ use tempfile::TempDir;
 
 use super::{ImportPart, PublishCommand, PublishedHead, StorageHandle, StoreView, open};
 
-use kreisnetz_system::clock::Clock;
+use kreisnetz_home::clock::Clock;
 
 mod bundles;
 mod erasure;

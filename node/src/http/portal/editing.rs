@@ -18,7 +18,7 @@ use axum::routing::{any, get};
 use bytes::Bytes;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_authoring::desk::{Rejection, Submission, User};
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_web::Outcome;
 use tokio::sync::{Semaphore, SemaphorePermit};
 

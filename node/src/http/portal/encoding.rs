@@ -9,8 +9,8 @@ use axum::middleware::Next;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
-use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::http::reply::{self, Reply};
 

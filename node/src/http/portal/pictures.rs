@@ -7,7 +7,7 @@ use axum::http::{StatusCode, header};
 use axum::response::IntoResponse;
 use futures::stream;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use tokio::io::AsyncReadExt;
 
 use crate::http::reply::Reply;

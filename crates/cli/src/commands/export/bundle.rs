@@ -8,10 +8,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, terminal};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{AtomicFile, PLAIN_MODE};
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::ChunkReader;
-use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::bundle_file::{self, VerifiedBundle};
 use crate::connect::open;

@@ -10,9 +10,9 @@ use std::path::{Component, Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{Home, LockFile, PLAIN_MODE, io_failure, open_file, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
-use kreisnetz_system::blocking::spawn_blocking;
 
 use crate::connect::node_or_embedded;
 use crate::render::layout::{marked_line, message_line};

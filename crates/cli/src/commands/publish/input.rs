@@ -14,9 +14,9 @@ use kreisnetz_authoring::{draft_text, files};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_entries::encoding::decode;
+use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{FOLDER, INCOMING_FOLDER};
 use kreisnetz_home::{Home, SECRET_MODE, Scratch, io_failure, read_file, read_prefix, replace};
-use kreisnetz_system::entropy::token;
 
 use crate::client::Client;
 use crate::session::Session;

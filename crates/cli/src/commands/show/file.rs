@@ -9,9 +9,9 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequest, Warning};
 use kreisnetz_entries::path::SafePath;
+use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{AtomicFile, DASH, PLAIN_MODE, io_failure};
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
-use kreisnetz_system::blocking::spawn_blocking;
 use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;

@@ -17,7 +17,7 @@ use tempfile::TempDir;
 use super::{COESFELD, NOW, UELZEN, create_store, first_charter, sign};
 use crate::storage::{StorageHandle, StoreView, open};
 use kreisnetz_home::Home;
-use kreisnetz_system::clock::Clock;
+use kreisnetz_home::clock::Clock;
 
 const MARKER: &str = "Erika Mustermann";
 /// Index of a test county that only the local policy admits.

@@ -11,7 +11,7 @@ use futures::{FutureExt, StreamExt};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_authoring::desk::{Rejection, Submission, Upload};
 use kreisnetz_authoring::proposals::{ReceivedFile, safe_file_name};
-use kreisnetz_system::blocking::spawn_blocking;
+use kreisnetz_home::blocking::spawn_blocking;
 use multer::{Field, Multipart};
 use tokio::runtime::Handle;
 use tokio::time::timeout;

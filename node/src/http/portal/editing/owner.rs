@@ -17,7 +17,7 @@ use axum::response::{IntoResponse, Redirect};
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, EditRequest, WebData, moment_of};
 use kreisnetz_authoring::desk::{OWNER, Rejection, User};
-use kreisnetz_system::entropy::token;
+use kreisnetz_home::entropy::token;
 use subtle::ConstantTimeEq;
 use tokio::net::TcpListener;
 use tokio::time::sleep;

@@ -26,6 +26,10 @@ fn thread_cpu_time(thread: &Path) -> Option<u64> {
     read(thread, "schedstat")?.split(' ').next()?.parse().ok()
 }
 
+#[allow(
+    clippy::disallowed_methods,
+    reason = "the kernel generates these small files"
+)]
 fn read(thread: &Path, file: &str) -> Option<String> {
     std::fs::read_to_string(thread.join(file)).ok()
 }
