@@ -263,7 +263,7 @@ impl<'a> Announcement<'a> {
         match self {
             Self::Head(head) => head.to_vec(),
             Self::Change(change) => {
-                kreisnetz_canonical::encode(&(CHANGE, ByteBuf::from(deflate(change))))
+                kreisnetz_cbor::encode(&(CHANGE, ByteBuf::from(deflate(change))))
             }
         }
     }
@@ -294,7 +294,7 @@ impl<'a> Announcement<'a> {
 }
 
 fn deflate(change: &SmallDelta) -> Vec<u8> {
-    let plain = kreisnetz_canonical::encode(change);
+    let plain = kreisnetz_cbor::encode(change);
     let entry_bytes: usize = change.entries().map(<[u8]>::len).sum();
     let (hashes, text) = plain.split_at(plain.len() - entry_bytes);
     let compress = || {
@@ -313,7 +313,7 @@ fn inflate(bytes: &[u8]) -> Result<SmallDelta, MessageError> {
     let mut plain = Vec::with_capacity(CHANGE_BYTES_MAX);
     match decoder.decompress_vec(bytes, &mut plain, FlushDecompress::Finish) {
         Ok(Status::StreamEnd) if decoder.total_in() == bytes.len() as u64 => {
-            kreisnetz_canonical::decode_extensible(&plain, CHANGE_BYTES_MAX).map_err(malformed)
+            kreisnetz_cbor::decode_extensible(&plain, CHANGE_BYTES_MAX).map_err(malformed)
         }
         _ => Err(MessageError::Malformed(format!(
             "expected one DEFLATE stream of up to {CHANGE_BYTES_MAX} bytes"
@@ -461,7 +461,7 @@ mod tests {
     #[test]
     fn distinguishes_unknown_messages_from_malformed_ones() {
         assert_eq!(
-            Request::decode(&kreisnetz_canonical::encode(&(99, [0; 0]))),
+            Request::decode(&kreisnetz_cbor::encode(&(99, [0; 0]))),
             Err(MessageError::UnknownType(99))
         );
         assert!(matches!(
@@ -478,15 +478,13 @@ mod tests {
         let delta = (2, (publisher, longer_rank, "new"), "new");
         let since = Some(rank.into());
         assert_eq!(
-            Request::decode(&kreisnetz_canonical::encode(&delta)),
+            Request::decode(&kreisnetz_cbor::encode(&delta)),
             Ok(Request::Delta { publisher, since })
         );
-        let end = kreisnetz_canonical::encode(&(8, ["new"], "new"));
+        let end = kreisnetz_cbor::encode(&(8, ["new"], "new"));
         assert_eq!(Response::decode(&end), Ok(Response::End));
         assert!(!Response::is_unknown(&end));
-        assert!(Response::is_unknown(&kreisnetz_canonical::encode(&(
-            99, "new"
-        ))));
+        assert!(Response::is_unknown(&kreisnetz_cbor::encode(&(99, "new"))));
     }
 
     proptest! {

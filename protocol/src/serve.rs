@@ -37,7 +37,7 @@ impl ResponseFrames {
                 .and_then(|since| read(&reading.publisher, since)),
         });
         let fitting = parts.take_while(|part| {
-            bytes += kreisnetz_canonical::encode(part).len();
+            bytes += kreisnetz_cbor::encode(part).len();
             bytes <= FRAME_BYTES_MAX
         });
         vec![Response::Batch(fitting.collect()).encode()]

@@ -64,8 +64,8 @@ const NOTHING: [u64; 0] = [];
 impl TransferRequest {
     pub fn encode(&self) -> Vec<u8> {
         match self {
-            Self::Manifest { set } => kreisnetz_canonical::encode(&(kind::MANIFEST, set)),
-            Self::Have { set } => kreisnetz_canonical::encode(&(kind::HAVE, set)),
+            Self::Manifest { set } => kreisnetz_cbor::encode(&(kind::MANIFEST, set)),
+            Self::Have { set } => kreisnetz_cbor::encode(&(kind::HAVE, set)),
             Self::Groups {
                 set,
                 root,
@@ -74,7 +74,7 @@ impl TransferRequest {
             } => {
                 let root = Digest::from_bytes(*root);
                 let fields = (set, root, size, groups.start, groups.end);
-                kreisnetz_canonical::encode(&(kind::GROUPS, fields))
+                kreisnetz_cbor::encode(&(kind::GROUPS, fields))
             }
         }
     }
@@ -109,12 +109,10 @@ impl TransferRequest {
 impl TransferResponse {
     pub fn encode(&self) -> Vec<u8> {
         match self {
-            Self::Follows(bytes) => kreisnetz_canonical::encode(&(kind::GROUPS, bytes)),
-            Self::Have(have) => {
-                kreisnetz_canonical::encode(&(kind::HAVE, (have.files, have.bytes)))
-            }
-            Self::Absent => kreisnetz_canonical::encode(&(kind::ABSENT, NOTHING)),
-            Self::Busy => kreisnetz_canonical::encode(&(kind::BUSY, NOTHING)),
+            Self::Follows(bytes) => kreisnetz_cbor::encode(&(kind::GROUPS, bytes)),
+            Self::Have(have) => kreisnetz_cbor::encode(&(kind::HAVE, (have.files, have.bytes))),
+            Self::Absent => kreisnetz_cbor::encode(&(kind::ABSENT, NOTHING)),
+            Self::Busy => kreisnetz_cbor::encode(&(kind::BUSY, NOTHING)),
         }
     }
 
@@ -176,7 +174,7 @@ mod tests {
                 start,
                 end,
             );
-            TransferRequest::decode(&kreisnetz_canonical::encode(&(2, body)))
+            TransferRequest::decode(&kreisnetz_cbor::encode(&(2, body)))
         };
         for (start, end) in [(0, 0), (5, 4), (0, 65), (122, 124), (1, u64::MAX)] {
             assert!(

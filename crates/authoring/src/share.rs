@@ -267,7 +267,7 @@ impl Share {
                 .as_user(&self.path, || open_beneath(self.parent(), &self.name));
             let reading = file
                 .ok()
-                .and_then(|file| kreisnetz_documents::read(&self.name, file).ok()?);
+                .and_then(|file| kreisnetz_extract::read(&self.name, file).ok()?);
             return document::suggest(&self.name, &reading.unwrap_or_default());
         }
 

@@ -26,7 +26,7 @@ pub(crate) struct Trailer {
 
 /// Returns the type of a record from its first bytes.
 pub(crate) fn peek_kind(record: &[u8]) -> Option<u64> {
-    kreisnetz_canonical::leading_number(record)
+    kreisnetz_cbor::leading_number(record)
 }
 
 /// Returns the number of entries in a record without decoding them.
@@ -43,31 +43,31 @@ pub(crate) fn peek_entry_count(record: &[u8]) -> u64 {
 }
 
 pub(crate) fn encode_begin(network: NetworkId) -> Vec<u8> {
-    kreisnetz_canonical::encode(&(kind::BEGIN, network))
+    kreisnetz_cbor::encode(&(kind::BEGIN, network))
 }
 
 /// Parses the network ID from the first record of a bundle.
 pub(crate) fn parse_begin(record: &[u8]) -> Option<NetworkId> {
     let (kind, network): (u64, NetworkId) =
-        kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
+        kreisnetz_cbor::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
     (kind == kind::BEGIN).then_some(network)
 }
 
 /// Splits a charter file into records.
 pub(crate) fn encode_charter(file: &[u8]) -> impl Iterator<Item = Vec<u8>> {
     file.chunks(RECORD_BYTES_MAX / 2)
-        .map(|chunk| kreisnetz_canonical::encode(&(kind::CHARTER, Bytes::new(chunk))))
+        .map(|chunk| kreisnetz_cbor::encode(&(kind::CHARTER, Bytes::new(chunk))))
 }
 
 pub(crate) fn parse_charter(record: &[u8]) -> Option<Vec<u8>> {
     let (_, chunk): (u64, ByteBuf) =
-        kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
+        kreisnetz_cbor::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
     Some(chunk.into_vec())
 }
 
 impl Trailer {
     pub(crate) fn encode(&self) -> Vec<u8> {
-        kreisnetz_canonical::encode(&(
+        kreisnetz_cbor::encode(&(
             kind::TRAILER,
             (self.catalogs, self.entries, self.bytes, self.sha256),
         ))
@@ -76,7 +76,7 @@ impl Trailer {
     pub(crate) fn parse(record: &[u8]) -> Option<Self> {
         type Row = (u64, (u64, u64, u64, Digest));
         let (kind, (catalogs, entries, bytes, sha256)): Row =
-            kreisnetz_canonical::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
+            kreisnetz_cbor::decode_extensible(record, RECORD_BYTES_MAX).ok()?;
         (kind == kind::TRAILER).then_some(Self {
             catalogs,
             entries,

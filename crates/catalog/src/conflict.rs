@@ -59,7 +59,7 @@ impl Conflict {
     /// Fails if a head is invalid or the heads do not conflict.
     pub fn verify(bytes: &[u8], identity: &Identity) -> Result<Self, ConflictError> {
         let (first, second): (ByteBuf, ByteBuf) =
-            kreisnetz_canonical::decode_extensible(bytes, CONFLICT_BYTES_MAX)
+            kreisnetz_cbor::decode_extensible(bytes, CONFLICT_BYTES_MAX)
                 .map_err(|_| ConflictError::Malformed)?;
         let first = verify_head(parse_head(&first)?, identity)?;
         let second = verify_head(parse_head(&second)?, identity)?;
@@ -77,7 +77,7 @@ impl Conflict {
 
     pub fn encode(&self) -> Vec<u8> {
         let [a, b] = &self.heads;
-        kreisnetz_canonical::encode(&(Bytes::new(a.bytes()), Bytes::new(b.bytes())))
+        kreisnetz_cbor::encode(&(Bytes::new(a.bytes()), Bytes::new(b.bytes())))
     }
 
     pub fn id(&self) -> Digest {

@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_canonical::text;
+use kreisnetz_cbor::text;
 use kreisnetz_entries::{ENTRY_BYTES_MAX, Slug};
 use kreisnetz_identity::{Digest, Verified};
 
@@ -287,10 +287,10 @@ fn check_entry(leaf: &Leaf, length: u64, bytes: &[u8]) -> Result<(), CatalogErro
 
     // An entry must have a version, and the same kind and slug as its leaf.
     let [version, kind, slug] =
-        kreisnetz_canonical::fields(bytes, ENTRY_BYTES_MAX, ["v", "kind", "slug"])
+        kreisnetz_cbor::fields(bytes, ENTRY_BYTES_MAX, ["v", "kind", "slug"])
             .map_err(|_| invalid())?;
     let has_version = version
-        .is_some_and(|version| kreisnetz_canonical::decode::<u64>(version, version.len()).is_ok());
+        .is_some_and(|version| kreisnetz_cbor::decode::<u64>(version, version.len()).is_ok());
     let matches_leaf = kind.and_then(text) == Some(leaf.kind())
         && slug.and_then(text) == Some(leaf.slug().as_str());
     if has_version && matches_leaf {

@@ -94,7 +94,7 @@ impl fmt::Debug for Fingerprint {
 pub fn fingerprint<'a>(items: impl IntoIterator<Item = &'a FrontierItem>) -> Fingerprint {
     let mut bytes = Vec::new();
     for item in items {
-        bytes.extend_from_slice(&kreisnetz_canonical::encode(item));
+        bytes.extend_from_slice(&kreisnetz_cbor::encode(item));
     }
     truncated_hash(&bytes)
 }

@@ -227,7 +227,7 @@ fn unsupported_delegation(head: &[u8]) -> Option<cose::Unsupported> {
     }
     let payload = cose::sign1_payload(head, HEAD_BYTES_MAX).ok()?;
     let Embedded { delegation } =
-        kreisnetz_canonical::decode_extensible(&payload, HEAD_BYTES_MAX).ok()?;
+        kreisnetz_cbor::decode_extensible(&payload, HEAD_BYTES_MAX).ok()?;
     cose::check_supported::<Delegation>(&delegation, VERSION).err()
 }
 

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
-use kreisnetz_canonical::Opaque;
+use kreisnetz_cbor::Opaque;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::Digest;
 use serde::de::{self, SeqAccess};
@@ -160,7 +160,7 @@ impl Leaf {
 
     /// Returns the encoded leaf, as it is hashed into the Merkle tree.
     pub fn encode(&self) -> Vec<u8> {
-        kreisnetz_canonical::encode(self)
+        kreisnetz_cbor::encode(self)
     }
 
     /// Returns the hash of the leaf in the Merkle tree.
@@ -327,7 +327,7 @@ mod tests {
             Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 4, "recall".into());
         for leaf in [live, tombstone] {
             assert_eq!(
-                kreisnetz_canonical::decode::<Leaf>(&leaf.encode(), 512),
+                kreisnetz_cbor::decode::<Leaf>(&leaf.encode(), 512),
                 Ok(leaf)
             );
         }
@@ -335,8 +335,8 @@ mod tests {
 
     #[test]
     fn unknown_leaf_elements_are_kept_and_hashed() {
-        let bytes = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 7, ["new"]));
-        let leaf: Leaf = kreisnetz_canonical::decode_extensible(&bytes, 512).unwrap();
+        let bytes = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "recall", 7, ["new"]));
+        let leaf: Leaf = kreisnetz_cbor::decode_extensible(&bytes, 512).unwrap();
         assert_eq!((leaf.hash(), leaf.encode()), (leaf_hash(&bytes), bytes));
         let plain = Leaf::withdrawn("kuubu".parse().unwrap(), "asset".into(), 3, "recall".into());
         assert!(leaf.is_permanent() && leaf != plain);
@@ -344,16 +344,16 @@ mod tests {
 
     #[test]
     fn rejects_leaf_with_too_much_extension_data() {
-        let long = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", "x".repeat(240)));
-        let many = kreisnetz_canonical::encode(&("kuubu", "asset", 3, "recall", 1, 2, 3, 4, 5));
+        let long = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "recall", "x".repeat(240)));
+        let many = kreisnetz_cbor::encode(&("kuubu", "asset", 3, "recall", 1, 2, 3, 4, 5));
         for bytes in [long, many] {
-            assert!(kreisnetz_canonical::decode_extensible::<Leaf>(&bytes, 512).is_err());
+            assert!(kreisnetz_cbor::decode_extensible::<Leaf>(&bytes, 512).is_err());
         }
     }
 
     #[test]
     fn rejects_invalid_kind() {
-        let invalid = kreisnetz_canonical::encode(&("kuubu", "As set", 3, "recall"));
-        assert!(kreisnetz_canonical::decode::<Leaf>(&invalid, 512).is_err());
+        let invalid = kreisnetz_cbor::encode(&("kuubu", "As set", 3, "recall"));
+        assert!(kreisnetz_cbor::decode::<Leaf>(&invalid, 512).is_err());
     }
 }

@@ -5,7 +5,7 @@
 //! turns that into a [`VerifiedUpdate`], the only form that the store accepts.
 //! [`admission::Register`] computes the members from the starting points in the [`Charter`].
 //!
-//! The crate does no I/O and reads no clock. It depends on `kreisnetz-canonical`,
+//! The crate does no I/O and reads no clock. It depends on `kreisnetz-cbor`,
 //! `kreisnetz-identity` and `kreisnetz-entries`.
 //!
 //! Start with `head.rs`, where [`Rank`] decides which head wins, and `delta.rs`. See `merge.rs` for

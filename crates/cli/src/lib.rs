@@ -55,7 +55,7 @@ use output::Output;
 
 /// Runs the program with this process's arguments, environment and streams.
 pub fn main() -> ExitCode {
-    if let Some(exit) = kreisnetz_documents::enter() {
+    if let Some(exit) = kreisnetz_extract::enter() {
         return exit;
     }
 

@@ -15,7 +15,7 @@ mod recall;
 mod views;
 
 use jiff::civil::Date;
-use kreisnetz_canonical::DecodeError;
+use kreisnetz_cbor::DecodeError;
 use kreisnetz_identity::Digest;
 pub use reading::{SanitisedEntry, Status};
 pub use recall::RecallView;

@@ -6,7 +6,7 @@
 //! come from [`vocabulary`] and from the official list of counties in [`county`].
 //!
 //! The crate does no I/O and never reads the clock. Within the workspace, it depends only on
-//! `kreisnetz-canonical` and `kreisnetz-identity`.
+//! `kreisnetz-cbor` and `kreisnetz-identity`.
 //!
 //! Start with `schema/asset.rs` to see how a kind is defined.
 

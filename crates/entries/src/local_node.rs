@@ -29,7 +29,7 @@ impl LocalNode {
 
     /// Returns the message that a node signs to prove that it belongs to `publisher`.
     pub fn statement(publisher: &PublisherId) -> Vec<u8> {
-        kreisnetz_canonical::encode(&("kreisnetz/node/1", publisher))
+        kreisnetz_cbor::encode(&("kreisnetz/node/1", publisher))
     }
 
     /// Returns the first node listed in a `node` entry.

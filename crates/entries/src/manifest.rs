@@ -11,7 +11,7 @@ pub use hazards::{Hazard, hazards};
 
 use std::collections::BTreeSet;
 
-use kreisnetz_canonical::{DecodeError, decode_extensible};
+use kreisnetz_cbor::{DecodeError, decode_extensible};
 use kreisnetz_identity::Digest;
 use serde::{Deserialize, Serialize};
 
@@ -275,7 +275,7 @@ impl Manifest {
                 FileMode::Link(target) => document.links.push((index, target.clone())),
             }
         }
-        kreisnetz_canonical::encode(&document)
+        kreisnetz_cbor::encode(&document)
     }
 
     /// Returns the digest of the encoding, which peers use to request the manifest.
@@ -414,7 +414,7 @@ mod tests {
         }
         let files = [("a", 1, Digest::default(), Digest::default(), "mode")];
         let encode = |padding| {
-            kreisnetz_canonical::encode(&FutureDocument {
+            kreisnetz_cbor::encode(&FutureDocument {
                 v: 1,
                 new: "x".repeat(padding),
                 files,
@@ -499,7 +499,7 @@ mod tests {
         let record =
             |path: &str| FileRecord(path.to_owned(), 1, Digest::default(), Digest::default());
         let document = |records| {
-            kreisnetz_canonical::encode(&Document {
+            kreisnetz_cbor::encode(&Document {
                 v: 1,
                 files: records,
                 executable: Vec::new(),
@@ -518,7 +518,7 @@ mod tests {
             Manifest::decode(&document(Vec::new())),
             Err(ManifestDecodeError::Files(ManifestError::Empty))
         );
-        let newer = kreisnetz_canonical::encode(&Document {
+        let newer = kreisnetz_cbor::encode(&Document {
             v: 2,
             files: vec![record("a")],
             executable: Vec::new(),

@@ -7,7 +7,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 
-use kreisnetz_canonical::DecodeError;
+use kreisnetz_cbor::DecodeError;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -31,17 +31,17 @@ pub enum Tree {
 impl Tree {
     /// Decodes a tree from up to `limit` bytes of deterministic CBOR.
     pub fn decode(bytes: &[u8], limit: usize) -> Result<Self, DecodeError> {
-        kreisnetz_canonical::decode(bytes, limit)
+        kreisnetz_cbor::decode(bytes, limit)
     }
 
     /// Decodes a tree, dropping unsupported values. Returns `None` if nothing remains.
     pub(crate) fn decode_lossy(bytes: &[u8], limit: usize) -> Result<Option<Self>, DecodeError> {
-        kreisnetz_canonical::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
+        kreisnetz_cbor::decode_extensible(bytes, limit).map(|Lossy(tree)| tree)
     }
 
     /// Encodes the tree as deterministic CBOR (RFC 8949 §4.2.1).
     pub fn encode(&self) -> Vec<u8> {
-        kreisnetz_canonical::encode(self)
+        kreisnetz_cbor::encode(self)
     }
 
     pub fn as_text(&self) -> Option<&str> {

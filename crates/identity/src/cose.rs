@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 
 use ciborium::tag::Required;
 use coset::{ProtectedHeader, SignatureContext};
-use kreisnetz_canonical::decode_extensible;
+use kreisnetz_cbor::decode_extensible;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
@@ -48,7 +48,7 @@ type Sign = Required<
 pub enum CoseError {
     /// The envelope is not deterministic CBOR of the right shape.
     #[error("invalid envelope: {0}")]
-    Envelope(kreisnetz_canonical::DecodeError),
+    Envelope(kreisnetz_cbor::DecodeError),
     /// The protected header is not the one that this version requires.
     #[error("unexpected algorithm or header")]
     Header,
@@ -57,7 +57,7 @@ pub enum CoseError {
     Signature,
     /// The payload is not deterministic CBOR of the expected type.
     #[error("invalid payload: {0}")]
-    Payload(kreisnetz_canonical::DecodeError),
+    Payload(kreisnetz_cbor::DecodeError),
 }
 
 /// Maximum size of a signed statement in any format version, including future ones.
@@ -93,7 +93,7 @@ pub fn check_version(bytes: &[u8], version: u64, limit: usize) -> Result<(), Uns
         decode_extensible(bytes, limit).ok()
     }
 
-    let Some((tag, envelope)) = kreisnetz_canonical::split_tag(bytes) else {
+    let Some((tag, envelope)) = kreisnetz_cbor::split_tag(bytes) else {
         return Ok(());
     };
     let Some((protected, IgnoredAny, payload)) = read::<(ByteBuf, _, ByteBuf)>(envelope, limit)
@@ -128,7 +128,7 @@ pub fn check_version(bytes: &[u8], version: u64, limit: usize) -> Result<(), Uns
 /// Fails if the version, algorithm or size is unsupported.
 pub fn check_supported<T: Payload>(bytes: &[u8], version: u64) -> Result<(), Unsupported> {
     check_version(bytes, version, STATEMENT_BYTES_MAX)?;
-    let is_tagged = kreisnetz_canonical::split_tag(bytes).is_some();
+    let is_tagged = kreisnetz_cbor::split_tag(bytes).is_some();
     if is_tagged && (T::BYTES_MAX + 1..=STATEMENT_BYTES_MAX).contains(&bytes.len()) {
         return Err(Unsupported::Size(bytes.len()));
     }
@@ -149,11 +149,11 @@ pub trait Payload: Serialize + DeserializeOwned {
 }
 
 pub fn sign1<T: Payload>(payload: &T, key: &SecretKey) -> Vec<u8> {
-    let payload = kreisnetz_canonical::encode(payload);
+    let payload = kreisnetz_cbor::encode(payload);
     let signature = key.sign(&sign1_structure(T::DOMAIN, &payload));
     let protected = ByteBuf::from(SIGN1_PROTECTED);
     let signature = ByteBuf::from(*signature.as_bytes());
-    kreisnetz_canonical::encode(&Required::<_, SIGN1_TAG>((
+    kreisnetz_cbor::encode(&Required::<_, SIGN1_TAG>((
         protected,
         EmptyHeader {},
         ByteBuf::from(payload),
@@ -192,7 +192,7 @@ impl<T: Payload> Signed<T> {
 
 fn split_sign1(bytes: &[u8], limit: usize) -> Result<(Vec<u8>, Signature), CoseError> {
     let Required((protected, EmptyHeader {}, payload, signature)) =
-        kreisnetz_canonical::decode::<Sign1>(bytes, limit).map_err(CoseError::Envelope)?;
+        kreisnetz_cbor::decode::<Sign1>(bytes, limit).map_err(CoseError::Envelope)?;
     if protected.as_slice() != SIGN1_PROTECTED {
         return Err(CoseError::Header);
     }
@@ -207,7 +207,7 @@ struct Cosigner {
 
 /// Signs a payload with several keys. The signatures are sorted by public key.
 pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
-    let payload = kreisnetz_canonical::encode(payload);
+    let payload = kreisnetz_cbor::encode(payload);
     let keys: BTreeMap<PublicKey, &SecretKey> =
         keys.iter().map(|key| (key.public(), *key)).collect();
 
@@ -227,7 +227,7 @@ pub fn sign<T: Payload>(payload: &T, keys: &[&SecretKey]) -> Vec<u8> {
         ByteBuf::from(payload),
         signatures,
     );
-    kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body))
+    kreisnetz_cbor::encode(&Required::<_, SIGN_TAG>(body))
 }
 
 /// Parses the payload of a `COSE_Sign` without verifying its signatures.
@@ -244,7 +244,7 @@ pub(crate) fn parse_sign<T: Payload>(bytes: &[u8]) -> Result<Signed<T>, CoseErro
 /// Any [`CoseError`] except [`CoseError::Payload`].
 pub fn sign_payload(bytes: &[u8], limit: usize) -> Result<Vec<u8>, CoseError> {
     let Required((protected, EmptyHeader {}, payload, _)) =
-        kreisnetz_canonical::decode::<Sign>(bytes, limit).map_err(CoseError::Envelope)?;
+        kreisnetz_cbor::decode::<Sign>(bytes, limit).map_err(CoseError::Envelope)?;
     if protected.is_empty() {
         Ok(payload.into_vec())
     } else {
@@ -259,8 +259,7 @@ pub(crate) fn verify_sign<T: Payload>(
     is_authorised: impl FnOnce(&[PublicKey]) -> bool,
 ) -> Result<(), BadSignature> {
     let Required((_, EmptyHeader {}, payload, signatures)) =
-        kreisnetz_canonical::decode::<Sign>(signed.bytes(), T::BYTES_MAX)
-            .map_err(|_| BadSignature)?;
+        kreisnetz_cbor::decode::<Sign>(signed.bytes(), T::BYTES_MAX).map_err(|_| BadSignature)?;
 
     let cosigners: Vec<Cosigner> = signatures
         .iter()
@@ -305,7 +304,7 @@ fn cosigner_protected(key: &PublicKey) -> Vec<u8> {
         Key(&'a PublicKey),
     }
     let header = BTreeMap::from([(1_u8, Value::Algorithm(COSE_ED25519)), (4, Value::Key(key))]);
-    kreisnetz_canonical::encode(&header)
+    kreisnetz_cbor::encode(&header)
 }
 
 fn parse_signature(bytes: &[u8]) -> Result<Signature, CoseError> {
@@ -351,7 +350,7 @@ fn protected(bytes: &[u8]) -> ProtectedHeader {
 /// [`CoseError::Envelope`] if `bytes` is not a `COSE_Sign`.
 pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>, CoseError> {
     let Required((protected, unprotected, payload, mut signatures)) =
-        kreisnetz_canonical::decode::<Sign>(bytes, bytes.len()).map_err(CoseError::Envelope)?;
+        kreisnetz_cbor::decode::<Sign>(bytes, bytes.len()).map_err(CoseError::Envelope)?;
     for key in keys {
         let header = cosigner_protected(&key.public());
         let signature = key.sign(&sign_structure(domain, &header, &payload));
@@ -361,7 +360,7 @@ pub fn cosign(bytes: &[u8], domain: &str, keys: &[&SecretKey]) -> Result<Vec<u8>
     }
     signatures.sort_by(|(a, ..), (b, ..)| a.cmp(b));
     let body = (protected, unprotected, payload, signatures);
-    Ok(kreisnetz_canonical::encode(&Required::<_, SIGN_TAG>(body)))
+    Ok(kreisnetz_cbor::encode(&Required::<_, SIGN_TAG>(body)))
 }
 
 /// Returns the `keys` that have validly signed a `COSE_Sign`. Only the first signature of each key
@@ -372,7 +371,7 @@ pub fn valid_signers(
     keys: &std::collections::BTreeSet<PublicKey>,
 ) -> Vec<PublicKey> {
     let Ok(Required((_, _, payload, signatures))) =
-        kreisnetz_canonical::decode::<Sign>(bytes, bytes.len())
+        kreisnetz_cbor::decode::<Sign>(bytes, bytes.len())
     else {
         return Vec::new();
     };

@@ -55,8 +55,7 @@ impl NetworkId {
     ///
     /// Test networks use a random salt.
     pub fn derive(name: &str, salt: &[u8; 16]) -> Self {
-        let bytes =
-            kreisnetz_canonical::encode(&(NETWORK_DOMAIN, name, serde_bytes::Bytes::new(salt)));
+        let bytes = kreisnetz_cbor::encode(&(NETWORK_DOMAIN, name, serde_bytes::Bytes::new(salt)));
         Self(*Digest::of(&bytes).as_bytes())
     }
 

@@ -1,6 +1,6 @@
 //! The inception: the statement that creates a publisher and fixes its root keys.
 
-use kreisnetz_canonical::decode_extensible;
+use kreisnetz_cbor::decode_extensible;
 use serde::de::value::{self, StrDeserializer};
 use serde::{Deserialize, Serialize};
 

@@ -6,7 +6,7 @@
 //!
 //! The crate is pure: it reads no clock, opens no file, and receives randomness from its callers.
 //! Parsing yields a [`Signed`]; only a signature check turns it into a [`Verified`]. The crate
-//! depends on `kreisnetz-canonical` only.
+//! depends on `kreisnetz-cbor` only.
 //!
 //! Begin with `inception.rs` and `delegation.rs`.
 //!

@@ -168,7 +168,7 @@ pub(crate) fn record(
     }
     alarm.heads.insert(foreign);
 
-    let bytes = kreisnetz_canonical::encode(&alarm);
+    let bytes = kreisnetz_cbor::encode(&alarm);
     record::write(&mut transaction.open_table(META)?, META_ALARM, &bytes)?;
     Ok(true)
 }
@@ -323,7 +323,7 @@ fn read(meta: &impl ReadableTable<&'static str, &'static [u8]>) -> Result<Alarm,
     let Some(bytes) = meta.get(META_ALARM)? else {
         return Ok(Alarm::default());
     };
-    kreisnetz_canonical::decode(bytes.value(), ALARM_BYTES_MAX)
+    kreisnetz_cbor::decode(bytes.value(), ALARM_BYTES_MAX)
         .map_err(|_| StorageError::corrupt("invalid list of foreign heads"))
 }
 

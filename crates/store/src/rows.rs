@@ -71,8 +71,7 @@ pub(crate) fn stored_head(
 }
 
 pub(crate) fn decode_leaf(bytes: &[u8]) -> Result<Leaf, StorageError> {
-    kreisnetz_canonical::decode(bytes, LEAF_BYTES_MAX)
-        .map_err(|_| StorageError::corrupt("invalid leaf"))
+    kreisnetz_cbor::decode(bytes, LEAF_BYTES_MAX).map_err(|_| StorageError::corrupt("invalid leaf"))
 }
 
 /// Returns all leaves of a publisher, sorted by slug.

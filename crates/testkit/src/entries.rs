@@ -19,7 +19,7 @@ pub fn entry(slug: &str, title: &str) -> Vec<u8> {
         slug: &'a str,
         title: &'a str,
     }
-    kreisnetz_canonical::encode(&Entry {
+    kreisnetz_cbor::encode(&Entry {
         v: 1,
         kind: KIND,
         slug,

@@ -97,7 +97,7 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn announce_own(&mut self, head: &Verified<Head>, change: Option<SmallDelta>) {
         let message = change
             .filter(|change| self.is_member(&head.publisher) && change.since() > 0)
-            .filter(|change| kreisnetz_canonical::encode(change).len() <= CHANGE_BYTES_MAX)
+            .filter(|change| kreisnetz_cbor::encode(change).len() <= CHANGE_BYTES_MAX)
             .map(|change| Announcement::Change(change).encode())
             .filter(|bytes| bytes.len() <= GOSSIP_MESSAGE_BYTES_MAX);
         match message {

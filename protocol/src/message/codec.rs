@@ -62,7 +62,7 @@ macro_rules! messages {
                     Self::$variant $(($value))? $({ $($field),+ })? => {
                         let code: u64 = $code;
                         let body = messages!(@body $($value)? $($($field)+)?);
-                        kreisnetz_canonical::encode(&(code, body))
+                        kreisnetz_cbor::encode(&(code, body))
                     }
                 )+}
             }
@@ -229,7 +229,7 @@ impl TryFrom<RankRow> for OptionalRank {
 
 /// Returns the type of a message without reading its body.
 pub(crate) fn peek(bytes: &[u8], limit: usize) -> Result<u64, MessageError> {
-    match kreisnetz_canonical::leading_number(bytes) {
+    match kreisnetz_cbor::leading_number(bytes) {
         Some(code) if bytes.len() <= limit => Ok(code),
         _ => Err(MessageError::Malformed(format!(
             "expected a [type, body] array of up to {limit} bytes"
@@ -238,8 +238,7 @@ pub(crate) fn peek(bytes: &[u8], limit: usize) -> Result<u64, MessageError> {
 }
 
 pub(crate) fn body<T: DeserializeOwned>(bytes: &[u8], limit: usize) -> Result<T, MessageError> {
-    let (_, body): (u64, T) =
-        kreisnetz_canonical::decode_extensible(bytes, limit).map_err(malformed)?;
+    let (_, body): (u64, T) = kreisnetz_cbor::decode_extensible(bytes, limit).map_err(malformed)?;
     Ok(body)
 }
 
@@ -255,6 +254,6 @@ pub(super) fn require(is_met: bool, condition: &str) -> Result<(), MessageError>
     }
 }
 
-pub(super) fn malformed(error: kreisnetz_canonical::DecodeError) -> MessageError {
+pub(super) fn malformed(error: kreisnetz_cbor::DecodeError) -> MessageError {
     MessageError::Malformed(error.to_string())
 }

@@ -54,7 +54,7 @@ fn head(identity: &Identity) -> Vec<String> {
     let head = verify_head(parse_head(&bytes).unwrap(), identity).unwrap();
     let payload = cose::sign1_payload(&bytes, bytes.len()).unwrap();
     let [header, domain] = [[0xa1, 0x01, 0x32].as_slice(), b"kreisnetz/head/1"].map(Bytes::new);
-    let signed = kreisnetz_canonical::encode(&("Signature1", header, domain, Bytes::new(&payload)));
+    let signed = kreisnetz_cbor::encode(&("Signature1", header, domain, Bytes::new(&payload)));
 
     let item = FrontierItem::from_head(&head);
     let (full, empty) = (fingerprint([&item]), fingerprint([]));

@@ -77,7 +77,7 @@ fn is_stored(all: &[Output<usize>]) -> bool {
 
 #[test]
 fn ignores_unknown_gossip_unless_oversized() {
-    let message = |kind: u64| kreisnetz_canonical::encode(&(kind, Bytes::new(&[0; 60_000]), 0));
+    let message = |kind: u64| kreisnetz_cbor::encode(&(kind, Bytes::new(&[0; 60_000]), 0));
     for bytes in [later(65_000), message(99), message(19)] {
         let (verdict, all) = gossip(&mut uelzen(), GUEST, &bytes);
         assert_eq!(
@@ -95,7 +95,7 @@ fn unknown_frames_are_skipped() {
     let mut county = County::new(COESFELD);
     let head = county.publish(vec![put("kuubu", "kuubu")]);
     let (_, asked) = gossip(&mut engine, GUEST, head.bytes());
-    let unknown = kreisnetz_canonical::encode(&(99, "new"));
+    let unknown = kreisnetz_cbor::encode(&(99, "new"));
     let frames = catalog_frames(&county).into_iter();
     let frames = frames.flat_map(|frame| [unknown.clone(), frame]).collect();
     assert!(is_stored(&answer(&mut engine, &asked, frames)));
@@ -147,9 +147,9 @@ fn skips_unsupported_update_in_a_batch() {
         panic!("{asked:?}")
     };
     let part = |(publisher, _): &(PublisherId, _)| {
-        let row = kreisnetz_canonical::encode(&(Bytes::new(&unreadable), 0, [0; 0], [0; 0]));
+        let row = kreisnetz_cbor::encode(&(Bytes::new(&unreadable), 0, [0; 0], [0; 0]));
         let delta = if *publisher == coesfeld() {
-            kreisnetz_canonical::decode(&row, row.len()).ok()
+            kreisnetz_cbor::decode(&row, row.len()).ok()
         } else {
             SmallDelta::for_gossip(loerrach.update(), 0)
         };

@@ -91,7 +91,7 @@ fn stored_block(plain: &[u8]) -> Vec<u8> {
 }
 
 fn change_message(stream: &[u8]) -> Vec<u8> {
-    kreisnetz_canonical::encode(&(19, Bytes::new(stream)))
+    kreisnetz_cbor::encode(&(19, Bytes::new(stream)))
 }
 
 fn first_catalogs(count: usize, text: &str) -> Vec<Published> {
@@ -301,9 +301,7 @@ fn rejects_decompression_bomb() {
 
 #[test]
 fn rejects_truncated_or_padded_deflate_stream() {
-    let stream = stored_block(&kreisnetz_canonical::encode(
-        &before_a_change("second").1.delta,
-    ));
+    let stream = stored_block(&kreisnetz_cbor::encode(&before_a_change("second").1.delta));
     let is_read = |stream: &[u8]| Announcement::decode(&change_message(stream)).is_ok();
     assert!(is_read(&stream));
     assert!(!is_read(&stream[..stream.len() - 1]));
@@ -370,7 +368,7 @@ fn forged_delta_is_not_relayed() {
 fn rejects_change_with_missing_entry() {
     let (mut uelzen, change) = before_a_change("second");
     let leaf = Leaf::live("kuubu".parse().unwrap(), "asset".into(), 2, b"entry");
-    let delta = kreisnetz_canonical::encode(&(Bytes::new(change.head.bytes()), 1, [leaf], [0; 0]));
+    let delta = kreisnetz_cbor::encode(&(Bytes::new(change.head.bytes()), 1, [leaf], [0; 0]));
     let bytes = change_message(&stored_block(&delta));
     assert_eq!(
         offences(&hear(&mut uelzen, COESFELD, &bytes)),

@@ -119,7 +119,7 @@ pub(crate) fn slug(number: usize) -> String {
 
 /// Returns an encoded entry. Each `version` has a different text.
 pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
-    kreisnetz_canonical::encode(&generate(catalog, number, version))
+    kreisnetz_cbor::encode(&generate(catalog, number, version))
 }
 
 /// Returns an entry as a JSON file.

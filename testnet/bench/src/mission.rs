@@ -70,7 +70,7 @@ pub(crate) fn change(catalog: usize, number: usize) -> Option<Change> {
     Some(Change::Put {
         slug: entry.slug.parse().ok()?,
         kind: entry.kind.into(),
-        entry: kreisnetz_canonical::encode(&entry),
+        entry: kreisnetz_cbor::encode(&entry),
     })
 }
 

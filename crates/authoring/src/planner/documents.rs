@@ -6,13 +6,13 @@ use std::path::Path;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_catalog::CatalogLimits;
-use kreisnetz_documents::{Hidden, Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_entries::{Slug, schema};
+use kreisnetz_extract::{Hidden, Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_home::{io_failure, open_file};
 
 use super::Planner;
@@ -133,7 +133,7 @@ impl Planner<'_> {
             None => self.sources.files.open(file),
         };
         opened.map_or(Ok(None), |opened| {
-            kreisnetz_documents::read(name, opened).map_err(failed)
+            kreisnetz_extract::read(name, opened).map_err(failed)
         })
     }
 

@@ -107,8 +107,8 @@ impl ReceivedFile {
     }
 
     /// Returns `None` unless this is a document. The preview reports why one cannot be read.
-    pub(super) fn read(&self) -> Option<kreisnetz_documents::Reading> {
-        kreisnetz_documents::read(&self.name, kreisnetz_home::open_file(&self.path).ok()?).ok()?
+    pub(super) fn read(&self) -> Option<kreisnetz_extract::Reading> {
+        kreisnetz_extract::read(&self.name, kreisnetz_home::open_file(&self.path).ok()?).ok()?
     }
 
     /// Changes `a.pdf` to the first of `a-2.pdf`, `a-3.pdf` and so on that is not taken.

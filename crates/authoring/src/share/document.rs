@@ -1,8 +1,8 @@
 //! Suggests the fields of a document, alike for the terminal and the browser.
 
-use kreisnetz_documents::Reading;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_extract::Reading;
 use kreisnetz_query::suggest_task;
 use toml::Table;
 

@@ -187,7 +187,7 @@ pub(super) fn read(folder: &Path, id: &Digest) -> Result<Option<(Kept, Manifest)
 }
 
 fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
-    let record: Record = kreisnetz_canonical::decode(bytes, RECORD_BYTES_MAX).ok()?;
+    let record: Record = kreisnetz_cbor::decode(bytes, RECORD_BYTES_MAX).ok()?;
     let manifest = Manifest::decode(&record.manifest).ok()?;
     let files = manifest.files().iter().zip(record.held.iter());
     let held = files
@@ -235,7 +235,7 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
     let temp = path.with_extension("new");
     let write = || {
         let mut file = fs::File::create(&temp)?;
-        file.write_all(&kreisnetz_canonical::encode(&record))?;
+        file.write_all(&kreisnetz_cbor::encode(&record))?;
         file.sync_all()?;
         fs::rename(&temp, &path)
     };

@@ -46,7 +46,7 @@ fn case(name: impl Into<String>, v: u64, files: Vec<Line>, code: &'static str) -
         .iter()
         .fold(0_u64, |sum, line| sum.saturating_add(line.1));
     let count = files.len() as u64;
-    let document = kreisnetz_canonical::encode(&Document { v, files });
+    let document = kreisnetz_cbor::encode(&Document { v, files });
     let summary = ManifestSummary {
         digest: Digest::of(&document),
         bytes,
@@ -356,7 +356,7 @@ fn sizes_and_numbers() -> Vec<Case> {
 
 /// Returns test cases with wrongly encoded manifests.
 fn encodings() -> Vec<Case> {
-    let honest = kreisnetz_canonical::encode(&Document {
+    let honest = kreisnetz_cbor::encode(&Document {
         v: 1,
         files: vec![line("a", 3)],
     });

@@ -89,7 +89,7 @@ impl Chain {
     ///
     /// Fails if the file or one of its versions is invalid.
     pub fn parse(bytes: &[u8]) -> Result<Self, CharterError> {
-        let file: ChainFile = kreisnetz_canonical::decode_extensible(bytes, CHAIN_BYTES_MAX)
+        let file: ChainFile = kreisnetz_cbor::decode_extensible(bytes, CHAIN_BYTES_MAX)
             .map_err(CoseError::Envelope)?;
         let parse = |bytes: &ByteBuf| Charter::parse(bytes);
         let ancestors: Vec<Charter> = file.ancestors.iter().map(parse).collect::<Result<_, _>>()?;
@@ -115,7 +115,7 @@ impl Chain {
     /// Encodes the chain as a charter file.
     pub fn encode(&self) -> Vec<u8> {
         let bytes = |version: &Charter| ByteBuf::from(version.bytes());
-        kreisnetz_canonical::encode(&ChainFile {
+        kreisnetz_cbor::encode(&ChainFile {
             rival: self.rival.as_ref().map(bytes),
             current: bytes(&self.current),
             ancestors: self.ancestors.iter().map(bytes).collect(),

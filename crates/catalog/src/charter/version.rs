@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Arc;
 
-use kreisnetz_canonical::decode_extensible;
+use kreisnetz_cbor::decode_extensible;
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::cose::{self, CoseError, Payload as _, Unsupported};
 use kreisnetz_identity::{

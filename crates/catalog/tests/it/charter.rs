@@ -191,8 +191,8 @@ fn edited(charter: &Charter, edit: impl FnOnce(&mut Fields, &mut Vec<Value>)) ->
         payload.as_map_mut().unwrap(),
         parts[3].as_array_mut().unwrap(),
     );
-    parts[2] = kreisnetz_canonical::encode(&payload).into();
-    kreisnetz_canonical::encode(&sign)
+    parts[2] = kreisnetz_cbor::encode(&payload).into();
+    kreisnetz_cbor::encode(&sign)
 }
 
 #[test]
@@ -243,7 +243,7 @@ fn tampering_makes_a_proposal_invalid() {
     for edit in edits {
         let mut file: Value = ciborium::from_reader(&proposal.encode()[..]).unwrap();
         file.as_map_mut().unwrap()[0].1 = edited(&proposal, |fields, _| edit(fields)).into();
-        let altered = Chain::parse(&kreisnetz_canonical::encode(&file)).unwrap();
+        let altered = Chain::parse(&kreisnetz_cbor::encode(&file)).unwrap();
         assert!(altered.approval().is_some() && !altered.is_well_formed_proposal());
     }
 }

@@ -19,7 +19,7 @@ fn conflict(county: &County, titles: [&str; 2]) -> Conflict {
 }
 
 fn pair(a: &[u8], b: &[u8]) -> Vec<u8> {
-    kreisnetz_canonical::encode(&(Bytes::new(a), Bytes::new(b)))
+    kreisnetz_cbor::encode(&(Bytes::new(a), Bytes::new(b)))
 }
 
 #[test]

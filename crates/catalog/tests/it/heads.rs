@@ -75,8 +75,8 @@ fn with_delegation_signed_by(seeds: &[u8]) -> Vec<u8> {
     let keys: Vec<SecretKey> = seeds.iter().copied().map(key).collect();
     let keys: Vec<_> = keys.iter().collect();
     let signed = cose::sign(county.signer.delegation().claims(), &keys);
-    let embedded = kreisnetz_canonical::encode(&serde_bytes::Bytes::new(&signed));
-    let delegation = kreisnetz_canonical::decode(&embedded, HEAD_BYTES_MAX).unwrap();
+    let embedded = kreisnetz_cbor::encode(&serde_bytes::Bytes::new(&signed));
+    let delegation = kreisnetz_cbor::decode(&embedded, HEAD_BYTES_MAX).unwrap();
     county.forge(|head| head.delegation = delegation)
 }
 

@@ -34,7 +34,7 @@ fn with_fields<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) 
         map.retain(|(key, _)| key.as_text() != Some(name));
         map.push((name.into(), value));
     }
-    map.sort_by_key(|(key, _)| kreisnetz_canonical::encode(key));
+    map.sort_by_key(|(key, _)| kreisnetz_cbor::encode(key));
     RawPayload(Value::Map(map), std::marker::PhantomData)
 }
 
@@ -42,7 +42,7 @@ fn with_fields<T, const N: usize>(statement: &[u8], fields: [(&str, Value); N]) 
 fn edited(statement: &[u8], edit: impl FnOnce(&mut Vec<Value>)) -> Vec<u8> {
     let mut value: Value = ciborium::from_reader(statement).unwrap();
     edit(value.as_tag_mut().unwrap().1.as_array_mut().unwrap());
-    kreisnetz_canonical::encode(&value)
+    kreisnetz_cbor::encode(&value)
 }
 
 fn large_value() -> Value {
@@ -149,7 +149,7 @@ fn conflict_detection_considers_unknown_fields() {
     let conflict = Conflict::between(&a, &b).unwrap();
     let mut longer: Vec<Value> = ciborium::from_reader(&*conflict.encode()).unwrap();
     longer.push(large_value());
-    let longer = kreisnetz_canonical::encode(&longer);
+    let longer = kreisnetz_cbor::encode(&longer);
     assert_eq!(
         Conflict::verify(&longer, county.signer.identity()),
         Ok(conflict)

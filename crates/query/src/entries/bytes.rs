@@ -63,7 +63,7 @@ impl QueryView {
             .map_err(read_failure)?
             .leaves()
             .to_vec();
-        Ok(kreisnetz_canonical::encode(&leaves))
+        Ok(kreisnetz_cbor::encode(&leaves))
     }
 
     pub fn inception_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {

@@ -613,7 +613,7 @@ fn merkle_root_can_be_recomputed_from_leaves() {
     let catalogs = world.view(3);
     let head = parse_head(&catalogs.head_bytes("uelzen").unwrap()).unwrap();
     let leaves: Vec<Leaf> =
-        kreisnetz_canonical::decode(&catalogs.leaves_cbor("uelzen").unwrap(), 4096).unwrap();
+        kreisnetz_cbor::decode(&catalogs.leaves_cbor("uelzen").unwrap(), 4096).unwrap();
     assert_eq!(
         merkle_root(leaves.iter().map(Leaf::encode)),
         head.claims().root

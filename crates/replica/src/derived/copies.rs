@@ -91,13 +91,13 @@ pub fn key(publisher: &PublisherId) -> String {
 
 pub fn encode(audits: &Audits) -> Vec<u8> {
     let list: Vec<_> = audits.iter().collect();
-    kreisnetz_canonical::encode(&list)
+    kreisnetz_cbor::encode(&list)
 }
 
 /// Reads a publisher's stored audit results. Unreadable results count as missing.
 pub fn read(reader: &StoreReader, publisher: &PublisherId) -> Audits {
     let bytes = reader.peer_state(&key(publisher)).ok().flatten();
     let list: Option<Vec<(Digest, Audit)>> =
-        bytes.and_then(|bytes| kreisnetz_canonical::decode(&bytes, bytes.len()).ok());
+        bytes.and_then(|bytes| kreisnetz_cbor::decode(&bytes, bytes.len()).ok());
     list.into_iter().flatten().collect()
 }

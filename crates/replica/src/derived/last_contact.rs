@@ -11,13 +11,13 @@ pub type LastContacts = BTreeMap<PublisherId, Timestamp>;
 
 pub fn encode(contacts: &LastContacts) -> Vec<u8> {
     let list: Vec<_> = contacts.iter().collect();
-    kreisnetz_canonical::encode(&list)
+    kreisnetz_cbor::encode(&list)
 }
 
 /// An unreadable record counts as empty.
 pub fn read(reader: &StoreReader) -> LastContacts {
     let bytes = reader.peer_state(STORE_KEY).ok().flatten();
     let list: Option<Vec<(PublisherId, Timestamp)>> =
-        bytes.and_then(|bytes| kreisnetz_canonical::decode(&bytes, bytes.len()).ok());
+        bytes.and_then(|bytes| kreisnetz_cbor::decode(&bytes, bytes.len()).ok());
     list.into_iter().flatten().collect()
 }

@@ -24,8 +24,9 @@ impl PrivateVersions {
     /// the node can still start and receive recalls.
     pub fn load(path: &Path) -> Self {
         let rows: Result<Vec<(Subject, _)>, String> = match read_file(path, FILE_BYTES_MAX as u64) {
-            Ok(bytes) => kreisnetz_canonical::decode(&bytes, FILE_BYTES_MAX)
-                .map_err(|error| error.to_string()),
+            Ok(bytes) => {
+                kreisnetz_cbor::decode(&bytes, FILE_BYTES_MAX).map_err(|error| error.to_string())
+            }
             Err(error) if is_absent(path, &error) => Ok(Vec::new()),
             Err(error) => Err(error.to_string()),
         };
@@ -39,7 +40,7 @@ impl PrivateVersions {
     /// Replaces the file atomically and durably.
     pub fn save(&self, path: &Path) -> Result<(), Failure> {
         let rows: Vec<_> = self.0.iter().collect();
-        let bytes = kreisnetz_canonical::encode(&rows);
+        let bytes = kreisnetz_cbor::encode(&rows);
         replace(path, SECRET_MODE, &bytes)
     }
 

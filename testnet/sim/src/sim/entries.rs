@@ -24,8 +24,8 @@ pub(crate) struct Asset {
 
 impl Asset {
     pub(crate) fn read(slug: &Slug, entry: &[u8]) -> Option<Self> {
-        let [title] = kreisnetz_canonical::fields(entry, ENTRY_BYTES_MAX, ["title"]).ok()?;
-        let title: String = kreisnetz_canonical::decode(title?, ENTRY_BYTES_MAX).ok()?;
+        let [title] = kreisnetz_cbor::fields(entry, ENTRY_BYTES_MAX, ["title"]).ok()?;
+        let title: String = kreisnetz_cbor::decode(title?, ENTRY_BYTES_MAX).ok()?;
         Some(Self {
             slug: slug.clone(),
             file: file(&title),

@@ -50,7 +50,7 @@ pub(crate) fn put(cast: &Cast, subject: NodeId) -> Option<Change> {
         },
         publisher: vouch.publisher(),
     };
-    let entry = kreisnetz_canonical::encode(&Written {
+    let entry = kreisnetz_cbor::encode(&Written {
         v: 1,
         body,
         kind: KIND,

@@ -272,7 +272,7 @@ async fn entries(session: &Session<'_>, county: &str) -> Result<Vec<String>, Fai
     };
     let bytes = open(session).await?.call(&request).await?.0;
     let leaves: Vec<Leaf> =
-        kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
+        kreisnetz_cbor::decode(&bytes, bytes.len()).map_err(Failure::internal)?;
 
     let is_listed = |leaf: &&Leaf| {
         leaf.entry().is_some()

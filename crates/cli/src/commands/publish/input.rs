@@ -281,7 +281,7 @@ async fn own_leaves(client: &Client) -> Result<Vec<Leaf>, Failure> {
         county: "self".to_owned(),
     };
     let bytes = client.call(&request).await?.0;
-    kreisnetz_canonical::decode(&bytes, bytes.len()).map_err(Failure::internal)
+    kreisnetz_cbor::decode(&bytes, bytes.len()).map_err(Failure::internal)
 }
 
 /// Returns whether the user's file `path` is known not to exist.

@@ -39,7 +39,7 @@ fn vouch_for_municipality(publisher: PublisherId) -> Change {
         slug: "vouch-town",
         title: "Vouch",
     };
-    put_encoded(entry.slug, entry.kind, kreisnetz_canonical::encode(&entry))
+    put_encoded(entry.slug, entry.kind, kreisnetz_cbor::encode(&entry))
 }
 
 fn bundle(mut counties: [&County; 3]) -> Vec<u8> {

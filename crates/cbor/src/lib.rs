@@ -14,9 +14,9 @@
 //! #[serde(deny_unknown_fields)]
 //! struct Point { x: u32, y: u32 }
 //!
-//! let bytes = kreisnetz_canonical::encode(&Point { x: 1, y: 2 });
-//! assert_eq!(kreisnetz_canonical::decode::<Point>(&bytes, 64)?, Point { x: 1, y: 2 });
-//! # Ok::<(), kreisnetz_canonical::DecodeError>(())
+//! let bytes = kreisnetz_cbor::encode(&Point { x: 1, y: 2 });
+//! assert_eq!(kreisnetz_cbor::decode::<Point>(&bytes, 64)?, Point { x: 1, y: 2 });
+//! # Ok::<(), kreisnetz_cbor::DecodeError>(())
 //! ```
 
 mod decode;
