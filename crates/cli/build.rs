@@ -4,8 +4,8 @@
 //! command's run time, and the tests run thousands of commands.
 
 fn main() {
-    // `crates/e2e` uses this script too, so the path must be valid from both folders.
-    println!("cargo::rerun-if-changed=../cli/build.rs");
+    // Without any such line, Cargo would run this script again after each change below the package.
+    println!("cargo::rerun-if-env-changed=PROFILE");
     let is = |name, value| std::env::var(name).is_ok_and(|found| found == value);
     if is("PROFILE", "debug")
         && is("CARGO_CFG_TARGET_OS", "linux")

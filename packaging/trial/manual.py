@@ -17,7 +17,7 @@ PLACEHOLDERS = {
     "REF REF": "coesfeld/heidehelfer celle/heidehelfer", "REF…": "coesfeld/heidehelfer", "REF": "coesfeld/heidehelfer",
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
-# Sections that are not about the package. The process tests in crates/e2e cover them.
+# Sections that are not about the package. The process tests in testnet/e2e cover them.
 ELSEWHERE = {"Sharing software", "Updating adopted software", "Without a server", "Publishing each release from CI"}
 
 
@@ -26,7 +26,7 @@ class Section:
     heading: str
     # Commands that have not been run yet.
     commands: list = field(default_factory=list)
-    # Lines with the prompt of a county, without that prompt. The process tests in crates/e2e run them.
+    # Lines with the prompt of a county, without that prompt. The process tests in testnet/e2e run them.
     recipe: list = field(default_factory=list)
     nginx: str = ""
 

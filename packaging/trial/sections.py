@@ -108,7 +108,7 @@ def reachable(text):
 
 @section("Mail")
 def mail(text):
-    """There is no relay here. The process tests in crates/e2e deliver mail."""
+    """There is no relay here. The process tests in testnet/e2e deliver mail."""
     with settings_put_back():
         text.run(until="reload")
         assert "the mail server is unreachable" in sh(text.commands.pop(), exits=(1, 3))

@@ -7,7 +7,7 @@ use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::atomic::{AtomicU16, Ordering};
 
-/// First port of the range that the testnet uses. The tests in `crates/e2e` use the ports above
+/// First port of the range that the testnet uses. The tests in `testnet/e2e` use the ports above
 /// this range.
 const FIRST: u16 = 12_000;
 const COUNT: u16 = 8_000;

@@ -9,6 +9,6 @@ use std::process::ExitCode;
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> ExitCode {
-    kreisnetz_api::embed_messages!();
+    kreisnetz_api::embed_messages!("../api/locales");
     kreisnetz_cli::main()
 }

@@ -1,4 +1,4 @@
-// Plays a year of two counties using nothing but the pages. `crates/e2e/tests/it/browser_year.rs`
+// Plays a year of two counties using nothing but the pages. `testnet/e2e/tests/it/browser_year.rs`
 // starts the servers. Set SCREENSHOTS to a folder to save a picture of each checked page.
 
 import assert from 'node:assert/strict'

@@ -2,7 +2,7 @@
 
 Usage: fuzz_api.py SOCKET PEER_ADDRESS [OPTION OF `st run`]...
 
-Started by crates/e2e/tests/it/openapi.rs, which publishes the entries named below. Changes the node's catalog.
+Started by testnet/e2e/tests/it/openapi.rs, which publishes the entries named below. Changes the node's catalog.
 """
 
 import asyncio

@@ -14,13 +14,14 @@ type File = (&'static str, &'static str, &'static str);
 #[doc(hidden)]
 pub static FILES: OnceLock<Vec<File>> = OnceLock::new();
 
-/// Makes a development build independent of the source tree. Call it first in `main`, in a package
-/// under `crates/`.
+/// Makes a development build independent of the source tree. Call it first in `main`.
+///
+/// `$locales` is the path of the Fluent files, relative to the calling package.
 #[macro_export]
 macro_rules! embed_messages {
-    () => {
+    ($locales:literal) => {
         #[cfg(debug_assertions)]
-        $crate::i18n::FILES.get_or_init(|| $crate::message_files!(include_str));
+        $crate::i18n::FILES.get_or_init(|| $crate::message_files!(include_str, $locales));
     };
 }
 
@@ -28,8 +29,8 @@ macro_rules! embed_messages {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! message_files {
-    ($load:ident) => {
-        $crate::message_files!($load:
+    ($load:ident, $locales:literal) => {
+        $crate::message_files!($load, $locales:
             "adopt" "backup" "charter" "check" "column" "compare" "cost" "doctor" "edit" "error"
             "foreign" "heading" "help" "hint" "inbox" "init" "label" "list" "mail" "man" "note"
             "notice" "office" "other" "part" "pending" "phrase" "problem" "progress"
@@ -37,18 +38,18 @@ macro_rules! message_files {
             "status" "task" "trust" "unreached" "vouch" "warning" "web"
         )
     };
-    ($load:ident: $($name:literal)+) => {
+    ($load:ident, $locales:literal: $($name:literal)+) => {
         vec![$((
             $name,
-            $load!(concat!(env!("CARGO_MANIFEST_DIR"), "/../api/locales/en/", $name, ".ftl")),
-            $load!(concat!(env!("CARGO_MANIFEST_DIR"), "/../api/locales/de/", $name, ".ftl")),
+            $load!(concat!(env!("CARGO_MANIFEST_DIR"), "/", $locales, "/en/", $name, ".ftl")),
+            $load!(concat!(env!("CARGO_MANIFEST_DIR"), "/", $locales, "/de/", $name, ".ftl")),
         ),)+]
     };
 }
 
 #[cfg(not(debug_assertions))]
 pub(super) fn all() -> &'static [File] {
-    FILES.get_or_init(|| message_files!(include_str))
+    FILES.get_or_init(|| message_files!(include_str, "locales"))
 }
 
 #[cfg(debug_assertions)]
@@ -58,5 +59,5 @@ pub(super) fn all() -> &'static [File] {
             &*std::fs::read_to_string($path).expect($path).leak()
         };
     }
-    FILES.get_or_init(|| message_files!(read))
+    FILES.get_or_init(|| message_files!(read, "locales"))
 }

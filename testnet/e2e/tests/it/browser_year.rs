@@ -10,7 +10,10 @@ use std::process::Command;
 use crate::town::{Node, Running, Town, free_port, wait_for};
 
 const SAMPLE: &str = include_str!("../../../../config/nginx.conf");
-const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../web/browser/year.js");
+const SCRIPT: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/../../crates/web/browser/year.js"
+);
 const LOGINS: &str =
     "anna:{PLAIN}geheim\nbernd:{PLAIN}geheim\nclara:{PLAIN}geheim\ndoris:{PLAIN}geheim\n";
 

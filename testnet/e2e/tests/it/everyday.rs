@@ -72,7 +72,7 @@ fn county_list_can_be_overridden() {
     // A process reads the list only once.
     town.nodes[0].uses_processes = true;
     let uelzen = &town.nodes[0];
-    let list = include_str!("../../../entries/data/counties.csv");
+    let list = include_str!("../../../../crates/entries/data/counties.csv");
     let file = uelzen.home.join("counties.csv");
     let version = || uelzen.run(&["version", "--json"]);
     fs::write(&file, list).unwrap();

@@ -21,7 +21,7 @@ use kreisnetz_testkit::{County, START, network, put, put_encoded};
 // This binary is instrumented like the fuzz targets, so the instrumentation runtime must be linked.
 use libfuzzer_sys as _;
 
-const RECOVERY_KEY: &str = include_str!("../../../identity/tests/golden/recovery-key.txt");
+const RECOVERY_KEY: &str = include_str!("../../../../crates/identity/tests/golden/recovery-key.txt");
 
 /// A `publiccode.yml` file that covers every section.
 const PUBLICCODE: &str = r#"publiccodeYmlVersion: "0.5.0"
