@@ -20,7 +20,7 @@ use kreisnetz_net::handle::{NetworkEvent, NetworkHandle, NetworkStatus};
 use kreisnetz_net::memory::NetworkMemory;
 use kreisnetz_net::storing::NoFiles;
 use kreisnetz_net::swarm::NetworkSettings;
-use kreisnetz_node::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};
+use kreisnetz_daemon::daemon::{STORE_JOBS_MAX, WORKER_THREADS, storing};
 use kreisnetz_protocol::Config;
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::network_view;

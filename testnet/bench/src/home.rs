@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init_with};
+use kreisnetz_lifecycle::init::{InitRequest, NonInteractive, RootKeys, init_with};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;

@@ -5,6 +5,6 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    kreisnetz_api::embed_messages!("../../crates/api/locales");
+    kreisnetz_api::embed_messages!("../../node/api/locales");
     kreisnetz_cli::main()
 }

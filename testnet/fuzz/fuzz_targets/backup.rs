@@ -3,7 +3,7 @@
 
 use std::io::Write;
 
-use kreisnetz_admin::backup::verify;
+use kreisnetz_lifecycle::backup::verify;
 use tempfile::NamedTempFile;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {

@@ -1,7 +1,7 @@
 //! Fuzzes the parsing of recovery sheets and manually entered recovery keys.
 #![no_main]
 
-use kreisnetz_admin::recovery_sheet::RecoverySheet;
+use kreisnetz_lifecycle::recovery_sheet::RecoverySheet;
 use kreisnetz_identity::RecoveryKey;
 
 libfuzzer_sys::fuzz_target!(|text: &str| {

@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use kreisnetz_admin::init::{InitRequest, NonInteractive, RootKeys, init};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_home::Home;
 use kreisnetz_home::clock::Clock;
+use kreisnetz_lifecycle::init::{InitRequest, NonInteractive, RootKeys, init};
 
 /// Initialises a node's home directory in `folder/home`.
 pub fn test_home(folder: &Path, county: &str, network: Option<&Path>) -> Home {

@@ -1,6 +1,6 @@
 //! Two counties do a year's work in Chromium, each behind the sample configuration of nginx.
 //!
-//! This test only sets up the servers. `crates/web/browser/year.js` plays the story.
+//! This test only sets up the servers. `node/web/browser/year.js` plays the story.
 
 use std::fs;
 use std::net::TcpStream;
@@ -12,13 +12,13 @@ use crate::town::{Node, Running, Town, free_port, wait_for};
 const SAMPLE: &str = include_str!("../../../../config/nginx.conf");
 const SCRIPT: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/../../crates/web/browser/year.js"
+    "/../../node/web/browser/year.js"
 );
 const LOGINS: &str =
     "anna:{PLAIN}geheim\nbernd:{PLAIN}geheim\nclara:{PLAIN}geheim\ndoris:{PLAIN}geheim\n";
 
 #[test]
-#[ignore = "needs nginx, Chromium and `npm ci --prefix crates/web/browser`"]
+#[ignore = "needs nginx, Chromium and `npm ci --prefix node/web/browser`"]
 fn yearly_county_workflow_succeeds_in_chromium() {
     let mut town = Town::founded(2);
     let common = [

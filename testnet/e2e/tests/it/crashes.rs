@@ -62,7 +62,7 @@ const KILL_SCHEDULE: [KillPoint; 11] = {
 };
 
 impl KillPoint {
-    /// Name of the failpoint in `crates/home/src/failpoint.rs`.
+    /// Name of the failpoint in `node/home/src/failpoint.rs`.
     fn failpoint(self) -> &'static str {
         match self {
             Self::Publication => "publication",

@@ -4,7 +4,7 @@ use std::fs;
 
 use crate::town::Town;
 
-const COMPLETE: &str = include_str!("../../../../crates/authoring/src/publiccode/complete.yml");
+const COMPLETE: &str = include_str!("../../../../node/authoring/src/publiccode/complete.yml");
 
 #[test]
 fn publiccode_is_published_without_its_bad_value() {

@@ -5,7 +5,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
-use kreisnetz_admin::backup::create;
+use kreisnetz_lifecycle::backup::create;
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::{Moment, SearchRequest};
 use kreisnetz_bundle::Writer;

@@ -1,3 +1,0 @@
-//! Presentation of API responses as localised text.
-
-pub mod wording;

@@ -1,0 +1,370 @@
+### The forms. `node/web/src/edit/wording.rs` explains the keys of the fields.
+
+edit-add = { $value } hinzufügen
+edit-add-entry = Weiteren Eintrag angeben
+edit-affected = Betroffen
+edit-after = Künftig
+edit-again = Erneut bearbeiten? [J/n]
+edit-answer-we-use = Wir nutzen { $names }.
+
+edit-approve = Freigeben und veröffentlichen
+edit-approve-own = Jetzt veröffentlichen
+edit-approve-withdraw = Jetzt zurückziehen
+
+edit-back = Angaben ändern
+edit-before = Bisher
+edit-by = Vorschlag von { $value }
+
+edit-change-add = Neu: { $title } ({ $kind })
+edit-change-change = Änderung: { $title } ({ $kind })
+edit-change-withdraw = Wird zurückgezogen: { $title } ({ $kind })
+
+edit-changed-meanwhile = Es wurde nichts veröffentlicht, weil sich der Vorschlag oder der Eintrag inzwischen geändert hat. Bitte prüfen Sie den neuen Stand.
+edit-chars-min = Mindestens { $value } Zeichen.
+
+edit-choice-accessibility-none = Nein
+edit-choice-adoption-operating_model-self-hosted = Wir selbst
+edit-choice-asset-state-discontinued = Wird nicht mehr angeboten
+edit-choice-asset-state-operation = Fertig und im Einsatz
+edit-choice-asset-state-planned = In Vorbereitung
+edit-choice-withdraw-reason-legal = Rechtliche Gründe
+edit-choice-withdraw-reason-mistake = Irrtümlich veröffentlicht
+edit-choice-withdraw-reason-personal-data = Enthält personenbezogene Daten
+edit-choice-withdraw-reason-replaced = Durch einen anderen Eintrag ersetzt
+
+edit-choose = Bitte wählen
+
+edit-column-author = Erstellt von
+edit-column-changed = Zuletzt geändert
+edit-column-proposal = Vorschlag
+
+edit-discard = Vorschlag verwerfen
+edit-discard-now = Endgültig verwerfen
+edit-discard-text = Die Angaben und die hochgeladenen Dateien werden gelöscht. Veröffentlichte Einträge bleiben unverändert.
+
+edit-disk-full = Der Speicherplatz des Servers ist erschöpft. Bitte informieren Sie die IT.
+
+edit-done-created = Der Eintrag ist veröffentlicht.
+edit-done-discarded = Der Vorschlag ist verworfen.
+edit-done-published = Die Änderung ist veröffentlicht.
+edit-done-recalled = Der Rückruf ist veröffentlicht. Alle Kreise, die ihre Nutzung gemeldet haben, werden automatisch gewarnt.
+edit-done-released = Die neue Version ist veröffentlicht. Die nachnutzenden Kreise erhalten eine Nachricht.
+edit-done-reported = Die Meldung ist veröffentlicht.
+edit-done-withdrawn = Der Eintrag ist zurückgezogen.
+
+edit-expiry = Ein unveröffentlichter Vorschlag wird { $value } Tage nach dem letzten Speichern gelöscht.
+edit-failed = Ein technischer Fehler ist aufgetreten. Bitte informieren Sie die IT.
+
+edit-file-add = Neue Datei ({ $value }):
+edit-file-change = Ersetzte Datei ({ $value }):
+edit-file-withdraw = Entfernte Datei ({ $value }):
+
+edit-goal = Ziel { $value }
+edit-gone = Dieser Vorschlag ist nicht offen. Er wurde veröffentlicht, verworfen oder nach 30 Tagen oder zusammen mit seinem Eintrag gelöscht. Falls Sie sich soeben neu anmelden mussten, gehen Sie im Browser zurück und senden Sie das Formular noch einmal.
+
+edit-hint-adoption-experience = Was läuft gut, was war schwierig?
+edit-hint-adoption-since = Der Tag, an dem die Einführung oder der Betrieb begann oder die Nutzung endete.
+edit-hint-adoption-summary = Was leistet es bei uns? Ein Satz genügt.
+edit-hint-all-clear-versions = Ohne Angabe gilt die Entwarnung für alle Rückrufe dieser Lösung.
+edit-hint-asset-summary = Was leistet die Lösung? Ein Satz mit höchstens 150 Zeichen.
+edit-hint-asset-tasks = Wählen Sie bis zu drei Aufgaben. Nur eine Strategie darf mehr nennen.
+edit-hint-asset-version = Zum Beispiel 1.0 oder 2026.
+edit-hint-contact = Eine Stelle wie „Fachdienst Verkehr“, keine Person. Ohne Angabe gilt der Kontakt aus unserem Profil.
+edit-hint-county-contact = Eine Stelle wie „Fachdienst Digitalisierung“, keine Person.
+edit-hint-description = Bitte nennen Sie keine Personen.
+edit-hint-files = Etwa die Anleitung als PDF und Bildschirmfotos (PNG oder JPEG). Alle Dateien werden öffentlich.
+edit-hint-licence = Die Lizenz lässt sich später ergänzen. Bis dahin müssen andere Kreise nachfragen.
+edit-hint-recall-reason = Was ist das Problem, und was sollen die Kreise tun? Höchstens 500 Zeichen.
+edit-hint-recall-versions = Zum Beispiel: 2.0, 2.1. Ohne Angabe gilt der Rückruf für alle Versionen.
+edit-hint-release-version = Zum Beispiel 2.0 oder 2026.
+edit-hint-report-participants = Bei weniger als fünf lassen Sie das Feld bitte leer.
+edit-hint-report-summary = Ein bis zwei Sätze. Sie werden bei der Lösung zitiert.
+edit-hint-request-deadline = Danach erscheint der Eintrag nicht mehr in der Suche.
+edit-hint-request-title = Wenige Worte genügen, etwa „Wohngeldantrag online“.
+edit-hint-searchable = Wenn Sie nicht „Nein“ wählen, finden andere das Dokument auch über die Wörter darin.
+edit-hint-stage = Auch Interesse oder ein beendeter Einsatz hilft anderen Kreisen.
+edit-hint-summary = Ein Satz mit höchstens 150 Zeichen. Er erscheint in der Suche.
+edit-hint-tasks = Wählen Sie aus der Liste oder geben Sie ein Stichwort ein.
+
+edit-hits = Bitte wählen Sie einen Treffer:
+edit-home = Zur Übersicht
+
+edit-intro-all-clear = Damit ist der Rückruf aufgehoben. Die gewarnten Kreise erhalten eine Nachricht.
+edit-intro-asset = Beginnen Sie mit der Datei. Bei einem Dokument werden die übrigen Angaben danach vorgeschlagen.
+edit-intro-close = Die Frage erscheint dann nicht mehr unter den offenen Fragen. Sie bleibt mit ihren Antworten lesbar.
+edit-intro-recall = Alle nachnutzenden Kreise werden gewarnt. Der Eintrag bleibt mit der Warnung sichtbar.
+edit-intro-release = Die nachnutzenden Kreise erhalten eine Nachricht. Die neue Datei ersetzt die bisherige Hauptdatei; Anlagen bleiben erhalten.
+edit-intro-reuse = Die Meldung ist öffentlich. Sie erfahren dann von neuen Fassungen und Rückrufen.
+edit-intro-use = Die Meldung ist öffentlich. Wer nur Interesse meldet, geht keine Verpflichtung ein.
+edit-intro-withdraw = Der Eintrag verschwindet bei allen Kreisen aus der Suche. Wird etwas nur nicht mehr angeboten oder genutzt, ändern Sie besser den Eintrag; so bleiben die Erfahrungen erhalten.
+
+edit-item = Angabe
+edit-item-entry = Eintrag
+edit-item-files = Datei
+edit-item-links = Link
+
+edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: kreisnetz veröffentlichen { $path }
+edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: kreisnetz bearbeiten NAME
+edit-kinds = Andere Einträge anlegen
+
+edit-label-adoption-about = Lösung
+edit-label-adoption-costs = Unsere Kosten
+edit-label-adoption-description = Hinweis für andere Kreise
+edit-label-adoption-operating_model = Wer betreibt die Lösung für uns?
+edit-label-adoption-since = Seit wann?
+edit-label-adoption-tasks = Wofür setzen wir es ein?
+edit-label-all_clear = Grund der Entwarnung
+edit-label-answer-description = Unsere Antwort
+edit-label-asset-about = Zu welcher Lösung gehört das Material?
+edit-label-asset-description = Ausführliche Beschreibung
+edit-label-asset-state = Wie weit ist die Lösung?
+edit-label-asset-type = Art der Lösung
+edit-label-contact-email = E-Mail (Funktionspostfach)
+edit-label-costs-covers = Was ist in den Beträgen enthalten?
+edit-label-costs-estimate = Die Beträge sind geschätzt
+edit-label-costs-once = Euro einmalig, brutto
+edit-label-costs-yearly = Euro im Jahr, brutto
+edit-label-despite_recall = Wir kennen den Rückruf und nutzen die Lösung trotzdem
+edit-label-effort_days = Aufwand in Personentagen
+edit-label-files = Dateien
+edit-label-files-label = Beschriftung (freiwillig)
+edit-label-files-path = Name
+edit-label-files-role = Art der Datei
+edit-label-licence = Was dürfen andere damit tun?
+edit-label-links = Links
+edit-label-links-rel = Art des Links
+edit-label-links-url = Internetadresse
+edit-label-offer-about = Zu welcher Frage oder Lösung?
+edit-label-offer-description = Was können wir berichten oder anbieten?
+edit-label-own_share = Eigenanteil in Prozent
+edit-label-privacy = Welche Daten werden damit verarbeitet?
+edit-label-product = Produkt
+edit-label-product-name = Name des Produkts
+edit-label-product-url = Internetadresse
+edit-label-programme-amount = Höchstbetrag je Vorhaben in Euro
+edit-label-recall-reason = Grund des Rückrufs
+edit-label-release-release_notes = Was ist neu?
+edit-label-release-version = Neue Versionsnummer
+edit-label-report-about = Um welche Lösung geht es?
+edit-label-report-description = Der Bericht im Einzelnen
+edit-label-report-summary = Was ist das wichtigste Ergebnis?
+edit-label-repository = Internetadresse des Quelltexts
+edit-label-request-description = Was möchten wir wissen?
+edit-label-searchable = Soll der Text der Dateien durchsuchbar sein?
+edit-label-stage = Wie weit sind wir?
+edit-label-summary = Kurzbeschreibung
+edit-label-tasks = Um welche Aufgabe geht es?
+edit-label-update = Wir haben auf die neueste Version umgestellt (nur interner Vermerk)
+edit-label-url = Internetadresse
+edit-label-uses = Mit welcher Lösung wird der Dienst erbracht?
+edit-label-versions = Betroffene Versionen
+edit-label-withdraw-reason = Grund
+
+edit-language-cs = Tschechisch
+edit-language-da = Dänisch
+edit-language-de-simple = Leichte Sprache
+edit-language-dsb = Niedersorbisch
+edit-language-frr = Nordfriesisch
+edit-language-hsb = Obersorbisch
+edit-language-nds = Niederdeutsch
+
+edit-lead-approve = Dieser Vorschlag ist noch nicht veröffentlicht. Bitte prüfen Sie die Angaben, denn sie erscheinen im Namen des Hauses.
+edit-lead-ask-author = So lässt sich der Vorschlag nicht veröffentlichen. Bitte lassen Sie ihn von { $value } überarbeiten.
+edit-lead-four-eyes = Ihr Vorschlag ist gespeichert, aber noch nicht veröffentlicht. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben. Bitte prüfen Sie die Angaben und senden Sie ihr dann die Adresse dieser Seite. Eine automatische Benachrichtigung erfolgt nicht.
+edit-lead-invalid = So lässt sich der Vorschlag nicht veröffentlichen. Bitte prüfen Sie ihn unter „Angaben ändern“.
+edit-lead-send = Ihr Vorschlag ist gespeichert, aber noch nicht veröffentlicht. Bitte prüfen Sie die Angaben und senden Sie dann die Adresse dieser Seite an eine Person, die zur Freigabe berechtigt ist. Eine automatische Benachrichtigung erfolgt nicht.
+edit-lead-unchanged = Die veröffentlichten Angaben sind bereits auf diesem Stand. Sie können den Vorschlag verwerfen.
+
+edit-licence-data = Als offene Daten nutzen ({ $value })
+edit-licence-documents = Texte frei verwenden, mit Namensnennung ({ $value })
+edit-licence-free = Alles, ohne Bedingungen ({ $value })
+edit-licence-name = Die Kurzbezeichnung der Lizenz, etwa GPL-3.0-or-later, oder „proprietär“.
+edit-licence-none = Noch nicht geklärt
+edit-licence-other = Eine andere Lizenz (im nächsten Schritt angeben)
+edit-licence-other-software = Als freie Software unter { $value } nutzen
+edit-licence-proprietary = Nur nach Vereinbarung nutzen (keine freie Lizenz)
+edit-licence-share-alike = Texte frei verwenden, Bearbeitungen bleiben frei ({ $value })
+edit-licence-software = Als freie Software nutzen, Lizenz der EU für Behörden ({ $value })
+
+edit-lines = Eine Angabe je Zeile.
+edit-mailbox = Kontakt:
+edit-mistakes =
+    { $value ->
+        [one] Bitte prüfen Sie eine Angabe
+       *[other] Bitte prüfen Sie { $value } Angaben
+    }
+edit-more = Weitere Angaben (freiwillig)
+edit-more-asset = Weitere Angaben (freiwillig), etwa Kosten und Kontakt
+edit-new = { $value } anlegen
+edit-no-hits = Dazu wurde nichts gefunden. Versuchen Sie es mit einem anderen Wort.
+edit-no-peers = Zurzeit ist kein anderer Kreis verbunden. Die anderen erfahren davon, sobald eine Verbindung besteht.
+edit-not-yet = Veröffentlicht wird erst nach der Vorschau.
+edit-nothing = keine Angabe
+edit-offer-title = Antwort auf „{ $title }“
+edit-only-date = Der Inhalt bleibt gleich. Der Eintrag erhält das heutige Datum.
+edit-open = Offene Vorschläge
+edit-optional = { $value } (freiwillig)
+edit-others = Weitere Funktionen
+edit-ours = Unsere Einträge ändern oder zurückziehen
+edit-outdated = Der veröffentlichte Eintrag wurde geändert, seit dieses Formular ausgefüllt wurde.
+edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden.
+edit-owner = Administration
+edit-place = Name des Kreises oder achtstelliger Gemeindeschlüssel.
+
+edit-pointer-all-clear = Für diese Lösung gilt bereits ein Rückruf.
+edit-pointer-all-clear-link = Entwarnung geben
+edit-pointer-edition = Geht es um eine neue Fassung?
+edit-pointer-edition-link = Bisherigen Eintrag auswählen
+edit-pointer-open = Dazu ist bereits ein Vorschlag offen.
+edit-pointer-open-link = Zum Vorschlag
+edit-pointer-recall = Hat die Lösung einen schweren Fehler?
+edit-pointer-recall-link = Die nutzenden Kreise warnen (Rückruf)
+edit-pointer-recall-more = Sind im Gegenteil weitere Versionen betroffen?
+edit-pointer-recall-more-link = Weiteren Rückruf veröffentlichen
+edit-pointer-search = Vielleicht gibt es die Lösung schon.
+edit-pointer-search-link = Im Katalog suchen
+edit-pointer-service = Möchten Sie nichts weitergeben, sondern nur ein Angebot vorstellen, etwa Ihren Rufbus?
+edit-pointer-service-link = Einen Dienst eintragen
+edit-pointer-withdraw = Soll der Eintrag ganz verschwinden?
+edit-pointer-withdraw-link = Aus dem Katalog zurückziehen
+
+edit-preview = Vorschau
+
+edit-problem-bad_date = Bitte schreiben Sie ein Datum wie 01.03.2026.
+edit-problem-bad_email = Bitte schreiben Sie eine Adresse wie verkehr@kreis.example.
+edit-problem-bad_euro = Welchen Betrag meinen Sie mit „{ $actual }“? Bitte schreiben Sie etwa 1500, 1,50 oder 4.800,50.
+edit-problem-bad_phone = Bitte schreiben Sie die Nummer mit Vorwahl, etwa 0581 820.
+edit-problem-bad_url = Bitte schreiben Sie eine Internetadresse wie https://www.kreis.example/seite, ohne Leerzeichen und Zugangsdaten.
+edit-problem-bad_version = Bitte schreiben Sie die Version ohne Leerzeichen, etwa 2.1.
+edit-problem-choice = Diese Auswahl ist hier nicht möglich. Bitte wählen Sie eine andere.
+edit-problem-date_in_future = Der Tag darf nicht in der Zukunft liegen.
+edit-problem-dates_out_of_order = Dieser Tag liegt vor dem Beginn. Bitte prüfen Sie die Reihenfolge der Daten.
+edit-problem-entry_too_large = Der Eintrag ist insgesamt zu lang. Bitte kürzen Sie diese Angabe.
+edit-problem-file_missing = Diese Datei liegt nicht vor. Bitte laden Sie sie erneut hoch oder entfernen Sie sie.
+edit-problem-file_person = Die Datei nennt eine Person. Bitte laden Sie sie ohne Namen und Kontaktdaten hoch.
+edit-problem-file_secret = Die Datei enthält vermutlich ein Kennwort oder einen Schlüssel. Bitte entfernen Sie sie.
+edit-problem-image_too_large = Das Bild ist zu groß. Bitte laden Sie es in geringerer Auflösung hoch.
+edit-problem-licence = Bitte nennen Sie die Kurzbezeichnung einer Lizenz, etwa GPL-3.0-or-later, oder schreiben Sie „proprietär“.
+edit-problem-list_duplicate = Eine Angabe kommt doppelt vor. Bitte entfernen Sie die Wiederholung.
+edit-problem-list_too_long = Es sind höchstens { $limit } Angaben möglich.
+edit-problem-missing = Diese Angabe fehlt noch.
+edit-problem-no_german = Bitte geben Sie den Text auch auf Deutsch an.
+edit-problem-no_licence_file = Bitte laden Sie die Lizenz als Datei der Art „Lizenztext“ hoch.
+edit-problem-number_range = Bitte schreiben Sie eine Zahl von { $least } bis { $limit }.
+edit-problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus. Bitte tragen Sie sie unter „Kontakt“ ein.
+edit-problem-place = „{ $actual }“ ist nicht eindeutig. Schreiben Sie etwa „Landkreis Uelzen“ oder den amtlichen Schlüssel.
+edit-problem-reference = Bitte suchen Sie den Eintrag und wählen Sie einen Treffer, oder entfernen Sie die Angabe.
+edit-problem-task = Bitte wählen Sie eine Aufgabe. Wenn keine passt, wählen Sie „Sonstiges“.
+edit-problem-text_too_long = Es sind { $actual } Zeichen. Bitte kürzen Sie auf { $limit }.
+edit-problem-wrong_type = Bitte schreiben Sie eine ganze Zahl.
+
+edit-profile = Unser Profil ändern
+edit-profile-contact = Öffentlicher Kontakt (aus unserem Profil)
+edit-published-entry = Zum veröffentlichten Eintrag
+
+edit-refused = Das ist leider nicht möglich
+edit-refused-body = Das Formular kam unvollständig an. Bitte gehen Sie im Browser zurück und senden Sie es noch einmal.
+edit-refused-groups =
+    Sie sind angemeldet, dürfen aber keine Einträge bearbeiten. Bitte wenden Sie sich an die IT.
+    Für die IT: Die Gruppen blieben unbeachtet, weil der Header Remote-Groups mehrfach oder nicht in UTF-8 ankam. Der Webserver muss ihn mit einem einzigen Header überschreiben, der alle Gruppen enthält, getrennt durch web.group_separator.
+edit-refused-host =
+    Unter dieser Adresse lässt sich nichts bearbeiten.
+    Für die IT: Der Webserver muss den Header Host weitergeben, und der Name muss in web.allowed_hosts stehen.
+edit-refused-link =
+    Dieser Link wurde bereits verwendet oder ist abgelaufen. Gespeicherte Vorschläge bleiben erhalten.
+    Einen neuen Link erhalten Sie mit: kreisnetz web --edit
+edit-refused-login =
+    Zum Bearbeiten müssen Sie angemeldet sein.
+    Für die IT: Der Webserver muss genau einen Header Remote-User mit dem Anmeldenamen senden.
+edit-refused-method = Bitte verwenden Sie die Formulare unter „Beitragen“.
+edit-refused-origin =
+    Das Formular kam nicht erkennbar von dieser Seite und wurde nicht gespeichert. Mit „Zurück“ im Browser gelangen Sie wieder zu Ihren Angaben.
+    Für die IT: Origin muss zu Host passen, auch im Port. Der Webserver darf hier nicht Referrer-Policy: no-referrer setzen.
+edit-refused-role =
+    Sie sind angemeldet, dürfen aber keine Einträge bearbeiten. Bitte wenden Sie sich an die IT.
+    Für die IT: Der Webserver hat den Namen { $name } und { $count ->
+        [0] keine Gruppe
+        [one] die Gruppe { $groups }
+       *[other] die Gruppen { $groups }
+    } übermittelt. Der Name oder eine Gruppe muss in web.editors oder web.approvers stehen. Erscheinen mehrere Gruppen als eine, setzen Sie web.group_separator.
+edit-refused-size = Die Angaben sind zu umfangreich. Bitte gehen Sie im Browser zurück und kürzen Sie den Text oder wählen Sie kleinere Dateien.
+
+edit-remove = Entfernen
+edit-request-same = Wir haben denselben Bedarf und möchten uns mit anderen Kreisen abstimmen.
+edit-request-summary = Wir suchen Unterstützung zum Thema „{ $title }“.
+edit-required-when = Erforderlich beim Status: { $value }.
+
+edit-row = { $label } { $number }
+edit-save = Zwischenspeichern
+edit-saved = Ihre Angaben sind gespeichert. Sie finden den Vorschlag 30 Tage lang unter „Beitragen“.
+edit-search-hint = Suchen Sie nach dem Titel und wählen Sie dann einen Treffer.
+
+edit-send = Per E-Mail um Freigabe bitten
+edit-send-address = Adresse dieser Seite, zum Kopieren
+edit-send-body = Bitte prüfen Sie diesen Vorschlag und geben Sie ihn frei:
+edit-send-subject = Bitte um Freigabe: { $value }
+edit-solution = Um welche Lösung geht es?
+edit-solution-hint = Suchen Sie nach dem Namen und wählen Sie einen Treffer.
+edit-solution-missing = Steht sie nicht in der Liste? Ein gekauftes Produkt können Sie als eigenen Dienst beschreiben.
+edit-solution-more = Dies sind nur die ersten Treffer. Weitere finden Sie über die Suche nach dem Namen.
+
+edit-solution-none = Dazu wurde nichts gefunden. Ein gekauftes Produkt können Sie als eigenen Dienst beschreiben.
+edit-start = Was möchten Sie beitragen?
+
+edit-strategy = Strategie
+
+edit-task-add = Weitere Aufgabe angeben
+edit-task-need = Andere Kreise fragen
+edit-task-need-text = Wir haben im Katalog nichts Passendes gefunden und fragen nach einer Lösung oder nach Rat.
+edit-task-number = Aufgabe { $value }
+edit-task-report = Von Erfahrungen berichten
+edit-task-report-text = Wir haben etwas erprobt oder ausgewertet und sagen, was dabei herausgekommen ist.
+edit-task-service = Einen eigenen Dienst vorstellen
+edit-task-service-text = Wir betreiben ein Angebot, von dem andere Kreise lernen können.
+edit-task-solution = Eine Lösung anbieten
+edit-task-solution-text = Wir haben Software, eine Vorlage oder einen Leitfaden, den andere Kreise übernehmen können.
+edit-task-suggested = Bitte prüfen Sie diesen Vorschlag:
+edit-task-use = Interesse oder Nutzung melden
+edit-task-use-text = Wir nutzen eine Lösung aus dem Katalog, interessieren uns dafür oder haben die Nutzung beendet.
+
+edit-text-unchanged = Der Text ist unverändert. Ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
+edit-title-all-clear = Entwarnung geben
+edit-title-answer = Antworten
+edit-title-asset = Eine Lösung anbieten
+edit-title-change = Eintrag ändern
+edit-title-offer = Antworten oder Hilfe anbieten
+edit-title-recall = Lösung zurückrufen
+edit-title-release = Neue Version veröffentlichen
+edit-title-report = Einen Bericht veröffentlichen
+edit-title-request = Andere Kreise fragen
+edit-title-reuse = Nachnutzung melden
+edit-title-strategy = Eine Strategie veröffentlichen
+edit-title-use = Interesse oder Nutzung melden
+edit-title-withdraw = Eintrag zurückziehen
+
+edit-to-preview = Weiter zur Vorschau
+edit-typed = Ihre Eingaben, zum Kopieren:
+edit-unavailable = nicht verfügbarer Eintrag ({ $value })
+edit-unsaved = Noch nicht gespeichert
+edit-unsaved-text = { $value } Ihre Angaben stehen noch im Formular; Dateien müssen Sie erneut auswählen.
+edit-untitled = Ohne Titel
+
+edit-upload = Dateien auswählen
+edit-upload-hint = Mehrere sind möglich. Spätestens mit der Vorschau werden sie hochgeladen; gleichnamige Dateien werden ersetzt.
+edit-upload-now = Hochladen
+edit-upload-refused = „{ $name }“ wurde nicht gespeichert. { $why }
+edit-upload-renamed = Es gibt bereits eine Datei „{ $name }“. Ihre Datei wurde deshalb als „{ $stored }“ gespeichert. Falls Sie nur eine der beiden brauchen, entfernen Sie bitte die andere.
+
+edit-upload-split = Hochladen und jede Datei einzeln anbieten
+edit-user = Angemeldet als { $value }. Ihr Name wird nicht veröffentlicht.
+edit-version = derzeit Version { $value }
+edit-version-in-use = Intern vermerkte Version (wird nicht veröffentlicht)
+edit-view = Zum Eintrag:
+edit-warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis übernommen hat. Der Herausgeber hat die Dateien seitdem geändert.
+edit-warning-recall_covers_fix = Der Rückruf gilt auch für eine berichtigte Fassung. Ausgenommen ist sie nur, wenn sie eine Versionsnummer trägt und jeder Rückruf auf andere Versionen beschränkt ist.
+edit-warning-recalled = Der Herausgeber hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
+edit-warnings = Bitte beachten Sie:
+edit-was-closed = Während Sie geschrieben haben, wurde dieser Vorschlag veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
+edit-whole-entry = Den ganzen Eintrag ansehen
+edit-words = Suchwörter anzeigen
+edit-words-decline = Darauf verzichten

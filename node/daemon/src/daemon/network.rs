@@ -1,0 +1,200 @@
+//! Converts the settings and the stored state into the settings of the network driver.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use ipnet::IpNet;
+use kreisnetz_address::Contact;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_home::clock::Clock;
+use kreisnetz_home::config::Config;
+use kreisnetz_home::entropy::Entropy;
+use kreisnetz_home::{Home, read_key};
+use kreisnetz_identity::{Delegation, KeyRole, NetworkId, SecretKey, Signed};
+use kreisnetz_net::addresses::AddressSource;
+use kreisnetz_net::driver::DriverSettings;
+use kreisnetz_net::gossip;
+use kreisnetz_net::https::WebServers;
+use kreisnetz_net::limits::{CONNECTIONS_IN_MAX, CONNECTIONS_OUT_MAX, MEMORY_BYTES_MAX};
+use kreisnetz_net::listening::{ListenError, ListenReason};
+use kreisnetz_net::proxy::Proxy;
+use kreisnetz_net::storing::StoreJob;
+use kreisnetz_net::swarm::{HttpsSettings, NetworkSettings, StartError};
+use kreisnetz_protocol::Config as EngineConfig;
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::derived::MembershipView;
+use kreisnetz_replica::network_view;
+use rand_core::Rng;
+use tokio::sync::mpsc;
+
+use super::storing;
+use crate::assets::FileServer;
+use crate::network_memory;
+
+/// Returns the settings of the network driver. `delegation` is `None` on a reader.
+pub(super) fn driver_settings(
+    config: &Config,
+    home: &Home,
+    book: &AddressBook,
+    clock: Clock,
+    delegation: Option<Signed<Delegation>>,
+    store: mpsc::Sender<StoreJob>,
+    files: FileServer,
+) -> Result<DriverSettings, Failure> {
+    let store_view = book.store_view();
+    let mut entropy = Entropy::system().map_err(Failure::internal)?;
+    let membership = store_view.membership();
+    let network = membership.charter.network();
+
+    let key = match delegation {
+        Some(_) => read_key(&home.transport_key(), KeyRole::Transport)?,
+        None => entropy.secret_key(),
+    };
+    let engine = EngineConfig::new(network, delegation, entropy.next_u64());
+
+    Ok(DriverSettings {
+        network: network_settings(config, home, network, key)?,
+        engine,
+        view: network_view::read(book),
+        contacts: contacts(config, &membership, book)?,
+        memory: network_memory::read(store_view),
+        wall: kreisnetz_net::clock::Clock::new(move || {
+            Duration::from_secs(clock.now().as_seconds())
+        }),
+        entropy: Box::new(move || entropy.next_u64()),
+        store,
+        source: Arc::new(storing::CatalogServer::new(store_view.clone())),
+        files: Arc::new(files),
+    })
+}
+
+fn network_settings(
+    config: &Config,
+    home: &Home,
+    network: NetworkId,
+    transport_key: SecretKey,
+) -> Result<NetworkSettings, Failure> {
+    Ok(NetworkSettings {
+        transport_key,
+        listen: config.network.listen_addresses(),
+        external: config.network.external_addresses(),
+        proxy: Proxy::none(),
+        https: https_settings(config)?,
+        private_ranges: parse_all::<IpNet>(
+            "network.private_ranges",
+            &config.network.private_ranges,
+        )?,
+        // A reader publishes no address or peer id, so it cannot be dialled.
+        inbound: config.network.inbound && !home.is_reader(),
+        connections_in: CONNECTIONS_IN_MAX,
+        connections_out: CONNECTIONS_OUT_MAX,
+        memory_bytes_max: MEMORY_BYTES_MAX,
+        topic: gossip::topic(&network),
+    })
+}
+
+/// Returns the settings of the listener behind the county's reverse proxy, if configured.
+fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
+    let listen = &config.network.https_listen;
+    if listen.is_empty() {
+        return Ok(None);
+    }
+    let invalid = |_| {
+        Failure::new(ErrorCode::ConfigInvalid)
+            .detail("value")
+            .with("key", "network.https_listen")
+            .with("value", listen)
+    };
+    let servers = parse_all::<IpNet>("network.https_proxies", &config.network.https_proxies)?;
+    Ok(Some(HttpsSettings {
+        listen: listen.parse().map_err(invalid)?,
+        servers: WebServers::new(&servers),
+    }))
+}
+
+/// Collects peer addresses from the settings, the stored `node` entries and the charter, grouped by
+/// source.
+fn contacts(
+    config: &Config,
+    membership: &MembershipView,
+    book: &AddressBook,
+) -> Result<BTreeMap<AddressSource, Vec<Contact>>, Failure> {
+    let read = |key: &str, address: &String| {
+        let invalid = |error| {
+            Failure::new(ErrorCode::ConfigInvalid)
+                .detail("value")
+                .with("key", key)
+                .with("value", address)
+                .with("why", error)
+        };
+        Contact::parse(address).map_err(invalid)
+    };
+
+    let settings: Result<_, _> = config
+        .network
+        .bootstrap
+        .iter()
+        .map(|address| read("network.bootstrap", address))
+        .collect();
+    Ok(BTreeMap::from([
+        (AddressSource::Settings, settings?),
+        (AddressSource::Entry, book.contacts()),
+        (
+            AddressSource::Charter,
+            AddressBook::unblocked_contacts(membership),
+        ),
+    ]))
+}
+
+pub(super) fn parse_all<T: std::str::FromStr>(
+    key: &str,
+    texts: &[String],
+) -> Result<Vec<T>, Failure>
+where
+    T::Err: std::fmt::Display,
+{
+    let read = |text: &String| {
+        text.parse().map_err(|error| {
+            Failure::new(ErrorCode::ConfigInvalid)
+                .detail("value")
+                .with("key", key)
+                .with("value", text)
+                .with("why", error)
+        })
+    };
+    texts.iter().map(read).collect()
+}
+
+pub(super) fn start_failure(error: StartError) -> Failure {
+    match error {
+        StartError::Listen(error) => listen_failure(error),
+        error => Failure::internal(error),
+    }
+}
+
+fn listen_failure(error: ListenError) -> Failure {
+    let code = if matches!(error.reason, ListenReason::Busy) {
+        ErrorCode::AddressInUse
+    } else {
+        ErrorCode::ConfigInvalid
+    };
+    let failure = Failure::new(code)
+        .detail("listen")
+        .with("key", "network.listen");
+    failure
+        .with("address", error.address)
+        .with("why", error.reason)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::MEMORY_BYTES_MAX;
+
+    #[test]
+    fn systemd_unit_sets_expected_memory_limit() {
+        let unit = include_str!("../../../../packaging/systemd/kreisnetz.service");
+        let limit = format!("MemoryMax={}M", 2 * (MEMORY_BYTES_MAX >> 20));
+        assert!(unit.lines().any(|line| line == limit), "{limit}");
+    }
+}

@@ -1,0 +1,207 @@
+//! Connectivity diagnostics for the `doctor` command.
+//!
+//! Tests each outbound transport and explains failures in terms that an administrator can forward
+//! to the data centre. `trials` runs the probes, `verdicts` turns their results into checks, and
+//! `report` formats the checks for forwarding.
+
+mod report;
+mod trials;
+mod verdicts;
+
+pub use crate::mail::send_test;
+pub use report::report;
+
+use std::net::SocketAddr;
+use std::path::Path;
+
+use kreisnetz_address::Contact;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{Check, ReachData};
+use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_home::{Home, charter_file, peer_id, read_key};
+use kreisnetz_identity::{KeyRole, Timestamp};
+use kreisnetz_lifecycle::outbound;
+use libp2p::multiaddr::Protocol;
+use libp2p::{Multiaddr, PeerId};
+
+const PORT_HTTPS: u16 = 443;
+
+/// An address to probe.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Target {
+    address: Multiaddr,
+    /// Expected peer id, if known.
+    peer: Option<PeerId>,
+}
+
+impl Target {
+    /// Parses a multiaddress with an optional trailing peer id.
+    fn parse(text: &str) -> Option<Self> {
+        let mut address: Multiaddr = text.parse().ok()?;
+        let peer = match address.iter().last()? {
+            Protocol::P2p(peer) => {
+                address.pop();
+                Some(peer)
+            }
+            _ => None,
+        };
+        Some(Self { address, peer })
+    }
+
+    /// Parses a target to probe: a charter file, a multiaddress, an `IP:port` pair or a host name.
+    ///
+    /// # Errors
+    ///
+    /// `usage` for any other input, or an error reading the charter file.
+    pub fn from_argument(text: &str) -> Result<Vec<Self>, Failure> {
+        if Path::new(text).is_file() {
+            let charter = charter_file::read(Path::new(text))?;
+            let trustees = charter.trustees.iter();
+            return Ok(parse_contacts(
+                trustees.flat_map(|trustee| &trustee.addresses),
+            ));
+        }
+
+        let address = if text.starts_with('/') {
+            Some(text.to_owned())
+        } else if let Ok(socket) = text.parse::<SocketAddr>() {
+            let ip = Multiaddr::from(socket.ip());
+            let port = socket.port();
+            Some(format!("{ip}/tcp/{port}"))
+        } else {
+            https_address(text)
+        };
+
+        let target = address.as_deref().and_then(Self::parse);
+        target.map(|target| vec![target]).ok_or_else(|| {
+            Failure::new(ErrorCode::Usage)
+                .detail("doctor_target")
+                .with("value", text)
+        })
+    }
+
+    /// Returns the peer addresses listed in the `bootstrap` setting and in the charter, except our
+    /// own.
+    pub fn configured(loaded: &LoadedConfig) -> Result<Vec<Self>, Failure> {
+        let home = Home::new(loaded.home());
+        let mut addresses = loaded.config.network.bootstrap.clone();
+        if home.charter().exists() {
+            let charter = charter_file::load(&home)?;
+            let trustees = charter.trustees.iter();
+            addresses.extend(trustees.flat_map(|trustee| trustee.addresses.clone()));
+        }
+
+        let own = read_key(&home.transport_key(), KeyRole::Transport);
+        let own = own.ok().map(|key| peer_id(&key));
+        let mut targets = parse_contacts(&addresses);
+        targets.retain(|target| target.peer.map(|peer| peer.to_string()) != own);
+        Ok(targets)
+    }
+}
+
+/// Converts a host name or an HTTPS URL to the text of a multiaddress.
+fn https_address(text: &str) -> Option<String> {
+    let host = text.strip_prefix("https://").unwrap_or(text);
+    let host = host.split('/').next().unwrap_or_default();
+    let (name, port) = match host.split_once(':') {
+        Some((name, port)) => (name, port.parse().ok()?),
+        None => (host, PORT_HTTPS),
+    };
+    if !name.contains('.') {
+        return None;
+    }
+    Some(format!("/dns/{name}/tcp/{port}/https"))
+}
+
+/// Parses addresses that end in a peer id, and skips invalid ones.
+fn parse_contacts<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Vec<Target> {
+    let contacts = addresses
+        .into_iter()
+        .filter_map(|address| Contact::parse(address).ok());
+    contacts
+        .flat_map(|contact| {
+            let peer = Some(contact.peer());
+            let addresses = contact.addresses().to_vec();
+            addresses
+                .into_iter()
+                .map(move |address| Target { address, peer })
+        })
+        .collect()
+}
+
+/// Probes all targets and returns the resulting checks. Takes up to 50 s.
+///
+/// # Errors
+///
+/// `config_invalid` for an invalid proxy or range, or an error reading the proxy password.
+pub async fn diagnose(
+    targets: &[Target],
+    loaded: &LoadedConfig,
+    now: Timestamp,
+    language: Language,
+) -> Result<Vec<Check>, Failure> {
+    let rules = outbound::dial_rules(loaded)?;
+    let mut distinct: Vec<&Target> = Vec::new();
+    for target in targets {
+        if !distinct.contains(&target) {
+            distinct.push(target);
+        }
+    }
+    let external = loaded.config.network.external_addresses();
+    let external: Vec<Target> = external
+        .iter()
+        .filter_map(|address| Target::parse(&address.to_string()))
+        .collect();
+
+    let (findings, own) = tokio::join!(
+        trials::run(&distinct, rules),
+        trials::probe_own_servers(&external, outbound::proxy(loaded)?)
+    );
+    let findings = trials::ProbeResults {
+        own: own.map_err(Failure::internal)?,
+        ..findings.map_err(Failure::internal)?
+    };
+
+    let is_uninitialised = !Home::new(loaded.home()).is_initialised();
+    Ok(verdicts::checks(&findings, is_uninitialised, now, language))
+}
+
+/// Reports whether this node is reachable from outside.
+pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig, language: Language) -> Check {
+    let expects_inbound = !loaded.config.network.external.is_empty();
+    verdicts::reachability_check(data, expects_inbound, language)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::Target;
+
+    #[test]
+    fn parses_common_address_forms() {
+        let from_argument = |text: &str| -> Vec<String> {
+            let targets = Target::from_argument(text).unwrap();
+            targets
+                .iter()
+                .map(|target| target.address.to_string())
+                .collect()
+        };
+        let web = "/dns/kreisnetz.landkreis-uelzen.de/tcp/443/https";
+        for text in [
+            "kreisnetz.landkreis-uelzen.de",
+            "https://kreisnetz.landkreis-uelzen.de/kreisnetz/1",
+            "https://kreisnetz.landkreis-uelzen.de:443",
+            web,
+        ] {
+            assert_eq!(from_argument(text), [web], "{text}");
+        }
+        assert_eq!(
+            from_argument("[2003:e5::1]:4480"),
+            ["/ip6/2003:e5::1/tcp/4480",]
+        );
+        for invalid in ["", "uelzen", "/ip4/84.10.0/tcp", "https://a.de:x"] {
+            assert!(Target::from_argument(invalid).is_err(), "{invalid}");
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! An incoming request, and the trait that serves it.
+
+use axum::body::{Body, Bytes};
+use axum::extract::{FromRequestParts, RawPathParams, Request};
+use axum::http::{HeaderMap, Uri};
+use http_body_util::{BodyExt, LengthLimitError, Limited};
+use kreisnetz_api::endpoint::{self, Endpoint};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+
+use crate::http::reply::Reply;
+use crate::service::{BODY_BYTES_MAX, Node};
+
+/// Serves an API endpoint over HTTP. Only streaming endpoints implement this directly.
+#[diagnostic::on_unimplemented(
+    message = "the endpoint `{Self}` has no handler",
+    note = "implement `Handler` in node/daemon/src/service, or `Query` in node/query"
+)]
+pub(super) trait Serve<K>: Endpoint {
+    /// Maximum size of a JSON body.
+    const BODY_BYTES_MAX: usize = BODY_BYTES_MAX;
+
+    fn serve(
+        node: Node,
+        call: Call,
+    ) -> impl Future<Output = Result<Reply, Failure>> + Send + 'static;
+}
+
+/// A request that matched a route but is not parsed yet.
+pub(super) struct Call {
+    path_parameters: Vec<(String, String)>,
+    uri: Uri,
+    pub(super) headers: HeaderMap,
+    /// The request body if the route expects JSON. Otherwise empty.
+    json: Bytes,
+    /// The request body as a stream, for routes that do not expect JSON.
+    pub(super) stream: Body,
+}
+
+impl Call {
+    /// Decodes the path and, if the route expects JSON, reads a body of up to `limit` bytes.
+    pub(super) async fn receive(
+        request: Request,
+        expected: endpoint::Body,
+        limit: usize,
+    ) -> Result<Self, Failure> {
+        let (mut parts, body) = request.into_parts();
+        let Ok(parameters) = RawPathParams::from_request_parts(&mut parts, &()).await else {
+            return Err(Failure::new(ErrorCode::Usage)
+                .detail("query_value")
+                .with("field", "path")
+                .with("value", parts.uri.path()));
+        };
+
+        let (json, stream) = match expected {
+            endpoint::Body::Json => (read_body(body, limit).await?, Body::empty()),
+            endpoint::Body::None | endpoint::Body::Bundle => (Bytes::new(), body),
+        };
+
+        Ok(Self {
+            path_parameters: parameters
+                .iter()
+                .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                .collect(),
+            uri: parts.uri,
+            headers: parts.headers,
+            json,
+            stream,
+        })
+    }
+
+    pub(super) fn parse<E: Endpoint>(&self) -> Result<E, Failure> {
+        if E::ROUTE.body != endpoint::Body::Json {
+            return E::from_uri(&self.path_parameters, self.uri.query().unwrap_or_default());
+        }
+        E::from_json(&self.path_parameters, &self.json)
+    }
+}
+
+async fn read_body(body: Body, limit: usize) -> Result<Bytes, Failure> {
+    match Limited::new(body, limit).collect().await {
+        Ok(body) => Ok(body.to_bytes()),
+        Err(error) if error.is::<LengthLimitError>() => {
+            Err(Failure::new(ErrorCode::TooLarge).with("limit", limit))
+        }
+        Err(error) => Err(Failure::new(ErrorCode::Usage)
+            .detail("body")
+            .with("what", error)),
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn body_size_is_limited() {
+        assert_eq!(read_body("1234".into(), 4).await.unwrap(), "1234");
+        let failure = read_body("12345".into(), 4).await.unwrap_err();
+        assert_eq!(failure.code(), ErrorCode::TooLarge);
+    }
+}

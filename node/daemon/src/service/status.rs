@@ -1,0 +1,167 @@
+//! Supplies queries with data that is only available from a running node.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use kreisnetz_address::{Contact, display_address};
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::health::Component;
+use kreisnetz_api::{PeerItem, Publisher, TrafficStatus};
+use kreisnetz_catalog::Position;
+use kreisnetz_identity::PublisherId;
+use kreisnetz_lifecycle::outbound::unpublishable_addresses;
+use kreisnetz_net::dial_failure::DialFailure;
+use kreisnetz_net::handle::{Link, NetworkStatus, PeerReport};
+use kreisnetz_protocol::NodeOwners;
+use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RunningNode, RuntimeStatus};
+use kreisnetz_replica::address_book::AddressBook;
+use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::storage::StoreView;
+use libp2p::PeerId;
+use tokio::runtime::Handle;
+
+use super::{NodeState, peers, stopping};
+
+impl RunningNode for NodeState {
+    fn status(&self) -> Result<RuntimeStatus, Failure> {
+        let network = Handle::current().block_on(self.net.status());
+        let peers = Handle::current()
+            .block_on(self.net.peers())
+            .map_err(stopping)?;
+        let owners = self.book.owners(&self.store_view.membership());
+        let settings = self.settings();
+        let mut failed = self.supervisor.failed();
+        if !settings.loaded.control_socket().exists() {
+            // The socket file was deleted and cannot be recreated.
+            failed.push(Component::Control);
+        }
+
+        let mut stale_addresses = unpublishable_addresses(&settings.loaded);
+        stale_addresses.extend_from_slice(&self.stale_addresses.borrow());
+
+        Ok(RuntimeStatus {
+            uptime_seconds: self.started.elapsed().as_secs(),
+            network: connectivity(network.map_err(stopping)?, &peers, &owners),
+            held_by: Some(self.authoring.holder_count() as u64),
+            failed,
+            lost_files: self.lost_files(),
+            is_erasure_overdue: self.store_view.is_erasure_overdue()
+                || self.editing.has_erasure_failed(),
+            mail: self.mail_problem.borrow().clone(),
+            picture_error: self.assets.picture_error.borrow().clone(),
+            files: self.assets.status(),
+            stale_addresses,
+            space: self.disk_space.level(),
+            changed_settings: settings.loaded.reload().ok().map(|read| ChangedSettings {
+                to_reload: read.changed,
+                to_restart: read.needs_restart,
+            }),
+        })
+    }
+
+    fn own_contact(&self) -> Option<Contact> {
+        let node = self.this_node.as_ref()?.borrow();
+        Contact::of(&node.peer_id, node.addresses.iter().map(String::as_str)).ok()
+    }
+
+    fn peers(&self) -> Result<Vec<PeerItem>, Failure> {
+        let reports = Handle::current().block_on(self.net.peers());
+        let owners = owners(&self.store_view, &self.book);
+        Ok(peers::items(&reports.map_err(stopping)?, &owners))
+    }
+
+    fn head_arrivals(&self, publisher: PublisherId) -> Result<Vec<(Position, Duration)>, Failure> {
+        Handle::current()
+            .block_on(self.net.heard(publisher))
+            .map_err(stopping)
+    }
+
+    fn files(&self, asset: NamedAsset) -> Result<Vec<kreisnetz_api::File>, Failure> {
+        Handle::current().block_on(self.assets.known_files(asset))
+    }
+}
+
+impl NodeState {
+    fn lost_files(&self) -> Vec<String> {
+        let mut needed = Vec::new();
+        if !self.store_view.membership().is_reader() {
+            needed.extend([self.home.signing_key_in_use(), self.home.transport_key()]);
+        }
+        needed.extend([self.home.charter(), self.home.blobs()]);
+
+        let lost = self
+            .store_view
+            .files
+            .lost()
+            .into_iter()
+            .chain(needed.into_iter().filter(|path| !path.exists()));
+        lost.map(|path| path.display().to_string()).collect()
+    }
+}
+
+/// Whether the last dial of `peer` has failed. A peer that cannot be dialled may be well.
+fn is_unreached(peer: &PeerReport) -> bool {
+    peer.unreached.as_ref().is_some_and(|unreached| {
+        !matches!(
+            unreached.failure,
+            DialFailure::NoAddress | DialFailure::NotAllowed
+        )
+    })
+}
+
+fn connectivity(
+    network: NetworkStatus,
+    peers: &[PeerReport],
+    owners: &NodeOwners<PeerId>,
+) -> Connectivity {
+    let members = |is_selected: fn(&PeerReport) -> bool| {
+        peers
+            .iter()
+            .filter(|peer| is_selected(peer))
+            .flat_map(|peer| owners.of(&peer.peer))
+            .copied()
+            .collect()
+    };
+    let failed_dials = network.unreached.iter().map(|peer| FailedDial {
+        address: peer.address.as_ref().map(display_address),
+        cause: peer.failure.as_str(),
+    });
+    Connectivity {
+        connected: network.connected,
+        known: network.known,
+        left_out: network.left_out,
+        behind: network.behind,
+        connected_members: members(|peer| matches!(peer.link, Link::Connected { .. })),
+        unreached_members: members(is_unreached),
+        on_other_charter: network.on_other_charter,
+        is_short_of_memory: network.is_short_of_memory,
+        clock: network.clock,
+        reconciled_at: network.reconciled_at,
+        traffic: TrafficStatus {
+            requests: network.traffic.asked,
+            stream_sent_bytes: network.traffic.stream_out,
+            stream_received_bytes: network.traffic.stream_in,
+            gossip_sent_bytes: network.traffic.gossip_out,
+            gossip_received_bytes: network.traffic.gossip_in,
+            pulls: network.traffic.pulls,
+            rejections: network.traffic.rejections,
+            bans: network.traffic.bans,
+        },
+        alone_for: network.alone_for,
+        failed_dials: failed_dials.collect(),
+        proxy: network.proxy,
+    }
+}
+
+/// Maps peer ids to their publishers.
+fn owners(store_view: &StoreView, book: &AddressBook) -> BTreeMap<String, Publisher> {
+    let derived = store_view.derived();
+    let membership = store_view.membership();
+    let owners = book.owners(&membership);
+    let owner_of = |peer| {
+        let id = owners.of(peer).next()?;
+        let publisher = membership.publisher(derived.publisher(id)?);
+        Some((PeerId::to_string(peer), publisher))
+    };
+    owners.peers().filter_map(owner_of).collect()
+}

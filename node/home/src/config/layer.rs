@@ -1,0 +1,279 @@
+//! Reads and validates one layer of settings: a file or the environment.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::ops::Range;
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{ConfigOrigin, Problem, ProblemLevel};
+use toml::Value;
+use toml_edit::{Document, Item, TableLike};
+
+use super::CONFIG_BYTES_MAX;
+use super::key::{Key, variable_of};
+use super::settings::{DROPPED, keys};
+use crate::{io_failure, is_absent, read_text};
+use kreisnetz_entries::encoding::DecodeError;
+
+/// The `KREISNETZ_*` environment variables that do not correspond to a setting.
+const OTHER_VARIABLES: &[&str] = &[
+    "KREISNETZ_HOME",
+    "KREISNETZ_REVISION",
+    "KREISNETZ_BIN",
+    "KREISNETZ_PYTHON",
+    "KREISNETZ_TESTNET_DIR",
+];
+/// Variables that are recognised only in builds with debug assertions.
+const TEST_VARIABLES: &[&str] = &[
+    "KREISNETZ_TEST_SEED",
+    "KREISNETZ_TEST_NOW",
+    "KREISNETZ_TEST_FILES",
+    "KREISNETZ_TEST_KILL",
+];
+
+/// Origin label for settings from the system-wide config files.
+pub(super) const SYSTEM: &str = "system";
+/// Origin label for settings from the config file in the node's home folder.
+pub(super) const HOME: &str = "home";
+
+/// A setting with its effective value.
+#[derive(Clone, Debug)]
+pub(super) struct Entry {
+    pub(super) key: &'static Key,
+    pub(super) value: Value,
+    pub(super) origin: ConfigOrigin,
+    /// Where the system-wide files have a different value, if the home's file overrides it.
+    pub(super) hides: Option<ConfigOrigin>,
+}
+
+/// The settings merged so far, and their validation errors.
+#[derive(Debug)]
+pub(super) struct Layers {
+    /// The current value of each setting, in declaration order.
+    pub(super) entries: Vec<Entry>,
+    pub(super) files: Vec<String>,
+    pub(super) problems: Vec<Problem>,
+    /// [`DROPPED`], except in tests.
+    pub(super) dropped: &'static [&'static str],
+}
+
+impl Default for Layers {
+    fn default() -> Self {
+        let entries = keys().map(|key| Entry {
+            key,
+            value: key.default_value(),
+            origin: origin("default", None, None),
+            hides: None,
+        });
+        Self {
+            entries: entries.collect(),
+            files: Vec::new(),
+            problems: Vec::new(),
+            dropped: DROPPED,
+        }
+    }
+}
+
+impl Layers {
+    /// Reads a config file and applies its values. A missing file is ignored.
+    pub(super) fn read(&mut self, path: &Path, layer: &str) -> Result<(), Failure> {
+        let file = path.display().to_string();
+        match read_text(path, CONFIG_BYTES_MAX) {
+            Ok(text) => {
+                self.files.push(file);
+                self.parse(path, &text, layer);
+            }
+            Err(error) if is_absent(path, &error) => {}
+            Err(error) => {
+                let inner = error
+                    .get_ref()
+                    .and_then(|inner| inner.downcast_ref::<DecodeError>());
+                let line = inner.ok_or_else(|| unreadable(path, &error))?.line;
+                let problem = problem(&file, "not_utf8", []).at(u32::try_from(line).ok(), None);
+                self.problems.push(problem);
+            }
+        }
+        Ok(())
+    }
+
+    /// Parses the text of a config file and applies its values.
+    pub(super) fn parse(&mut self, path: &Path, text: &str, layer: &str) {
+        let file = &path.display().to_string();
+        let document = match Document::parse(text) {
+            Ok(document) => document,
+            Err(error) => {
+                let problem = problem(file, "config_syntax", [("detail", error.message().into())]);
+                let line = line_of(text, error.span());
+                self.problems.push(problem.at(line, None));
+                return;
+            }
+        };
+
+        let line_in = |table: &dyn TableLike, name: &str| {
+            line_of(text, table.key(name).and_then(toml_edit::Key::span))
+        };
+
+        for (section, item) in document.iter() {
+            let is_known = self.is_section(section);
+            // A copy of an older sample file may contain the header of a removed section.
+            let table = item.as_table_like();
+            let Some(table) = table.filter(|table| is_known || table.is_empty()) else {
+                let line = line_in(document.as_table(), section);
+                self.problems.push(unknown_key(file, section, line));
+                continue;
+            };
+
+            for (name, item) in table.iter() {
+                let line = line_in(table, name);
+                let name = format!("{section}.{name}");
+                match keys().find(|key| key.name == name) {
+                    Some(key) => self.set(key, value_of(item), origin(layer, Some(file), line)),
+                    None if self.dropped.contains(&name.as_str()) => {
+                        self.problems.push(dropped_key(file, &name).at(line, None));
+                    }
+                    None => self.problems.push(unknown_key(file, &name, line)),
+                }
+            }
+        }
+    }
+
+    /// Whether this release or an earlier one has settings in `section`.
+    fn is_section(&self, section: &str) -> bool {
+        let prefix = format!("{section}.");
+        let mut names = keys()
+            .map(|key| key.name)
+            .chain(self.dropped.iter().copied());
+        names.any(|name| name.starts_with(&prefix))
+    }
+
+    /// Overrides settings with the values of their environment variables.
+    pub(super) fn apply_environment(&mut self, variables: &BTreeMap<String, String>) {
+        for (name, text) in variables {
+            let is_other = OTHER_VARIABLES.contains(&name.as_str())
+                || cfg!(debug_assertions) && TEST_VARIABLES.contains(&name.as_str());
+            if is_other || !name.starts_with("KREISNETZ_") {
+                continue;
+            }
+            if let Some(key) = keys().find(|key| key.variable() == *name) {
+                self.set(
+                    key,
+                    key.parse(text),
+                    origin("environment", Some(name), None),
+                );
+            } else if self.dropped.iter().any(|key| variable_of(key) == *name) {
+                self.problems.push(dropped_key(name, name));
+            } else {
+                let known = keys().map(Key::variable);
+                let problem = unknown_name(name, "config_unknown_variable", name, known);
+                self.problems.push(problem);
+            }
+        }
+    }
+
+    /// Overrides a single value, or records a problem if it is invalid.
+    fn set(&mut self, key: &'static Key, value: Value, origin: ConfigOrigin) {
+        if !key.accepts(&value) {
+            let (slug, mut args) = key.expectation();
+            args.extend([("key", key.name.to_owned()), ("value", value.to_string())]);
+            let problem = problem(&origin.file.unwrap_or_default(), slug, args);
+            self.problems
+                .push(problem.at(origin.line, None).with_key(key.name));
+        } else if let Some(entry) = self.entries.iter_mut().find(|e| e.key.name == key.name) {
+            let overrides_system = entry.origin.layer == SYSTEM && origin.layer == HOME;
+            let hides = (overrides_system && entry.value != value).then(|| entry.origin.clone());
+            *entry = Entry {
+                key,
+                value,
+                origin,
+                hides,
+            };
+        }
+    }
+}
+
+/// Returns the value of a setting. Anything but a plain value becomes an empty table.
+fn value_of(item: &Item) -> Value {
+    item.as_value()
+        .and_then(|value| value.to_string().trim().parse().ok())
+        .unwrap_or_else(|| Value::Table(toml::Table::new()))
+}
+
+fn origin(layer: &str, file: Option<&str>, line: Option<u32>) -> ConfigOrigin {
+    ConfigOrigin {
+        layer: layer.to_owned(),
+        file: file.map(str::to_owned),
+        line,
+    }
+}
+
+/// Converts an I/O error on a config file or directory into an API error.
+pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
+    match error.kind() {
+        io::ErrorKind::PermissionDenied => io_failure(path, error),
+        _ => Failure::new(ErrorCode::ConfigInvalid).with("file", path.display()),
+    }
+}
+
+/// Returns the name that `input` is most likely a typo of, if any.
+pub fn nearest(input: &str, names: impl Iterator<Item = String>) -> Option<String> {
+    let (distance, name) = names
+        .map(|name| (strsim::osa_distance(input, &name), name))
+        .min()?;
+    (distance <= 1 + input.chars().count() / 4).then_some(name)
+}
+
+/// Returns the problem for an unknown `section` or `section.key`.
+fn unknown_key(file: &str, name: &str, line: Option<u32>) -> Problem {
+    let is_section = !name.contains('.');
+    let known = keys().map(|key| {
+        if is_section {
+            let (section, _) = key.parts();
+            section.to_owned()
+        } else {
+            key.name.to_owned()
+        }
+    });
+    unknown_name(file, "config_unknown_key", name, known).at(line, None)
+}
+
+fn dropped_key(file: &str, name: &str) -> Problem {
+    Problem::with_args(
+        ProblemLevel::Warning,
+        file,
+        "config_dropped_key",
+        &[("key", name)],
+    )
+    .with_key(name)
+}
+
+fn unknown_name(
+    file: &str,
+    slug: &str,
+    name: &str,
+    known: impl Iterator<Item = String>,
+) -> Problem {
+    let key = ("key", name.to_owned());
+    match nearest(name, known) {
+        // A known name in the wrong place, such as `ui = "de"`, would suggest itself.
+        Some(near) if near != name => {
+            problem(file, &format!("{slug}_nearest"), [key, ("nearest", near)])
+        }
+        _ => problem(file, slug, [key]),
+    }
+    .with_key(name)
+}
+
+pub(super) fn problem(
+    file: &str,
+    slug: &str,
+    args: impl IntoIterator<Item = (&'static str, String)>,
+) -> Problem {
+    let args = args.into_iter().map(|(name, text)| (name.to_owned(), text));
+    Problem::error(file, slug, args.collect())
+}
+
+fn line_of(text: &str, span: Option<Range<usize>>) -> Option<u32> {
+    let before = text.bytes().take(span?.start);
+    u32::try_from(before.filter(|byte| *byte == b'\n').count() + 1).ok()
+}

@@ -1,0 +1,154 @@
+//! Durable file writes with explicit permissions.
+
+use std::fs::{DirBuilder, File, OpenOptions};
+use std::io::{ErrorKind, Write};
+use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+
+use super::read::FileRejection;
+use kreisnetz_entries::encoding::DecodeError;
+
+/// The path argument that denotes standard output.
+pub const DASH: &str = "-";
+
+/// Fails if `path` is `-`. Users would expect that to mean standard output, not a file named `-`.
+pub(super) fn reject_dash(path: &Path) -> Result<(), Failure> {
+    if path == Path::new(DASH) {
+        Err(Failure::new(ErrorCode::Usage).detail("dash"))
+    } else {
+        Ok(())
+    }
+}
+
+/// Creates a directory and its parents. An existing directory is left unchanged.
+pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
+    if path.is_dir() {
+        return Ok(());
+    }
+    DirBuilder::new()
+        .recursive(true)
+        .mode(mode)
+        .create(path)
+        .map_err(|error| io_failure(path, &error))
+}
+
+/// Checks that nothing exists at `path`, not even a dangling symlink.
+pub fn require_absent(path: &Path) -> Result<(), Failure> {
+    if path.symlink_metadata().is_ok() {
+        Err(Failure::new(ErrorCode::Exists).with("path", path.display()))
+    } else {
+        Ok(())
+    }
+}
+
+/// Creates a new file, and syncs it and its directory.
+///
+/// # Errors
+///
+/// `exists` if the file already exists; otherwise see [`io_failure`].
+pub fn write_new(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
+    reject_dash(path)?;
+    let failed = |error: std::io::Error| io_failure(path, &error);
+    let mut file = OpenOptions::new()
+        .write(true)
+        .create_new(true)
+        .mode(mode)
+        .open(path)
+        .map_err(failed)?;
+    if let Err(error) = file.write_all(bytes).and_then(|()| file.sync_all()) {
+        // A partial file could be mistaken for a complete one.
+        let _ = std::fs::remove_file(path);
+        return Err(failed(error));
+    }
+    sync_parent(path)
+}
+
+/// Atomically creates or replaces a file.
+pub fn replace(path: &Path, mode: u32, bytes: &[u8]) -> Result<(), Failure> {
+    reject_dash(path)?;
+    let mut temporary = path.as_os_str().to_owned();
+    temporary.push(".unfinished");
+    let temporary = Path::new(&temporary);
+    match std::fs::remove_file(temporary) {
+        Err(error) if error.kind() != ErrorKind::NotFound => {
+            return Err(io_failure(temporary, &error));
+        }
+        _ => {}
+    }
+    write_new(temporary, mode, bytes)?;
+    std::fs::rename(temporary, path).map_err(|error| io_failure(path, &error))?;
+    sync_parent(path)
+}
+
+/// Syncs the parent directory of `path` to disk.
+pub fn sync_parent(path: &Path) -> Result<(), Failure> {
+    let Some(folder) = path.parent() else {
+        return Ok(());
+    };
+    let folder = if folder.as_os_str().is_empty() {
+        Path::new(".")
+    } else {
+        folder
+    };
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "the directory is only opened to sync it"
+    )]
+    File::open(folder)
+        .and_then(|folder| folder.sync_all())
+        .map_err(|error| io_failure(folder, &error))
+}
+
+/// Converts an I/O error into an API error.
+///
+/// The code is `permission_denied`, `exists`, `not_found`, `disk_full`, `import_invalid`,
+/// `too_large` or `internal`.
+pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
+    let rejected = |detail: &str| {
+        Failure::new(ErrorCode::ImportInvalid)
+            .detail(detail)
+            .hint(detail)
+            .with("file", path.display())
+    };
+
+    if let Some(DecodeError { line }) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
+        return rejected("not_text").with("line", line);
+    }
+    match error.get_ref().and_then(|inner| inner.downcast_ref()) {
+        Some(FileRejection::NotAFile) => return rejected("not_a_file"),
+        Some(FileRejection::TooLong(limit)) => {
+            return Failure::new(ErrorCode::TooLarge)
+                .detail("file")
+                .hint("file")
+                .with("file", path.display())
+                .with("limit", limit);
+        }
+        None => {}
+    }
+
+    let at_path = |code: ErrorCode| Failure::new(code).with("path", path.display());
+    match error.kind() {
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
+            at_path(ErrorCode::PermissionDenied)
+        }
+        ErrorKind::AlreadyExists => at_path(ErrorCode::Exists),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => at_path(ErrorCode::DiskFull),
+        ErrorKind::NotFound => not_found(path),
+        _ => Failure::internal(format!("{}: {error}", path.display())),
+    }
+}
+
+/// Returns the error for a missing file. It names the folder if that is missing too.
+fn not_found(path: &Path) -> Failure {
+    let failure = Failure::new(ErrorCode::NotFound)
+        .hint("file")
+        .with("file", path.display());
+    match path.parent() {
+        Some(folder) if folder != Path::new("") && !folder.exists() => {
+            failure.detail("no_folder").with("parent", folder.display())
+        }
+        _ => failure,
+    }
+}

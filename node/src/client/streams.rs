@@ -1,0 +1,160 @@
+//! The requests that stream their body or response. For a streamed response, `--timeout` limits
+//! the wait for each piece.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use futures::stream;
+use http_body_util::{BodyExt, StreamBody};
+use hyper::body::{Bytes, Frame, Incoming};
+use kreisnetz_api::endpoint::Endpoint;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{
+    AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
+    ImportData, ImportRequest, Moment, SiteRequest,
+};
+use kreisnetz_daemon::http::control::PLAN_HEADER;
+use kreisnetz_replica::bundle::Export;
+use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
+use tokio::sync::{mpsc, watch};
+
+use super::{Client, http_request, malformed_response, read_body};
+
+const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
+/// Maximum length of a line in a streamed response. Enough to list 10,000 files with their digests.
+const LINE_BYTES_MAX: usize = 16 * 1024 * 1024;
+
+/// Streaming requests. These methods return the same errors as [`Client::call`].
+#[allow(clippy::missing_errors_doc)]
+impl Client {
+    /// Starts downloading a bundle.
+    pub async fn export(&self, request: &ExportRequest) -> Result<Export, Failure> {
+        // Only the control socket exports erased entries.
+        let socket = if request.for_backup {
+            &self.control
+        } else {
+            &self.read
+        };
+        let response = self
+            .wait(Self::send_to(socket, http_request(request)?))
+            .await??;
+
+        let plan = response
+            .headers()
+            .get(PLAN_HEADER)
+            .and_then(|plan| serde_json::from_slice(plan.as_bytes()).ok());
+        // The node logs the cause. The client only sees a truncated bundle.
+        let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
+        Ok(Export {
+            plan: plan.unwrap_or_default(),
+            chunks: self.receive(response.into_body(), truncated),
+            source: AnswerSource::Node,
+            as_of: Moment::now(),
+        })
+    }
+
+    /// Opens a reader for the tar archive of an exported site.
+    pub async fn site(&self, request: &SiteRequest) -> Result<ChunkReader, Failure> {
+        let body = self.open_stream(request).await?;
+        // The node logs the cause.
+        let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
+        Ok(ChunkReader::new(self.receive(body, truncated)))
+    }
+
+    /// Uploads a bundle, counting the uploaded bytes in `sent`.
+    pub async fn import(
+        &self,
+        request: &ImportRequest,
+        mut file: File,
+        sent: Arc<AtomicU64>,
+    ) -> ApiResult<ImportData> {
+        let frames = std::iter::from_fn(move || read_frame(&mut file, &sent).transpose());
+        let request = http_request(request)?.map(|_| StreamBody::new(stream::iter(frames)));
+        let exchange = async { read_body(self.send(request).await?.into_body()).await };
+        let body = self.wait(exchange).await??;
+        serde_json::from_slice(&body).map_err(malformed_response)
+    }
+
+    /// Opens a reader for one or all files of a locally stored asset.
+    pub async fn download(&self, request: &impl Endpoint) -> Result<ChunkReader, Failure> {
+        let body = self.open_stream(request).await?;
+        let chunks = self.receive(body, ErrorCode::NodeNotRunning.into());
+        Ok(ChunkReader::new(chunks))
+    }
+
+    /// Asks the node to fetch an asset's files, and reports to `progress`.
+    pub async fn fetch(
+        &self,
+        request: &FetchRequest,
+        progress: &watch::Sender<FetchProgress>,
+    ) -> Result<FetchData, Failure> {
+        let mut body = self.open_stream(request).await?;
+        let mut buffer = Vec::new();
+        while let Some(line) = self.wait(read_line(&mut body, &mut buffer)).await?? {
+            match serde_json::from_slice(&line).map_err(malformed_response)? {
+                FetchLine::Progress(now) => progress.send_modify(|shown| *shown = now),
+                FetchLine::Done(data) => return Ok(*data),
+                FetchLine::Failed(failure) => return Err(failure),
+            }
+        }
+        Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))
+    }
+
+    /// Sends a request and returns the unread body of its response.
+    async fn open_stream<E: Endpoint>(&self, request: &E) -> Result<Incoming, Failure> {
+        let response = self.wait(self.send(http_request(request)?)).await??;
+        Ok(response.into_body())
+    }
+
+    /// Forwards a response body to a channel. Sends the error `truncated` if the body ends early.
+    fn receive(&self, mut body: Incoming, truncated: Failure) -> mpsc::Receiver<Chunk> {
+        let (sender, receiver) = chunks::channel();
+        let client = self.clone();
+        tokio::spawn(async move {
+            loop {
+                let chunk = match client.wait(body.frame()).await {
+                    Ok(None) => return,
+                    Ok(Some(Ok(frame))) => match frame.into_data() {
+                        Ok(data) => Ok(data),
+                        Err(_trailers) => continue,
+                    },
+                    Ok(Some(Err(_))) => Err(truncated.clone()),
+                    Err(failure) => Err(failure),
+                };
+                let is_last = chunk.is_err();
+                if sender.send(chunk).await.is_err() || is_last {
+                    return;
+                }
+            }
+        });
+        receiver
+    }
+}
+
+fn read_frame(file: &mut File, sent: &AtomicU64) -> io::Result<Option<Frame<Bytes>>> {
+    let mut bytes = vec![0; UPLOAD_CHUNK_BYTES];
+    let length = file.read(&mut bytes)?;
+    bytes.truncate(length);
+    sent.fetch_add(length as u64, Ordering::Relaxed);
+    Ok((length > 0).then(|| Frame::data(bytes.into())))
+}
+
+/// Reads the next line of `body`. Leftover bytes stay in `buffer`.
+async fn read_line(body: &mut Incoming, buffer: &mut Vec<u8>) -> Result<Option<Vec<u8>>, Failure> {
+    loop {
+        if let Some(end) = buffer.iter().position(|byte| *byte == b'\n') {
+            let rest = buffer.split_off(end + 1);
+            return Ok(Some(std::mem::replace(buffer, rest)));
+        }
+        let Some(frame) = body.frame().await else {
+            return Ok(None);
+        };
+        let frame = frame.map_err(|_| ErrorCode::NodeNotRunning)?;
+        buffer.extend_from_slice(frame.into_data().as_deref().unwrap_or_default());
+        if buffer.len() > LINE_BYTES_MAX {
+            return Err(Failure::internal("response line too long"));
+        }
+    }
+}

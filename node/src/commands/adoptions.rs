@@ -1,0 +1,148 @@
+//! `adoptions`: lists this county's adoptions and available updates.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, Language, args, day};
+use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day};
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
+use kreisnetz_wording::text::{join_nonempty, line};
+use kreisnetz_wording::{labels, notices};
+
+use crate::args::Choice;
+use crate::connect::open;
+use crate::render::layout::{message_line, next_hint};
+use crate::render::screen::{Layout, Screen};
+use crate::render::table::{Cell, Column, Table};
+use crate::session::Session;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "adoptions", alias = "nachnutzungen")]
+pub(super) struct AdoptionsArgs {
+    #[arg(long)]
+    newer: bool,
+    #[arg(long, value_parser = Choice(&STAGE))]
+    stage: Option<String>,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Result<u8, Failure> {
+    let request = AdoptionsRequest {
+        newer: args.newer,
+        stage: args.stage,
+    };
+    let response = open(session).await?.call(&request).await?;
+
+    let items = &response.data.items;
+    session.remember_rows("adoptions", items.iter().map(|item| item.reference.clone()));
+    session.print(&response, render)?;
+    Ok(0)
+}
+
+/// Renders one row per adoption, followed by a hint if updates are available.
+pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String {
+    let items = &response.data.items;
+    let columns = vec![
+        Column::row_number(),
+        Column::reference(screen, "column-entry"),
+        Column::text(screen, "column-stage"),
+        Column::text(screen, "column-since"),
+        Column::text(screen, "column-version"),
+        Column::text(screen, "column-state").pipe_only(),
+    ];
+    let mut table = Table::new(screen, columns);
+    for (index, item) in items.iter().enumerate() {
+        table.row(row(index + 1, item, screen));
+    }
+
+    let mut out = table.render();
+    if screen.layout() == Layout::Pipe {
+        return out;
+    }
+    if items.is_empty() {
+        return message_line(screen, "adoptions-none", &Args::default())
+            + &next_hint(screen, "adoptions-next-none", &Args::default());
+    }
+
+    if screen.layout() == Layout::Accessible {
+        out.push('\n');
+    }
+    for item in items {
+        out.push_str(&super::inbox::render_notices(&item.notices, screen));
+    }
+
+    let ended = items
+        .iter()
+        .filter(|item| item.stage == Stage::Ended)
+        .count();
+    let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
+    out.push_str(&message_line(
+        screen,
+        "adoptions-count",
+        &args!["count" => items.len() - ended, "ended" => ended, "newer" => newer.len()],
+    ));
+    match newer.first() {
+        Some(item) => out + &next_hint(screen, "adoptions-next", &args!["ref" => &item.reference]),
+        None => out,
+    }
+}
+
+fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
+    vec![
+        Cell::literal(number.to_string()),
+        Cell::literal(&item.reference),
+        Cell::new(
+            labels::stage(screen.language, item.stage),
+            item.stage.value(),
+        ),
+        date(screen.language, item.since),
+        version_cell(item, screen.language),
+        Cell::literal(item.provider_state.as_deref().unwrap_or_default()),
+    ]
+}
+
+/// Shows the version in use, the newer one on offer, and what is special about either.
+fn version_cell(item: &AdoptionItem, language: Language) -> Cell {
+    let version = item.version.as_ref().map(line).unwrap_or_default();
+    let latest = match &item.latest_version {
+        Some(latest) if item.newer => Some(line(latest)),
+        _ => None,
+    };
+    let is_revised = latest.as_ref() == Some(&version);
+    let marks = version_marks(item, is_revised, language);
+
+    let Some(latest) = latest.filter(|latest| *latest != version) else {
+        return Cell::new(with_marks(&version, &marks), &version);
+    };
+    let change = |before: &str| {
+        let versions = args!["before" => before, "after" => &latest];
+        language.text("version-change", &versions)
+    };
+
+    // A recall concerns the version in use; the other marks concern the offer.
+    let is_recalled = item.provider_state.as_deref() == Some("recalled");
+    let text = if is_recalled {
+        change(&with_marks(&version, &marks))
+    } else {
+        with_marks(&change(&version), &marks)
+    };
+    Cell::new(text, &version)
+}
+
+/// Describes the state of the adopted entry. One that `is_revised` has changed but kept its version.
+fn version_marks(item: &AdoptionItem, is_revised: bool, language: Language) -> String {
+    let revised = is_revised.then(|| language.say("inbox-what-revised"));
+    let state = notices::provider_state(language, item).or(revised);
+    join_nonempty([state, notices::silence_badge(language, item)], ", ")
+}
+
+fn with_marks(text: &str, marks: &str) -> String {
+    if marks.is_empty() {
+        return text.to_owned();
+    }
+    format!("{text} ({marks})").trim_start().to_owned()
+}
+
+fn date(language: Language, date: Option<Day>) -> Cell {
+    Cell::new(
+        date.map(|date| day(language, date)).unwrap_or_default(),
+        date.map(|date| date.to_string()).unwrap_or_default(),
+    )
+}

@@ -1,0 +1,466 @@
+//! `backup`: creates, lists, verifies and restores backups of the home.
+
+use std::fs::File;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args, size, utc_day};
+use kreisnetz_api::{
+    AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
+    PublisherRequest, StatusRequest, terminal,
+};
+use kreisnetz_home::blocking::spawn_blocking;
+use kreisnetz_home::config::load_lenient;
+use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
+use kreisnetz_lifecycle::backup::{self, Restore, belongs_to, file_name};
+use kreisnetz_replica::bundle::Export;
+use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
+use kreisnetz_wording::text::format_list;
+
+use crate::connect::{Backend, open};
+use crate::invocation::{Invocation, block_on};
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+
+/// Maximum number of missing files that the text names. JSON has them all.
+const NAMES_MAX: usize = 20;
+/// Alias for the local publisher.
+const SELF_ALIAS: &str = "self";
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "backup", alias = "sicherung")]
+pub(super) struct BackupArgs {
+    #[command(subcommand)]
+    action: Option<BackupAction>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum BackupAction {
+    #[command(alias = "liste")]
+    List {
+        #[arg(value_name = "DIR")]
+        dir: Option<PathBuf>,
+    },
+    #[command(alias = "anlegen")]
+    Create {
+        #[arg(value_name = "DIR")]
+        dir: Option<PathBuf>,
+    },
+    #[command(alias = "pruefen")]
+    Verify {
+        #[arg(value_name = "FILE")]
+        file: Option<PathBuf>,
+    },
+    #[command(alias = "zurueckspielen")]
+    Restore {
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        #[arg(long)]
+        replace: bool,
+        #[arg(long, conflicts_with = "replace")]
+        files_only: bool,
+    },
+}
+
+/// A faulty setting must not also stop the backups.
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: BackupArgs) -> Result<u8, Failure> {
+    invocation.drop_root_for_user()?;
+    let loaded = invocation.load_with(load_lenient)?;
+    invocation.with_settings(&loaded, |session| block_on(run(session, args)))
+}
+
+async fn run(session: &mut Session<'_>, args: BackupArgs) -> Result<u8, Failure> {
+    session.note_ignored_settings();
+    match args.action {
+        None => print_list(session, None),
+        Some(BackupAction::List { dir }) => print_list(session, dir),
+        Some(BackupAction::Create { dir }) => create(session, dir).await,
+        Some(BackupAction::Verify { file }) => {
+            let file = file.map_or_else(|| latest_backup(session), Ok)?;
+            let data = backup::access(session.loaded, &file, || backup::verify(&file))?;
+            print(session, data, render_verified)
+        }
+        Some(BackupAction::Restore {
+            file,
+            files_only: true,
+            ..
+        }) => {
+            let data =
+                backup::restore_files(&Home::new(session.home()), &file, session.global.dry_run)?;
+            print(session, data, render_files_restored)
+        }
+        Some(BackupAction::Restore { file, replace, .. }) => restore(session, &file, replace),
+    }
+}
+
+fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, Failure> {
+    let restore = Restore::plan(Home::new(session.home()), file, replace)?;
+    if session.global.dry_run {
+        return print(session, restore.preview, |response, screen| {
+            render_preview(&response.data, screen)
+                + &message_line(screen, "nothing-written", &Args::default())
+        });
+    }
+
+    if session.global.yes {
+        let data = restore.apply(session.output.now)?;
+        return print(session, data, |response, screen| {
+            render_unsigned(&response.data, screen) + &render_restored(response, screen)
+        });
+    }
+
+    let preview = render_preview(&restore.preview, session.screen);
+    session.confirm_plan(&preview, "backup-go-on")?;
+    let data = restore.apply(session.output.now)?;
+    print(session, data, render_restored)
+}
+
+async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
+    if kreisnetz_home::Home::new(session.home()).is_reader() {
+        return Err(kreisnetz_home::reader::needs_identity());
+    }
+
+    let is_configured = dir.is_none();
+    let folder = folder(session, dir)?;
+    let backend = open(session).await?;
+    let request = PublisherRequest {
+        county: SELF_ALIAS.to_owned(),
+    };
+    let own = backend.call(&request).await?.data.publisher;
+    let target = folder.join(file_name(own.stable_slug(), session.output.now));
+    if backup::access(session.loaded, &target, || target.exists()) {
+        return Err(Failure::new(ErrorCode::Exists).with("path", target.display()));
+    }
+
+    if session.global.dry_run {
+        let data = BackupData {
+            dry_run: true,
+            file: target.display().to_string(),
+            publisher: own.id.clone(),
+            slug: own.stable_slug().to_owned(),
+            ..BackupData::default()
+        };
+        return print(session, data, render_created);
+    }
+
+    let export = export_catalog(&backend, &own.id).await?;
+
+    // Only create folders inside the home. Elsewhere, a missing folder may be an unmounted disk.
+    if is_configured && folder.starts_with(session.home()) {
+        create_folder(&folder, FOLDER_MODE)?;
+    }
+    let catalog = backup::access(session.loaded, &target, || create_spool(&target))?;
+    fill_spool(&catalog, ChunkReader::new(export.chunks)).await?;
+
+    let slug = own.stable_slug();
+    let now = session.output.now;
+    let files = backend.call(&StatusRequest::default()).await?.data.files;
+    let mut data = backup::create(session.loaded, slug, catalog, &files, &target, now)?;
+
+    // Query the status last, in case an alarm was raised during the export.
+    let status = backend.call(&StatusRequest::default()).await?.data;
+    let reason_to_keep_all = if status.keys.foreign_heads.count > 0 {
+        Some("backup_during_alarm")
+    } else if session.loaded.require_valid().is_err() {
+        // The faulty setting may be a misspelled `backup.keep`.
+        Some("backup_invalid_settings")
+    } else {
+        None
+    };
+    if let Some(reason) = reason_to_keep_all {
+        let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+        let response = response.warn(reason, None);
+        return session
+            .print(&response, render_created)
+            .map(|()| exit_code(&response.data));
+    }
+
+    data.removed = prune(session, &folder, &data)?;
+    print(session, data, render_created)
+}
+
+async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Failure> {
+    let request = ExportRequest {
+        publisher: vec![publisher.to_owned()],
+        for_backup: true,
+    };
+    let export = backend.export(&request).await;
+    export.map_err(|failure| match failure.code() {
+        ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
+        _ => failure,
+    })
+}
+
+/// Creates a file without a name on the disk of `target`.
+fn create_spool(target: &Path) -> Result<File, Failure> {
+    let mut spool = AtomicFile::create(&target.with_extension("catalog"), SECRET_MODE)?;
+    let Some(file) = spool.file() else {
+        return Err(Failure::internal("spool file is not open"));
+    };
+    file.try_clone().map_err(Failure::internal)
+}
+
+async fn fill_spool(spool: &File, reader: ChunkReader) -> Result<(), Failure> {
+    let writer = spool.try_clone().map_err(Failure::internal)?;
+    spawn_blocking(move || copy_to_file(reader, writer))
+        .await
+        .map_err(Failure::internal)?
+}
+
+fn copy_to_file(mut reader: ChunkReader, mut file: File) -> Result<(), Failure> {
+    io::copy(&mut reader, &mut file)
+        .map_err(|error| chunks::into_failure(error, "writing the backup"))?;
+    file.flush().map_err(Failure::internal)
+}
+
+/// Deletes all but the newest `backup.keep` backups of this county, and the last complete one. Does
+/// nothing unless `folder` is the configured backup folder.
+fn prune(
+    session: &Session<'_>,
+    folder: &Path,
+    created: &BackupData,
+) -> Result<Vec<String>, Failure> {
+    let settings = &session.config().backup;
+    if settings.dir.as_os_str().is_empty() || session.home().join(&settings.dir) != folder {
+        return Ok(Vec::new());
+    }
+
+    let is_own = |path: &Path| {
+        path.file_name()
+            .and_then(|name| name.to_str())
+            .is_some_and(|name| belongs_to(name, &created.slug))
+    };
+    // Always keep the new backup. Older backups can have later timestamps if the clock was wrong.
+    let others = backup::list(folder)?.into_iter().filter(|backup_file| {
+        backup_file.file != created.file && is_own(Path::new(&backup_file.file))
+    });
+
+    let others_kept = usize::try_from(settings.keep.saturating_sub(1)).unwrap_or(usize::MAX);
+    let others: Vec<_> = others.collect();
+    let is_complete = |other: &&BackupItem| {
+        backup::verify(Path::new(&other.file)).is_ok_and(|data| exit_code(&data) == 0)
+    };
+    let last_complete = if exit_code(created) == 0 {
+        None
+    } else {
+        others.iter().find(is_complete)
+    };
+
+    let mut removed = Vec::new();
+    for backup_file in others
+        .iter()
+        .skip(others_kept)
+        .filter(|other| Some(*other) != last_complete)
+    {
+        std::fs::remove_file(&backup_file.file)
+            .map_err(|error| kreisnetz_home::io_failure(Path::new(&backup_file.file), &error))?;
+        removed.push(backup_file.file.clone());
+    }
+    Ok(removed)
+}
+
+fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Failure> {
+    let folder = folder(session, dir)?;
+    let items = backup::access(session.loaded, &folder, || backup::list(&folder))?;
+    let response = ApiResponse::new(
+        BackupListData { items },
+        session.output.now,
+        AnswerSource::Node,
+    );
+    session.print(&response, render_list)?;
+    Ok(0)
+}
+
+/// Returns the most recently modified backup in the configured folder.
+pub(super) fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
+    let folder =
+        folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
+    backup::list(&folder)?
+        .into_iter()
+        .map(|backup_file| PathBuf::from(backup_file.file))
+        .max_by_key(|file| {
+            let modified = file.metadata().and_then(|metadata| metadata.modified());
+            (modified.ok(), file.clone())
+        })
+        .ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound)
+                .detail("no_backup")
+                .hint("no_backup")
+                .with("folder", folder.display())
+        })
+}
+
+/// Returns the folder `explicit` if given, or else the configured backup folder.
+fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, Failure> {
+    let folder = explicit.or_else(|| session.config().backup.folder(&Home::new(session.home())));
+    if folder.is_none() {
+        // The faulty setting or file may be the one that names the folder.
+        session.loaded.require_valid()?;
+    }
+    folder.ok_or_else(|| {
+        Failure::new(ErrorCode::MissingInput)
+            .with("flag", "DIR")
+            .hint("backup_dir")
+    })
+}
+
+fn print(
+    session: &mut Session<'_>,
+    data: BackupData,
+    text: fn(&ApiResponse<BackupData>, &Screen) -> String,
+) -> Result<u8, Failure> {
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+    session
+        .print(&response, text)
+        .map(|()| exit_code(&response.data))
+}
+
+const fn exit_code(data: &BackupData) -> u8 {
+    if data.lacking_files.is_empty() && data.left_out.is_empty() {
+        0
+    } else {
+        ErrorCode::FilesIncomplete.exit()
+    }
+}
+
+/// Renders the message `key`, and the files that the backup lacks. Only a complete one gets a ✓.
+fn outcome(data: &BackupData, key: &str, screen: &Screen) -> String {
+    let mark = if exit_code(data) == 0 {
+        Mark::Success
+    } else {
+        Mark::Warning
+    };
+    let mut text = marked_line(screen, mark, key, &message_args(data, screen));
+    for (key, names) in [
+        ("backup-lacking-files", &data.lacking_files),
+        ("backup-left-out", &data.left_out),
+    ] {
+        if !names.is_empty() {
+            let names = format_list(
+                screen.language,
+                names.iter().map(|name| terminal::line(name)),
+                NAMES_MAX,
+            );
+            text += &marked_line(screen, Mark::Warning, key, &args!["names" => names]);
+        }
+    }
+    text
+}
+
+fn render_files_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    if response.data.dry_run {
+        return render_verified(response, screen)
+            + &message_line(screen, "nothing-written", &Args::default());
+    }
+    outcome(&response.data, "backup-files-restored", screen)
+}
+
+fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    let data = &response.data;
+    if data.dry_run {
+        return message_line(screen, "backup-would", &args!["file" => &data.file])
+            + &message_line(screen, "nothing-written", &Args::default());
+    }
+
+    let mut text = outcome(data, "backup-done", screen);
+    text.push_str(&message_line(screen, "backup-without", &Args::default()));
+    if !data.outside.is_empty() {
+        text.push_str(&marked_line(
+            screen,
+            Mark::Warning,
+            "backup-outside",
+            &args!["paths" => data.outside.join(", ")],
+        ));
+    }
+    for file in &data.removed {
+        text.push_str(&message_line(
+            screen,
+            "backup-removed",
+            &args!["file" => terminal::line(file)],
+        ));
+    }
+
+    text + &next_hint(screen, "backup-next", &args!["file" => &data.file])
+}
+
+/// Renders the result of verifying a backup.
+fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    let digits = Fact::new(screen, "backup-digits", &response.data.check_digits);
+    let key = if exit_code(&response.data) == 0 {
+        "backup-holds"
+    } else {
+        "backup-incomplete"
+    };
+    outcome(&response.data, key, screen) + &facts(screen, &[digits])
+}
+
+fn render_preview(data: &BackupData, screen: &Screen) -> String {
+    message_line(screen, "backup-would-restore", &message_args(data, screen))
+        + &render_unsigned(data, screen)
+}
+
+/// Renders the parts of a backup that control the node, but that no signature covers.
+fn render_unsigned(data: &BackupData, screen: &Screen) -> String {
+    let mut text = marked_line(screen, Mark::Warning, "backup-review", &Args::default());
+    if let Some(digits) = &data.network_check_digits {
+        text += &message_line(screen, "backup-charter", &args!["digits" => digits]);
+    }
+    for (name, content) in [
+        ("config.toml", &data.settings),
+        ("policy.toml", &data.policy),
+    ] {
+        let Some(content) = content else { continue };
+        text += &format!("{name}:\n");
+        for line in content.lines().filter(|line| !terminal::is_blank(line)) {
+            text += &format!("  {}\n", terminal::line(line));
+        }
+    }
+    text
+}
+
+fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let mut details = vec![Fact::new(screen, "backup-digits", &data.check_digits)];
+    if let Some(replaced) = &data.replaced {
+        details.push(Fact::new(screen, "backup-replaced", replaced));
+    }
+
+    outcome(data, "backup-restored", screen)
+        + &facts(screen, &details)
+        + &next_hint(screen, "backup-restored-next", &Args::default())
+}
+
+/// Renders one line per backup, newest first.
+fn render_list(response: &ApiResponse<BackupListData>, screen: &Screen) -> String {
+    if response.data.items.is_empty() {
+        return message_line(screen, "backup-none", &Args::default());
+    }
+    let lines = response.data.items.iter().map(|backup_file| {
+        let bytes = if screen.is_terminal {
+            size(screen.language, backup_file.bytes)
+        } else {
+            backup_file.bytes.to_string()
+        };
+        format!("{}\t{bytes}\n", terminal::line(&backup_file.file))
+    });
+    lines.collect()
+}
+
+fn message_args(data: &BackupData, screen: &Screen) -> Args {
+    let day = data
+        .created
+        .map(|created| utc_day(screen.language, created))
+        .unwrap_or_default();
+    args![
+        "file" => &data.file,
+        "size" => size(screen.language, data.bytes),
+        "home" => data.home.as_deref().unwrap_or_default(),
+        "county" => terminal::line(&data.slug),
+        "day" => day,
+        "seq" => data.seq.to_string(),
+        "records" => data.records,
+        "members" => data.members,
+    ]
+}

@@ -1,0 +1,477 @@
+//! `charter`: shows, proposes, signs and accepts charter versions.
+
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{
+    AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
+    CharterOperation, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest,
+    terminal,
+};
+use kreisnetz_catalog::Chain;
+use kreisnetz_home::{PLAIN_MODE, charter_file, identity_file, replace, require_absent, write_new};
+use kreisnetz_lifecycle::{charter, founding};
+use kreisnetz_wording::charter::{change, name, name_with_digits, names};
+
+use super::recover::{drop_root_with_sheets, read_sheet};
+use crate::connect::{Backend, open};
+use crate::invocation::{Invocation, block_on};
+use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
+use crate::render::members::lapsing;
+use crate::render::screen::{Mark, Screen};
+use crate::secret_screen::SecretScreen;
+use crate::session::Session;
+use crate::shell::shell_quote;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "charter", alias = "satzung")]
+pub(super) struct CharterArgs {
+    #[command(subcommand)]
+    action: Option<CharterAction>,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum CharterAction {
+    #[command(aliases = ["zeige", "zeigen", "anzeigen"])]
+    Show {
+        #[arg(value_name = "FILE")]
+        file: Option<PathBuf>,
+        #[arg(short = 'o', value_name = "FILE", conflicts_with = "file")]
+        output: Option<PathBuf>,
+    },
+    #[command(alias = "vorschlagen")]
+    Propose(Box<ProposeArgs>),
+    #[command(aliases = ["unterzeichnen", "signieren"])]
+    Sign {
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        #[arg(long, value_name = "FILE")]
+        sheet: Vec<PathBuf>,
+    },
+    #[command(alias = "uebernehmen")]
+    Take {
+        #[arg(value_name = "FILE")]
+        file: PathBuf,
+        #[arg(long)]
+        without_majority: bool,
+    },
+}
+
+#[derive(clap::Args, Debug)]
+struct ProposeArgs {
+    #[arg(short = 'o', value_name = "FILE")]
+    output: PathBuf,
+    #[arg(long, value_name = "COUNTY|FILE", num_args = 1..)]
+    trustee: Vec<String>,
+    #[arg(long, value_name = "COUNTY")]
+    remove_trustee: Vec<String>,
+    #[arg(long, value_name = "COUNTY")]
+    drop: Vec<String>,
+    #[arg(long, value_name = "COUNTY=HOST")]
+    address: Vec<String>,
+    #[arg(long, value_name = "COUNTY|REF")]
+    block: Vec<String>,
+    #[arg(long, value_name = "COUNTY|REF")]
+    unblock: Vec<String>,
+    #[arg(long, value_name = "NAME")]
+    name: Option<String>,
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: CharterArgs) -> Result<u8, Failure> {
+    let sheets = match &args.action {
+        Some(CharterAction::Sign { sheet, .. }) => sheet.as_slice(),
+        _ => &[],
+    };
+    drop_root_with_sheets(&invocation, sheets)?;
+    invocation.with_session(|session| block_on(run(session, args)))
+}
+
+async fn run(session: &mut Session<'_>, args: CharterArgs) -> Result<u8, Failure> {
+    let (action, mut response) = match args.action {
+        None => (Action::Show, show(session, None).await?),
+        Some(CharterAction::Show { file: None, output }) => {
+            (Action::Show, show(session, output).await?)
+        }
+        Some(CharterAction::Show {
+            file: Some(file), ..
+        }) => (
+            Action::Show,
+            examine(session, &read(session, &file)?).await?,
+        ),
+        Some(CharterAction::Propose(args)) => (Action::Propose, propose(session, *args).await?),
+        Some(CharterAction::Sign { file, sheet }) => {
+            (Action::Sign, sign(session, &file, &sheet).await?)
+        }
+        Some(CharterAction::Take {
+            file,
+            without_majority,
+        }) => (Action::Take, take(session, &file, without_majority).await?),
+    };
+
+    response.data.dry_run = session.global.dry_run;
+    session.print(&response, |response, screen| {
+        render(&response.data, action, screen)
+    })?;
+    Ok(0)
+}
+
+async fn show(session: &Session<'_>, output: Option<PathBuf>) -> ApiResult<CharterData> {
+    let contents = output.is_some();
+    let mut response = open(session)
+        .await?
+        .call(&CharterRequest { contents })
+        .await?;
+    if let Some(path) = output {
+        write(session, &path, &mut response.data)?;
+    }
+    Ok(response)
+}
+
+/// Describes the charter `chain`, using the local node's data if possible.
+async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData> {
+    let operation = CharterOperation::Examine(hex::encode(chain.encode()));
+    match send(session, &operation).await {
+        Err(failure)
+            if matches!(
+                failure.code(),
+                ErrorCode::NotInitialised | ErrorCode::NetworkMismatch
+            ) =>
+        {
+            let response = ApiResponse::new(
+                charter::describe(chain),
+                session.output.now,
+                AnswerSource::Files,
+            );
+            Ok(response.warn("charter_no_node", None))
+        }
+        response => response,
+    }
+}
+
+/// Resolves each `COUNTY=HOST` to one or more `COUNTY=MULTIADDRESS`.
+fn resolve_hosts(inputs: Vec<String>) -> Result<Vec<String>, Failure> {
+    let mut resolved = Vec::new();
+    for input in inputs {
+        match input.split_once('=') {
+            Some((county, host)) if !host.is_empty() && !host.starts_with('/') => {
+                let addresses = founding::resolve(host, founding::DEFAULT_PORT)?;
+                resolved.extend(
+                    addresses
+                        .iter()
+                        .map(|address| format!("{county}={address}")),
+                );
+            }
+            _ => resolved.push(input),
+        }
+    }
+    Ok(resolved)
+}
+
+async fn propose(session: &Session<'_>, args: ProposeArgs) -> ApiResult<CharterData> {
+    let is_file = |text: &String| {
+        text.contains('/')
+            || text.ends_with(".cbor")
+            || session.as_user(text.as_ref(), || Path::new(text).is_file())
+    };
+    let (files, trustee): (Vec<_>, _) = args.trustee.into_iter().partition(is_file);
+    let read = |name: &String| {
+        let path = Path::new(name);
+        let identity = session.as_user(path, || identity_file::read(path))?;
+        Ok(hex::encode(identity.bytes()))
+    };
+
+    let proposal = CharterProposal {
+        name: args.name,
+        trustee,
+        identities: files.iter().map(read).collect::<Result<_, Failure>>()?,
+        remove_trustee: args.remove_trustee,
+        drop: args.drop,
+        address: resolve_hosts(args.address)?,
+        block: args
+            .block
+            .into_iter()
+            .map(|name| kreisnetz_entries::reference::from_page_url(&name).unwrap_or(name))
+            .collect(),
+        unblock: args.unblock,
+    };
+
+    let mut response = send(session, &CharterOperation::Propose(proposal)).await?;
+    write(session, &args.output, &mut response.data)?;
+    Ok(response)
+}
+
+async fn sign(
+    session: &mut Session<'_>,
+    file: &Path,
+    sheets: &[PathBuf],
+) -> ApiResult<CharterData> {
+    let mut chain = read(session, file)?;
+    let sheets = sheets.iter().map(|path| read_sheet(session, path));
+    let mut sheets: Vec<_> = sheets.collect::<Result<_, Failure>>()?;
+    let mut response = examine(session, &chain).await?;
+    charter::require_signable(&chain, &response.data)?;
+
+    if !session.global.dry_run {
+        confirm(session, &response.data, "charter-sign-go-on")?;
+        let secret = SecretScreen::new(session);
+        if sheets.is_empty() {
+            sheets.push(secret.read_key(1)?.into());
+        }
+        charter::sign(&mut chain, &sheets, |number| secret.read_key(number))?;
+        session.as_user(file, || replace(file, PLAIN_MODE, &chain.encode()))?;
+        response = examine(session, &chain).await?;
+    }
+    response.data.file = Some(file.display().to_string());
+    Ok(response)
+}
+
+async fn take(
+    session: &mut Session<'_>,
+    file: &Path,
+    without_majority: bool,
+) -> ApiResult<CharterData> {
+    let mut request = ApplyCharter {
+        contents: hex::encode(read(session, file)?.encode()),
+        replaces: None,
+        without_majority,
+        dry_run: true,
+    };
+    let plan = send(session, &CharterOperation::Take(request.clone())).await?;
+    if session.global.dry_run {
+        return Ok(plan);
+    }
+
+    if let Some(effect) = plan.data.effect.as_ref().filter(|effect| effect.by_hand) {
+        confirm(session, &plan.data, "charter-take-go-on").map_err(|failure| {
+            match failure.code() {
+                ErrorCode::MissingInput => failure
+                    .hint("digits")
+                    .with("digits", &plan.data.check_digits),
+                _ => failure,
+            }
+        })?;
+        request.replaces = Some(effect.held.clone());
+    }
+
+    request.dry_run = false;
+    send(session, &CharterOperation::Take(request)).await
+}
+
+fn read(session: &Session<'_>, path: &Path) -> Result<Chain, Failure> {
+    session.as_user(path, || charter_file::read(path))
+}
+
+/// Writes the charter to a new file. Fails if the file exists, because overwriting it could destroy
+/// collected signatures.
+fn write(session: &Session<'_>, path: &Path, data: &mut CharterData) -> Result<(), Failure> {
+    let contents = hex::decode(data.contents.take().unwrap_or_default());
+    data.file = Some(path.display().to_string());
+    if session.global.dry_run {
+        return session.as_user(path, || require_absent(path));
+    }
+    let contents = contents.map_err(Failure::internal)?;
+    session.as_user(path, || write_new(path, PLAIN_MODE, &contents))
+}
+
+pub(super) async fn send(
+    session: &Session<'_>,
+    operation: &CharterOperation,
+) -> ApiResult<CharterData> {
+    match open(session).await? {
+        Backend::Node(client, _) => client.call(operation).await,
+        Backend::Store(stopped) => stopped.charter(operation),
+    }
+}
+
+fn confirm(session: &mut Session<'_>, data: &CharterData, prompt_key: &str) -> Result<(), Failure> {
+    if session.global.yes {
+        return Ok(());
+    }
+    session.confirm_plan(&render_details(data, session.screen), prompt_key)
+}
+
+/// The `charter` subcommand whose result is being rendered.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+enum Action {
+    Show,
+    Propose,
+    Sign,
+    Take,
+}
+
+/// Renders a charter version, the action taken and the next step.
+fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
+    let file = data.file.as_deref().map(shell_quote).unwrap_or_default();
+    let args = args!["file" => file, "version" => data.version];
+    let is_current = data
+        .effect
+        .as_ref()
+        .is_some_and(|effect| effect.relation == CharterRelation::Held);
+    if action == Action::Take && is_current {
+        return message_line(screen, "charter-held", &args);
+    }
+
+    let mut out = render_details(data, screen);
+    if action == Action::Show && data.file.is_none() {
+        return out;
+    }
+    if data.dry_run {
+        return out + &message_line(screen, "nothing-written", &args);
+    }
+
+    let done_key = match action {
+        Action::Show | Action::Propose => "charter-written",
+        Action::Sign => "charter-signed",
+        Action::Take => "charter-taken",
+    };
+    out += &marked_line(screen, Mark::Success, done_key, &args);
+    if matches!(action, Action::Propose | Action::Sign) {
+        out += &command(screen, next_step_key(data), &args);
+    }
+    out
+}
+
+/// Returns the key of the command that follows proposing or signing a version.
+fn next_step_key(data: &CharterData) -> &'static str {
+    match &data.predecessor {
+        None => "charter-next-found",
+        Some(before) if before.signed.len() as u64 >= before.needed => "charter-next-take",
+        Some(_) => "charter-next-sign",
+    }
+}
+
+/// Renders the details of a charter version for the user to review.
+fn render_details(data: &CharterData, screen: &Screen) -> String {
+    if data.trustees.is_empty() && data.predecessor.is_none() {
+        return message_line(screen, "charter-unfounded", &Args::default());
+    }
+
+    let mut text = facts(
+        screen,
+        &[
+            Fact::new(screen, "charter-name", &data.name),
+            Fact::new(screen, "charter-version", data.version.to_string()),
+            Fact::new(screen, "charter-digits", &data.check_digits),
+        ],
+    );
+    text += &render_terms(data, screen);
+    if let Some(predecessor) = &data.predecessor {
+        text += &render_predecessor(predecessor, screen);
+        let is_block =
+            |change: &CharterChange| matches!(change.kind.as_str(), "blocked" | "entry_blocked");
+        if predecessor.changes.iter().any(is_block) {
+            text += &marked_line(
+                screen,
+                Mark::Warning,
+                "charter-block-final",
+                &Args::default(),
+            );
+        }
+    }
+
+    let warn = |key: &str, args: &Args| marked_line(screen, Mark::Warning, key, args);
+    if data
+        .trustees
+        .iter()
+        .all(|trustee| trustee.addresses.is_empty())
+    {
+        text += &warn("charter-unreachable", &Args::default());
+    }
+
+    if let Some(effect) = &data.effect {
+        text += &render_effect(effect, screen);
+    }
+    text
+}
+
+/// Renders what taking a version would change for this node.
+fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
+    let heading = screen.language.say("charter-changes-held");
+    let changes = effect
+        .changes
+        .iter()
+        .map(|one| change(screen.language, one));
+    let mut text = render_list(screen, &heading, changes);
+    text += &lapsing(&effect.lapsing, screen);
+
+    let warn = |key: &str| marked_line(screen, Mark::Warning, key, &Args::default());
+    if effect.other_identity {
+        text += &warn("charter-other-identity");
+    }
+    if effect.relation == CharterRelation::Fork {
+        text += &warn("charter-fork");
+    }
+    text
+}
+
+fn render_terms(data: &CharterData, screen: &Screen) -> String {
+    let heading = |key| screen.language.say(key);
+    let mut text = screen.bold(&heading("charter-trustees")) + "\n";
+    for trustee in &data.trustees {
+        text += &indented(screen, 2, &name_with_digits(&trustee.party));
+        for address in &trustee.addresses {
+            text += &indented(screen, 4, address);
+        }
+    }
+
+    let former = data.further_members.iter().map(name_with_digits);
+    let blocked = data.blocked.iter().map(name_with_digits);
+    let entries = data
+        .blocked_entries
+        .iter()
+        .map(|entry| format!("{}: {}", name(&entry.party), entry.slug));
+    text += &render_list(screen, &heading("charter-former"), former);
+    text += &render_list(screen, &heading("charter-blocked"), blocked);
+    text += &render_list(screen, &heading("charter-blocked-entries"), entries);
+    text
+}
+
+fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> String {
+    let args = args![
+        "version" => predecessor.charter.version,
+        "digits" => &predecessor.charter.check_digits,
+        "have" => predecessor.signed.len(),
+        "need" => predecessor.needed,
+        "signed" => names(&predecessor.signed),
+        "unsigned" => names(&predecessor.unsigned),
+    ];
+
+    let mut signatures = vec![screen.language.text("charter-signatures", &args)];
+    if !predecessor.signed.is_empty() {
+        signatures.push(screen.language.text("charter-signers", &args));
+    }
+    if !predecessor.unsigned.is_empty() {
+        signatures.push(screen.language.text("charter-not-signed", &args));
+    }
+
+    let changes = predecessor
+        .changes
+        .iter()
+        .map(|one| change(screen.language, one));
+    let heading = screen.language.text("charter-changes", &args);
+    render_list(screen, &heading, changes.chain(signatures))
+}
+
+/// Renders `lines` under a heading. Empty if there are no lines.
+pub(super) fn render_list(
+    screen: &Screen,
+    heading: &str,
+    lines: impl Iterator<Item = String>,
+) -> String {
+    let lines: String = lines.map(|line| indented(screen, 2, &line)).collect();
+    if lines.is_empty() {
+        return lines;
+    }
+    format!("{}\n{lines}", screen.bold(heading))
+}
+
+fn indented(screen: &Screen, indent: usize, line: &str) -> String {
+    hanging(
+        screen,
+        &" ".repeat(indent),
+        indent,
+        &terminal::line(line),
+        None,
+    )
+}

@@ -1,0 +1,397 @@
+//! `connect`: creates a reader's home from an invitation, a public page or a bundle, and fills it.
+
+use std::path::Path;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{
+    AnswerSource, ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, SyncData,
+    SyncProgressRequest,
+};
+use kreisnetz_api::{ApplyCharter, CharterChange, CharterData, CharterOperation};
+use kreisnetz_catalog::Chain;
+use kreisnetz_home::config::{LoadedConfig, load};
+use kreisnetz_home::{Home, charter_file};
+use kreisnetz_lifecycle::connect::{Network, NewHome, Origin, base_url, is_invitation, moved_to};
+use kreisnetz_wording::charter::change;
+
+use super::charter;
+use super::{import, sync};
+use crate::bundle_file::{Download, is_url, require_no_login};
+use crate::connect::{Node, embedded, node_or_embedded};
+use crate::embedded::uninterrupted;
+use crate::interrupt;
+use crate::invocation::{Invocation, block_on};
+use crate::render::layout::{marked_line, message_line, next_hint};
+use crate::render::screen::{Mark, Screen};
+use crate::session::Session;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "connect", alias = "verbinden")]
+pub(super) struct ConnectArgs {
+    /// The invitation, URL or bundle file. An invitation can consist of several words if a mail
+    /// program has wrapped it.
+    #[arg(value_name = "INVITATION", required = true)]
+    words: Vec<String>,
+}
+
+#[derive(Clone, Copy)]
+enum Input<'a> {
+    Invitation(&'a str),
+    Page(&'a str),
+    Bundle(&'a Path),
+}
+
+impl<'a> Input<'a> {
+    fn of(text: &'a str) -> Result<Self, Failure> {
+        if is_url(text) {
+            require_no_login(text)?;
+            Ok(Self::Page(base_url(text)))
+        } else if Path::new(text).exists() {
+            Ok(Self::Bundle(Path::new(text)))
+        } else if is_invitation(text) {
+            Ok(Self::Invitation(text))
+        } else {
+            let failure = Failure::new(ErrorCode::Usage).detail("connect_source");
+            Err(failure.with("source", text))
+        }
+    }
+}
+
+/// The result of filling a home with catalogs.
+struct Filled {
+    totals: ApiResponse<SyncData>,
+    /// The report of the import, if the catalogs came from a bundle.
+    imported: Option<ApiResponse<ImportData>>,
+}
+
+/// What the user has to do next.
+#[derive(Clone, Copy)]
+struct Advice {
+    /// Whether nothing that the user typed names the charter.
+    should_compare: bool,
+    needs_vouches: bool,
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Result<u8, Failure> {
+    invocation.drop_root()?;
+    let loaded = invocation.load_with(|mut sources| {
+        sources.location.prefer_writable(&sources.variables);
+        load(sources)
+    })?;
+    let text = args.words.join(" ");
+    invocation.with_settings(&loaded, |session| block_on(run(session, &text)))
+}
+
+async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
+    let loaded = session.loaded;
+    let mut input = Input::of(text)?;
+    let home = Home::new(loaded.home());
+    home.require_owner()?;
+    interrupt::set_home_new(!home.is_initialised());
+    if let Input::Page(url) = input {
+        // Only checks the URL.
+        loaded.set("network.site", url, false, true)?;
+    }
+
+    let moved;
+    let (network, site) = match find_network(loaded, input).await {
+        // A short address often redirects only to the start page.
+        Err(failure) if is_url(text) && failure.code() == ErrorCode::ImportInvalid => {
+            moved = moved_to(loaded, text).await.ok_or(failure)?;
+            input = Input::Page(&moved);
+            find_network(loaded, input).await?
+        }
+        found => found?,
+    };
+    if !session.global.dry_run {
+        require_dialable(session, &network).await?;
+    }
+
+    let is_new = !home.is_initialised();
+    let is_invited = matches!(input, Input::Invitation(_));
+    let has_switched = !is_new && follow_charter(session, &network.charter, is_invited).await?;
+
+    let data = ConnectData {
+        dry_run: session.global.dry_run,
+        network: network.charter.name.clone(),
+        check_digits: network.charter.check_digits().to_string(),
+        catalogs: 0,
+        entries: 0,
+        private_ranges: network.private_ranges.clone(),
+    };
+    let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+    let mut flawed = None;
+    if !session.global.dry_run {
+        let filled = set_up_home(session, &network, input, site.as_ref(), is_new).await?;
+        // The peers may have had a later version.
+        let in_force = charter_file::load(&home)?;
+        response.data.network.clone_from(&in_force.name);
+        response.data.check_digits = in_force.check_digits().to_string();
+        response.data.catalogs = filled.totals.data.catalogs;
+        response.data.entries = filled.totals.data.entries;
+        response.warnings = filled.totals.warnings;
+        flawed = filled.imported.filter(|report| is_flawed(&report.data));
+    }
+    if let (Some(site), Input::Page(url)) = (site, input) {
+        response = sync::from_site(response, url, &site);
+    }
+
+    let advice = Advice {
+        should_compare: !is_invited && (is_new || has_switched),
+        needs_vouches: has_switched && !home.is_reader(),
+    };
+    session.print(&response, |response, screen| {
+        let flaws = flawed.as_ref().map(|report| import::render(report, screen));
+        flaws.unwrap_or_default() + &render(&response.data, advice, screen)
+    })?;
+    Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
+}
+
+/// Fails if a running node would refuse the network's addresses. It reads its rules only at start.
+async fn require_dialable(session: &Session<'_>, network: &Network) -> Result<(), Failure> {
+    if network.private_ranges.is_empty() || !session.client().is_running().await {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::HomeInUse)
+        .detail("connect")
+        .hint("connect")
+        .with("ranges", network.private_ranges.join(", ")))
+}
+
+/// Finds the network that `input` names. If a page's network cannot be reached, uses the bundle
+/// that the page offers, and returns that too.
+async fn find_network(
+    loaded: &LoadedConfig,
+    input: Input<'_>,
+) -> Result<(Network, Option<Download>), Failure> {
+    let network = match input {
+        Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
+        Input::Bundle(path) => Network::from_bundle(path)?,
+        Input::Page(url) => match Network::from_page(loaded, url).await {
+            Ok(network) => network,
+            Err(failure) => {
+                let site = sync::site_instead(loaded, url, failure).await?;
+                let network = Network::from_bundle(site.path())?;
+                return Ok((network, Some(site)));
+            }
+        },
+    };
+    Ok((network, None))
+}
+
+/// Fills the home and saves the network's settings. A home that `is_new` is created first, and is
+/// removed again on failure.
+async fn set_up_home(
+    session: &mut Session<'_>,
+    network: &Network,
+    input: Input<'_>,
+    site: Option<&Download>,
+    is_new: bool,
+) -> Result<Filled, Failure> {
+    let loaded = session.loaded;
+    let home = Home::new(loaded.home());
+    let new_home = if is_new {
+        Some(uninterrupted(|| NewHome::create(&home, &network.charter))?)
+    } else {
+        // Its charter may have changed already, so it needs the addresses even if the sync fails.
+        uninterrupted(|| network.save(loaded))?;
+        None
+    };
+
+    let source = match site {
+        Some(download) => Input::Bundle(download.path()),
+        None => input,
+    };
+    let filled = fill(session, network, source)
+        .await
+        .map_err(|failure| match input {
+            Input::Page(url) if failure.context().contains_key("file") => failure.with("file", url),
+            _ => failure,
+        })?;
+
+    uninterrupted(|| {
+        if is_new {
+            network.save(loaded)?;
+        }
+        if let Input::Page(url) = input {
+            loaded.set("network.site", url, false, false)?;
+        }
+        if let Some(new_home) = new_home {
+            new_home.keep();
+        }
+        interrupt::set_home_new(false);
+        Ok(filled)
+    })
+}
+
+fn is_flawed(import: &ImportData) -> bool {
+    !import.refused.is_empty() || import.end != BundleIntegrity::Whole
+}
+
+/// Makes an existing home follow the charter `new`. Its identity and entries stay.
+///
+/// Returns whether this took a confirmation, because `new` is neither an earlier version of the
+/// home's charter nor a later one that its trustees have signed.
+async fn follow_charter(
+    session: &mut Session<'_>,
+    new: &Chain,
+    is_invited: bool,
+) -> Result<bool, Failure> {
+    let own = charter_file::load(&Home::new(session.home()))?;
+    if own.digest() == new.digest() {
+        return Ok(false);
+    }
+    let mismatch = Failure::new(ErrorCode::NetworkMismatch)
+        .detail("connect")
+        .with("home", session.home().display())
+        .with("name", &new.name);
+    if own.network() != new.network() {
+        return Err(mismatch);
+    }
+
+    let mut request = ApplyCharter {
+        contents: hex::encode(new.encode()),
+        replaces: Some(own.digest().to_string()),
+        without_majority: true,
+        dry_run: true,
+    };
+    let plan = charter::send(session, &CharterOperation::Take(request.clone())).await?;
+    let switch = plan.data.effect.as_ref().filter(|effect| effect.by_hand);
+    if let Some(effect) = switch {
+        // A web server must not be able to lead a member away from its network.
+        if !is_invited && !effect.is_only_member {
+            return Err(mismatch.hint("invitation"));
+        }
+        let statement = render_switch(&own, new, &plan.data, session.screen);
+        if session.needs_confirmation() {
+            session.confirm_statement(&statement, "connect-replace")?;
+        } else {
+            session.output.note(statement.trim_end());
+        }
+    }
+
+    request.dry_run = session.global.dry_run;
+    charter::send(session, &CharterOperation::Take(request)).await?;
+    Ok(switch.is_some())
+}
+
+/// Renders both charters, and the blocks that end with the switch.
+fn render_switch(own: &Chain, new: &Chain, plan: &CharterData, screen: &Screen) -> String {
+    let values = args![
+        "own" => &own.name,
+        "own_version" => own.number(),
+        "own_digits" => own.check_digits().to_string(),
+        "new" => &new.name,
+        "new_version" => new.number(),
+        "new_digits" => new.check_digits().to_string(),
+    ];
+    let mut text = marked_line(screen, Mark::Warning, "connect-other-charter", &values);
+
+    let changes = if new.predecessor() == Some(own.digest()) {
+        plan.predecessor.as_ref().map(|before| &before.changes)
+    } else {
+        plan.effect.as_ref().map(|effect| &effect.changes)
+    };
+    let ending: Vec<_> = changes
+        .into_iter()
+        .flatten()
+        .filter(|change| matches!(change.kind.as_str(), "unblocked" | "entry_unblocked"))
+        .collect();
+    if ending.is_empty() {
+        return text;
+    }
+
+    let lines = ending.iter().map(|one| change(screen.language, one));
+    text += &charter::render_list(screen, &screen.language.say("connect-blocks-end"), lines);
+    text += &message_line(screen, "connect-blocks-repeat", &Args::default());
+    let flags: String = ending.into_iter().filter_map(block_flag).collect();
+    text + &format!("  charter propose -o next.cbor{flags}\n")
+}
+
+/// Returns the flag that repeats an ended block. It has the id, since the other network may not know
+/// the publisher yet.
+fn block_flag(ended: &CharterChange) -> Option<String> {
+    let id = &ended.party.as_ref()?.id;
+    Some(match &ended.value {
+        Some(slug) => format!(" --block {id}/{slug}"),
+        None => format!(" --block {id}"),
+    })
+}
+
+/// Fills a new home with catalogs from the network or a bundle.
+async fn fill(
+    session: &mut Session<'_>,
+    network: &Network,
+    input: Input<'_>,
+) -> Result<Filled, Failure> {
+    let node = start(session, network).await?;
+    let filled = if let Input::Bundle(path) = input {
+        let imported = import::send(session, &node, path).await?;
+        let counts = imported.data.catalogs;
+        if counts.stored + counts.held == 0 {
+            let failure = Failure::new(ErrorCode::HashMismatch).detail("connect_bundle");
+            return Err(failure.with("file", path.display()));
+        }
+        Filled {
+            totals: node.call(&SyncProgressRequest {}).await?,
+            imported: Some(imported),
+        }
+    } else {
+        Filled {
+            totals: sync::with_progress(session, &node).await?,
+            imported: None,
+        }
+    };
+    node.stop()?;
+    Ok(filled)
+}
+
+/// Returns a running node that knows the network's contact addresses.
+async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
+    if !session.client().is_running().await {
+        let settings = network.settings(session.loaded);
+        return embedded(&settings, network.contacts.clone(), session.timeout_flag());
+    }
+    let node = node_or_embedded(session).await?;
+    for contact in &network.contacts {
+        for address in contact.addresses() {
+            let address = format!("{address}/p2p/{}", contact.peer());
+            // The sync reports it if no node at all is reached.
+            let _ = node.call(&DialRequest { address }).await;
+        }
+    }
+    Ok(node)
+}
+
+fn render(data: &ConnectData, advice: Advice, screen: &Screen) -> String {
+    let values = args![
+        "network" => &data.network,
+        "counts" => sync::counts(screen, data.catalogs, data.entries),
+        "digits" => &data.check_digits,
+        "ranges" => data.private_ranges.join(", ")
+    ];
+
+    let mut out = if data.dry_run {
+        message_line(screen, "connect-would", &values)
+    } else {
+        marked_line(screen, Mark::Success, "connect-done", &values)
+    };
+    out += &message_line(screen, "connect-digits", &values);
+    if advice.should_compare {
+        out += &message_line(screen, "connect-compare", &values);
+    }
+
+    if data.dry_run {
+        return out;
+    }
+    if !data.private_ranges.is_empty() {
+        out += &message_line(screen, "connect-private", &values);
+    }
+    let next = if advice.needs_vouches {
+        "connect-next-init"
+    } else {
+        "connect-next"
+    };
+    out + &next_hint(screen, next, &Args::default())
+}

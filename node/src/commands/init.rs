@@ -1,0 +1,497 @@
+//! `init`: creates a county's identity and its node's home.
+
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{Admission, moment_of};
+use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
+use kreisnetz_api::{PublisherRequest, VouchersRequest};
+use kreisnetz_entries::county::{find_strict, parse_ags};
+use kreisnetz_home::config::{Sources, load};
+use kreisnetz_home::entropy::Entropy;
+use kreisnetz_home::{Home, identity_file};
+use kreisnetz_identity::Class;
+use kreisnetz_lifecycle::application;
+use kreisnetz_lifecycle::founding::Founder;
+use kreisnetz_lifecycle::init::{self, InitRequest, RootKeys};
+use kreisnetz_wording::labels;
+
+use crate::connect::{open, open_store};
+use crate::invocation::{Invocation, block_on};
+use crate::render::command_names::translate_joined;
+use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
+use crate::render::screen::{Mark, Screen};
+use crate::secret_screen::SecretScreen;
+use crate::session::Session;
+use crate::style;
+
+#[derive(clap::Parser, Clone, Debug)]
+#[command(name = "init", alias = "einrichten")]
+pub(super) struct InitArgs {
+    #[arg(long, value_name = "X")]
+    county: Option<String>,
+    #[arg(long, value_name = "NAME")]
+    name: Option<String>,
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["county", "name"])]
+    partner: Option<String>,
+    #[arg(long, value_name = "MAIL")]
+    contact: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    sheet: Option<PathBuf>,
+    #[arg(long, value_name = "2/3")]
+    root_keys: Option<RootKeys>,
+    #[arg(long, value_name = "FILE")]
+    network: Option<PathBuf>,
+    #[arg(long, conflicts_with = "network")]
+    found: bool,
+    #[arg(long, value_name = "HOST", requires = "found")]
+    address: Vec<String>,
+    #[arg(long, value_name = "env|none|URL")]
+    proxy: Option<String>,
+    #[arg(long, conflicts_with = "found")]
+    new_identity: bool,
+}
+
+impl InitArgs {
+    const fn lacks_county(&self) -> bool {
+        self.county.is_none() && self.partner.is_none()
+    }
+
+    /// Adds the answers that a home with an identity already has.
+    fn completed(&self, session: &Session<'_>) -> Self {
+        let mut args = self.clone();
+        let home = Home::new(session.home());
+        if !home.is_initialised() || home.is_reader() {
+            return args;
+        }
+
+        let contact = &session.config().node.contact;
+        if args.contact.is_none() && !contact.is_empty() {
+            args.contact = Some(contact.clone());
+        }
+        if args.lacks_county()
+            && let Ok(identity) = identity_file::read(&home.identity())
+        {
+            let name = Some(identity.name().to_owned());
+            args.county = identity.ags().map(|ags| ags.to_string());
+            match identity.class() {
+                Class::County => {}
+                Class::Municipality => args.name = name,
+                Class::Partner => args.partner = name,
+            }
+        }
+        args
+    }
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result<u8, Failure> {
+    let home = invocation.home();
+    home.chown_to_service_user()?;
+    let mut flags = Vec::new();
+    if home.is_used_by_root() {
+        let loaded = load(invocation.sources())?;
+        let screen = style::screen(invocation.process, &invocation.global, &loaded.config);
+        flags = prepare_as_root(&mut invocation.session(&loaded, &screen), &args)?;
+    }
+    home.become_owner(&flags)?;
+    let sources = invocation.sources();
+    invocation.with_session(|session| run(session, &args, sources))
+}
+
+/// Runs the steps of `init` that may need root. Returns the user's answers as command-line flags.
+fn prepare_as_root(session: &mut Session<'_>, args: &InitArgs) -> Result<Vec<String>, Failure> {
+    let args = &args.completed(session);
+    let (request, host) = build_request(session, args)?;
+
+    let home = Home::new(session.home());
+    let sheet_folder = args.sheet.as_deref().and_then(Path::parent);
+    if let Some(folder) = sheet_folder.filter(|folder| !folder.as_os_str().is_empty())
+        && !session.global.dry_run
+        && (home.is_reader() || !home.is_initialised())
+    {
+        home.create_for_owner(folder)?;
+    }
+    Ok(answer_flags(args, &request, host))
+}
+
+/// Returns a flag for each value that `args` lacks, so that the user is not asked twice.
+fn answer_flags(args: &InitArgs, request: &InitRequest, host: Option<String>) -> Vec<String> {
+    let mut flags = Vec::new();
+    if args.lacks_county() {
+        flags.push(format!("--county={}", request.county));
+    }
+    if args.name.is_none()
+        && let Some(name) = &request.name
+    {
+        flags.push(format!("--name={name}"));
+    }
+    if args.contact.is_none() {
+        flags.push(format!("--contact={}", request.contact));
+    }
+    if args.address.is_empty()
+        && let Some(host) = host
+    {
+        flags.push(format!("--address={host}"));
+    }
+    if args.proxy.is_none() {
+        flags.push(format!("--proxy={}", request.proxy));
+    }
+    flags
+}
+
+fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u8, Failure> {
+    let args = &args.completed(session);
+    let (mut request, host) = build_request(session, args)?;
+    if args.found {
+        let hosts: Vec<_> = args.address.iter().cloned().chain(host).collect();
+        request.found = Some(Founder::new(&hosts, session.config())?);
+    }
+
+    let clock = session.loaded.clock()?;
+    let variables = session.loaded.variables();
+    let entropy =
+        |label: &str| Entropy::from_variables(variables, label).map_err(Failure::internal);
+    let result = init::init_with(&request, clock, entropy, &mut SecretScreen::new(session))?;
+    if result.unchanged {
+        session
+            .output
+            .note(&session.screen.language.say("init-unchanged"));
+    }
+
+    let mut response = ApiResponse::new(result.data, moment_of(clock.now()), AnswerSource::Node);
+    if let Some(founder) = &request.found {
+        for ip in &founder.private_ips {
+            response = response.warn("founder_private", Some(ip.to_string()));
+        }
+    } else if !request.dry_run && response.data.network.trustees > 0 {
+        // The identity exists by now and its check digits must be printed, whatever happens here.
+        match apply(session, sources, &response.data) {
+            Ok(application) => response.data.application = application,
+            Err(failure) => {
+                let cause = failure.message(session.screen.language);
+                response = response.warn("application", Some(cause));
+            }
+        }
+    }
+
+    session.print(&response, |response, screen| {
+        match &response.data.application {
+            Some(application) if result.unchanged => render_application(application, screen),
+            _ => render(&response.data, result.unchanged, screen),
+        }
+    })?;
+    if let Some(application) = &response.data.application
+        && !application.members.is_empty()
+    {
+        session.print_for_others(&format!("\n{}", application.mail))?;
+    }
+    Ok(0)
+}
+
+/// Applies for membership, unless the county is a member.
+fn apply(
+    session: &Session<'_>,
+    sources: Sources,
+    data: &InitData,
+) -> Result<Option<Application>, Failure> {
+    let vouchers = block_on(async { open(session).await?.call(&VouchersRequest {}).await })?;
+    let Some(members) = vouchers.data.members else {
+        return Ok(None);
+    };
+    application::prepare(&load(sources)?, data, members).map(Some)
+}
+
+/// Returns the path of the charter file to use: `--network`, or else the system-wide one. The
+/// system-wide file is not used when founding a network or converting a read-only home.
+fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
+    let is_chosen = args.found || Home::new(session.home()).is_reader();
+    let system = session.loaded.system_charter_file();
+    if is_chosen {
+        args.network.clone()
+    } else {
+        args.network.clone().or(system)
+    }
+}
+
+/// Builds the `init` request, prompting for missing values. When founding a network, also returns
+/// the host name that the user entered.
+fn build_request(
+    session: &mut Session<'_>,
+    args: &InitArgs,
+) -> Result<(InitRequest, Option<String>), Failure> {
+    let home = Home::new(session.home());
+    let network = network_file(session, args);
+    // Fail before asking any questions.
+    if !args.found && network.is_none() && home.charter().try_exists().is_ok_and(|exists| !exists) {
+        return Err(init::no_network());
+    }
+
+    let is_prompting = session.is_interactive() && (args.lacks_county() || args.contact.is_none());
+    if is_prompting {
+        session.explain("init-begin", &Args::default());
+        if args.sheet.is_none() {
+            session.explain("init-sheet-option", &Args::default());
+        }
+    }
+
+    let county = ask_county(session, args)?;
+    if home.is_reader() && !args.new_identity {
+        require_no_member(session, &county)?;
+    }
+    let name = ask_name(session, args, &county)?;
+    let contact = ask_contact(session, args)?;
+    let host = if is_prompting && args.found && args.address.is_empty() {
+        ask_host(session)?
+    } else {
+        None
+    };
+    // The proxy has a default, so only prompt for it along with other values. A reader's works.
+    let proxy = match &args.proxy {
+        None if is_prompting && !home.is_reader() => ask_proxy(session)?,
+        proxy => proxy.clone(),
+    };
+
+    if is_prompting && session.needs_confirmation() {
+        confirm(session, &county)?;
+    }
+
+    let request = InitRequest {
+        home: session.home().into(),
+        county,
+        name,
+        partner: args.partner.clone(),
+        root_keys: args.root_keys.unwrap_or_default(),
+        contact,
+        sheet: args.sheet.clone(),
+        language: session.screen.language,
+        network,
+        found: None,
+        proxy: proxy.unwrap_or_else(|| "env".to_owned()),
+        dry_run: session.global.dry_run,
+    };
+    Ok((request, host))
+}
+
+/// Returns the county from its flag or a prompt. Empty for a partner.
+fn ask_county(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Failure> {
+    if args.partner.is_some() {
+        return Ok(String::new());
+    }
+    let check = |answer: &str| {
+        if is_municipality(answer) {
+            Ok(())
+        } else {
+            init::find_county(answer).map(drop)
+        }
+    };
+    session
+        .flag_or_prompt(args.county.clone(), "--county", "init-county", check)
+        .map_err(|failure| with_example(failure, args))
+}
+
+/// Returns the name from its flag. Only a municipality needs one, and is prompted for it.
+fn ask_name(
+    session: &mut Session<'_>,
+    args: &InitArgs,
+    county: &str,
+) -> Result<Option<String>, Failure> {
+    if !is_municipality(county) {
+        return Ok(args.name.clone());
+    }
+    let check = |answer: &str| init::validate_name(answer, "--name").map(drop);
+    session
+        .flag_or_prompt(args.name.clone(), "--name", "init-name", check)
+        .map(Some)
+}
+
+/// Returns the mailbox from its flag or a prompt.
+fn ask_contact(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Failure> {
+    let check = |answer: &str| init::check_contact(&answer.to_lowercase());
+    let contact = session
+        .flag_or_prompt(args.contact.clone(), "--contact", "init-contact", check)
+        .map_err(|failure| with_example(failure, args))?;
+    // Mailboxes are stored in lowercase.
+    Ok(contact.trim().to_lowercase())
+}
+
+/// Prompts for the founder's host name, which is optional.
+fn ask_host(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
+    let loaded = session.loaded;
+    let check = |host: &str| match host {
+        "" => Ok(()),
+        _ => Founder::new(&[host.to_owned()], &loaded.config).map(drop),
+    };
+    let host = session.prompt_checked("found-address", check)?;
+    Ok((!host.is_empty()).then_some(host))
+}
+
+fn ask_proxy(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
+    let url = session.prompt_checked("init-proxy", init::check_proxy)?;
+    Ok((!url.is_empty()).then_some(url))
+}
+
+/// Shows which county was understood, and asks whether to go on.
+fn confirm(session: &mut Session<'_>, county: &str) -> Result<(), Failure> {
+    if let Ok(county) = find_strict(county) {
+        let summary = args![
+            "name" => county.full_name(),
+            "land" => county.land(),
+            "ags" => county.ags().to_string(),
+        ];
+        session.explain("init-for", &summary);
+    }
+    session.confirm_default_yes("init-plan")
+}
+
+/// Adds a complete command line as a hint if `failure` is about a missing flag.
+fn with_example(failure: Failure, args: &InitArgs) -> Failure {
+    let start = if args.found { "init --found" } else { "init" };
+    match failure.code() {
+        ErrorCode::MissingInput => failure.hint("init").with("start", start),
+        _ => failure,
+    }
+}
+
+fn is_municipality(code: &str) -> bool {
+    parse_ags(code).is_some_and(|ags| ags.is_municipality())
+}
+
+/// Fails if a reader's catalogs show `county` as a member. Its IT then probably wants `recover`.
+fn require_no_member(session: &Session<'_>, county: &str) -> Result<(), Failure> {
+    let Some(ags) = parse_ags(county).or_else(|| Some(find_strict(county).ok()?.ags())) else {
+        return Ok(());
+    };
+    let request = PublisherRequest {
+        county: ags.to_string(),
+    };
+    // Whatever keeps the store from answering stops `init` later.
+    let found = open_store(session.loaded).and_then(|store| store.query(&request));
+    match found.map(|response| response.data.publisher) {
+        Ok(known) if matches!(known.admission, Admission::Founding | Admission::Admitted) => {
+            Err(Failure::new(ErrorCode::AlreadyInitialised)
+                .detail("member")
+                .hint("member")
+                .with("name", known.name.as_untrusted()))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Renders the identity and the next steps.
+fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
+    // A dry run generates no keys, and therefore no check digits.
+    if data.check_digits.is_empty() {
+        return render_plan(data, screen);
+    }
+
+    let key = if is_unchanged {
+        "init-keys-kept"
+    } else {
+        "init-keys"
+    };
+    let mut out = marked_line(
+        screen,
+        Mark::Success,
+        key,
+        &args!["digits" => &data.check_digits],
+    );
+    out.push_str(&render_charter(data, screen));
+    if data.application.is_some() {
+        let message = screen.language.say("init-not-admitted");
+        out.push_str(&hanging(
+            screen,
+            &screen.mark(Mark::Warning),
+            2,
+            &message,
+            Some("kreisnetz help admission"),
+        ));
+    }
+
+    out.push_str(&facts(screen, &path_facts(data, screen)));
+    if !data.sheets.is_empty() {
+        out.push_str(&marked_line(
+            screen,
+            Mark::Warning,
+            "init-print",
+            &Args::default(),
+        ));
+    }
+
+    out.push_str(&hanging(
+        screen,
+        "",
+        0,
+        &screen.language.say("init-signs"),
+        Some("kreisnetz help reachability"),
+    ));
+    out.push_str(&next_hint(
+        screen,
+        "init-next",
+        &args!["commands" => translate_joined(screen.language, &data.next)],
+    ));
+    if let Some(application) = &data.application {
+        out.push_str(&render_application(application, screen));
+    }
+    out
+}
+
+/// Renders instructions for applying for membership.
+fn render_application(application: &Application, screen: &Screen) -> String {
+    let members = &application.members;
+    let language = screen.language;
+    let mut text = "\n".to_owned();
+    text += &message_line(screen, "join-ask", &args!["count" => members.len()]);
+    if members.is_empty() {
+        return text;
+    }
+
+    for member in members {
+        let mailbox = member
+            .email
+            .as_ref()
+            .map(|email| terminal::line(email.as_untrusted()));
+        let mailbox = mailbox.unwrap_or_else(|| language.say("join-no-mailbox"));
+        let state = language.say(if member.notified {
+            "join-notified"
+        } else {
+            "join-not-notified"
+        });
+        let line = format!("{} ({}) · {mailbox} · {state}", member.name, member.land);
+        text += &hanging(screen, "  ", 4, &line, None);
+    }
+    text + &message_line(screen, "join-send", &args!["file" => &application.file])
+}
+
+fn render_plan(data: &InitData, screen: &Screen) -> String {
+    let mut text = message_line(
+        screen,
+        "init-would",
+        &args!["publisher" => labels::publisher(&data.publisher)],
+    );
+    text.push_str(&render_charter(data, screen));
+    for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
+        text.push_str(&format!("  + {}\n", terminal::line(path)));
+    }
+    text + &message_line(screen, "nothing-written", &Args::default())
+}
+
+fn path_facts(data: &InitData, screen: &Screen) -> Vec<Fact> {
+    let mut rows = vec![Fact::new(screen, "init-home", &data.home)];
+    for sheet in &data.sheets {
+        rows.push(Fact::new(screen, "init-sheet", sheet));
+    }
+    rows
+}
+
+fn render_charter(data: &InitData, screen: &Screen) -> String {
+    let network = &data.network;
+    if network.check_digits.is_empty() {
+        return String::new();
+    }
+    if network.trustees == 0 {
+        return marked_line(screen, Mark::Warning, "charter-unfounded", &Args::default());
+    }
+    let args = args!["name" => &network.name, "digits" => &network.check_digits];
+    marked_line(screen, Mark::Success, "init-network", &args)
+}

@@ -1,0 +1,359 @@
+//! `recover`: uses the recovery sheet to publish the catalog under new keys.
+
+use std::ffi::OsString;
+use std::fs::File;
+use std::io::Write;
+use std::os::fd::AsRawFd;
+use std::path::{Path, PathBuf};
+
+use kreisnetz_api::failure::ErrorCode;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, args, utc_day};
+use kreisnetz_api::{
+    ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry,
+};
+use kreisnetz_entries::encoding::decode;
+use kreisnetz_home::{DASH, io_failure, read_prefix};
+use kreisnetz_identity::RecoveryKey;
+use kreisnetz_lifecycle::recover::{self, Operator, RecoverRequest};
+use kreisnetz_lifecycle::recovery_sheet::{RecoverySheet, SHEET_BYTES_MAX};
+use kreisnetz_wording::labels;
+use rustix::fs::{MemfdFlags, memfd_create};
+use zeroize::Zeroizing;
+
+use super::backup::latest_backup;
+use crate::invocation::Invocation;
+use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
+use crate::render::members::lapsing;
+use crate::render::screen::{Mark, Screen};
+use crate::secret_screen::SecretScreen;
+use crate::session::Session;
+use crate::shell::shell_quote;
+
+/// Maximum number of items shown per list in the preview. An attacker with a stolen key may have
+/// added thousands of entries.
+const LISTED_MAX: usize = 200;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "recover", alias = "wiederherstellen")]
+pub(super) struct RecoverArgs {
+    #[arg(long, value_name = "FILE")]
+    sheet: Vec<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    from: Option<PathBuf>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    drop: Vec<String>,
+    #[arg(long, value_name = "SLUG", value_delimiter = ',')]
+    keep: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    network: Option<PathBuf>,
+    #[arg(long)]
+    offline: bool,
+    #[arg(long)]
+    stolen: bool,
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: RecoverArgs) -> Result<u8, Failure> {
+    drop_root_with_sheets(&invocation, &args.sheet)?;
+    invocation.with_session(|session| run(session, args))
+}
+
+/// Drops root by re-executing the program as the home's owner.
+///
+/// The files in `sheets` may be readable only by root, so their contents are passed on as memfds.
+pub(super) fn drop_root_with_sheets(
+    invocation: &Invocation<'_, '_>,
+    sheets: &[PathBuf],
+) -> Result<(), Failure> {
+    let home = invocation.home();
+    home.chown_to_service_user()?;
+    if !home.is_used_by_root() {
+        return home.become_owner(&[]);
+    }
+
+    let mut copies = Vec::new();
+    let mut words: Vec<OsString> = std::env::args_os().skip(1).collect();
+    for path in sheets.iter().filter(|path| *path != Path::new(DASH)) {
+        let copy = copy_sheet(path)?;
+        let inherited = format!("/proc/self/fd/{}", copy.as_raw_fd());
+        replace_sheet_path(&mut words, path, &inherited);
+        // The descriptor must stay open until the program is re-executed.
+        copies.push(copy);
+    }
+    home.become_owner_for_user(words)
+}
+
+/// Validates the sheet at `path`, and copies it to a memfd that survives `exec`.
+fn copy_sheet(path: &Path) -> Result<File, Failure> {
+    let bytes = read_prefix(path, SHEET_BYTES_MAX + 1).map_err(|error| io_failure(path, &error))?;
+    let (text, _) = parse_sheet(path, &Zeroizing::new(bytes))?;
+    let memfd = memfd_create("sheet", MemfdFlags::empty()).map_err(Failure::internal)?;
+    let mut copy = File::from(memfd);
+    copy.write_all(text.as_bytes()).map_err(Failure::internal)?;
+    Ok(copy)
+}
+
+/// Replaces `path` in both `--sheet=PATH` and `--sheet PATH`.
+fn replace_sheet_path(words: &mut [OsString], path: &Path, replacement: &str) {
+    let mut joined = OsString::from("--sheet=");
+    joined.push(path);
+    for index in 0..words.len() {
+        let follows_flag = index > 0 && words[index - 1] == "--sheet";
+        if words[index] == joined {
+            words[index] = format!("--sheet={replacement}").into();
+        } else if follows_flag && words[index] == *path {
+            words[index] = replacement.into();
+        }
+    }
+}
+
+pub(super) fn read_sheet(session: &mut Session<'_>, path: &Path) -> Result<RecoverySheet, Failure> {
+    let bytes = Zeroizing::new(session.read(path, SHEET_BYTES_MAX)?);
+    let (_, sheet) = parse_sheet(path, &bytes)?;
+    Ok(sheet)
+}
+
+fn parse_sheet(path: &Path, bytes: &[u8]) -> Result<(Zeroizing<String>, RecoverySheet), Failure> {
+    let text = decode(bytes).map_err(|error| io_failure(path, &std::io::Error::other(error)))?;
+    let text = Zeroizing::new(text);
+    let sheet = RecoverySheet::parse(&path.display().to_string(), &text)?;
+    Ok((text, sheet))
+}
+
+fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
+    let loaded = session.loaded;
+    let global = session.global;
+    let screen = session.screen;
+
+    let sheets = args.sheet.iter().map(|path| read_sheet(session, path));
+    let request = RecoverRequest {
+        sheets: sheets.collect::<Result<_, Failure>>()?,
+        from: args.from,
+        network: args.network,
+        drop: args.drop,
+        keep: args.keep,
+        offline: args.offline,
+        stolen: args.stolen,
+        leave: false,
+        dry_run: global.dry_run,
+        language: screen.language,
+    };
+
+    // After a theft, the newest backup may hold the thief's work.
+    let wants_newest = !request.stolen && request.from.is_none();
+    let response = match recover::run(loaded, request, session, loaded.clock()?) {
+        Err(failure) if wants_newest => return Err(suggest_backup(session, failure)),
+        result => result?,
+    };
+    session.print(&response, |response, screen| {
+        render(&response.data, global.yes, screen)
+    })?;
+    Ok(0)
+}
+
+/// If `failure` means that there is nothing to recover from, names the newest backup instead.
+///
+/// The backup is not used at once, because its unsigned parts need the review in `backup restore`.
+fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
+    let hint = failure.context().get("hint").map(String::as_str);
+    let lacks_source = matches!(
+        (failure.code(), hint),
+        (ErrorCode::MissingInput, Some("charter")) | (ErrorCode::NotFound, Some("no_addresses"))
+    );
+    match latest_backup(session) {
+        Ok(file) if lacks_source => Failure::new(ErrorCode::NotFound)
+            .detail("restore_first")
+            .hint("restore_first")
+            .with("backup", shell_quote(&file.display().to_string())),
+        _ => failure,
+    }
+}
+
+impl Operator for Session<'_> {
+    fn prompt_key(&mut self, number: usize) -> Result<RecoveryKey, Failure> {
+        SecretScreen::new(self).read_key(number)
+    }
+
+    fn was_key_stolen(&mut self, changes: &[IgnoredChange]) -> Result<bool, Failure> {
+        if !self.is_interactive() || self.global.yes {
+            return Ok(false);
+        }
+        let heading = message_line(self.screen, "recover-foreign", &Args::default());
+        let statement = heading + &render_changes(changes, self.screen);
+        match self.confirm_statement(&statement, "recover-stolen") {
+            Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
+            answer => answer.map(|()| true),
+        }
+    }
+
+    fn confirm(&mut self, preview: &ApiResponse<RecoverData>) -> Result<(), Failure> {
+        if self.global.yes {
+            return Ok(());
+        }
+        let summary = render_prompt(preview, self.screen);
+        let prompt_key = if preview.data.leave {
+            "leave-go-on"
+        } else {
+            "recover-go-on"
+        };
+        self.confirm_plan(&summary, prompt_key)
+    }
+}
+
+/// Renders the preview and its warnings for the confirmation prompt.
+fn render_prompt(response: &ApiResponse<RecoverData>, screen: &Screen) -> String {
+    let warnings = response.warnings.iter().map(|warning| {
+        let text = warning.text(screen.language);
+        hanging(screen, &screen.mark(Mark::Warning), 2, &text, None)
+    });
+    render_preview(&response.data, screen) + &warnings.collect::<String>()
+}
+
+/// Renders the result. Set `with_preview` if the user has not seen the preview yet.
+fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
+    let Some(peer_id) = &data.peer_id else {
+        return render_preview(data, screen)
+            + &message_line(screen, "nothing-written", &Args::default());
+    };
+
+    let before = if with_preview {
+        render_preview(data, screen)
+    } else {
+        String::new()
+    };
+    before
+        + &marked_line(screen, Mark::Success, "recover-done", &Args::default())
+        + &facts(screen, &[Fact::new(screen, "recover-peer-id", peer_id)])
+        + &next_hint(
+            screen,
+            "recover-next",
+            &args!["command" => data.next.join(" · ")],
+        )
+}
+
+pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
+    let mut text = render_origin(data, screen) + &render_entries(data, screen);
+
+    if !data.dropped.is_empty() {
+        let listed = &data.dropped[..data.dropped.len().min(LISTED_MAX)];
+        let slugs = args!["slugs" => listed.join(", ")];
+        text += &message_line(screen, "recover-dropped", &slugs);
+        text += &render_unlisted(data.dropped.len(), screen);
+    }
+    if !data.ignored.is_empty() {
+        text += &marked_line(screen, Mark::Warning, "recover-ignored", &Args::default());
+        text += &render_changes(&data.ignored, screen);
+    }
+    if !data.ended_vouches.is_empty() {
+        text += &render_ended_vouches(data, screen);
+    }
+
+    if !data.leave && !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
+        text += &message_line(screen, "recover-check", &Args::default());
+    }
+    text
+}
+
+/// Renders whose catalog is recovered, and where it was found.
+fn render_origin(data: &RecoverData, screen: &Screen) -> String {
+    let language = screen.language;
+    let source = match data.source {
+        CatalogSource::Home => "recover-source-home",
+        CatalogSource::Trusted => "recover-source-trusted",
+        CatalogSource::File => "recover-source-file",
+        CatalogSource::Network => "recover-source-network",
+        CatalogSource::None => "recover-source-none",
+    };
+    let day = data
+        .source_issued
+        .map(|issued| utc_day(language, issued))
+        .unwrap_or_default();
+    let source = language.text(source, &args!["day" => day]);
+    let peers = args!["asked" => data.peers_asked, "answered" => data.peers_answered];
+    let peers = language.text("recover-answered", &peers);
+    let digits = args!["digits" => &data.network_check_digits];
+    let network = language.text("recover-digits", &digits);
+
+    let rows = [
+        Fact::new(screen, "backup-digits", &data.check_digits),
+        Fact::new(screen, "recover-network", network),
+        Fact::new(screen, "recover-source", source),
+        Fact::new(screen, "recover-peers", peers),
+    ];
+    let title = if data.leave {
+        "leave-title"
+    } else {
+        "recover-title"
+    };
+    message_line(screen, title, &args!["name" => data.name.as_untrusted()]) + &facts(screen, &rows)
+}
+
+fn render_entries(data: &RecoverData, screen: &Screen) -> String {
+    let mut entries: Vec<_> = data.entries.iter().collect();
+    entries.sort_by_key(|entry| entry.withdrawn.is_some());
+
+    let mut rows = Vec::new();
+    for entry in entries.into_iter().take(LISTED_MAX) {
+        rows.push(Fact::with_label(&entry.slug, describe_entry(entry, screen)));
+    }
+
+    let count = data.entries.len();
+    message_line(screen, "recover-entries", &args!["count" => count])
+        + &facts(screen, &rows)
+        + &render_unlisted(count, screen)
+}
+
+fn describe_entry(entry: &RecoveredEntry, screen: &Screen) -> String {
+    let language = screen.language;
+    match (&entry.withdrawn, &entry.title) {
+        (Some(reason), _) => describe_withdrawal(reason, screen),
+        (None, Some(title)) => labels::vouch_title(language, &entry.kind, &entry.slug)
+            .unwrap_or_else(|| title.as_untrusted().to_owned()),
+        (None, None) => labels::kind(language, &entry.kind),
+    }
+}
+
+fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {
+    let language = screen.language;
+    let mut changes: Vec<_> = changes.iter().collect();
+    changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
+
+    let mut rows = Vec::new();
+    for ignored in changes.iter().take(LISTED_MAX) {
+        let change = match ignored.change {
+            LeafChange::Added => language.say("recover-added"),
+            LeafChange::Changed => language.say("recover-changed"),
+            LeafChange::Removed => language.say("recover-removed"),
+            LeafChange::Withdrawn => {
+                describe_withdrawal(ignored.reason.as_deref().unwrap_or_default(), screen)
+            }
+        };
+        rows.push(Fact::with_label(&ignored.slug, change));
+    }
+
+    facts(screen, &rows) + &render_unlisted(changes.len(), screen)
+}
+
+fn render_ended_vouches(data: &RecoverData, screen: &Screen) -> String {
+    let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
+    let names = args!["names" => listed.join(", ")];
+    let mut text = marked_line(screen, Mark::Warning, "recover-vouches", &names);
+    text += &render_unlisted(data.ended_vouches.len(), screen);
+    match &data.lapsing {
+        Some(publishers) => text + &lapsing(publishers, screen),
+        None => text + &message_line(screen, "lapsing-unknown", &Args::default()),
+    }
+}
+
+fn describe_withdrawal(reason: &str, screen: &Screen) -> String {
+    let reason = args!["reason" => labels::withdrawal(screen.language, reason)];
+    screen.language.text("recover-withdrawn", &reason)
+}
+
+/// Renders how many of `total` items exceed [`LISTED_MAX`], if any do.
+fn render_unlisted(total: usize, screen: &Screen) -> String {
+    match total.saturating_sub(LISTED_MAX) {
+        0 => String::new(),
+        count => message_line(screen, "recover-more", &args!["count" => count]),
+    }
+}

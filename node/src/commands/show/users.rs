@@ -1,0 +1,82 @@
+//! The counties that use an entry: in `show --all`, and as a workbook.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Adopter, ShowData};
+use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResult};
+use kreisnetz_wording::adopters;
+use kreisnetz_wording::costs;
+use kreisnetz_wording::text::{join_nonempty, line};
+
+use crate::connect::Backend;
+use crate::render::layout::paragraphs;
+use crate::render::screen::Screen;
+use crate::render::users::{self, Details};
+use crate::session::Session;
+
+/// The table lines up with the labels above it.
+const TABLE_INDENT: usize = 2;
+
+/// Lists the users of a withdrawn entry, so that its publisher can still contact them.
+pub(super) async fn print_withdrawn(
+    session: &mut Session<'_>,
+    backend: &Backend,
+    reference: &str,
+    withdrawn: Failure,
+) -> Result<u8, Failure> {
+    let response = match query(session, backend, reference).await {
+        Ok(response) if !response.data.items.is_empty() => response,
+        _ => return Err(withdrawn),
+    };
+    session.print(&response, |response, screen| {
+        let mut text = paragraphs(screen, &withdrawn.message(screen.language));
+        for adopter in &response.data.items {
+            text += &section(screen, adopter);
+        }
+        text
+    })?;
+    Ok(0)
+}
+
+async fn query(
+    session: &Session<'_>,
+    backend: &Backend,
+    reference: &str,
+) -> ApiResult<AdoptersData> {
+    let request = AdoptersRequest {
+        reference: reference.to_owned(),
+        all: true,
+        lang: session.lang(),
+    };
+    backend.call(&request).await
+}
+
+pub(super) fn section(screen: &Screen, adopter: &Adopter) -> String {
+    let language = screen.language;
+    let name = language.text("heading-adopter", &args!["name" => &adopter.publisher.name]);
+    let heading = join_nonempty(
+        [Some(screen.bold(&name)), adopter.version.as_ref().map(line)],
+        ", ",
+    );
+    format!(
+        "\n{heading}\n{}",
+        paragraphs(screen, &adopters::report(language, adopter).join("\n"))
+    )
+}
+
+/// Renders the figures of the first `max` users that state any.
+pub(super) fn cost_table(data: &ShowData, screen: &Screen, max: usize) -> String {
+    let language = screen.language;
+    let mut rows = costs::rows_of_entry(language, data);
+    rows.retain(costs::Row::has_amount);
+    let omitted = rows.len().saturating_sub(max);
+    rows.truncate(max);
+
+    let mut text = users::table(screen, &rows, Details::None, TABLE_INDENT);
+    if omitted > 0 {
+        let more = language.text("sourcing-more", &args!["count" => omitted]);
+        text += &paragraphs(screen, &more);
+    }
+    let ends = costs::ends_not_shown(language, &data.costs, &rows);
+    text + &paragraphs(screen, &ends.join(" "))
+}

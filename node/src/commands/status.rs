@@ -1,0 +1,588 @@
+//! `status`: shows the node's state, for users or for a monitoring system.
+
+mod all;
+pub(super) mod monitoring;
+
+use std::os::unix::net::UnixStream;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{ago, args, utc_day};
+use kreisnetz_api::{
+    AnswerSource, ApiResponse, CharterStatus, Check, ForeignHeads, Level, NodeState, StatusData,
+    StatusRequest, terminal,
+};
+use kreisnetz_home::Instance;
+use kreisnetz_home::config::{LoadedConfig, Sources, load_lenient, load_without_files};
+use kreisnetz_wording::{heads, labels};
+
+use self::monitoring::{Monitor, exit_code, service_name};
+use crate::connect::try_open;
+use crate::invocation::{Invocation, block_on};
+use crate::render::layout::{Fact, facts, hanging};
+use crate::render::screen::{Layout, Mark, Screen};
+use crate::session::Session;
+
+/// Polling interval of `status --wait`.
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
+
+const MINUTE: u64 = 60;
+
+const HOUR: u64 = 60 * MINUTE;
+
+const DAY: u64 = 24 * HOUR;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "status")]
+pub(super) struct StatusArgs {
+    #[arg(long)]
+    all: bool,
+    #[arg(long)]
+    wait: bool,
+    #[arg(long, value_name = "text|checkmk|nagios")]
+    format: Option<StatusFormat>,
+}
+
+#[derive(Clone, Copy, Debug, Eq, PartialEq, clap::ValueEnum)]
+enum StatusFormat {
+    Text,
+    Checkmk,
+    Nagios,
+}
+
+impl StatusArgs {
+    const fn monitor(&self) -> Option<Monitor> {
+        match self.format {
+            Some(StatusFormat::Checkmk) => Some(Monitor::Checkmk),
+            Some(StatusFormat::Nagios) => Some(Monitor::Nagios),
+            Some(StatusFormat::Text) | None => None,
+        }
+    }
+}
+
+pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Result<u8, Failure> {
+    let monitor = args.monitor();
+    if args.all {
+        return all::run(&mut invocation, monitor, args.wait);
+    }
+
+    let load = |mut sources: Sources| {
+        if monitor.is_some() {
+            sources.location.prefer_machine(&sources.variables);
+        }
+        load_lenient(sources.clone()).or_else(|failure| fallback_settings(sources).ok_or(failure))
+    };
+    let loaded = invocation
+        .drop_root()
+        .and_then(|()| invocation.load_with(load));
+
+    match (loaded, monitor) {
+        // Report early errors, such as unreadable settings, in the monitoring format too.
+        (Err(failure), Some(monitor)) => {
+            let service = service_name(Instance::of_home(invocation.home().root()).as_ref());
+            let mut output = invocation.output();
+            let (line, exit) = monitoring::line(monitor, &service, Err(&failure), output.language);
+            output.text(&line).map(|()| exit)
+        }
+        (loaded, _) => invocation.with_settings(&loaded?, |session| block_on(run(session, args))),
+    }
+}
+
+/// Returns minimal settings for use when the config files cannot be read.
+fn fallback_settings(sources: Sources) -> Option<LoadedConfig> {
+    let loaded = load_without_files(sources).ok()?;
+    let is_listening = |socket: PathBuf| UnixStream::connect(socket).is_ok();
+    (is_listening(loaded.read_socket()) || loaded.group_socket().is_some_and(is_listening))
+        .then_some(loaded)
+}
+
+async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure> {
+    if args.monitor().is_none() {
+        session.note_ignored_settings();
+    }
+
+    let request = StatusRequest {
+        lang: session.lang(),
+    };
+    let result = if args.wait {
+        wait_until_ready(session, request).await
+    } else {
+        query_once(session, request).await
+    };
+    if let Some(monitor) = args.monitor() {
+        return print_for_monitor(session, monitor, result);
+    }
+
+    let mut response = result?;
+    for (key, origin) in session.loaded.hidden() {
+        let file = origin.file.as_deref().unwrap_or_default();
+        response = response.warn("setting_hidden", Some(format!("{key} ({file})")));
+    }
+
+    let render = if session.global.quiet {
+        render_failing_checks
+    } else {
+        render
+    };
+    session.print(&response, render)?;
+    Ok(exit_code(&response))
+}
+
+async fn query_once(
+    session: &Session<'_>,
+    request: StatusRequest,
+) -> Result<ApiResponse<StatusData>, Failure> {
+    let backend = try_open(&session.client(), session.loaded).await?;
+    backend.call(&request).await
+}
+
+/// Prints the status, or the failure to get it, as the line that `monitor` expects.
+fn print_for_monitor(
+    session: &mut Session<'_>,
+    monitor: Monitor,
+    mut result: Result<ApiResponse<StatusData>, Failure>,
+) -> Result<u8, Failure> {
+    let language = session.output.language;
+    if let Ok(response) = &mut result {
+        monitoring::require_node(&mut response.data, language);
+    }
+
+    let status = result.as_ref().map(|response| &response.data);
+    let service = service_name(Instance::of_home(session.loaded.home()).as_ref());
+    let (line, exit) = monitoring::line(monitor, &service, status, language);
+    session.output.text(&line)?;
+    Ok(exit)
+}
+
+/// Polls until the node is ready. On timeout, returns the last status if there is one.
+async fn wait_until_ready(
+    session: &Session<'_>,
+    request: StatusRequest,
+) -> Result<ApiResponse<StatusData>, Failure> {
+    let client = session.client();
+    let deadline = client.timeout().map(|timeout| Instant::now() + timeout);
+
+    loop {
+        let result = client.call(&request).await;
+        let timed_out = deadline.is_some_and(|deadline| Instant::now() >= deadline);
+        match result {
+            Ok(response) if response.data.state == NodeState::Ready || timed_out => {
+                return Ok(response);
+            }
+            Err(failure) if !is_transient(&failure) => return Err(failure),
+            Err(_) if timed_out => {
+                return Err(Failure::new(ErrorCode::Timeout)
+                    .with("seconds", client.timeout().unwrap_or_default().as_secs()));
+            }
+            _ => tokio::time::sleep(POLL_INTERVAL).await,
+        }
+    }
+}
+
+/// Returns whether waiting may make `failure` go away.
+fn is_transient(failure: &Failure) -> bool {
+    matches!(
+        failure.code(),
+        ErrorCode::NodeNotRunning | ErrorCode::NodeStarting | ErrorCode::NodeBusy
+    )
+}
+
+/// Renders the node's state, key facts and failing checks.
+pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
+    let data = &response.data;
+    let state = state(data, screen);
+    let publisher = match &data.publisher {
+        Some(publisher) => labels::publisher(publisher),
+        None => screen.language.say("status-reader"),
+    };
+    let program = program(data, screen);
+
+    let mut out = match screen.layout() {
+        Layout::Accessible => {
+            let rows = [
+                Fact::new(screen, "status-state", state),
+                Fact::new(screen, "status-county", publisher),
+                Fact::new(screen, "status-program", program),
+            ];
+            facts(screen, &rows)
+        }
+        Layout::Terminal | Layout::Pipe => {
+            format!("{}   {publisher}   {program}\n", screen.bold(&state))
+        }
+    };
+
+    let rows = match data.reader {
+        Some(reader) => reader_facts(response, reader, screen),
+        None => all_facts(response, screen),
+    };
+    out.push_str(&facts(screen, &rows));
+
+    // Without a running node, only failed checks are listed.
+    if data.checks.is_empty() {
+        return out;
+    }
+    out.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
+    out.push_str(&format!(
+        "{}\n",
+        screen.bold(&screen.language.say("status-health"))
+    ));
+    out + &health(response, screen)
+}
+
+/// Renders the heads that another machine signed with our key.
+pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
+    if foreign.count == 0 {
+        return String::new();
+    }
+    let indented = |indent, line: &str| hanging(screen, &" ".repeat(indent), indent, line, None);
+    let mut text = screen.bold(&screen.language.say("status-foreign")) + "\n";
+    for head in &foreign.listed {
+        let (title, lines) = heads::foreign(screen.language, head, foreign.unsaved);
+        text.push_str(&indented(2, &title));
+        text.extend(lines.iter().map(|line| indented(4, line)));
+    }
+    text.extend(heads::unlisted(screen.language, foreign).map(|line| indented(2, &line)));
+    text
+}
+
+/// Renders the failing checks. Empty if all pass.
+fn render_failing_checks(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
+    response
+        .data
+        .checks
+        .iter()
+        .filter(|check| check.level != Level::Ok)
+        .map(|check| check_line(check, screen))
+        .collect()
+}
+
+fn state(data: &StatusData, screen: &Screen) -> String {
+    screen.language.say(match data.state {
+        NodeState::Ready => "status-state-ready",
+        NodeState::Degraded => "status-state-degraded",
+        NodeState::NotReady => "status-state-not-ready",
+    })
+}
+
+fn program(data: &StatusData, screen: &Screen) -> String {
+    let mut args = args!["version" => &data.version];
+    let Some(seconds) = data.uptime_s else {
+        let key = match data.reader {
+            Some(_) => "status-reader-program",
+            None if data.state == NodeState::NotReady => "status-stopped",
+            None => "status-serverless",
+        };
+        return screen.language.text(key, &args);
+    };
+
+    let (key, count) = match seconds {
+        0..MINUTE => ("status-up-seconds", seconds),
+        MINUTE..HOUR => ("status-up-minutes", seconds / MINUTE),
+        HOUR..DAY => ("status-up-hours", seconds / HOUR),
+        _ => ("status-up-days", seconds / DAY),
+    };
+    args.set("count", count);
+    screen.language.text(key, &args)
+}
+
+fn reader_facts(
+    response: &ApiResponse<StatusData>,
+    reader: kreisnetz_api::ReaderStatus,
+    screen: &Screen,
+) -> Vec<Fact> {
+    let data = &response.data;
+    let language = screen.language;
+    let synced = reader.synced.map_or_else(
+        || language.say("status-synced-never"),
+        |at| ago(language, at, screen.now),
+    );
+    let replica = replica(data, screen, "status-replica-reader");
+    let publishing = language.say("status-publishing-reader");
+    vec![
+        Fact::new(screen, "status-network", terminal::line(&data.network.name)),
+        Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"),
+        Fact::new(screen, "status-replica", replica),
+        members(data, screen),
+        Fact::new(screen, "status-publishing", publishing).with_hint("kreisnetz init"),
+    ]
+}
+
+fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
+    let data = &response.data;
+    let language = screen.language;
+
+    let mut facts = vec![
+        Fact::new(screen, "publisher-digits", &data.keys.check_digits),
+        network(response, screen),
+        Fact::new(screen, "status-catalog", catalog(data, screen)),
+    ];
+    if let Some(held_by) = data.catalog.held_by
+        && data.catalog.seq > 0
+    {
+        facts.push(Fact::new(
+            screen,
+            "status-current",
+            language.text("status-current-on", &args!["count" => held_by]),
+        ));
+    }
+
+    facts.extend(replica_facts(response, screen));
+    facts.push(members(data, screen));
+    facts.extend(membership(&data.members, screen));
+    facts.extend(kept_files(&data.files, screen));
+    facts.extend(charter_facts(&data.network.charter, screen));
+    facts.extend(waiting_facts(data, screen));
+    facts
+}
+
+/// Returns the status lines about the stored catalogs and their last sync.
+fn replica_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
+    let data = &response.data;
+    let language = screen.language;
+    let is_stopped = response.source == AnswerSource::Store;
+    let key = match data.replica.reconciled_at {
+        // Only commands record their syncs, so a missing time does not mean that there was none.
+        _ if is_stopped => "status-replica-reader",
+        Some(_) => "status-replica-reconciled",
+        None => "status-replica-never",
+    };
+    let contents = replica(data, screen, key);
+
+    let mut facts = vec![Fact::new(screen, "status-replica", contents)];
+    if is_stopped && let Some(at) = data.replica.reconciled_at {
+        let when = args!["ago" => ago(language, at, screen.now)];
+        let synced = language.text("status-synced-command", &when);
+        facts.push(Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"));
+    }
+    facts
+}
+
+/// Returns the status lines about the charter. There are none until it has trustees.
+fn charter_facts(charter: &CharterStatus, screen: &Screen) -> Vec<Fact> {
+    if charter.trustees == 0 {
+        return Vec::new();
+    }
+
+    let language = screen.language;
+    let args = args!["version" => charter.version, "trustees" => charter.trustees];
+    let mut line = language.text("status-charter-version", &args);
+    if let Some(count) = charter.trustees_advised {
+        let advice = args!["charter" => line, "count" => count];
+        line = language.text("status-charter-advice", &advice);
+    }
+
+    let mut facts = vec![Fact::new(screen, "status-charter", line)];
+    if let Some(trustee) = &charter.sole_trustee {
+        let name = args!["name" => labels::publisher(trustee)];
+        let alone = language.text("status-sole-trustee-decides", &name);
+        facts.push(Fact::new(screen, "status-sole-trustee", alone));
+    }
+    facts
+}
+
+/// Returns the status lines about proposals and messages that wait for the user.
+fn waiting_facts(data: &StatusData, screen: &Screen) -> Vec<Fact> {
+    let language = screen.language;
+    let mut facts = Vec::new();
+    if let Some(count @ 1..) = data.proposals {
+        let text = language.text("status-proposals-waiting", &args!["count" => count]);
+        let fact = Fact::new(screen, "status-proposals", text);
+        facts.push(fact.with_hint("kreisnetz web --edit"));
+    }
+    if let Some(unread) = data.inbox.unread {
+        let text = language.text("status-unread", &args!["count" => unread]);
+        let mut fact = Fact::new(screen, "status-inbox", text);
+        if unread > 0 {
+            fact = fact.with_hint("kreisnetz inbox");
+        }
+        facts.push(fact);
+    }
+    facts
+}
+
+/// Formats the message `key` with the number of stored entries and publishers.
+fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
+    let replica = &data.replica;
+    let language = screen.language;
+    let mut args = args!["entries" => replica.entries, "publishers" => replica.publishers];
+    if let Some(at) = replica.reconciled_at {
+        args.set("ago", ago(language, at, screen.now));
+    }
+    language.text(key, &args)
+}
+
+fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
+    let data = &response.data;
+    let language = screen.language;
+    if response.source == AnswerSource::Store && data.state != NodeState::NotReady {
+        let text = language.say("status-peers-serverless");
+        return Fact::new(screen, "status-network", text).with_hint("kreisnetz sync");
+    }
+    if response.source == AnswerSource::Store {
+        return Fact::new(
+            screen,
+            "status-network",
+            language.say("status-peers-stopped"),
+        );
+    }
+    // The check `no_peers` comes later, so that a neighbour's restart alerts nobody.
+    if data.peers.cut_off {
+        let text = language.say("status-peers-cut-off");
+        return Fact::new(screen, "status-network", text).with_hint("kreisnetz doctor");
+    }
+    let peers = language.text("status-peers", &args!["connected" => data.peers.connected]);
+    Fact::new(screen, "status-network", peers)
+}
+
+fn catalog(data: &StatusData, screen: &Screen) -> String {
+    let catalog = &data.catalog;
+    let Some(issued) = catalog.issued else {
+        return screen.language.say("status-head-none");
+    };
+    let msg_args = args![
+        "seq" => catalog.seq.to_string(),
+        "entries" => catalog.entries,
+        "issued" => utc_day(screen.language, issued),
+    ];
+    screen.language.text("status-head", &msg_args)
+}
+
+fn kept_files(files: &kreisnetz_api::KeptFiles, screen: &Screen) -> Option<Fact> {
+    if files.sets == 0 {
+        return None;
+    }
+    let counts = args!["sets" => files.sets, "few" => files.few_copies, "none" => files.no_copy, "damaged" => files.damaged];
+    Some(Fact::new(
+        screen,
+        "status-files",
+        screen.language.text("status-files-count", &counts),
+    ))
+}
+
+/// Counts the `silent` members, and says of the first `limit` when they were last heard of.
+pub(super) fn silent_members(
+    silent: &[kreisnetz_api::SilentMember],
+    limit: usize,
+    screen: &Screen,
+) -> String {
+    let language = screen.language;
+    let names = silent.iter().map(|member| {
+        let when = member.last_heard.map_or_else(
+            || language.say("status-silent-never"),
+            |at| ago(language, at, screen.now),
+        );
+        format!("{} ({when})", member.publisher.slug)
+    });
+    let names = kreisnetz_wording::text::format_list(language, names, limit);
+    language.text(
+        "status-silent-names",
+        &args!["count" => silent.len(), "names" => names],
+    )
+}
+
+/// Returns the status lines about network membership.
+fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
+    let language = screen.language;
+    let listed = |key: &str, publishers: &[kreisnetz_api::Publisher], limit| {
+        let names = publishers.iter().map(labels::publisher);
+        let names = kreisnetz_wording::text::format_list(language, names, limit);
+        language.text(key, &args!["names" => names])
+    };
+
+    let mut rows = Vec::new();
+    if let Some(advised) = members.vouches_advised {
+        let text = if members.vouches < advised {
+            let args = args!["count" => members.vouches, "advised" => advised];
+            language.text("status-vouches-few", &args)
+        } else {
+            members.vouches.to_string()
+        };
+        rows.push(Fact::new(screen, "status-vouches", text));
+    }
+    if !members.sole_supports.is_empty() {
+        let supports = &members.sole_supports;
+        let text = listed("status-supports-names", supports, supports.len());
+        rows.push(Fact::new(screen, "status-supports", text));
+    }
+    if !members.silent.is_empty() {
+        rows.push(
+            Fact::new(
+                screen,
+                "status-silent",
+                silent_members(&members.silent, 5, screen),
+            )
+            .with_hint("kreisnetz peers"),
+        );
+    }
+    if !members.lapsed.is_empty() {
+        let text = listed("status-lapsed-names", &members.lapsed, 5);
+        rows.push(Fact::new(screen, "status-lapsed", text).with_hint("kreisnetz pending"));
+    }
+    rows
+}
+
+fn members(data: &StatusData, screen: &Screen) -> Fact {
+    let members = &data.members;
+    let msg_args = args![
+        "admitted" => members.admitted,
+        "pending" => members.pending,
+        "disputed" => members.disputed,
+    ];
+    let key = if members.disputed > 0 {
+        "status-members-trouble"
+    } else {
+        "status-members-count"
+    };
+    let fact = Fact::new(
+        screen,
+        "status-members",
+        screen.language.text(key, &msg_args),
+    );
+    if members.pending > 0 {
+        fact.with_hint("kreisnetz help admission")
+    } else {
+        fact
+    }
+}
+
+fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
+    let failing = render_failing_checks(response, screen);
+    if failing.is_empty() {
+        let message = screen
+            .language
+            .text("status-fine", &args!["count" => response.data.checks.len()]);
+        return format!("  {}{message}\n", screen.mark(Mark::Success));
+    }
+
+    let commands: Vec<_> = response
+        .data
+        .checks
+        .iter()
+        .filter(|check| check.level != Level::Ok)
+        .map(|check| format!("kreisnetz help {}", check.id))
+        .collect();
+    let commands = args!["commands" => commands.join(", ")];
+    let explained = screen.language.text("status-explained", &commands);
+    failing + &hanging(screen, "  ", 4, &explained, None)
+}
+
+pub(super) fn check_line(check: &Check, screen: &Screen) -> String {
+    let message = terminal::line(&check.message);
+    let hint = check.hint.as_deref().map(terminal::line);
+    let (prefix, indent) = if screen.layout() == Layout::Accessible {
+        (mark(check, screen), 0)
+    } else {
+        (format!("  {}", mark(check, screen)), 4)
+    };
+    hanging(screen, &prefix, indent, &message, hint.as_deref())
+}
+
+fn mark(check: &Check, screen: &Screen) -> String {
+    screen.mark(match (check.level, &check.hint) {
+        (Level::Error, _) => Mark::Error,
+        (Level::Warning, _) => Mark::Warning,
+        (Level::Notice, _) | (Level::Ok, Some(_)) => Mark::Note,
+        (Level::Ok, None) => Mark::Success,
+    })
+}

@@ -1,0 +1,147 @@
+//! `trust`: shows the check digits of a publisher, and changes the local policy for it.
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{
+    Admission, ApiResponse, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
+};
+use kreisnetz_entries::reference::from_page_url;
+use kreisnetz_home::policy;
+use kreisnetz_wording::labels;
+
+use crate::connect::{node_or_embedded, open};
+use crate::render::layout::{Fact, facts, message_line, undo};
+use crate::render::members::lapsing;
+use crate::render::screen::{Layout, Screen};
+use crate::session::Session;
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "trust", alias = "vertrauen")]
+pub(super) struct TrustArgs {
+    #[arg(value_name = "COUNTY")]
+    county: String,
+    #[arg(long, conflicts_with_all = ["block", "forget"])]
+    allow: bool,
+    #[arg(long, conflicts_with = "forget")]
+    block: bool,
+    #[arg(long)]
+    forget: bool,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8, Failure> {
+    let rule = args.rule();
+    let county = from_page_url(&args.county).unwrap_or(args.county);
+    let response = match rule {
+        Some(rule) => set_rule(session, county, rule).await?,
+        None => open(session).await?.call(&TrustRequest { county }).await?,
+    };
+    session.print(&response, render)?;
+    Ok(0)
+}
+
+/// Sets the local trust policy for a publisher.
+///
+/// Prompts the user first if the change would end the membership of other publishers.
+async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
+    let client = node_or_embedded(session).await?;
+    let mut request = SetTrustRequest {
+        county,
+        rule: Some(rule.to_owned()),
+        dry_run: true,
+    };
+    if session.needs_confirmation() {
+        let plan = client.call(&request).await?.data;
+        if !plan.lapsing.is_empty() {
+            session.confirm_plan(&lapsing(&plan.lapsing, session.screen), "trust-lapse-go-on")?;
+        }
+        // Use the ID, since the name could resolve to another publisher after the prompt.
+        request.county = policy::key_of(&plan);
+    }
+    request.dry_run = session.global.dry_run;
+    client.call(&request).await
+}
+
+impl TrustArgs {
+    const fn rule(&self) -> Option<&'static str> {
+        match (self.allow, self.block, self.forget) {
+            (true, ..) => Some("allow"),
+            (_, true, _) => Some("block"),
+            (.., true) => Some("forget"),
+            _ => None,
+        }
+    }
+}
+
+/// Renders a publisher's check digits and the local policy for it.
+pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> String {
+    let data = &response.data;
+    if let Some(slug) = &data.entry {
+        let key = match data.local {
+            LocalRule::Blocked => "trust-entry-hidden",
+            LocalRule::None | LocalRule::Allowed => "trust-entry-shown",
+        };
+        let reference = args!["ref" => format!("{}/{slug}", data.publisher.slug)];
+        return message_line(screen, key, &reference) + &render_decision(data, screen);
+    }
+
+    let name = labels::publisher(&data.publisher);
+    let mut out = match screen.layout() {
+        Layout::Accessible => format!("{name}\n"),
+        Layout::Terminal | Layout::Pipe => format!("{}\n", screen.bold(&name)),
+    };
+
+    if data.publisher.admission == Admission::Own {
+        let rows = [
+            Fact::new(screen, "vouch-ours", &data.own_check_digits),
+            Fact::new(screen, "publisher-id", &data.publisher.id),
+        ];
+        return out + &facts(screen, &rows);
+    }
+
+    out.push_str(&facts(screen, &policy_facts(data, screen)));
+
+    if data.decided.is_none() {
+        return out + &message_line(screen, "trust-how", &Args::default());
+    }
+    out + &render_decision(data, screen)
+}
+
+/// Renders what a decision causes and where it is written. Empty if there is none.
+fn render_decision(data: &TrustData, screen: &Screen) -> String {
+    if data.decided.is_none() {
+        return String::new();
+    }
+    let mut out = lapsing(&data.lapsing, screen);
+    let key = if data.dry_run {
+        "trust-would"
+    } else {
+        "trust-written"
+    };
+    out.push_str(&message_line(screen, key, &args!["file" => &data.file]));
+    out + &undo(screen, data.undo.as_deref())
+}
+
+/// Returns the check digits to compare with another publisher, and how this node treats it.
+fn policy_facts(data: &TrustData, screen: &Screen) -> Vec<Fact> {
+    let language = screen.language;
+    let admission = labels::admission(language, data.publisher.admission);
+    let local = match data.local {
+        LocalRule::None => "trust-local-none",
+        LocalRule::Allowed => "trust-local-allowed",
+        LocalRule::Blocked => "trust-local-blocked",
+    };
+
+    let mut rows = vec![Fact::new(screen, "vouch-theirs", &data.check_digits)];
+    // A reader has no check digits.
+    if !data.own_check_digits.is_empty() {
+        rows.push(Fact::new(screen, "vouch-ours", &data.own_check_digits));
+    }
+    rows.push(Fact::new(screen, "publisher-id", &data.publisher.id));
+    rows.push(Fact::new(screen, "trust-regard", admission));
+    rows.push(Fact::new(screen, "trust-local", language.say(local)));
+    if data.ignored {
+        let ignored = language.say("trust-ignored");
+        rows.push(Fact::new(screen, "trust-request", ignored));
+    }
+    rows
+}

@@ -1,0 +1,265 @@
+//! `vouch`: gives, lists and withdraws this county's vouches.
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, IssuedVouch, PublishData, TrustRequest, VouchData, VouchItem,
+    VouchRequest, VouchValidity, VouchesRequest, WithdrawRequest,
+};
+use kreisnetz_wording::labels;
+
+use super::publish;
+use crate::client::Client;
+use crate::connect::open;
+use crate::handover;
+use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
+use crate::render::members::lapsing;
+use crate::render::screen::{Mark, Screen};
+use crate::render::table::{Cell, Column, Table};
+use crate::session::Session;
+
+/// The withdrawal reason that `vouch --withdraw` uses.
+const WITHDRAW_REASON: &str = "mistake";
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "vouch", alias = "buergen")]
+pub(super) struct VouchArgs {
+    #[arg(value_name = "COUNTY")]
+    county: Option<String>,
+    #[arg(long, requires = "county")]
+    withdraw: bool,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: VouchArgs) -> Result<u8, Failure> {
+    match args.county {
+        Some(county) if args.withdraw => run_withdraw(session, county).await,
+        Some(county) => run_vouch(session, county).await,
+        None => {
+            let request = VouchesRequest::default();
+            let response = open(session).await?.call(&request).await?;
+            session.print(&response, |response, screen| render(response, None, screen))?;
+            Ok(0)
+        }
+    }
+}
+
+async fn run_vouch(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
+    let identity = kreisnetz_lifecycle::application::parse(&county)?;
+    let county = match &identity {
+        Some(identity) => identity.publisher().to_string(),
+        None => county,
+    };
+    let request = VouchRequest {
+        county,
+        identity: identity.map(|identity| hex::encode(identity.bytes())),
+        dry_run: true,
+    };
+
+    let node = handover::connect(session).await?;
+    let response = vouch(session, &node, request).await?;
+    let slug = unambiguous_slug(&node, &response.data).await;
+    handover::print(session, node, response, |response, screen| {
+        render(response, slug.as_deref(), screen)
+    })
+    .await
+}
+
+async fn run_withdraw(session: &mut Session<'_>, county: String) -> Result<u8, Failure> {
+    let node = handover::connect(session).await?;
+    let mut response = withdraw(session, &node, county).await?;
+    let handover = publish::hand_over(session, node, &mut response).await;
+    session.print(&response, |response, screen| {
+        publish::render(&response.data, false, handover.as_ref(), screen)
+    })?;
+    Ok(0)
+}
+
+/// Vouches for a publisher after the user has compared its check digits.
+async fn vouch(
+    session: &mut Session<'_>,
+    client: &Client,
+    request: VouchRequest,
+) -> ApiResult<VouchData> {
+    let planned = client.call(&request).await?;
+    if session.global.dry_run {
+        return Ok(planned);
+    }
+    let Some(plan) = &planned.data.given else {
+        return Ok(planned);
+    };
+
+    // Use the ID, since the name could resolve to another publisher after the prompt.
+    let request = VouchRequest {
+        county: plan.publisher.id.clone(),
+        dry_run: false,
+        ..request
+    };
+    if !session.global.yes {
+        session.confirm_statement(&render_plan(&planned.data, session.screen), "vouch-go-on")?;
+    }
+    client.call(&request).await
+}
+
+/// Withdraws our vouch for a publisher after asking for confirmation.
+async fn withdraw(
+    session: &mut Session<'_>,
+    client: &Client,
+    county: String,
+) -> ApiResult<PublishData> {
+    let target = client.call(&TrustRequest { county }).await?.data.publisher;
+    let own = client.call(&VouchesRequest::default()).await?.data.items;
+    let slug = own
+        .iter()
+        .find(|vouch| vouch.id == target.id)
+        .and_then(entry_slug);
+    let slug = slug.ok_or_else(|| {
+        Failure::new(ErrorCode::NotFound)
+            .detail("vouch")
+            .hint("vouch")
+            .with("county", &target.slug)
+    })?;
+
+    let request = WithdrawRequest {
+        slugs: vec![slug],
+        reason: WITHDRAW_REASON.to_owned(),
+        dry_run: true,
+        ..WithdrawRequest::default()
+    };
+    let planned = client.call(&request).await?;
+    if session.global.dry_run {
+        return Ok(planned);
+    }
+
+    if !session.global.yes {
+        let text = session
+            .screen
+            .language
+            .text("vouch-withdraw", &args!["name" => &target.slug]);
+        let lapsing = lapsing(&planned.data.lapsing, session.screen);
+        session.confirm_statement(&format!("{text}\n{lapsing}"), "vouch-withdraw-go-on")?;
+    }
+    client
+        .call(&WithdrawRequest {
+            dry_run: false,
+            ..request
+        })
+        .await
+}
+
+/// Returns the slug of the publisher that we vouch for, unless it is ambiguous.
+async fn unambiguous_slug(client: &Client, data: &VouchData) -> Option<String> {
+    let publisher = &data.given.as_ref()?.publisher;
+    let county = publisher.slug.clone();
+    let found = client.call(&TrustRequest { county }).await.ok()?;
+    (found.data.publisher.id == publisher.id).then(|| publisher.slug.clone())
+}
+
+/// Extracts the entry slug from the vouch's `publisher/slug` reference.
+fn entry_slug(vouch: &VouchItem) -> Option<String> {
+    vouch
+        .reference
+        .split_once('/')
+        .map(|(_, slug)| slug.to_owned())
+}
+
+/// Renders a new or planned vouch, or the list of this county's vouches.
+fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen) -> String {
+    let data = &response.data;
+    let Some(given) = &data.given else {
+        return render_list(data, screen);
+    };
+    if data.dry_run {
+        return render_plan(data, screen)
+            + &message_line(
+                screen,
+                "vouch-would",
+                &args!["seq" => given.seq_after.to_string()],
+            );
+    }
+
+    let msg_args =
+        args!["name" => labels::publisher(&given.publisher), "seq" => given.seq_after.to_string()];
+    let is_new = given.seq_after > given.seq_before;
+    let key = if is_new {
+        "vouch-done"
+    } else {
+        "vouch-unchanged"
+    };
+    let mut out = marked_line(screen, Mark::Success, key, &msg_args);
+
+    out.push_str(&render_consequences(given, screen));
+    out.push_str(&undo(screen, given.undo.as_deref()));
+    let name = slug.unwrap_or(&given.publisher.id);
+    out + &next_hint(screen, "vouch-next", &args!["name" => name])
+}
+
+/// Renders a planned vouch with both publishers' check digits.
+fn render_plan(data: &VouchData, screen: &Screen) -> String {
+    let Some(given) = &data.given else {
+        return String::new();
+    };
+    let mut text = message_line(
+        screen,
+        "vouch-plan",
+        &args!["name" => labels::publisher(&given.publisher)],
+    );
+    text.push_str(&facts(screen, &plan_facts(data, given, screen)));
+    text.push_str(&render_consequences(given, screen));
+    text + &message_line(screen, "vouch-compare", &Args::default())
+}
+
+fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
+    let mut text = String::new();
+    if let Some(id) = &given.replaces {
+        text += &marked_line(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]);
+    }
+    text + &lapsing(&given.lapsing, screen)
+}
+
+fn plan_facts(data: &VouchData, given: &IssuedVouch, screen: &Screen) -> Vec<Fact> {
+    vec![
+        Fact::new(screen, "vouch-theirs", &given.check_digits),
+        Fact::new(screen, "vouch-ours", &data.own_check_digits),
+        Fact::new(screen, "publisher-id", &given.publisher.id),
+        Fact::new(screen, "vouch-entry", &given.reference),
+    ]
+}
+
+fn render_list(data: &VouchData, screen: &Screen) -> String {
+    let columns = vec![
+        Column::reference(screen, "column-entry"),
+        Column::text(screen, "column-publisher"),
+        Column::text(screen, "column-counts"),
+        Column::text(screen, "column-digits").hide_on_terminal(),
+    ];
+    let mut table = Table::new(screen, columns);
+    for item in &data.items {
+        table.row(vouch_row(item, screen));
+    }
+    table.render()
+}
+
+fn vouch_row(item: &VouchItem, screen: &Screen) -> Vec<Cell> {
+    let name = item
+        .publisher
+        .as_ref()
+        .map_or_else(|| item.id.clone(), labels::publisher);
+    let (key, value) = counts(item.counts);
+    vec![
+        Cell::literal(&item.reference),
+        Cell::new(name, &item.id),
+        Cell::new(screen.language.say(key), value),
+        Cell::literal(&item.check_digits),
+    ]
+}
+
+const fn counts(counts: VouchValidity) -> (&'static str, &'static str) {
+    match counts {
+        VouchValidity::Yes => ("counts-yes", "yes"),
+        VouchValidity::Duplicate => ("counts-duplicate", "duplicate"),
+        VouchValidity::OverLimit => ("counts-over_limit", "over_limit"),
+        VouchValidity::Unknown => ("counts-unknown", "unknown"),
+        VouchValidity::Mismatch => ("counts-mismatch", "mismatch"),
+        VouchValidity::NotEligible => ("counts-not_eligible", "not_eligible"),
+    }
+}

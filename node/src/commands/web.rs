@@ -1,0 +1,270 @@
+//! `web`: prints the URL of the web interface, and optionally opens it. Without a running node,
+//! serves it in the foreground. `--edit` prints a one-time link to the editing pages instead.
+
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{AnswerSource, ApiResponse, EditRequest, StatusRequest, WebData};
+use kreisnetz_daemon::daemon::Embedded;
+use kreisnetz_daemon::http::portal::Hosts;
+use kreisnetz_home::config::Web;
+use kreisnetz_home::{EmbeddedMark, Home, SECRET_MODE, replace};
+use tokio::net::TcpStream;
+
+use crate::client::Client;
+use crate::connect::{Node, node_or_embedded, require_node};
+use crate::embedded::Guard;
+use crate::handover;
+use crate::session::Session;
+
+/// Interval for checking that the foreground node is still running.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// Interval between attempts to copy a change to peers.
+const RETRY_INTERVAL: Duration = Duration::from_secs(30);
+
+#[derive(clap::Parser, Debug)]
+#[command(name = "web", alias = "seite")]
+pub(super) struct WebArgs {
+    #[arg(long)]
+    open: bool,
+    #[arg(long, alias = "bearbeiten")]
+    edit: bool,
+}
+
+pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
+    let home = Home::new(session.home());
+    if EmbeddedMark::is_set(&home) {
+        return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));
+    }
+    if args.edit {
+        return edit(session, &args).await;
+    }
+    if running_node(session).await?.is_none() {
+        return serve(session, &args).await;
+    }
+
+    let data = listening_addresses(session).await?;
+    print(session, &args, data)?;
+    Ok(0)
+}
+
+/// Connects to the node. Returns `None` if it is not running and this user may start one.
+async fn running_node(session: &Session<'_>) -> Result<Option<Client>, Failure> {
+    let home = Home::new(session.home());
+    match require_node(session).await {
+        Ok(client) => Ok(Some(client)),
+        Err(failure) if failure.code() == ErrorCode::NodeNotRunning && home.is_own() => Ok(None),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Returns the configured addresses of the pages. Fails unless the running node listens on them.
+async fn listening_addresses(session: &Session<'_>) -> Result<WebData, Failure> {
+    let web = &session.loaded.config.web;
+    let socket = session.loaded.web_socket();
+    if !web.enabled && socket.is_none() {
+        // Users in the node's group cannot read the home's settings. For those users, we cannot
+        // determine whether the listener is enabled.
+        return Err(if Home::new(session.home()).is_own() {
+            Failure::new(ErrorCode::ConfigInvalid).detail("web_off")
+        } else {
+            Failure::new(ErrorCode::PermissionDenied).with("path", session.home().display())
+        });
+    }
+
+    let needs_restart = || Failure::new(ErrorCode::NodeNotRunning).detail("web");
+    if web.enabled && TcpStream::connect(&web.listen).await.is_err() {
+        return Err(needs_restart().with("address", &web.listen));
+    }
+    if let Some(path) = &socket
+        && matches!(path.try_exists(), Ok(false))
+    {
+        return Err(needs_restart().with("address", path.display()));
+    }
+
+    Ok(WebData {
+        url: web.enabled.then(|| url(web)),
+        socket: socket.map(|path| path.display().to_string()),
+    })
+}
+
+/// Serves the pages on loopback until the process is interrupted.
+async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> {
+    session.global.reject_dry_run("web")?;
+    let mut loaded = session.loaded.clone();
+    let web = &mut loaded.config.web;
+    web.listen = loopback_address(&web.listen).to_string();
+    web.base_path.clear();
+    let (node, address) = Embedded::start_with_web(loaded)?;
+    let guard = Guard::new(session.home(), node);
+
+    let data = WebData {
+        url: Some(format!("http://{address}/")),
+        socket: None,
+    };
+    print(session, args, data)?;
+    let note = session.output.language.say("note-web-foreground");
+    session.output.note(&note);
+
+    let node = node_or_embedded(session).await?;
+    handover::catch_up(session, &node).await;
+    while node.is_running().await {
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    guard.stop().map(|()| 0)
+}
+
+/// Prints a one-time link to the editing pages. Also serves the pages if no node is running.
+async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> {
+    session.global.reject_dry_run("web")?;
+    if let Some(client) = running_node(session).await? {
+        return print_link(session, args, &client).await.map(|()| 0);
+    }
+
+    Home::new(session.home()).require_publisher()?;
+    let guard = Guard::start(session.loaded, Vec::new())?;
+    let node = handover::connect(session).await?;
+    print_link(session, args, &node).await?;
+    let note = session.output.language.say("note-web-edit-foreground");
+    session.output.note(&note);
+
+    // The first handover completes one that an earlier run may have left unfinished.
+    let mut progress = HandoverProgress::default();
+    while node.is_running().await {
+        progress.hand_over_if_due(session, &node).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
+    guard.stop().map(|()| 0)
+}
+
+/// How far a foreground node has got in copying its changes to peers.
+#[derive(Default)]
+struct HandoverProgress {
+    /// Sequence number of the head that was last offered to peers.
+    offered_seq: Option<u64>,
+    /// When to repeat a handover that was incomplete.
+    retry_at: Option<Instant>,
+}
+
+impl HandoverProgress {
+    /// Runs a handover if there is a new head, or if it is time to repeat the last one.
+    async fn hand_over_if_due(&mut self, session: &mut Session<'_>, node: &Node) {
+        let status = node.call(&StatusRequest::default()).await;
+        let seq = status.ok().map(|status| status.data.catalog.seq);
+        let is_new = seq.is_some() && seq != self.offered_seq;
+        let is_retry_due = self.retry_at.is_some_and(|at| Instant::now() >= at);
+        if !is_new && !is_retry_due {
+            return;
+        }
+
+        self.offered_seq = seq;
+        self.retry_at = None;
+        let Some(handover) = handover::run(session, node).await else {
+            return;
+        };
+
+        // The handover may itself have signed a head.
+        self.offered_seq = seq.max(Some(handover.seq()));
+        if !handover.is_complete() {
+            self.retry_at = Some(Instant::now() + RETRY_INTERVAL);
+        }
+        if is_new || handover.is_complete() {
+            let report = handover.render(session.screen);
+            session.output.note(report.trim_end());
+        }
+    }
+}
+
+async fn print_link(
+    session: &mut Session<'_>,
+    args: &WebArgs,
+    client: &Client,
+) -> Result<(), Failure> {
+    let response = client.call(&EditRequest {}).await?;
+    let url = response.data.url.clone().unwrap_or_default();
+    let language = session.output.language;
+    session.print(&response, |_, _| format!("{url}\n"))?;
+
+    let port = url
+        .rsplit(':')
+        .next()
+        .and_then(|rest| rest.split('/').next());
+    let note = language.text("note-web-edit", &args!["port" => port.unwrap_or_default()]);
+    session.output.note(&note);
+
+    if args.open {
+        // Other users can read the arguments of a process, so the browser gets a private file.
+        let path = Home::new(session.home()).run_dir().join("edit.html");
+        let page = format!("<meta http-equiv=\"refresh\" content=\"0; url={url}\">\n");
+        replace(&path, SECRET_MODE, page.as_bytes())?;
+        if !open_browser(browser(session), &path.to_string_lossy()) {
+            session.output.note(&language.say("note-web-no-browser"));
+        }
+    }
+    Ok(())
+}
+
+/// Returns a loopback address with the configured port, or with a free port if that one is taken.
+fn loopback_address(configured: &str) -> SocketAddr {
+    let port = configured.rsplit(':').next();
+    let port = port.and_then(|port| port.parse().ok());
+    let free = port.filter(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok());
+    (Ipv4Addr::LOCALHOST, free.unwrap_or(0)).into()
+}
+
+/// Prints the address, and opens it if requested.
+fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(), Failure> {
+    let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
+    let WebData { url, socket } = &response.data;
+    let language = session.output.language;
+    session.print(&response, |_, _| {
+        url.as_ref()
+            .map(|url| format!("{url}\n"))
+            .unwrap_or_default()
+    })?;
+    if let Some(socket) = socket {
+        session
+            .output
+            .note(&language.text("note-web-socket", &args!["socket" => socket]));
+    }
+
+    let browser = browser(session);
+    if args.open
+        && !session.global.dry_run
+        && !url.as_ref().is_some_and(|url| open_browser(browser, url))
+    {
+        session.output.note(&language.say("note-web-no-browser"));
+    }
+    Ok(())
+}
+
+fn url(web: &Web) -> String {
+    let hosts = Hosts::new(&web.allowed_hosts);
+    match (web.listen.parse::<SocketAddr>(), hosts.first()) {
+        (Ok(address), _) if address.ip().is_unspecified() => {
+            format!("http://localhost:{}/", address.port())
+        }
+        (Ok(address), Some(name)) if !hosts.accepts(&web.listen) => {
+            format!("http://{name}:{}/", address.port())
+        }
+        _ => format!("http://{}/", web.listen),
+    }
+}
+
+fn browser<'a>(session: &Session<'a>) -> &'a str {
+    let variables = session.loaded.variables();
+    variables.get("BROWSER").map_or("xdg-open", String::as_str)
+}
+
+fn open_browser(browser: &str, url: &str) -> bool {
+    Command::new(browser)
+        .arg(url)
+        .stdin(Stdio::null())
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .status()
+        .is_ok_and(|status| status.success())
+}

@@ -1,0 +1,285 @@
+//! Renders planned or signed changes, with every value that they make public.
+
+use std::collections::BTreeMap;
+
+use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::{ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, terminal};
+use kreisnetz_wording::{difference, labels};
+use unicode_width::UnicodeWidthStr;
+
+use super::layout::{hanging, marked_line, message_line, padded};
+use super::members::lapsing;
+use super::problem;
+use super::screen::{Layout, Mark, Screen};
+
+/// Maximum number of files listed per asset in a plan. The rest are only counted.
+const FILES_SHOWN_MAX: usize = 20;
+/// Maximum number of new mirrors that are listed. More are only counted.
+const MIRRORS_SHOWN_MAX: usize = 20;
+/// Maximum folder depth shown when a long file list is summarised by folder.
+const FOLDER_DEPTH: usize = 2;
+/// Width to which the cells of a column are padded at most.
+const PADDING_MAX: usize = 26;
+
+/// Renders the plan that the user is asked to confirm, with its warnings.
+pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
+    let mut text = render(&response.data, true, screen);
+    for warning in &response.warnings {
+        let line = warning.text(screen.language);
+        text += &hanging(screen, &screen.mark(Mark::Warning), 2, &line, None);
+    }
+    text
+}
+
+/// Renders the changes, and their values unless the user has already seen them.
+pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> String {
+    let mut text = render_heading(data, screen);
+
+    let changes: BTreeMap<_, _> = data
+        .changes
+        .iter()
+        .map(|change| (slug(change), change))
+        .collect();
+    text += &render_changes(changes, has_values, screen);
+
+    if has_values {
+        text += &render_addresses(&data.changes, screen);
+        if let Some(contact) = &data.profile_contact {
+            let args = args!["contact" => labels::format_contact(contact)];
+            text += &message_line(screen, "publish-profile-contact", &args);
+        }
+        text += &problems(&data.problems, screen);
+    }
+    text + &lapsing(&data.lapsing, screen)
+}
+
+/// Renders the line that says whether there are changes, and whether they are planned or signed.
+fn render_heading(data: &PublishData, screen: &Screen) -> String {
+    let args = args![
+        "name" => &data.publisher.name,
+        "before" => data.seq_before.to_string(),
+        "after" => data.seq_after.to_string(),
+    ];
+    let plain = |key: &str| message_line(screen, key, &args);
+    let success = |key: &str| marked_line(screen, Mark::Success, key, &args);
+
+    let is_first = data.seq_before == 0;
+    if data.changes.is_empty() {
+        if is_first {
+            plain("publish-nothing-ever")
+        } else {
+            plain("publish-nothing")
+        }
+    } else if data.dry_run {
+        if is_first {
+            plain("publish-would-first")
+        } else {
+            plain("publish-would")
+        }
+    } else if is_first {
+        success("publish-done-first")
+    } else {
+        success("publish-done")
+    }
+}
+
+/// Renders a headline for each change, and with `has_values` its values and files below it.
+fn render_changes(
+    mut changes: BTreeMap<&str, &Change>,
+    has_values: bool,
+    screen: &Screen,
+) -> String {
+    // The texts of new mirrors are public already, and would bury the county's own.
+    let mirrors = changes
+        .values()
+        .filter(|change| is_new_mirror(change))
+        .count();
+    let has_many_mirrors = mirrors > MIRRORS_SHOWN_MAX;
+    if has_many_mirrors {
+        changes.retain(|_, change| !is_new_mirror(change));
+    }
+
+    let headlines = changes.values().map(|change| {
+        vec![
+            operation(change, screen),
+            terminal::line(slug(change)),
+            labels::kind(screen.language, &change.kind),
+        ]
+    });
+    let mut text = String::new();
+    for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
+        text += &headline;
+        if has_values && !is_new_mirror(change) {
+            text += &(values(change, screen) + &render_files(change, screen));
+            text += &searchable(change, screen);
+        }
+    }
+    if has_many_mirrors {
+        let count = args!["count" => mirrors];
+        let summary = screen.language.text("publish-mirrors", &count);
+        text += &hanging(screen, "  +  ", 5, &summary, None);
+    }
+    text
+}
+
+fn render_addresses(changes: &[Change], screen: &Screen) -> String {
+    let own = changes
+        .iter()
+        .filter(|change| !is_new_mirror(change))
+        .map(|change| (change.op, &*change.kind, &*change.reference));
+    match labels::public_addresses(screen.language, own) {
+        Some(sentence) => hanging(screen, "", 0, &sentence, None),
+        None => String::new(),
+    }
+}
+
+fn is_new_mirror(change: &Change) -> bool {
+    let mut fields = change.fields.iter();
+    change.op == Operation::Add && fields.any(|field| field.field == "mirror.source")
+}
+
+fn slug(change: &Change) -> &str {
+    change.reference.rsplit('/').next().unwrap_or_default()
+}
+
+fn problems<'a>(problems: impl IntoIterator<Item = &'a Problem>, screen: &Screen) -> String {
+    problems
+        .into_iter()
+        .map(|problem| problem::line(problem, screen))
+        .collect()
+}
+
+fn new_words(change: &Change) -> Option<&str> {
+    let field = change.fields.iter().find(|field| field.field == "words")?;
+    field.after.as_ref()?.as_str()
+}
+
+fn searchable(change: &Change, screen: &Screen) -> String {
+    let Some(words) = new_words(change) else {
+        return String::new();
+    };
+    let count = args!["value" => words.split(' ').count()];
+    message_line(screen, "document-searchable", &count)
+        + &message_line(screen, "document-searchable-how", &count)
+}
+
+/// Lists the words that become searchable.
+pub(crate) fn words(data: &PublishData, screen: &Screen) -> String {
+    let mut text = String::new();
+    for change in &data.changes {
+        if let Some(words) = new_words(change) {
+            text += &message_line(screen, "document-words", &args!["slug" => slug(change)]);
+            text += &hanging(screen, "  ", 2, &terminal::line(words), None);
+        }
+    }
+    text
+}
+
+/// Renders one line for each changed value.
+fn values(change: &Change, screen: &Screen) -> String {
+    let lines = change.fields.iter().filter_map(|field| {
+        match difference::labelled(&change.kind, field, screen.language) {
+            Some((label, [None, Some(value)])) => Some(format!("{label}: {value}")),
+            None if field.before.is_none() => None,
+            _ => difference::change_text(&change.kind, field, screen.language),
+        }
+    });
+    lines
+        .map(|line| hanging(screen, "      ", 8, &line, None))
+        .collect()
+}
+
+/// Returns one line for each row, with its cells in columns.
+fn aligned(rows: Vec<Vec<String>>, screen: &Screen) -> Vec<String> {
+    let mut widths = BTreeMap::new();
+    if screen.layout() != Layout::Accessible {
+        for (index, cell) in rows.iter().flat_map(|row| row.iter().enumerate()) {
+            let width = widths.entry(index).or_insert(0);
+            *width = cell.width().min(PADDING_MAX).max(*width);
+        }
+    }
+
+    let line = |row: &Vec<String>| {
+        let cells: Vec<_> = row
+            .iter()
+            .enumerate()
+            .map(|(index, cell)| padded(cell, widths.get(&index).copied().unwrap_or(0)))
+            .collect();
+        format!("  {}\n", cells.join("  ").trim_end())
+    };
+    rows.iter().map(line).collect()
+}
+
+/// Lists the files attached to an entry.
+fn render_files(change: &Change, screen: &Screen) -> String {
+    if change.files.is_empty() {
+        return String::new();
+    }
+
+    let slug = slug(change);
+    let mut text = message_line(
+        screen,
+        "publish-files",
+        &args!["slug" => slug, "count" => change.files.len()],
+    );
+    for file in change.files.iter().take(FILES_SHOWN_MAX) {
+        text.push_str(&format!(
+            "    {}  {}\n",
+            terminal::line(&file.path),
+            size(screen.language, file.size_bytes)
+        ));
+    }
+
+    let more = change.files.get(FILES_SHOWN_MAX..).unwrap_or_default();
+    if more.is_empty() {
+        return text;
+    }
+    text.push_str(&format!(
+        "    {}\n",
+        screen.language.text(
+            "publish-files-more",
+            &args!["count" => more.len(), "slug" => slug]
+        )
+    ));
+    text + &render_folders(more, screen)
+}
+
+/// Summarises `files` by folder, so that thousands of generated files cannot hide the others.
+fn render_folders(files: &[PlannedFile], screen: &Screen) -> String {
+    let mut folders: BTreeMap<String, (u64, u64)> = BTreeMap::new();
+    for file in files {
+        let parts: Vec<&str> = file.path.split('/').collect();
+        let depth = parts.len().saturating_sub(1);
+        let folder = parts[..depth.min(FOLDER_DEPTH)].join("/");
+        let (count, bytes) = folders.entry(format!("{folder}/")).or_default();
+        *count += 1;
+        *bytes += file.size_bytes;
+    }
+
+    let mut text = String::new();
+    for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
+        let msg_args = args![
+            "folder" => terminal::line(folder),
+            "count" => *count,
+            "size" => size(screen.language, *bytes),
+        ];
+        text.push_str(&format!(
+            "    {}\n",
+            screen.language.text("publish-files-folder", &msg_args)
+        ));
+    }
+    text
+}
+
+fn operation(change: &Change, screen: &Screen) -> String {
+    let (symbol, key) = match change.op {
+        Operation::Add => ("+", "publish-add"),
+        Operation::Change => ("~", "publish-change"),
+        Operation::Withdraw => ("-", "publish-withdraw"),
+    };
+    if screen.layout() == Layout::Accessible {
+        screen.language.say(key)
+    } else {
+        symbol.to_owned()
+    }
+}

@@ -1,0 +1,150 @@
+//! The start page of editing, with the list of proposals.
+
+use askama::Template;
+use kreisnetz_api::PublisherKind;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::instant;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
+use kreisnetz_identity::Class;
+use kreisnetz_wording::text::capitalize;
+
+use super::editor::{Editor, Outcome};
+use super::layout::writable;
+use super::wording;
+use crate::links::Link;
+use crate::table::{Cell, Row, Table};
+use crate::ui::Ui;
+use kreisnetz_authoring::desk::{Action, Summary};
+
+/// For each main task: the kind of entry that it creates, its name in message keys, and its path.
+/// The most frequent comes first.
+const MAIN_TASKS: [(Kind, &str, &str); 5] = [
+    (Kind::Adoption, "use", "/edit/use"),
+    (Kind::Request, "need", "/edit/new/request"),
+    (Kind::Asset, "solution", "/edit/new/asset"),
+    (Kind::Report, "report", "/edit/new/report"),
+    (Kind::Service, "service", "/edit/new/service"),
+];
+
+#[derive(Template)]
+#[template(path = "edit/start.html")]
+struct Start<'a> {
+    ui: &'a Ui<'a>,
+    user: String,
+    /// A message that confirms the user's last action, such as an approval.
+    done: Option<String>,
+    published: Vec<Link>,
+    warning: Option<String>,
+    /// Links for starting the main tasks.
+    tasks: Vec<Link>,
+    proposals: Table,
+    others: Vec<Link>,
+    kinds: Vec<Link>,
+}
+
+pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let class = match ui.overview.own.as_ref().map(|own| own.kind) {
+        Some(PublisherKind::Partner) => Class::Partner,
+        Some(PublisherKind::Municipality) => Class::Municipality,
+        Some(PublisherKind::County) | None => Class::County,
+    };
+
+    let done = ui.parameter("done");
+    let published = ui.all("ref").into_iter();
+    let page = Start {
+        ui,
+        user: editor.user_name(),
+        done: done.and_then(|done| wording::optional(ui, &format!("edit-done-{done}"))),
+        warning: ui.parameter("ref").and_then(|_| ui.no_peers_warning()),
+        published: published
+            .filter_map(|entry| published_link(ui, &entry))
+            .collect(),
+        tasks: main_tasks(ui, class),
+        proposals: proposal_table(editor, &editor.desk.list()?),
+        others: other_tasks(editor),
+        kinds: other_kinds(ui, class),
+    };
+    Outcome::html(200, &page)
+}
+
+fn may_write(class: Class, kind: Kind) -> bool {
+    schema::of(kind).writers.contains(&class)
+}
+
+fn main_tasks(ui: &Ui<'_>, class: Class) -> Vec<Link> {
+    MAIN_TASKS
+        .iter()
+        .filter(|(kind, ..)| may_write(class, *kind))
+        .map(|(_, task, path)| {
+            let note = ui.say(&format!("edit-task-{task}-text"));
+            Link::new(ui.say(&format!("edit-task-{task}")), ui.to(path)).note(note)
+        })
+        .collect()
+}
+
+fn other_tasks(editor: &Editor<'_>) -> Vec<Link> {
+    let ui = editor.ui;
+    let link = |key: &str, path: &str| Link::new(ui.say(key), ui.to(path));
+    let slug = Kind::County.name().to_owned();
+    let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
+
+    let mut links = vec![link("edit-ours", &ui.own_county_path())];
+    if has_profile {
+        links.push(link("edit-profile", "/edit/entries/county"));
+    }
+    links
+}
+
+/// Returns links to the forms for the new entries that the main tasks do not cover.
+fn other_kinds(ui: &Ui<'_>, class: Class) -> Vec<Link> {
+    let kinds = Kind::ALL.iter().copied().filter(|kind| {
+        let is_listed = MAIN_TASKS.iter().any(|(listed, ..)| listed == kind);
+        may_write(class, *kind) && !is_listed && !schema::of(*kind).singleton
+    });
+
+    let mut links = Vec::new();
+    for kind in kinds.filter_map(|kind| writable(kind.name())) {
+        let href = ui.to(&format!("/edit/new/{}", kind.name()));
+        links.push(Link::new(capitalize(kind.label(ui.language.tag())), href));
+    }
+    links.push(Link::new(
+        ui.say("edit-strategy"),
+        ui.href("/edit/new/asset", [("type", "strategy")]),
+    ));
+    links
+}
+
+/// Returns a link to an entry that was just published.
+fn published_link(ui: &Ui<'_>, reference: &str) -> Option<Link> {
+    let link = ui.entry_link(reference)?;
+    let data = ui.show(reference).ok()?.data;
+    match data.entry.kind.parse::<Kind>() {
+        Ok(Kind::Recall) => ui.entry_link(data.body.get("about")?["ref"].as_str()?),
+        _ => Some(link),
+    }
+}
+
+fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
+    let ui = editor.ui;
+    let rows = proposals.iter().map(|summary| {
+        let subject = Cell::new(wording::proposal_title(ui, summary))
+            .note(wording::title(ui, &summary.action, false))
+            .link(editor.preview_href(&summary.id, false));
+        let author = Cell::new(wording::user(ui, &summary.author));
+        let changed = Cell::new(instant(ui.language, summary.changed, ui.now));
+        Row::new(vec![subject, author, changed], false)
+    });
+
+    let columns = [
+        "edit-column-proposal",
+        "edit-column-author",
+        "edit-column-changed",
+    ];
+    Table {
+        caption: ui.say("edit-open"),
+        headings: columns.iter().map(|key| ui.heading(key)).collect(),
+        rows: rows.collect(),
+    }
+}

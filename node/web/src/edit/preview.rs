@@ -1,0 +1,455 @@
+//! The preview of a proposal, and the decisions that are taken on it.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, instant, size};
+use kreisnetz_api::{Operation, ProblemLevel, encode_path, terminal};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::Field;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_wording::labels;
+use kreisnetz_wording::text::{capitalize, join_nonempty};
+
+use super::description::{Description, Difference};
+use super::editor::{Editor, Outcome};
+use super::layout::Layout;
+use super::wording::{self, Wording};
+use super::{form, input, references};
+use crate::links::{Link, encode_segments};
+use crate::rich_text::{self, Token};
+use crate::table::Detail;
+use crate::ui::Ui;
+use kreisnetz_authoring::desk::{
+    Action, EntryChange, LIFETIME_DAYS, Preview, Proposal, Submission, Values,
+};
+use kreisnetz_authoring::form_values::public_fields;
+
+/// Maximum number of entries that the confirmation page links to after an approval.
+const LINKED_MAX: usize = 3;
+
+#[derive(Template)]
+#[template(path = "edit/preview.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    user: String,
+    task: String,
+    title: String,
+    /// The proposal's author, and when it was last changed.
+    meta: Vec<String>,
+    /// An introductory sentence that tells this user what to do next.
+    lead: String,
+    /// The sentence that says when the proposal is deleted.
+    expiry: String,
+    errors: Vec<String>,
+    warnings: Vec<String>,
+    subject: Option<Link>,
+    /// Additional details of the proposal.
+    facts: Vec<Detail>,
+    changes: Vec<Change>,
+    /// The sentence that names the public addresses of the new entries.
+    addresses: Option<String>,
+    target: String,
+    /// The proposal's digest, if this user can approve it now.
+    digest: Option<String>,
+    approve: String,
+    handover: Option<Handover>,
+    /// The URL of the form, if this user is its author.
+    form: Option<String>,
+    /// The URL of the input that declines the words.
+    decline: String,
+}
+
+/// What an author who may not sign sends to somebody who may.
+struct Handover {
+    /// The absolute URL of the preview.
+    address: String,
+    /// A `mailto` link for a message with that URL.
+    mail: String,
+}
+
+struct Change {
+    heading: String,
+    differences: Vec<Difference>,
+    files: Vec<Link>,
+    pictures: Vec<Link>,
+    /// The words that become searchable.
+    words: Vec<String>,
+    /// The entry after the change.
+    card: Option<Card>,
+    is_new: bool,
+}
+
+struct Card {
+    kicker: String,
+    title: String,
+    summary: String,
+    description: Vec<Token>,
+    facts: Vec<Detail>,
+}
+
+/// A failed action on a proposal, such as an approval.
+pub(super) struct Refusal {
+    status: u16,
+    text: String,
+}
+
+pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let refuse = |status, text| page(editor, id, Some(Refusal { status, text }));
+
+    let confirmation = match input::text(form, "_op") {
+        "approve" => approve(editor, id, input::text(form, "digest")),
+        "discard" => editor
+            .desk
+            .discard(id)
+            .map(|()| confirmation_href(ui, "discarded", &[])),
+        _ => return Err(Failure::new(ErrorCode::Usage)),
+    };
+
+    match confirmation {
+        Ok(href) => Ok(Outcome::SeeOther(href)),
+        Err(failure) if failure.code() == ErrorCode::ExpectationFailed => {
+            refuse(409, ui.say("edit-changed-meanwhile"))
+        }
+        Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
+    }
+}
+
+/// Publishes a proposal. Returns the URL of the page that confirms it.
+fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failure> {
+    let done = match editor.desk.load(id).map(|proposal| proposal.summary.action) {
+        Ok(Action::New { .. }) => "created",
+        Ok(Action::Change { .. }) if editor.is_short() => "released",
+        Ok(Action::Use { .. }) => "reported",
+        Ok(Action::Recall { .. }) => "recalled",
+        Ok(Action::Withdraw { .. }) => "withdrawn",
+        _ => "published",
+    };
+    let entries = editor.desk.approve(id, digest)?;
+    Ok(confirmation_href(editor.ui, done, &entries))
+}
+
+/// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
+pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> String {
+    // The first use also publishes the county's profile.
+    let shown: Vec<_> = entries
+        .iter()
+        .filter(|entry| entries.len() == 1 || !entry.ends_with("/county"))
+        .collect();
+    if let [entry] = shown[..]
+        && matches!(done, "created" | "released" | "reported" | "published")
+        && let Ok(response) = ui.show(entry)
+        && response.data.entry.kind != Kind::Recall.name()
+    {
+        let path = format!("/entries/{}", encode_segments(entry));
+        return ui.href(&path, [("done", done)]);
+    }
+
+    let linked = entries
+        .iter()
+        .take(LINKED_MAX)
+        .map(|entry| ("ref", entry.as_str()));
+    ui.href("/edit/", [("done", done)].into_iter().chain(linked))
+}
+
+/// Renders the preview of a proposal, or its form if the author has to revise it.
+pub(super) fn page(
+    editor: &Editor<'_>,
+    id: &str,
+    refusal: Option<Refusal>,
+) -> Result<Outcome, Failure> {
+    let ui = editor.ui;
+    let user = editor.desk.user();
+    let is_short = editor.is_short();
+    let proposal = editor.desk.load(id)?;
+    let preview = editor.desk.preview(id)?;
+    let summary = &proposal.summary;
+    let is_author = user.is_author_of(summary);
+
+    let mistakes = form::mistakes(ui, &proposal, &preview);
+    let needs_revision = !mistakes.is_empty() || proposal.is_outdated;
+    if needs_revision && is_author && refusal.is_none() {
+        return form::page(editor, &proposal, is_short, &mistakes, 200);
+    }
+
+    let (digest, handover) = match &preview.digest {
+        Some(digest) if !needs_revision && preview.may_approve => (Some(digest.clone()), None),
+        Some(_) if !needs_revision => (None, handover(editor, &proposal)),
+        _ => (None, None),
+    };
+    let lead = if !needs_revision {
+        ui.say(next_step_key(&preview, user.is_approver))
+    } else if is_author {
+        ui.say("edit-lead-invalid")
+    } else {
+        ui.fill("edit-lead-ask-author", wording::user(ui, &summary.author))
+    };
+    let approve_key = match summary.action {
+        Action::Withdraw { .. } => "edit-approve-withdraw",
+        _ if is_author => "edit-approve-own",
+        _ => "edit-approve",
+    };
+    let changes = preview
+        .changes
+        .iter()
+        .map(|change| describe_change(ui, &proposal, change));
+
+    let mut errors = Vec::new();
+    if let Some(refusal) = &refusal {
+        errors.push(refusal.text.clone());
+    }
+    if proposal.is_outdated {
+        errors.push(ui.say("edit-outdated"));
+    }
+    errors.extend(mistakes.into_iter().map(|mistake| mistake.text));
+
+    let page = Page {
+        ui,
+        user: editor.user_name(),
+        task: wording::title(ui, &summary.action, is_short),
+        title: wording::proposal_title(ui, summary),
+        meta: vec![
+            ui.fill("edit-by", wording::user(ui, &summary.author)),
+            instant(ui.language, summary.changed, ui.now),
+        ],
+        lead,
+        expiry: ui.fill("edit-expiry", LIFETIME_DAYS.to_string()),
+        errors,
+        warnings: warnings(ui, &proposal, &preview),
+        subject: editor.subject_link(&summary.action),
+        facts: facts(ui, &proposal, &preview),
+        addresses: addresses(ui, &preview.changes),
+        changes: changes.collect(),
+        target: editor.preview_href(id, is_short),
+        digest,
+        approve: ui.say(approve_key),
+        handover,
+        decline: editor.form_href(id, false, &[("at", "searchable")]),
+        form: is_author.then(|| editor.form_href(id, is_short, &[])),
+    };
+    Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
+}
+
+/// Returns the key of the message that says what happens next with a valid proposal.
+fn next_step_key(preview: &Preview, is_approver: bool) -> &'static str {
+    if preview.digest.is_none() {
+        "edit-lead-unchanged"
+    } else if preview.may_approve {
+        "edit-lead-approve"
+    } else if is_approver {
+        "edit-lead-four-eyes"
+    } else {
+        "edit-lead-send"
+    }
+}
+
+fn handover(editor: &Editor<'_>, proposal: &Proposal) -> Option<Handover> {
+    let ui = editor.ui;
+    let href = editor.preview_href(&proposal.summary.id, editor.is_short());
+    let address = format!("{}{href}", editor.origin?);
+    let title = wording::proposal_title(ui, &proposal.summary);
+    let subject = encode_path(&ui.fill("edit-send-subject", title));
+    let body = encode_path(&format!("{}\r\n\r\n{address}", ui.say("edit-send-body")));
+    Some(Handover {
+        address,
+        mail: format!("mailto:?subject={subject}&body={body}"),
+    })
+}
+
+fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> {
+    let kind = proposal.summary.kind.as_str();
+    let fields = kind.parse().map(public_fields).unwrap_or_default();
+    let mut warnings = Vec::new();
+
+    let problems = preview
+        .problems
+        .iter()
+        .filter(|problem| problem.level == ProblemLevel::Warning);
+    for problem in problems {
+        let name = kreisnetz_authoring::desk::field_of(problem.key.as_deref().unwrap_or_default());
+        let field = fields.iter().find(|field| field.name == name);
+        let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
+        warnings.push(join_nonempty(
+            [label, Some(wording::problem(ui, problem))],
+            ": ",
+        ));
+    }
+
+    // Ending a use is the right response to a recall, so it needs no warning.
+    let is_ended = proposal
+        .values
+        .get("stage")
+        .is_some_and(|stage| stage == Stage::Ended.value());
+    for warning in &preview.warnings {
+        if !(is_ended && warning.slug == "recalled") {
+            warnings.push(wording::warning(ui, warning));
+        }
+    }
+    warnings
+}
+
+fn details(description: Description<'_>, fields: &[Field]) -> Vec<Detail> {
+    let details = fields.iter().map(|field| {
+        let mut lines = description.lines(field);
+        lines.retain(|line| !line.is_empty());
+        Detail::new(description.wording.label(field.name, field), lines)
+    });
+    details.filter(|detail| !detail.lines.is_empty()).collect()
+}
+
+fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
+    let summary = &proposal.summary;
+    let mut facts = Vec::new();
+    if matches!(summary.action, Action::Withdraw { .. })
+        && let Some(layout) = Layout::new(&summary.action, &summary.kind, false)
+    {
+        let description = Description {
+            wording: Wording {
+                ui,
+                form: layout.form,
+            },
+            values: &proposal.values,
+        };
+        facts = details(description, &layout.first);
+    }
+
+    let names_versions = |change: &EntryChange| change.values_after.contains_key("versions");
+    if matches!(summary.action, Action::Recall { .. })
+        && !preview.changes.iter().any(names_versions)
+    {
+        let all = ui.say("recall-all-versions");
+        facts.push(Detail::new(ui.say("edit-affected"), [all]));
+    }
+
+    if let Some(version) = &preview.version_in_use {
+        facts.push(Detail::new(
+            ui.say("edit-version-in-use"),
+            [version.clone()],
+        ));
+    }
+    if let Some(contact) = &preview.profile_contact {
+        facts.push(Detail::contact(ui.say("edit-profile-contact"), contact));
+    }
+    facts
+}
+
+fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
+    let wording = Wording {
+        ui,
+        form: &change.kind,
+    };
+    let [before, after] =
+        [&change.values_before, &change.values_after].map(|values| Description { wording, values });
+    let fields = change.kind.parse().map(public_fields).unwrap_or_default();
+
+    let (heading_key, titled_values) = match change.op {
+        Operation::Add => ("edit-change-add", after.values),
+        Operation::Change => ("edit-change-change", after.values),
+        Operation::Withdraw => ("edit-change-withdraw", before.values),
+    };
+    let kind = capitalize(&labels::kind(ui.language, &change.kind));
+    let title = entry_title(ui, titled_values)
+        .unwrap_or_else(|| wording::proposal_title(ui, &proposal.summary));
+
+    let differences = if change.op == Operation::Change {
+        fields
+            .iter()
+            .filter_map(|field| before.difference(&after, field))
+            .collect()
+    } else {
+        Vec::new()
+    };
+
+    let has_card = change.op != Operation::Withdraw;
+    Change {
+        heading: ui.text(heading_key, &args!["kind" => &kind, "title" => &title]),
+        differences,
+        files: files(ui, proposal, change),
+        pictures: pictures(ui, proposal, change),
+        words: change
+            .words
+            .split_whitespace()
+            .map(terminal::line)
+            .collect(),
+        card: has_card.then(|| card(after, kind, title, &fields)),
+        is_new: change.op == Operation::Add,
+    }
+}
+
+fn addresses(ui: &Ui<'_>, changes: &[EntryChange]) -> Option<String> {
+    let changes = changes
+        .iter()
+        .map(|change| (change.op, &*change.kind, &*change.reference));
+    labels::public_addresses(ui.language, changes)
+}
+
+fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {
+    let own = values
+        .get("title.de")
+        .or_else(|| values.get("product.name"));
+    own.map(|title| terminal::line(title))
+        .or_else(|| references::describe(ui, values.get("about")?))
+}
+
+fn card(description: Description<'_>, kind: String, title: String, fields: &[Field]) -> Card {
+    let text = |name: &str| description.values.get(name).map_or("", String::as_str);
+    let mut rest = description.values.clone();
+    rest.retain(|name, value| match name.as_str() {
+        "title.de" | "summary.de" => false,
+        // The targets of links are signed too, so they must be readable.
+        "description.de" => value.contains("]("),
+        _ => true,
+    });
+    let rest = Description {
+        wording: description.wording,
+        values: &rest,
+    };
+
+    Card {
+        kicker: format!("{kind} · {}", description.wording.ui.own_name()),
+        title,
+        summary: terminal::line(text("summary.de")),
+        description: rich_text::field(text("description.de")),
+        facts: details(rest, fields),
+    }
+}
+
+/// Returns the uploaded pictures with their URLs.
+fn pictures(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
+    let uploads = proposal.files.iter().filter(|known| {
+        known.is_upload
+            && crate::pictures::has_picture_extension(&known.path)
+            && change.files.iter().any(|file| file.path == known.path)
+    });
+    let links = uploads.map(|upload| {
+        let path = format!(
+            "/edit/proposals/{}/pictures/{}",
+            proposal.summary.id, upload.path
+        );
+        Link::new(
+            terminal::line(&upload.path),
+            ui.path_below_base(&encode_segments(&path)),
+        )
+    });
+    links.collect()
+}
+
+fn files(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
+    let links = change.files.iter().map(|file| {
+        let mut uploads = proposal.files.iter().filter(|known| known.is_upload);
+        let href = if uploads.any(|upload| upload.path == file.path) {
+            let path = format!("{}/files/{}", proposal.summary.id, file.path);
+            ui.path_below_base(&format!("/edit/proposals/{}", encode_segments(&path)))
+        } else {
+            String::new()
+        };
+        let key = match file.op {
+            Operation::Add => "edit-file-add",
+            Operation::Change => "edit-file-change",
+            Operation::Withdraw => "edit-file-withdraw",
+        };
+        let note = ui.fill(key, size(ui.language, file.size_bytes));
+        Link::new(terminal::line(&file.path), href).note(note)
+    });
+    links.collect()
+}

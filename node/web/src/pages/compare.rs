@@ -1,0 +1,218 @@
+//! Two to four entries side by side.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
+use kreisnetz_wording::entry::age_notes;
+use kreisnetz_wording::text::{join_nonempty, line};
+use kreisnetz_wording::{comparison, costs, labels};
+
+use super::search::COLUMNS_MAX;
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::table::{Cell, Row, Table};
+use crate::ui::Ui;
+
+/// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
+/// last group.
+const GROUPS: [(&str, &[&str]); 3] = [
+    (
+        "web-compare-proof",
+        &[
+            "in_use",
+            "used_by",
+            "like_mine",
+            "state",
+            "evaluations",
+            "mirrored_from",
+        ],
+    ),
+    (
+        "web-compare-costs",
+        &["free", "year", "once", "publisher_costs"],
+    ),
+    ("web-compare-operation", &[]),
+];
+
+#[derive(Template)]
+#[template(path = "compare.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    names: String,
+    /// Assumptions used to calculate the costs. `None` unless the page compares solutions.
+    basis: Option<String>,
+    recalled: Vec<String>,
+    age_notes: Vec<String>,
+    table: Table,
+    common: String,
+    removals: Vec<Link>,
+    /// URL for adding another entry. `None` if the comparison is full.
+    add_href: Option<String>,
+    sources: Vec<String>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let data = &load_comparison(ui)?;
+    let items = &data.items;
+    let are_solutions = items.iter().all(Entry::is_adoptable);
+
+    let mut rows = comparison::rows(ui.language, data);
+    rows.retain(|row| !["title", "publisher"].contains(&row.key));
+    if are_solutions {
+        rows.retain(|row| row.key != "updated");
+        rows.sort_by_key(|row| position(row.key));
+    }
+    // What all entries have in common is stated once, outside the table.
+    let common: Vec<String> = rows.iter().filter_map(|row| row.common.clone()).collect();
+    rows.retain(|row| row.common.is_none());
+
+    let recalled = items.iter().filter(|item| item.recalled);
+    let published = items.iter().filter(|item| !item.is_outside());
+    Response::html(&Page {
+        ui,
+        names: join_nonempty(items.iter().map(|item| line(&item.title)), ", "),
+        basis: are_solutions.then(|| ui.say("cost-compared")),
+        age_notes: age_notes(ui.language, items),
+        recalled: recalled.map(|item| line(&item.title)).collect(),
+        table: table(ui, data, &rows, are_solutions),
+        common: common.join("; "),
+        removals: removals(ui, items),
+        add_href: (items.len() < COLUMNS_MAX).then(|| search_href(ui, data)),
+        sources: published.map(|item| source_note(ui, item)).collect(),
+    })
+}
+
+/// Builds the table. If `is_grouped`, the first row of each of the [`GROUPS`] gets its heading.
+fn table(ui: &Ui<'_>, data: &CompareData, rows: &[comparison::Row<'_>], is_grouped: bool) -> Table {
+    let mut table_rows = Vec::new();
+    let mut previous_group = None;
+    for row in rows {
+        let mut table_row = Row::new(cells(ui, data, row), false);
+        let (group, _) = position(row.key);
+        if is_grouped && previous_group != Some(group) {
+            let (heading_key, _) = GROUPS[group];
+            table_row.group = ui.say(heading_key);
+        }
+        previous_group = Some(group);
+        table_rows.push(table_row);
+    }
+
+    let mut headings = vec![ui.heading("web-compare-property")];
+    headings.extend(data.items.iter().map(|item| column_heading(ui, item)));
+    Table {
+        caption: ui.say("web-compare-caption"),
+        headings,
+        rows: table_rows,
+    }
+}
+
+fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
+    let args = args![
+        "ref" => &item.title,
+        "name" => &item.publisher.name,
+        "day" => utc_day(ui.language, item.updated),
+    ];
+    ui.text("web-compare-source", &args)
+}
+
+fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
+    // A programme is only listed by its publisher, which the sources name.
+    let is_third_party = kreisnetz_entries::schema::all()
+        .any(|schema| schema.third_party && item.kind == schema.name);
+    let publisher = if is_third_party {
+        None
+    } else {
+        item.author().map(|author| line(&author.name))
+    };
+    let version = item.version.as_ref().map(line);
+    Cell::new(line(&item.title))
+        .link(ui.entry_href(&item.reference))
+        .note(join_nonempty(
+            [publisher, labels::variant(ui.language, item), version],
+            ", ",
+        ))
+}
+
+/// Returns, for each entry, a link to the comparison without it. At least two entries must remain.
+fn removals(ui: &Ui<'_>, items: &[Entry]) -> Vec<Link> {
+    if items.len() <= 2 {
+        return Vec::new();
+    }
+
+    items
+        .iter()
+        .map(|item| {
+            let others = items
+                .iter()
+                .filter(|other| other.reference != item.reference)
+                .map(|other| ("ref", other.reference.as_str()));
+            Link::new(line(&item.title), ui.href("/compare", others))
+        })
+        .collect()
+}
+
+fn search_href(ui: &Ui<'_>, data: &CompareData) -> String {
+    let kind = match data.items.first() {
+        Some(first) if !first.is_adoptable() => first.kind.as_str(),
+        _ => super::search::SOLUTIONS,
+    };
+    let picked = data.items.iter().map(|item| ("ref", &*item.reference));
+    let words = ui.parameter("q").unwrap_or_default();
+    ui.href("/entries", picked.chain([("q", words), ("kind", kind)]))
+}
+
+fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
+    let references = ui.all("ref");
+    if references.len() > COLUMNS_MAX {
+        return Err(Failure::new(ErrorCode::Usage));
+    }
+
+    let request = CompareRequest {
+        references,
+        only_diff: false,
+        lang: ui.lang(),
+    };
+    let mut data = ui.source.compare(&request)?.data;
+    data.rows
+        .retain(|row| row.key != "like_mine" || ui.has_county());
+    Ok(data)
+}
+
+/// Returns the position of the row `key` as `(group index, index within the group)`.
+fn position(key: &str) -> (usize, usize) {
+    let mut groups = GROUPS.iter().enumerate();
+    groups
+        .find_map(|(group, (_, keys))| {
+            Some((group, keys.iter().position(|listed| *listed == key)?))
+        })
+        .unwrap_or((GROUPS.len() - 1, 0))
+}
+
+fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell> {
+    let mut cells = vec![Cell::new(&row.label)];
+    for ((text, value), item) in row.texts.iter().zip(row.values).zip(&data.items) {
+        if let Some(FactValue::Price(price)) = value {
+            let (amount, source) = costs::figure(ui.language, price);
+            cells.push(Cell::new(amount).note(source));
+            continue;
+        }
+        if let ("experience", Some(FactValue::List(quotations))) = (row.key, value) {
+            let paragraphs = quotations.iter().map(|quotation| match quotation {
+                FactValue::Text(words) => Some(line(words)),
+                _ => None,
+            });
+            cells.push(Cell::new(join_nonempty(paragraphs, "\n\n")));
+            continue;
+        }
+        cells.push(match (row.key, ui.entry_link(text)) {
+            ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),
+            (_, Some(link)) => Cell::new(link.text).link(link.href),
+            (_, None) => Cell::new(text),
+        });
+    }
+    if let Some(column) = row.most_used() {
+        cells[column + 1].badge = ui.say("web-compare-most");
+    }
+    cells
+}

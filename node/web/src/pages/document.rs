@@ -1,0 +1,67 @@
+//! Shows a Markdown or text file of an entry.
+
+use std::sync::{Mutex, PoisonError};
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::terminal;
+use kreisnetz_wording::text::line;
+
+use crate::exchange::{Response, TextFile};
+use crate::links::encode_segments;
+use crate::pictures::file_label;
+use crate::rich_text::{self, Token};
+use crate::ui::{Ui, full_name};
+
+/// Maximum number of source bytes shown.
+const SHOWN_BYTES_MAX: usize = 48 * 1024;
+/// Ensures that only one document is rendered at a time, because a malicious one can use about 10
+/// MB of memory.
+static RENDERING: Mutex<()> = Mutex::new(());
+
+#[derive(Template)]
+#[template(path = "document.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    title: String,
+    origin: String,
+    entry_href: String,
+    download_href: String,
+    is_recalled: bool,
+    note: Option<String>,
+    tokens: Vec<Token>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
+    let data = ui.show(&file.reference)?.data;
+    let entry = &data.entry;
+    let path = terminal::line(&file.path);
+    let text = file.text.as_deref().unwrap_or_default();
+    let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
+
+    let _guard = RENDERING.lock().unwrap_or_else(PoisonError::into_inner);
+    let content = if TextFile::is_markdown(&file.path) {
+        rich_text::document(shown, &ui.say("web-read-picture"))
+    } else {
+        rich_text::preformatted(shown)
+    };
+
+    let note = match file.text {
+        None => Some("web-read-unreadable"),
+        Some(_) => (shown.len() < text.len() || content.is_cut).then_some("web-read-cut"),
+    };
+    let name = full_name(&entry.publisher);
+    let origin = args!["path" => &path, "title" => &entry.title, "name" => name];
+    let download = format!("/entries/{}/files/{}", entry.reference, file.path);
+    Response::html(&Page {
+        ui,
+        title: file_label(ui, &data, &file.path).unwrap_or_else(|| line(&entry.title)),
+        origin: ui.text("web-read-origin", &origin),
+        entry_href: ui.entry_href(&entry.reference),
+        download_href: ui.to(&encode_segments(&download)),
+        is_recalled: entry.recalled,
+        note: note.map(|key| ui.say(key)),
+        tokens: content.tokens,
+    })
+}

@@ -1,0 +1,487 @@
+//! The entry page: description, adopters, costs and how to adopt.
+
+mod actions;
+mod fields;
+mod first_screen;
+mod usage;
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::terminal;
+use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
+use kreisnetz_entries::task::{self, TASKS_MAX};
+use kreisnetz_entries::text::shorten;
+use kreisnetz_wording::entry::age_warnings;
+use kreisnetz_wording::recalls;
+use kreisnetz_wording::sourcing::ANSWER_CHARS_MAX;
+use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted};
+use kreisnetz_wording::{self as wording, findings, labels};
+
+use self::first_screen::FirstScreen;
+use self::usage::Usage;
+use crate::card::Tag;
+use crate::exchange::Response;
+use crate::links::{Link, external_host, mailto};
+use crate::pages::files::download_button;
+use crate::pictures::Pictures;
+use crate::rich_text::{self, Span, Token};
+use crate::table::Detail;
+use crate::ui::{Ui, full_name};
+
+/// Maximum number of items in each list on the page, such as the list of files.
+const LISTED_MAX: usize = 50;
+/// Maximum number of the response's warnings that are considered for a notice.
+const WARNINGS_MAX: usize = 3;
+/// Maximum length of the text of a finding.
+const FINDING_CHARS_MAX: usize = 600;
+
+#[derive(Template)]
+#[template(path = "entry.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    data: &'a ShowData,
+    notices: Vec<Notice>,
+    /// The first tasks, above the title.
+    crumbs: Vec<Link>,
+    first: FirstScreen,
+    /// `None` for a mirror.
+    author: Option<Link>,
+    meta: Vec<String>,
+    writing_actions: Vec<Link>,
+    /// Recalling and withdrawing, which stand apart from the other actions.
+    grave_actions: Vec<Link>,
+    reading_actions: Vec<Link>,
+    description: Vec<Token>,
+    fields: fields::Fields,
+    /// Answers, results, offers or papers, each list with its heading.
+    related: Vec<(String, Vec<Related>)>,
+    usage: Usage,
+    /// The tasks, each with the other solutions for it.
+    tasks: Vec<Detail>,
+    findings: Vec<Finding>,
+    /// How to adopt the entry.
+    steps: Vec<Step>,
+    files_summary: Option<String>,
+    files: super::files::FileList<'a>,
+    pictures: Pictures,
+    links: Vec<Link>,
+    signature: String,
+}
+
+struct Notice {
+    /// The CSS class for the notice's severity.
+    level: &'static str,
+    text: String,
+    link: Option<Link>,
+}
+
+impl Notice {
+    fn new(level: &'static str, text: String) -> Self {
+        Self {
+            level,
+            text,
+            link: None,
+        }
+    }
+
+    fn link(self, link: Option<Link>) -> Self {
+        Self { link, ..self }
+    }
+}
+
+struct Step {
+    title: String,
+    text: String,
+    button: Link,
+    /// What the IT department runs instead, if staff cannot edit.
+    command: Option<String>,
+}
+
+struct Related {
+    link: Link,
+    summary: Option<String>,
+    /// The text of an answer.
+    text: Vec<Token>,
+}
+
+struct Finding {
+    verdict: Option<Tag>,
+    text: String,
+    source: Link,
+    /// Lines of context for the finding, such as its limits.
+    notes: Vec<String>,
+}
+
+impl Page<'_> {
+    /// Returns the entry's type in the vocabulary of schema.org.
+    fn schema_type(&self) -> &'static str {
+        let subtype = self.data.body.get("type").and_then(|term| term.as_str());
+        match (self.data.entry.kind.as_str(), subtype) {
+            ("asset", Some("software")) => "SoftwareApplication",
+            ("asset", Some("dataset")) => "Dataset",
+            ("service", _) => "GovernmentService",
+            ("report", _) => "Report",
+            _ => "CreativeWork",
+        }
+    }
+
+    /// Whether the related entries are the point of the page: answers, or the results of a programme.
+    fn leads_with_related(&self) -> bool {
+        matches!(self.data.entry.kind.as_str(), "request" | "programme")
+    }
+
+    fn json_href(&self) -> String {
+        self.ui
+            .path_below_base(&format!("/entries/{}.json", self.data.entry.reference))
+    }
+
+    /// Returns a link to another page about this entry.
+    fn about(&self, path: &str) -> String {
+        self.ui
+            .href(path, [("ref", self.data.entry.reference.as_str())])
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
+    let response = ui.show(reference)?;
+    let data = &response.data;
+    let language = ui.language;
+    let entry = &data.entry;
+    let tasks = entry
+        .tasks
+        .iter()
+        .filter_map(|id| task::by_id(id))
+        .take(TASKS_MAX);
+    let crumbs =
+        tasks.map(|task| Link::new(task.term.label(language.tag()), ui.entry_href(task.id())));
+    let files_summary = wording::entry::files(language, data).map(|fact| fact.text);
+    let files = super::files::FileList::of_entry(ui, data, LISTED_MAX);
+    let download = files_summary.as_ref().and(files.download());
+    let links = links(ui, data);
+    let steps = steps(ui, data, download, links.first());
+    let (grave_actions, writing_actions) = actions::own(ui, data).into_iter().partition(is_grave);
+
+    Response::html(&Page {
+        ui,
+        data,
+        notices: notices(ui, &response),
+        crumbs: crumbs.collect(),
+        first: FirstScreen::new(ui, data, download, !steps.is_empty()),
+        author: entry
+            .author()
+            .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
+        meta: meta(ui, entry, &response.warnings),
+        writing_actions,
+        grave_actions,
+        reading_actions: actions::reading(ui, data),
+        description: data
+            .description
+            .iter()
+            .flat_map(|text| rich_text::field(text.as_untrusted()))
+            .collect(),
+        fields: fields::Fields::new(ui, data),
+        related: related(ui, data),
+        tasks: task_details(ui, data),
+        usage: Usage::new(ui, data),
+        findings: finding_list(ui, data),
+        steps,
+        files_summary,
+        files,
+        pictures: Pictures::new(ui, data),
+        links,
+        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name]),
+    })
+}
+
+/// Returns the short facts below the title, such as the version.
+fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
+    let language = ui.language;
+    let mut meta = vec![wording::solution::extent(language, entry)];
+    if entry.is_outside() {
+        meta.push(wording::solution::vendor(language, entry));
+    }
+    if let Some(version) = &entry.version {
+        meta.push(ui.fill("web-version", version));
+    }
+    meta.extend(wording::entry::state(language, entry));
+    // Otherwise the figure of the users has this.
+    if entry.adopters.in_use == 0 {
+        meta.push(wording::adopters::other_counts(language, entry.adopters));
+    }
+    meta.extend(labels::variant(language, entry));
+    meta.push(labels::date_of(language, entry));
+    if let Some(source) = warnings.iter().find(|warning| warning.slug == "mirrored") {
+        meta.push(source.text(language));
+    }
+    meta.retain(|fact| !fact.is_empty());
+    meta
+}
+
+/// Whether `action` recalls or withdraws the entry.
+fn is_grave(action: &Link) -> bool {
+    let path = action.href.split('?').next().unwrap_or_default();
+    let Some((_, slug_and_form)) = path.split_once("/edit/entries/") else {
+        return false;
+    };
+    // Without a form, this is the slug alone, which can be `recall` too.
+    slug_and_form.ends_with("/recall") || slug_and_form.ends_with("/withdraw")
+}
+
+fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
+    let data = &response.data;
+    let entry = &data.entry;
+    let mut notices = publication_notices(ui, entry);
+
+    if entry.freshness == Freshness::Withdrawn {
+        notices.push(Notice::new("bad", ui.say("web-recalled")));
+    }
+    for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
+        let level = if is_in_force { "bad" } else { "plain" };
+        notices.push(Notice::new(level, text));
+    }
+    for text in age_warnings(ui.language, entry) {
+        notices.push(Notice::new("warn", capitalize(&text)));
+    }
+    for warning in response.warnings.iter().take(WARNINGS_MAX) {
+        notices.extend(warning_notice(ui, warning));
+    }
+
+    notices.extend(new_version_notice(ui, entry));
+    notices.extend(runs_on_notice(ui, data));
+    notices
+}
+
+/// Confirms the publication of `entry` to the user who has just approved it.
+fn publication_notices(ui: &Ui<'_>, entry: &Entry) -> Vec<Notice> {
+    let mut notices = Vec::new();
+    if ui.can_edit()
+        && entry.is_own()
+        && let Some(done @ ("created" | "released" | "reported" | "published")) =
+            ui.parameter("done")
+    {
+        notices.push(Notice::new("plain", ui.say(&format!("edit-done-{done}"))));
+        if let Some(warning) = ui.no_peers_warning() {
+            notices.push(Notice::new("warn", warning));
+        }
+    }
+    notices
+}
+
+fn warning_notice(ui: &Ui<'_>, warning: &Warning) -> Option<Notice> {
+    match (warning.slug.as_str(), &warning.place) {
+        // Recalls have notices of their own, and the source of a mirror is part of `meta`.
+        ("recalled" | "mirrored", _) => None,
+        ("mirror_superseded", Some(original)) => {
+            Some(Notice::new("warn", ui.say("web-superseded")).link(ui.entry_link(original)))
+        }
+        _ => Some(Notice::new("warn", warning.text(ui.language))),
+    }
+}
+
+/// Points to the news if they announce a new version of `entry`.
+fn new_version_notice(ui: &Ui<'_>, entry: &Entry) -> Option<Notice> {
+    let mut news = ui.overview.news.iter();
+    let item =
+        news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)?;
+    let text = match (&item.version_before, &item.version_after) {
+        (Some(before), Some(after)) if before != after => ui.text(
+            "web-newer-version",
+            &args!["before" => before, "after" => after],
+        ),
+        _ => ui.say("web-newer"),
+    };
+    let changes = Link::new(ui.say("web-changes"), ui.to("/new"));
+    Some(Notice::new("plain", text).link(Some(changes)))
+}
+
+/// Points to the first asset that the entry uses.
+fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
+    // Its own price is what counts for joining it.
+    if data.entry.is_joinable() {
+        return None;
+    }
+    let uses = data.body.get("uses")?;
+    let asset = ui.entry_link(uses[0]["ref"].as_str()?)?;
+    Some(Notice::new("plain", ui.say("web-runs-on")).link(Some(asset)))
+}
+
+/// Lists the tasks with their other solutions. Of a solution, only the title is a link.
+fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
+    let solutions = data.tasks_list.iter().flat_map(|task| &task.solutions);
+    let titles: BTreeMap<&str, String> = solutions
+        .map(|solution| (solution.reference.as_str(), line(&solution.title)))
+        .collect();
+
+    let spans = |fact: &wording::Fact| {
+        let Some(reference) = &fact.see else {
+            return vec![Span::plain(&fact.text)];
+        };
+        let href = ui.entry_href(reference);
+        if let Some(title) = titles.get(reference.as_str())
+            && !terminal::is_blank(title)
+            && let Some(rest) = fact.text.strip_prefix(title.as_str())
+        {
+            return vec![Span::link(title, href), Span::plain(rest)];
+        }
+        vec![Span::link(&fact.text, href)]
+    };
+    wording::solution::tasks(ui.language, data, LISTED_MAX)
+        .chunk_by(|a, b| a.name == b.name)
+        .map(|group| Detail {
+            name: group[0].name.clone(),
+            lines: group.iter().map(spans).collect(),
+        })
+        .collect()
+}
+
+fn related(ui: &Ui<'_>, data: &ShowData) -> Vec<(String, Vec<Related>)> {
+    let mut groups: Vec<(String, Vec<Related>)> = Vec::new();
+    for item in data.related_list.iter().take(LISTED_MAX) {
+        let href = ui.entry_href(&item.reference);
+        let related = match &item.text {
+            Some(text) => Related {
+                link: Link::new(line(&item.publisher.name), href),
+                text: rich_text::field(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
+                summary: None,
+            },
+            None => Related {
+                link: Link::new(line(&item.title), href)
+                    .note(wording::sourcing::related_details(ui.language, item)),
+                text: Vec::new(),
+                summary: item.summary.as_ref().map(line),
+            },
+        };
+
+        let heading = ui.say(wording::sourcing::related_heading(&data.entry.kind, item));
+        match groups.iter_mut().find(|(other, _)| *other == heading) {
+            Some((_, group)) => group.push(related),
+            None => groups.push((heading, vec![related])),
+        }
+    }
+    groups
+}
+
+/// Quotes every county once before any county is quoted again.
+fn finding_list(ui: &Ui<'_>, data: &ShowData) -> Vec<Finding> {
+    let (first, further) = data.findings();
+    first
+        .into_iter()
+        .chain(further)
+        .map(|report| finding(ui, report))
+        .collect()
+}
+
+fn finding(ui: &Ui<'_>, report: &ReportInfo) -> Finding {
+    let language = ui.language;
+    let scope = findings::scope(language, report, FINDING_CHARS_MAX);
+    let source = capitalize(&findings::origin(language, report));
+    Finding {
+        verdict: Tag::of_report(ui, report),
+        text: quoted(
+            language,
+            report.text.as_ref().unwrap_or(&report.title),
+            FINDING_CHARS_MAX,
+        ),
+        source: Link::new(source, ui.entry_href(&report.reference)),
+        notes: scope
+            .into_iter()
+            .chain(findings::omitted(language, report))
+            .collect(),
+    }
+}
+
+/// Explains how to adopt the entry. `website` is where to go if it has no files to `download`.
+fn steps(
+    ui: &Ui<'_>,
+    data: &ShowData,
+    download: Option<&Link>,
+    website: Option<&Link>,
+) -> Vec<Step> {
+    let step = |name: &str, button: Link| Step {
+        title: ui.say(&format!("web-step-{name}")),
+        text: ui.say(&format!("web-step-{name}-text")),
+        button,
+        command: None,
+    };
+
+    let mut steps = Vec::new();
+    if data.entry.is_offered() {
+        steps.extend(contact_step(ui, data));
+        if let Some(link) = download {
+            steps.push(step("try", download_button(ui, data, link)));
+        } else if let Some(link) = website {
+            steps.push(step("visit", Link::new(&link.note, link.href.clone())));
+        }
+        if ui.is_public() {
+            steps.push(step(
+                "join",
+                Link::new(ui.say("web-join-title"), ui.to("/join")),
+            ));
+        }
+    }
+    if let Some(button) = actions::report_use(ui, data) {
+        let name = if actions::is_used_by_us(data) {
+            "update"
+        } else if data.entry.is_joinable() {
+            "take-part"
+        } else {
+            "report"
+        };
+        let mut report = step(name, button);
+        if !ui.can_edit() && data.entry.is_offered() {
+            report.command = Some(ui.fill("web-command-adopt", &data.entry.reference));
+        }
+        steps.push(report);
+    }
+    steps
+}
+
+/// Names the user that is most similar to our county, or else the entry's author.
+fn contact_step(ui: &Ui<'_>, data: &ShowData) -> Option<Step> {
+    let (key, publisher, contact) = match data.closest_adopter() {
+        Some(user)
+            if ui.has_county()
+                && !data.entry.is_joinable()
+                && let Some(contact) = &user.contact =>
+        {
+            let key = if user.distance.is_some() {
+                "web-step-closest"
+            } else {
+                "web-step-adopter"
+            };
+            (key, &user.publisher, contact)
+        }
+        _ => (
+            "web-step-author",
+            data.entry.author()?,
+            data.contact.as_ref()?,
+        ),
+    };
+    let text = [
+        ui.fill(key, &publisher.name),
+        labels::format_contact(contact),
+    ];
+    Some(Step {
+        title: ui.say("web-step-talk"),
+        text: join_nonempty(text, " "),
+        button: Link::new(
+            ui.fill("web-write-to", &publisher.name),
+            mailto(contact.email.as_untrusted()),
+        ),
+        command: None,
+    })
+}
+
+fn links(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
+    data.links
+        .iter()
+        .filter_map(|link| {
+            let url = link.url.as_untrusted();
+            let text = labels::link(ui.language, link);
+            Some(Link::new(text, url.to_owned()).note(external_host(url)?))
+        })
+        .collect()
+}

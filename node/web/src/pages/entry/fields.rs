@@ -1,0 +1,163 @@
+//! Kind-specific fields of an entry, with references rendered as links.
+
+use kreisnetz_api::{Entry, ShowData};
+use kreisnetz_wording::{Fact, costs, fields, labels, solution};
+use serde_json::Value;
+
+use crate::links::external_host;
+use crate::rich_text::{self, Span, Token};
+use crate::table::Detail;
+use crate::ui::Ui;
+
+/// Limits the users that are quoted from the source of a mirror.
+const QUOTED_MAX: usize = 5;
+/// Maximum number of references resolved per page.
+const LOOKUPS_MAX: usize = 64;
+
+pub(super) struct Fields {
+    /// The entry's features, as `(language tag, text)` pairs.
+    pub(super) features: Vec<(String, String)>,
+    pub(super) requirements: Option<(String, Vec<Token>)>,
+    /// The fields that are shown below the description.
+    pub(super) main: Vec<Detail>,
+    /// The fields that are shown beside the description.
+    pub(super) aside: Vec<Detail>,
+}
+
+impl Fields {
+    pub(super) fn new(ui: &Ui<'_>, data: &ShowData) -> Self {
+        let entry = &data.entry;
+        let language = ui.language;
+        let mut body = fields::body(data);
+        let mut features = Value::Null;
+        let mut requirements = Value::Null;
+        if entry.kind == "asset" {
+            features = body.remove("features").unwrap_or_default();
+            requirements = body.remove("requirements").unwrap_or_default();
+        }
+
+        // The first screen shows these.
+        for name in ["deadline", "amount", "recommendation"] {
+            body.remove(name);
+        }
+
+        let body_facts = fields::all(language, &entry.kind, &body);
+        let (aside_facts, mut main_facts) = if entry.is_adoptable() {
+            (body_facts, Vec::new())
+        } else {
+            (Vec::new(), body_facts)
+        };
+        main_facts.extend(solution::product_facts(language, data, QUOTED_MAX));
+
+        let mut linker = Linker {
+            ui,
+            lookups_left: LOOKUPS_MAX,
+        };
+        let mut aside = linker.details(&aside_facts);
+        let main = linker.details(&main_facts);
+        explain_licence(ui, entry, &mut aside);
+        let expected = costs::expected(language, &data.costs, &entry.publisher.name);
+        if expected.is_some()
+            && aside
+                .iter()
+                .all(|detail| detail.name != ui.say("web-costs"))
+        {
+            aside.push(Detail::new(ui.say("web-costs"), expected));
+        }
+        if let Some(contact) = &data.contact {
+            aside.push(Detail::contact(ui.say("heading-contact"), contact));
+        }
+
+        let features = features
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(|feature| fields::best_translation(language, feature));
+        Self {
+            features: features
+                .map(|(lang, text)| (lang.to_owned(), Span::plain(text).text))
+                .collect(),
+            requirements: fields::best_translation(language, &requirements)
+                .map(|(lang, text)| (lang.to_owned(), rich_text::field(text))),
+            main,
+            aside,
+        }
+    }
+}
+
+/// Adds what the licence permits to `details`, or that an asset states no licence.
+fn explain_licence(ui: &Ui<'_>, entry: &Entry, details: &mut Vec<Detail>) {
+    if let Some(meaning) = ui.licence_meaning(entry)
+        && let Some(field) = fields::field_fact(ui.language, &entry.kind, "licence", &Value::Null)
+        && let Some(detail) = details.iter_mut().find(|detail| detail.name == field.name)
+    {
+        detail.lines.push(vec![Span::plain(&meaning)]);
+    }
+    if let Some(unstated) = labels::missing_licence(ui.language, entry) {
+        details.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
+    }
+}
+
+/// Renders facts, turning URLs and entry references into links.
+struct Linker<'a> {
+    ui: &'a Ui<'a>,
+    /// Once this budget is used up, references stay plain text.
+    lookups_left: usize,
+}
+
+impl Linker<'_> {
+    fn details(&mut self, facts: &[Fact]) -> Vec<Detail> {
+        let mut details = Vec::new();
+        for group in facts.chunk_by(|a, b| a.name == b.name) {
+            details.push(Detail {
+                name: group[0].name.clone(),
+                lines: group.iter().map(|fact| self.fact(fact)).collect(),
+            });
+        }
+        details
+    }
+
+    fn fact(&mut self, fact: &Fact) -> Vec<Span> {
+        let target = match &fact.see {
+            Some(see) if !fact.text.contains(see.as_str()) => self.word(see),
+            _ => return self.words(&fact.text),
+        };
+
+        // If the text already has the title, link it there instead of repeating it.
+        if let Some((before, after)) = fact.text.split_once(target.text.as_str()) {
+            let mut spans = self.words(before);
+            spans.push(target);
+            spans.extend(self.words(after));
+            return spans;
+        }
+
+        let mut spans = self.words(&fact.text);
+        spans.extend([Span::plain(" → "), target]);
+        spans
+    }
+
+    fn words(&mut self, text: &str) -> Vec<Span> {
+        let mut spans = Vec::new();
+        for token in text.split_inclusive([' ', '(']) {
+            let word = token.trim_end_matches([' ', ',', ';', ':', ')']);
+            spans.push(self.word(word));
+            spans.push(Span::plain(&token[word.len()..]));
+        }
+        spans
+    }
+
+    fn word(&mut self, word: &str) -> Span {
+        if external_host(word).is_some() {
+            return Span::link(word, word.to_owned());
+        }
+        if !word.contains('/') || self.lookups_left == 0 {
+            return Span::plain(word);
+        }
+
+        self.lookups_left -= 1;
+        match self.ui.entry_link(word) {
+            Some(link) => Span::link(&link.text, link.href),
+            None => Span::plain(word),
+        }
+    }
+}

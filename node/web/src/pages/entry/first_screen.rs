@@ -1,0 +1,235 @@
+//! What each kind of entry shows first: its tags, its figures and its one main button.
+
+use kreisnetz_api::i18n::day;
+use kreisnetz_api::{Day, Freshness, ShowData};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
+use kreisnetz_wording::text::{capitalize, join_nonempty, line};
+use kreisnetz_wording::{adopters, costs, labels};
+
+use crate::card::Tag;
+use crate::links::{Link, encode_segments, mailto};
+use crate::pages::files::download_button;
+use crate::table::Figure;
+use crate::ui::Ui;
+
+pub(super) struct FirstScreen {
+    pub(super) tags: Vec<Tag>,
+    pub(super) figures: Vec<Figure>,
+    pub(super) button: Option<Link>,
+}
+
+impl FirstScreen {
+    /// `download` gets the entry's files, and `has_steps` says that the page explains how to adopt it.
+    pub(super) fn new(
+        ui: &Ui<'_>,
+        data: &ShowData,
+        download: Option<&Link>,
+        has_steps: bool,
+    ) -> Self {
+        let entry = &data.entry;
+        let mut tags = vec![Tag::of_entry(ui, entry)];
+        let recommendation = data
+            .body
+            .get("recommendation")
+            .and_then(|value| value.as_str());
+        tags.extend(recommendation.and_then(|value| Tag::of_recommendation(ui, value)));
+
+        let download = match download {
+            Some(link) if !entry.recalled => Some(download_button(ui, data, link)),
+            _ => None,
+        };
+        let steps = has_steps.then(|| Link::new(steps_title(ui, data), "#next".to_owned()));
+        let is_software = entry.subtype.as_deref() == Some(AssetType::Software.value());
+
+        let (figures, button) = match entry.kind.parse() {
+            Ok(Kind::Request) => (question_figures(ui, data), question_button(ui, data)),
+            Ok(Kind::Programme) => (programme_figures(ui, data), None),
+            Ok(Kind::Report) => (Vec::new(), download),
+            Ok(Kind::Offer) => (Vec::new(), download.or_else(|| write_button(ui, data))),
+            Ok(Kind::Adoption) => (Vec::new(), row_button(ui, data)),
+            Ok(Kind::Asset) if !is_software => (solution_figures(ui, data), download.or(steps)),
+            _ => (solution_figures(ui, data), steps),
+        };
+        Self {
+            tags,
+            figures,
+            button,
+        }
+    }
+}
+
+pub(super) fn steps_title(ui: &Ui<'_>, data: &ShowData) -> String {
+    ui.say(if data.entry.is_joinable() && !data.entry.recalled {
+        "web-steps-take-part"
+    } else if data.entry.is_reusable() && !data.entry.recalled {
+        "web-steps"
+    } else {
+        "task-steps"
+    })
+}
+
+fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if data.entry.is_joinable() {
+        figures.push(joining_figure(ui, data));
+    }
+    let counts = data.entry.adopters;
+    if let Some(first) = data
+        .all_adopters()
+        .find(|user| user.stage == Stage::Operation)
+    {
+        let value = match counts.in_use {
+            1 => line(&first.publisher.name),
+            count => ui.fill("web-figure-counties", count),
+        };
+        let key = if data.entry.is_document() {
+            "web-figure-reuse"
+        } else if data.entry.is_joinable() {
+            "web-figure-take-part"
+        } else {
+            "web-figure-use"
+        };
+        let label = [
+            ui.fill(key, counts.in_use),
+            adopters::other_counts(ui.language, counts),
+        ];
+        figures.push(Figure::new(value, join_nonempty(label, ", "), "#who"));
+    }
+
+    let prices = [
+        (&data.costs.year, "web-figure-yearly"),
+        (&data.costs.once, "web-figure-once"),
+    ];
+    if let Some((price, key)) = prices
+        .into_iter()
+        .find_map(|(price, key)| Some((price.as_ref()?, key)))
+        && !data.entry.is_joinable()
+    {
+        let (amount, source) = costs::figure(ui.language, price);
+        figures.push(Figure::new(amount, ui.fill(key, source), "#who"));
+    }
+
+    let (reports, _) = data.findings();
+    if !reports.is_empty() {
+        let verdicts = ["rollout", "adapt", "stop"].map(|value| {
+            let alike = reports.iter().filter(|report| {
+                !report.is_by_maker && report.recommendation.as_deref() == Some(value)
+            });
+            let count = alike.count();
+            (count > 0).then(|| ui.fill(&format!("web-verdicts-{value}"), count))
+        });
+        let label = match join_nonempty(verdicts, ", ") {
+            label if label.is_empty() => ui.say("web-figure-judged"),
+            label => label,
+        };
+        figures.push(Figure::new(
+            ui.fill("web-figure-reports", data.reports_list.len()),
+            label,
+            "#findings",
+        ));
+    }
+    figures
+}
+
+fn joining_figure(ui: &Ui<'_>, data: &ShowData) -> Figure {
+    let price = costs::expected(ui.language, &data.costs, &data.entry.publisher.name);
+    Figure::new(
+        capitalize(&ui.say("label-joinable")),
+        price.map_or_else(
+            || ui.say("web-price-on-request"),
+            |price| ui.fill("web-price-of-joining", price),
+        ),
+        "",
+    )
+}
+
+fn deadline(data: &ShowData) -> Option<Day> {
+    data.body.get("deadline")?.as_str()?.parse().ok()
+}
+
+fn question_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if !data.related_list.is_empty() {
+        let answers = data.related_list.len();
+        figures.push(Figure::new(
+            ui.fill("web-figure-answers", answers),
+            ui.say("web-figure-so-far"),
+            "#related",
+        ));
+    }
+    if let Some(last) = deadline(data)
+        && data.entry.state != Some(State::Closed)
+    {
+        figures.push(Figure::new(
+            day(ui.language, last),
+            ui.say("web-figure-answer-by"),
+            "",
+        ));
+    }
+    figures
+}
+
+fn question_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
+    let entry = &data.entry;
+    if !ui.has_county()
+        || entry.state == Some(State::Closed)
+        || entry.freshness == Freshness::Withdrawn
+    {
+        return None;
+    }
+    if !ui.can_edit() {
+        return write_button(ui, data);
+    }
+    if !entry.is_own() {
+        let href = ui.href("/edit/answer", [("ref", entry.reference.as_str())]);
+        return Some(Link::new(ui.say("web-action-answer"), href));
+    }
+    let (_, slug) = entry.reference.split_once('/')?;
+    let href = ui.to(&format!("/edit/entries/{}/close", encode_segments(slug)));
+    Some(Link::new(ui.say("web-action-close"), href))
+}
+
+fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if let Some(last) = deadline(data) {
+        let key = if last < ui.now.day() {
+            "web-figure-deadline-past"
+        } else {
+            "web-figure-deadline"
+        };
+        figures.push(Figure::new(day(ui.language, last), ui.say(key), ""));
+    }
+    if let Some(cents) = data.body.get("amount").and_then(|amount| amount.as_u64()) {
+        figures.push(Figure::new(
+            labels::euros(ui.language, cents),
+            ui.say("web-figure-amount"),
+            "",
+        ));
+    }
+    if !data.related_list.is_empty() {
+        figures.push(Figure::new(
+            ui.fill("web-figure-entries", data.related_list.len()),
+            ui.say("web-figure-funded"),
+            "#related",
+        ));
+    }
+    figures
+}
+
+fn write_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
+    let text = ui.fill("web-write-to", &data.entry.publisher.name);
+    let href = mailto(data.contact.as_ref()?.email.as_untrusted());
+    (!data.entry.is_own()).then(|| Link::new(text, href))
+}
+
+/// Leads from the signed entry of a use to its row on the page of the solution.
+fn row_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
+    let solution = match &data.entry.product {
+        Some(product) => product.reference.as_ref()?,
+        None => data.body.get("about")?["ref"].as_str()?,
+    };
+    ui.entry_link(solution)?;
+    let href = ui.use_href(solution, &data.entry.publisher);
+    Some(Link::new(ui.say("web-action-all-users"), href))
+}

@@ -1,0 +1,215 @@
+//! Lists an entry's files, or explains why they are unavailable.
+
+use askama::Template;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::size;
+use kreisnetz_api::{Entry, FetchData, File, ShowData};
+use kreisnetz_wording::text::line;
+
+use super::error;
+use crate::exchange::{Response, TextFile};
+use crate::file_names;
+use crate::links::{Link, encode_segments, external_host};
+use crate::pictures::{file_label, has_picture_extension};
+use crate::ui::Ui;
+
+#[derive(Template)]
+#[template(path = "files.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    title: String,
+    text: String,
+    entry: Option<Link>,
+    is_recalled: bool,
+    files: Option<FileList<'a>>,
+}
+
+#[derive(Template)]
+#[template(path = "file_list.html")]
+pub(crate) struct FileList<'a> {
+    ui: &'a Ui<'a>,
+    /// Each file's download link, and its viewer URL if it has one.
+    files: Vec<(Link, Option<String>)>,
+}
+
+impl<'a> FileList<'a> {
+    fn new(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
+        let item = |file: &File| {
+            let path = file.path.as_untrusted();
+            let href = |route| {
+                ui.to(&format!(
+                    "/entries/{reference}/{route}/{}",
+                    encode_segments(path)
+                ))
+            };
+            let download = if ui.is_static() && !file_names::is_harmless(path) {
+                String::new()
+            } else {
+                href("files")
+            };
+            let link = Link::new(line(&file.path), download);
+            let read = (TextFile::is_offered(path, file.size_bytes) && !ui.is_static())
+                .then(|| href("read"));
+            (link.note(size(ui.language, file.size_bytes)), read)
+        };
+
+        Self {
+            ui,
+            files: files.iter().map(item).collect(),
+        }
+    }
+
+    fn complete(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
+        let bytes = files
+            .iter()
+            .fold(0, |sum: u64, file| sum.saturating_add(file.size_bytes));
+        Self::new(ui, reference, files).with_archive(reference, files.len() as u64, bytes)
+    }
+
+    /// Lists up to `limit` files of an entry.
+    pub(crate) fn of_entry(ui: &'a Ui<'a>, data: &ShowData, limit: usize) -> Self {
+        let reference = &data.entry.reference;
+        // The pictures are already shown further up.
+        let mut listed = data.files.clone();
+        listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
+        let listed = &listed[..listed.len().min(limit)];
+
+        // An exported site cannot take back the files of a recalled version.
+        if ui.is_static() && data.entry.recalled {
+            return Self::new(ui, reference, &[]);
+        }
+        let mut list = Self::new(ui, reference, listed);
+        if ui.is_public() && listed.is_empty() {
+            list.files.push((elsewhere(ui, &data.entry), None));
+            return list;
+        }
+
+        list.use_labels(data, listed);
+        if listed.is_empty() || listed.len() < data.files.len() {
+            let path = format!("/entries/{reference}/files");
+            list.push("web-download-all", &path, String::new());
+        }
+        let counts = data.entry.files.unwrap_or_default();
+        list.with_archive(reference, counts.count, counts.bytes)
+    }
+
+    /// Returns the link that gets everything: the archive, the only file, or the page that has them.
+    pub(crate) fn download(&self) -> Option<&Link> {
+        self.files.last().map(|(link, _)| link)
+    }
+
+    /// Shows the labels of the `listed` files that have one, and moves their paths to the notes.
+    fn use_labels(&mut self, data: &ShowData, listed: &[File]) {
+        for ((link, _), file) in self.files.iter_mut().zip(listed) {
+            if let Some(label) = file_label(self.ui, data, file.path.as_untrusted()) {
+                link.note = format!("{}, {}", link.text, link.note);
+                link.text = label;
+            }
+        }
+    }
+
+    fn with_archive(mut self, reference: &str, count: u64, bytes: u64) -> Self {
+        if count > 1 || self.files.iter().any(|(link, _)| link.href.is_empty()) {
+            let path = format!("/entries/{reference}/files.zip");
+            self.push("web-download-archive", &path, size(self.ui.language, bytes));
+        }
+        self
+    }
+
+    fn push(&mut self, key: &str, path: &str, note: String) {
+        let link = Link::new(self.ui.say(key), self.ui.to(path));
+        self.files.push((link.note(note), None));
+    }
+}
+
+/// Returns the button for [`FileList::download`]. It promises a download only if `link` is one.
+pub(crate) fn download_button(ui: &Ui<'_>, data: &ShowData, link: &Link) -> Link {
+    let text = if ui.is_public() && data.files.is_empty() {
+        link.text.clone()
+    } else {
+        ui.say("web-action-download")
+    };
+    Link::new(text, link.href.clone())
+}
+
+/// Returns a link to where the files are that this page does not offer.
+fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
+    if let Some(page) = ui.source.page_of(&entry.publisher.id)
+        && let page = page.as_untrusted()
+        && let Some(host) = external_host(page)
+    {
+        let href = format!(
+            "{}/entries/{}#files",
+            page.trim_end_matches('/'),
+            encode_segments(&entry.reference)
+        );
+        return Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href).note(host);
+    }
+
+    Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join"))
+}
+
+pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {
+    let (status, case) = match &list {
+        Ok(list) if list.files.is_empty() => (404, "none"),
+        Ok(_) => (200, "list"),
+        Err(failure) => match failure.code() {
+            ErrorCode::NoHolder | ErrorCode::FilesIncomplete => (503, "unreachable"),
+            ErrorCode::NodeBusy => (503, "slow"),
+            ErrorCode::Quota | ErrorCode::DiskFull => (507, "space"),
+            ErrorCode::HashMismatch | ErrorCode::EncodingInvalid => (422, "refused"),
+            _ => return general_error_page(ui, failure),
+        },
+    };
+
+    let reference = reference_in(&ui.path);
+    let entry = ui.entry_link(&reference);
+    let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
+    let page = Page {
+        ui,
+        title: ui.fill(&format!("web-download-title-{case}"), name),
+        text: ui.say(&format!("web-download-text-{case}")),
+        entry,
+        is_recalled: ui
+            .show(&reference)
+            .is_ok_and(|shown| shown.data.entry.recalled),
+        files: list
+            .ok()
+            .filter(|list| !list.files.is_empty())
+            .map(|list| FileList::complete(ui, &list.reference, &list.files)),
+    };
+    Ok(Response {
+        status,
+        ..Response::html(&page)?
+    })
+}
+
+/// Returns `county/slug` of a path below `/entries/{county}/{slug}`.
+fn reference_in(path: &str) -> String {
+    let segments: Vec<_> = path.split('/').skip(2).take(2).collect();
+    segments.join("/")
+}
+
+fn general_error_page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
+    Ok(Response {
+        status: error::status(failure),
+        ..error::page(ui, failure)?
+    })
+}
+
+/// Renders an entry's file list for the public page.
+pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
+    let data = ui.show(reference)?.data;
+    if data.files.is_empty() {
+        return Err(ErrorCode::NotFound.into());
+    }
+    let reference = &data.entry.reference;
+    Response::html(&Page {
+        ui,
+        title: ui.fill("web-download-title-list", &data.entry.title),
+        text: ui.say("web-public-files"),
+        entry: ui.entry_link(reference),
+        is_recalled: data.entry.recalled,
+        files: Some(FileList::complete(ui, reference, &data.files)),
+    })
+}

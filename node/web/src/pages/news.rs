@@ -1,0 +1,208 @@
+//! News for the local county, as a page and as an Atom feed.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::utc_day;
+use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
+use kreisnetz_wording::text::line;
+use kreisnetz_wording::{difference, notices};
+
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::table::Detail;
+use crate::ui::Ui;
+
+/// Maximum number of messages shown.
+const MESSAGES_MAX: usize = 100;
+const DETAILED_MAX: usize = 10;
+
+#[derive(Template)]
+#[template(path = "news.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    urgent: Vec<Message>,
+    other: Vec<Message>,
+    omitted: usize,
+}
+
+/// An Atom feed (RFC 4287). Links are relative because the node does not know its intranet host
+/// name.
+#[derive(Template)]
+#[template(path = "news.xml")]
+struct Feed<'a> {
+    ui: &'a Ui<'a>,
+    updated: Moment,
+    messages: Vec<Message>,
+}
+
+pub(super) struct Message {
+    id: String,
+    at: Moment,
+    day: String,
+    pub(super) label: String,
+    pub(super) is_recall: bool,
+    pub(super) title: String,
+    pub(super) href: String,
+    pub(super) text: String,
+    details: Vec<Detail>,
+    action: Option<Link>,
+}
+
+impl Message {
+    pub(super) fn new(ui: &Ui<'_>, item: &InboxItem) -> Self {
+        let what = item.what.name();
+        let about = item.about.as_deref().unwrap_or_default();
+        let about = ui
+            .entry_link(about)
+            .map_or_else(|| about.to_owned(), |link| link.text);
+        let title = item
+            .title
+            .clone()
+            .or_else(|| ui.source.title(&item.reference, ui.language));
+        let item = &InboxItem {
+            title: title.clone(),
+            ..item.clone()
+        };
+
+        Self {
+            id: item.id.clone(),
+            at: item.at,
+            day: match item.what {
+                // A block has no date.
+                InboxKind::Blocked => String::new(),
+                _ => utc_day(ui.language, item.at),
+            },
+            label: ui.say(&format!("web-news-label-{what}")),
+            is_recall: matches!(
+                item.what,
+                InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
+            ),
+            title: title.as_ref().map_or_else(|| item.reference.clone(), line),
+            href: ui.entry_href(&item.reference),
+            text: notices::summary(ui.language, item, &about),
+            details: Vec::new(),
+            action: action(ui, item),
+        }
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let mut items: Vec<_> = ui
+        .overview
+        .news
+        .iter()
+        .take(MESSAGES_MAX)
+        .cloned()
+        .collect();
+    ui.source.add_details(&mut items, ui.language)?;
+
+    let mut urgent = Vec::new();
+    let mut other = Vec::new();
+    for item in &items {
+        let mut message = Message::new(ui, item);
+        if item.what.needs_decision() {
+            if urgent.len() < DETAILED_MAX {
+                message.details = details(ui, item).unwrap_or_default();
+            }
+            urgent.push(message);
+        } else {
+            if let Some(note) = notices::held_back(ui.language, item) {
+                message.text = format!("{} {note}", message.text);
+            }
+            other.push(message);
+        }
+    }
+
+    Response::html(&Page {
+        ui,
+        urgent,
+        other,
+        omitted: ui.overview.news.len().saturating_sub(MESSAGES_MAX),
+    })
+}
+
+pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let news = ui.overview.news.iter().take(MESSAGES_MAX);
+    let feed = Feed {
+        ui,
+        updated: news.clone().map(|item| item.at).max().unwrap_or(ui.now),
+        messages: news.map(|item| Message::new(ui, item)).collect(),
+    };
+    Ok(Response::new(
+        "application/atom+xml; charset=utf-8",
+        feed.render().map_err(Failure::internal)?,
+    ))
+}
+
+/// Returns a link to the form with which we respond to `item`.
+fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
+    if !ui.can_edit() {
+        return None;
+    }
+
+    if item.what == InboxKind::Request {
+        return Some(Link::new(
+            ui.say("web-action-answer"),
+            ui.href("/edit/answer", [("ref", item.reference.as_str())]),
+        ));
+    }
+    if let Some(successor) = &item.successor
+        && item.next.ends_with(&successor.reference)
+    {
+        return Some(Link::new(
+            ui.say("web-action-follow"),
+            ui.href("/edit/use", [("ref", successor.reference.as_str())]),
+        ));
+    }
+
+    let is_about_use = match item.what {
+        InboxKind::Refused => false,
+        what => what.needs_decision(),
+    };
+    is_about_use.then(|| {
+        let href = ui.href("/edit/use", [("ref", item.reference.as_str())]);
+        Link::new(ui.say("web-action-update"), href)
+    })
+}
+
+fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
+    let command = |key| {
+        let line = (!ui.can_edit()).then(|| ui.fill(key, &item.reference));
+        Detail::new(ui.say("web-news-command"), line)
+    };
+
+    match item.what {
+        InboxKind::Recall | InboxKind::FilesChanged => {
+            let contact = ui.show(&item.reference).ok()?.data.contact?;
+            Some(vec![Detail::contact(ui.say("web-ask"), &contact)])
+        }
+        InboxKind::NewVersion => Some(vec![
+            version_changes(ui, &item.reference)?,
+            command("web-command-update"),
+        ]),
+        InboxKind::NewIdentity => Some(vec![command("web-command-adopt")]),
+        InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
+            ui.say("web-news-command"),
+            [item.next.clone()],
+        )]),
+        _ => None,
+    }
+}
+
+/// Lists what has changed in the new version of the entry `reference`.
+fn version_changes(ui: &Ui<'_>, reference: &str) -> Option<Detail> {
+    let request = ShowRequest {
+        diff: true,
+        ..ui.show_request(reference)
+    };
+    let data = ui.source.show(&request).ok()?.data;
+
+    // The message already has the release notes and the date.
+    let changes = data
+        .diff
+        .iter()
+        .flatten()
+        .filter(|change| !change.field.starts_with("release"))
+        .filter_map(|change| difference::change_text(&data.entry.kind, change, ui.language));
+    Some(Detail::new(ui.say("web-changes"), changes))
+}

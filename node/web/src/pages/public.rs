@@ -1,0 +1,249 @@
+//! Documents that only the public page has: how to join, the index, feeds, and files for search
+//! engines.
+
+use std::collections::BTreeMap;
+
+use askama::Template;
+use kreisnetz_api::TasksRequest;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{Entry, Moment, SearchHit, SearchRequest};
+use kreisnetz_entries::text::slugify;
+use kreisnetz_query::page_source::PublicSource;
+use kreisnetz_wording::text::{join_nonempty, line};
+use kreisnetz_wording::{labels, solution};
+
+use super::{search, tasks};
+use crate::exchange::Response;
+use crate::links::{Link, encode_segments, mailto};
+use crate::ui::Ui;
+
+const TEXT: &str = "text/plain; charset=utf-8";
+/// Maximum number of URLs in a sitemap or a sitemap index (sitemaps.org).
+const SITEMAP_URLS_MAX: usize = 50_000;
+const FEED_ENTRIES_MAX: u64 = 50;
+/// The search returns at most this many hits at a time, and in all.
+const INDEX_PAGE_HITS: u64 = 1_000;
+const INDEX_HITS_MAX: u64 = 10_000;
+
+#[derive(Template)]
+#[template(path = "public/join.html")]
+struct Join<'a> {
+    ui: &'a Ui<'a>,
+    invitation: Option<String>,
+    /// One paragraph per line. Headings start with `# `.
+    body: String,
+    mailbox: Option<Link>,
+    download_url: &'a str,
+}
+
+#[derive(Template)]
+#[template(path = "public/index.html")]
+struct Index<'a> {
+    ui: &'a Ui<'a>,
+    letters: BTreeMap<char, Vec<Link>>,
+    omitted: u64,
+}
+
+#[derive(Template)]
+#[template(path = "public/feed.xml")]
+struct Feed<'a> {
+    ui: &'a Ui<'a>,
+    id: String,
+    title: String,
+    updated: Moment,
+    hits: Vec<SearchHit>,
+}
+
+#[derive(Template)]
+#[template(path = "public/sitemap.xml")]
+struct Sitemap {
+    /// Names of the root element and its children.
+    elements: (&'static str, &'static str),
+    urls: Vec<String>,
+}
+
+#[derive(Template)]
+#[template(path = "public/opensearch.xml")]
+struct OpenSearch<'a> {
+    ui: &'a Ui<'a>,
+}
+
+pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
+    let invitation = match source.invitation() {
+        Err(failure) if failure.code() == ErrorCode::NotFound => None,
+        invitation => Some(invitation?),
+    };
+    Response::html(&Join {
+        ui,
+        invitation,
+        body: ui.say("web-join-text"),
+        mailbox: ui
+            .feedback()
+            .map(|address| Link::new(&address, mailto(&address))),
+        download_url: ui.public().map_or("", |public| &public.download_url),
+    })
+}
+
+/// Renders the index from A to Z, which an exported site has in place of the search.
+pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let (mut links, omitted) = entry_links(ui)?;
+    for item in &ui.source.tasks(&TasksRequest::default())?.data.items {
+        links.push(tasks::link(ui, item).note(ui.say("heading-task")));
+    }
+    links.sort_by_cached_key(|link| slugify(&link.text));
+
+    let mut letters: BTreeMap<char, Vec<Link>> = BTreeMap::new();
+    for link in links {
+        letters
+            .entry(index_letter(&link.text))
+            .or_default()
+            .push(link);
+    }
+
+    Response::html(&Index {
+        ui,
+        letters,
+        omitted,
+    })
+}
+
+/// Returns links to as many entries as the search yields, and the number of further entries.
+fn entry_links(ui: &Ui<'_>) -> Result<(Vec<Link>, u64), Failure> {
+    let mut request = SearchRequest {
+        limit: Some(INDEX_PAGE_HITS),
+        ..search::request(ui)
+    };
+    let mut links = Vec::new();
+    loop {
+        let results = ui.source.search(&request)?.data;
+        links.extend(results.items.iter().map(|hit| index_link(ui, &hit.entry)));
+        request.offset += INDEX_PAGE_HITS;
+        let remaining = results.total.saturating_sub(request.offset);
+        if remaining == 0 || request.offset >= INDEX_HITS_MAX {
+            return Ok((links, remaining));
+        }
+    }
+}
+
+/// Returns the capital letter under which `title` is listed, or `0` if it starts with none.
+fn index_letter(title: &str) -> char {
+    let first = slugify(title).chars().next();
+    match first {
+        Some(letter) if letter.is_ascii_alphabetic() => letter.to_ascii_uppercase(),
+        _ => '0',
+    }
+}
+
+fn index_link(ui: &Ui<'_>, entry: &Entry) -> Link {
+    let kind = labels::kind(ui.language, &entry.kind);
+    let origin = solution::origin(ui.language, entry);
+    let summary = entry
+        .summary
+        .as_ref()
+        .map_or_else(|| labels::tasks(ui.language, entry), line);
+    let variant = labels::variant(ui.language, entry).unwrap_or_default();
+    let note = join_nonempty([kind, origin, variant, summary], " · ");
+    Link::new(line(&entry.title), ui.entry_href(&entry.reference)).note(note)
+}
+
+pub(crate) fn invitation(source: &dyn PublicSource) -> Result<Response, Failure> {
+    Ok(Response::new(TEXT, source.invitation()? + "\n"))
+}
+
+/// Renders the newest hits of a search as an Atom feed, optionally only those for one task.
+pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure> {
+    let mut search = search::request(ui);
+    search.facet.extend(task.map(|id| format!("task={id}")));
+    let request = SearchRequest {
+        sort: Some("fresh".to_owned()),
+        limit: Some(FEED_ENTRIES_MAX),
+        offset: 0,
+        ..search
+    };
+    let hits = ui.source.search(&request)?.data.items;
+    let newest = hits.iter().map(|hit| hit.entry.updated).max();
+
+    let id = match ui.public().and_then(|public| public.operator.as_ref()) {
+        // An exported site may not know its URL.
+        Some(operator) if ui.is_static() => {
+            format!("urn:kreisnetz:feed:{}:{}", operator.id, ui.path)
+        }
+        _ => ui.absolute(ui.same_at(&ui.path)),
+    };
+
+    let tasks = task.map(|id| labels::task(ui.language, id));
+    let feed = Feed {
+        ui,
+        id,
+        title: join_nonempty(
+            [ui.say("web-public-feed"), request.q]
+                .into_iter()
+                .chain(tasks),
+            ": ",
+        ),
+        updated: newest.unwrap_or(ui.now),
+        hits,
+    };
+    xml("application/atom+xml; charset=utf-8", &feed)
+}
+
+/// Renders `robots.txt`, which keeps crawlers away from the endless filter combinations.
+pub(crate) fn robots(ui: &Ui<'_>) -> Response {
+    let base = &ui.settings.base_path;
+    let sitemap = ui.url("/sitemap.xml");
+    let rules = [
+        "/entries?",
+        "/entries.",
+        "/compare",
+        "/map?",
+        "/tasks?",
+        "/tasks/*?",
+    ]
+    .map(|path| format!("Disallow: {base}{path}\n"))
+    .concat();
+    Response::new(
+        TEXT,
+        format!("User-agent: *\n{rules}\nSitemap: {sitemap}\n"),
+    )
+}
+
+/// Renders the sitemap index, or the sitemap of the member named in the `publisher` query
+/// parameter.
+///
+/// All sitemaps share the same top-level path, because a sitemap may only list URLs below its own
+/// folder.
+pub(crate) fn sitemap(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Failure> {
+    let (elements, paths): (_, Vec<String>) = if let Some(slug) = ui.parameter("publisher") {
+        let member = ui.member(slug).ok_or(ErrorCode::NotFound)?;
+        let entries = source.references(&member.id)?.into_iter();
+        let paths = std::iter::once(format!("/publishers/{slug}"))
+            .chain(entries.map(|reference| format!("/entries/{reference}")))
+            .map(|path| encode_segments(&path));
+        (("urlset", "url"), paths.collect())
+    } else {
+        let slugs = ui.overview.members.iter().map(|member| &member.slug);
+        let paths = slugs.map(|slug| format!("/sitemap.xml?publisher={}", encode_segments(slug)));
+        (("sitemapindex", "sitemap"), paths.collect())
+    };
+
+    let urls = paths.iter().take(SITEMAP_URLS_MAX).map(|path| ui.url(path));
+    let sitemap = Sitemap {
+        elements,
+        urls: urls.collect(),
+    };
+    xml("application/xml; charset=utf-8", &sitemap)
+}
+
+pub(crate) fn open_search(ui: &Ui<'_>) -> Result<Response, Failure> {
+    xml(
+        "application/opensearchdescription+xml; charset=utf-8",
+        &OpenSearch { ui },
+    )
+}
+
+fn xml(content_type: &'static str, document: &impl Template) -> Result<Response, Failure> {
+    let text = document.render().map_err(Failure::internal)?;
+    // XML forbids these two characters, so one of them would make the whole document unreadable.
+    let text = text.replace(['\u{fffe}', '\u{ffff}'], "");
+    Ok(Response::new(content_type, text))
+}

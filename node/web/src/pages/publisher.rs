@@ -1,0 +1,363 @@
+//! The profile of a county or another publisher.
+
+use askama::Template;
+use kreisnetz_api::facets::OTHER_KINDS;
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::{
+    Admission, Entry, Publisher, PublisherData, PublisherRequest, SearchData, SearchRequest,
+    ShowData, UsedSolution,
+};
+use kreisnetz_entries::schema::{self, Listing};
+use kreisnetz_entries::vocabulary::{Availability, Stage, TOPIC};
+use kreisnetz_wording::text::{capitalize, format_list, join_nonempty, line};
+use kreisnetz_wording::{heads, labels, related};
+
+use crate::card::{Card, SHARED};
+use crate::exchange::Response;
+use crate::geometry::{self, Geometry, Shape};
+use crate::icons;
+use crate::links::{Link, encode_segments, mailto};
+use crate::table::{Cell, Detail, Figure, Row, Table};
+use crate::teaser::Teaser;
+use crate::ui::{Ui, county_of, full_name};
+
+/// Maximum number of its own entries that are shown.
+const ENTRIES_MAX: u64 = 18;
+/// Maximum number of solutions in use that are shown.
+const USES_MAX: usize = 200;
+/// Maximum number of solutions that are named for a similar county.
+const TITLES_MAX: usize = 8;
+/// Maximum number of vouching counties that are named.
+const VOUCHERS_MAX: usize = 5;
+
+#[derive(Template)]
+#[template(path = "publisher.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    kicker: String,
+    name: String,
+    /// The publisher's summary, as `(language tag, text)`.
+    summary: Option<(&'a str, String)>,
+    warning: Option<String>,
+    figures: Vec<Figure>,
+    short_name: String,
+    meta: Vec<String>,
+    /// The outline of the county, and its place in `germany`.
+    shapes: Option<(&'static Shape, &'static Shape)>,
+    germany: &'static Geometry,
+    cards: Vec<Card>,
+    uses: Vec<Field>,
+    /// The entries that are no cards, with their heading.
+    lists: [(String, Vec<Teaser>); 1],
+    /// The forms of the entries on this page, if they are ours and can be edited.
+    forms: Vec<Link>,
+    contact: Option<Link>,
+    everything: Link,
+    details: Vec<Detail>,
+    similar: Table,
+}
+
+/// The solutions in one field of work.
+struct Field {
+    title: String,
+    icon: &'static str,
+    tiles: Vec<Tile>,
+}
+
+struct Tile {
+    /// The solution, with its task as the note.
+    link: Link,
+    is_reusable: bool,
+    remark: Option<String>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
+    let request = PublisherRequest {
+        county: name.to_owned(),
+    };
+    let data = ui.source.publisher(&request)?.data;
+    let publisher = &data.publisher;
+    let members = &ui.overview.members;
+    let is_member = members.iter().any(|member| member.id == publisher.id);
+    if !is_member {
+        return Err(Failure::new(ErrorCode::NotAdmitted));
+    }
+
+    let profile = ui.profile(publisher);
+    let profile = profile.as_ref();
+    let shared = offered_by(ui, publisher, |schema| schema.adoptable, &SHARED)?;
+    let mut others = offered_by(
+        ui,
+        publisher,
+        |schema| schema.adoptable,
+        &[Availability::Product.value(), Availability::Local.value()],
+    )?
+    .items;
+    others.extend(offered_by(ui, publisher, |schema| !schema.adoptable, &[])?.items);
+    let uses = ui.source.uses(&publisher.id, USES_MAX, ui.language)?;
+
+    let hits = shared.items.iter().chain(&others);
+    let entries = hits
+        .map(|hit| &hit.entry)
+        .chain(profile.map(|profile| &profile.entry));
+    let forms = form_links(ui, entries);
+
+    let summary = profile.and_then(|profile| {
+        let text = profile.entry.summary.as_ref()?;
+        Some((profile.entry.lang.as_str(), line(text)))
+    });
+    let contact = profile
+        .and_then(|profile| profile.contact.as_ref())
+        .map(|contact| {
+            Link::new(
+                ui.fill("web-write-to", &publisher.name),
+                mailto(contact.email.as_untrusted()),
+            )
+            .note(labels::format_contact(contact))
+        });
+
+    Response::html(&Page {
+        ui,
+        kicker: kicker(ui, &data),
+        name: full_name(publisher),
+        summary,
+        warning: conflict_notice(ui, &data),
+        figures: figures(ui, shared.total, uses.total),
+        short_name: line(&publisher.name),
+        meta: meta(ui, &data, profile),
+        shapes: geometry::outline(publisher).zip(geometry::place(publisher)),
+        germany: geometry::germany(),
+        cards: shared
+            .items
+            .iter()
+            .map(|hit| Card::without_author(ui, hit))
+            .collect(),
+        uses: by_field(ui, publisher, uses.items),
+        lists: [(
+            ui.fill("web-county-offers", &publisher.name),
+            Teaser::list(ui, &others),
+        )],
+        forms,
+        contact,
+        everything: Link::new(
+            ui.fill("web-only-from", &publisher.name),
+            ui.href("/entries", [("publisher", publisher.slug.as_str())]),
+        ),
+        details: details(ui, &data),
+        similar: profile
+            .map(|profile| similar(ui, profile))
+            .unwrap_or_default(),
+    })
+}
+
+fn form_links<'a>(ui: &Ui<'_>, entries: impl Iterator<Item = &'a Entry>) -> Vec<Link> {
+    if !ui.can_edit() {
+        return Vec::new();
+    }
+    let link = |entry: &Entry| {
+        let (_, slug) = entry.reference.split_once('/')?;
+        let path = format!("/edit/entries/{}", encode_segments(slug));
+        Some(
+            Link::new(line(&entry.title), ui.to(&path))
+                .note(labels::kind(ui.language, &entry.kind)),
+        )
+    };
+    entries
+        .filter(|entry| entry.is_own())
+        .filter_map(link)
+        .collect()
+}
+
+fn figures(ui: &Ui<'_>, shared: u64, used: usize) -> Vec<Figure> {
+    let mut figures = Vec::new();
+    if shared > 0 {
+        figures.push(Figure::new(
+            ui.fill("web-figure-solutions", shared),
+            ui.say("web-figure-reusable"),
+            "#shared",
+        ));
+    }
+    if used > 0 {
+        figures.push(Figure::new(
+            ui.fill("web-figure-solutions", used),
+            ui.say("web-figure-used"),
+            "#uses",
+        ));
+    }
+    figures
+}
+
+/// Returns the short facts below the name.
+fn meta(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<String> {
+    let size = profile.and_then(|profile| profile.size);
+    let listed = county_of(&data.publisher).map(|county| county.population());
+
+    let mut meta = Vec::new();
+    if let Some(count) = size.map(|size| size.population).or(listed) {
+        meta.push(ui.text("task-inhabitants", &args!["count" => ui.number(count)]));
+    }
+    if let Some(size) = size {
+        meta.push(format!(
+            "{} {}",
+            ui.number(size.density.round() as u64),
+            ui.say("web-density")
+        ));
+    }
+    if let Some(head) = data.heads.first() {
+        meta.push(labels::updated(ui.language, head.issued.day()));
+    }
+    meta
+}
+
+/// Groups `uses` by field of work. What has no task comes last.
+fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut uses: Vec<UsedSolution>) -> Vec<Field> {
+    uses.sort_by_cached_key(|used| (!used.is_reusable, line(&used.title).to_lowercase()));
+    let tile = |used: &UsedSolution| {
+        let remark = match used.stage {
+            Stage::Operation => used.is_also_ours.then(|| ui.say("web-county-also-ours")),
+            stage => Some(labels::stage(ui.language, stage)),
+        };
+        let href = if used.has_entry {
+            ui.use_href(&used.reference, publisher)
+        } else {
+            ui.entry_href(&used.reference)
+        };
+        let task = used
+            .task
+            .map_or("", |task| task.term.label(ui.language.tag()));
+        Tile {
+            link: Link::new(line(&used.title), href).note(task),
+            is_reusable: used.is_reusable,
+            remark,
+        }
+    };
+
+    let fields = TOPIC.values().map(Some).chain([None]).map(|topic| {
+        let within = uses
+            .iter()
+            .filter(|used| used.task.map(|task| task.topic) == topic);
+        Field {
+            title: match topic {
+                Some(topic) => capitalize(&labels::term(&TOPIC, ui.language, topic)),
+                None => ui.say("web-county-no-field"),
+            },
+            icon: icons::of_topic(topic.unwrap_or_default()),
+            tiles: within.map(tile).collect(),
+        }
+    });
+    fields.filter(|field| !field.tiles.is_empty()).collect()
+}
+
+fn offered_by(
+    ui: &Ui<'_>,
+    publisher: &Publisher,
+    is_wanted: fn(&schema::Schema) -> bool,
+    availability: &[&str],
+) -> Result<SearchData, Failure> {
+    let kinds = schema::names(|schema| schema.listing >= Listing::Publisher && is_wanted(schema))
+        .into_iter();
+    let request = SearchRequest {
+        publisher: vec![publisher.id.clone()],
+        kind: kinds.chain([OTHER_KINDS]).map(str::to_owned).collect(),
+        facet: availability
+            .iter()
+            .map(|value| format!("availability={value}"))
+            .collect(),
+        sort: Some("adopters".to_owned()),
+        counted_facets: Some(&[]),
+        ..ui.search_request(ENTRIES_MAX)
+    };
+    Ok(ui.source.search(&request)?.data)
+}
+
+/// Returns the line above the name: the federal state, and what is unusual about the member.
+fn kicker(ui: &Ui<'_>, data: &PublisherData) -> String {
+    let silence = data.silent_since.map(|since| {
+        let key = if data.has_left {
+            "freshness-left"
+        } else {
+            "freshness-silent"
+        };
+        ui.text(key, &args!["day" => utc_day(ui.language, since)])
+    });
+    let admission = data.publisher.admission;
+    let is_ordinary = matches!(admission, Admission::Founding | Admission::Admitted);
+    let parts = [
+        data.publisher.land.as_deref().map(labels::land),
+        (!is_ordinary).then(|| labels::admission(ui.language, admission)),
+        silence,
+    ];
+    join_nonempty(parts, " · ")
+}
+
+fn conflict_notice(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
+    if data.publisher.disputed {
+        return Some(ui.say("publisher-disputed"));
+    }
+    let seq = data.conflict.as_ref()?.seq.to_string();
+    let args = args!["name" => &data.publisher.name, "seq" => seq];
+    Some(ui.text("publisher-conflict", &args))
+}
+
+fn details(ui: &Ui<'_>, data: &PublisherData) -> Vec<Detail> {
+    let mut admission = vec![labels::admission(ui.language, data.publisher.admission)];
+    let names = data.path.vouchers.iter().map(|voucher| line(&voucher.name));
+    let vouchers = format_list(ui.language, names, VOUCHERS_MAX);
+    if !vouchers.is_empty() {
+        admission.push(ui.fill("web-county-vouchers", vouchers));
+    }
+    let check_digits = [data.check_digits.clone(), ui.say("web-check-digits-use")];
+
+    let mut details = vec![
+        Detail::new(ui.say("web-county-key"), data.publisher.ags.clone()),
+        Detail::new(ui.say("web-map-member"), admission),
+        Detail::new(ui.say("web-check-digits"), check_digits),
+    ];
+    if let Some(conflict) = &data.conflict {
+        for fact in heads::conflict(ui.language, &conflict.heads) {
+            details.push(Detail::new(fact.name, [fact.text]));
+        }
+    }
+    details
+}
+
+fn similar(ui: &Ui<'_>, profile: &ShowData) -> Table {
+    let rows = profile.similar_list.iter().filter_map(|other| {
+        let size = other.size?;
+        let land = other.publisher.land.as_ref()?;
+        let cells = vec![
+            ui.publisher_cell(&other.publisher).note(labels::land(land)),
+            Cell::new(ui.number(size.population)),
+            Cell::new(ui.number(size.density.round() as u64)),
+            Cell::new(capitalize(&related::size(ui.language, size))),
+            Cell::new(first_titles(ui, &other.adopted)),
+        ];
+        Some(Row::new(cells, other.publisher.admission == Admission::Own))
+    });
+    Table {
+        caption: ui.say("web-county-similar-caption"),
+        headings: vec![
+            ui.heading("web-county"),
+            ui.heading("web-inhabitants").numeric(),
+            ui.heading("web-density").numeric(),
+            ui.heading("web-county-compared"),
+            ui.heading("web-county-from-others"),
+        ],
+        rows: rows.collect(),
+    }
+}
+
+/// Joins the titles of the first few `references`, with an ellipsis if there are more.
+fn first_titles(ui: &Ui<'_>, references: &[String]) -> String {
+    let max = TITLES_MAX;
+    let links = references
+        .iter()
+        .take(max)
+        .filter_map(|reference| ui.entry_link(reference));
+    let mut titles: Vec<String> = links.map(|link| link.text).collect();
+    if references.len() > max {
+        titles.push("…".to_owned());
+    }
+    join_nonempty(titles, ", ")
+}

@@ -1,0 +1,274 @@
+//! Search results, with kinds as tabs and facets as links.
+
+mod facets;
+
+use askama::Template;
+use kreisnetz_api::facets::Facet;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{ApiResponse, SearchData, SearchRequest, args, quoted_words};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::{county, schema};
+use kreisnetz_wording::labels;
+use kreisnetz_wording::text::join_nonempty;
+
+use crate::exchange::Response;
+use crate::links::Link;
+use crate::teaser::Teaser;
+use crate::ui::{Ui, full_name};
+
+pub(crate) use facets::SOLUTIONS;
+
+const PAGE_SIZE: u64 = 20;
+const PAGES_MAX: u64 = 500;
+/// Maximum number of entries in a comparison.
+pub(super) const COLUMNS_MAX: usize = 6;
+
+#[derive(Template)]
+#[template(path = "search.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    words: &'a str,
+    title: String,
+    count: String,
+    notes: Vec<String>,
+    /// Links to the counties or federal states that the query names.
+    places: Vec<Link>,
+    tabs: Vec<Link>,
+    orders: Vec<Link>,
+    chosen: Vec<Link>,
+    hits: Vec<Teaser>,
+    /// Links to the other result pages, and a link to repeat the search with expired entries
+    /// included.
+    more: Vec<Link>,
+    facets: Vec<facets::Group>,
+    task: Option<Link>,
+    related: Vec<Teaser>,
+    /// The line that introduces what is related, if that is all that was found.
+    inexact: Option<String>,
+    request_href: String,
+    side_by_side: Option<Link>,
+}
+
+impl Page<'_> {
+    fn has_comparable_hit(&self) -> bool {
+        self.hits.iter().any(|hit| hit.is_comparable)
+    }
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let request = request(ui);
+    let response = ui.source.search(&request)?;
+    let data = &response.data;
+    let words = request.q.as_str();
+
+    let count = ui.fill("web-hits", data.total);
+    let chosen = facets::active_filters(ui);
+    let mut title = vec![count.clone(), words.to_owned()];
+    title.extend(chosen.iter().map(|filter| filter.text.clone()));
+    if page_number(ui) > 1 {
+        title.push(ui.fill("web-page-number", page_number(ui)));
+    }
+
+    let request_href = if ui.can_edit() {
+        let task = data.task.as_deref().unwrap_or_default();
+        ui.href("/edit/new/request", [("title", words), ("task", task)])
+    } else {
+        ui.to("/contribute")
+    };
+
+    Response::html(&Page {
+        ui,
+        words,
+        title: join_nonempty(title, " – "),
+        count,
+        notes: notes(ui, &response),
+        places: place_shortcuts(ui, words),
+        tabs: tabs(ui, &request, data)?,
+        orders: orders(ui),
+        chosen,
+        hits: Teaser::list(ui, &data.items),
+        more: pagination_links(ui, data),
+        facets: facets::groups(ui, data),
+        task: data.task.as_ref().map(|id| {
+            Link::new(
+                ui.fill("web-task-all", labels::task(ui.language, id)),
+                ui.entry_href(id),
+            )
+        }),
+        side_by_side: side_by_side(ui, data),
+        related: Teaser::list(ui, &data.related),
+        inexact: (!data.related.is_empty())
+            .then(|| ui.text("search-only-weak", &args!["words" => words])),
+        request_href,
+    })
+}
+
+/// Returns the warnings about a search, and which words were corrected.
+fn notes(ui: &Ui<'_>, response: &ApiResponse<SearchData>) -> Vec<String> {
+    let warnings = response.warnings.iter();
+    let mut notes: Vec<_> = warnings.map(|warning| warning.text(ui.language)).collect();
+
+    let corrections = &response.data.corrections;
+    if !corrections.is_empty() {
+        let words = corrections.iter().map(|word| word.as_untrusted());
+        notes.push(ui.fill("web-search-corrected", quoted_words(ui.language, words)));
+    }
+    notes
+}
+
+/// Links to the comparison of the funding programmes, if the hits are those.
+fn side_by_side(ui: &Ui<'_>, data: &SearchData) -> Option<Link> {
+    let programmes = data
+        .items
+        .iter()
+        .filter(|hit| hit.entry.kind == Kind::Programme.name());
+    let references: Vec<_> = programmes
+        .map(|hit| ("ref", hit.entry.reference.as_str()))
+        .take(COLUMNS_MAX)
+        .collect();
+    (references.len() > 1 && !ui.is_static()).then(|| {
+        Link::new(
+            ui.say("web-programmes-compare"),
+            ui.href("/compare", references),
+        )
+    })
+}
+
+fn orders(ui: &Ui<'_>) -> Vec<Link> {
+    let current = ui.parameter("sort").unwrap_or("relevance");
+    ["relevance", "adopters", "similar", "fresh"]
+        .into_iter()
+        .filter(|order| *order != "similar" || ui.has_county())
+        .map(|order| {
+            let label = ui.say(&format!("web-order-{order}"));
+            Link::new(label, ui.with_parameter("sort", order)).current(order == current)
+        })
+        .collect()
+}
+
+pub(crate) fn json(ui: &Ui<'_>) -> Result<Response, Failure> {
+    Response::json(&ui.source.search(&request(ui))?)
+}
+
+pub(crate) fn request(ui: &Ui<'_>) -> SearchRequest {
+    let request = SearchRequest {
+        q: ui.parameter("q").unwrap_or_default().to_owned(),
+        all: ui.parameter("all").is_some(),
+        sort: ui.parameter("sort").map(str::to_owned),
+        offset: (page_number(ui) - 1) * PAGE_SIZE,
+        ..ui.search_request(PAGE_SIZE)
+    };
+    facets::apply_filters(ui, request)
+}
+
+fn page_number(ui: &Ui<'_>) -> u64 {
+    ui.parameter("page")
+        .and_then(|page| page.parse().ok())
+        .unwrap_or(1)
+        .clamp(1, PAGES_MAX)
+}
+
+fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<Link>, Failure> {
+    let chosen = ui.parameter("kind");
+    let listed = ui.search_request(0).kind;
+    let solution_kinds = facets::solution_kinds();
+    let kinds = data.facets.get("kind").into_iter().flatten();
+    let others: Vec<_> = kinds
+        .filter(|kind| listed.contains(&kind.value) && !solution_kinds.contains(&kind.value))
+        .collect();
+    let others_total: u64 = others.iter().map(|kind| kind.count).sum();
+
+    let solutions = if chosen.is_none() {
+        data.total.saturating_sub(others_total)
+    } else if request.kind == solution_kinds {
+        data.total
+    } else {
+        count_hits(ui, request, solution_kinds)?
+    };
+
+    let tab = |label: String, kind: &str, count: u64| {
+        Link::new(label, ui.with_parameter("kind", kind))
+            .note(ui.number(count))
+            .current(chosen.unwrap_or_default() == kind)
+    };
+    let mut tabs = vec![tab(ui.say("web-everything"), "", solutions + others_total)];
+    if solutions > 0 {
+        tabs.push(tab(ui.say("web-solutions"), SOLUTIONS, solutions));
+    }
+    for kind in others {
+        tabs.push(tab(plural_label(ui, &kind.value), &kind.value, kind.count));
+    }
+    // With one kind, its tab would only repeat the first.
+    if tabs.len() <= 2 && chosen.is_none() {
+        tabs.clear();
+    }
+    Ok(tabs)
+}
+
+/// Returns the number of hits that `request` would have among the entries of `kinds`.
+fn count_hits(ui: &Ui<'_>, request: &SearchRequest, kinds: Vec<String>) -> Result<u64, Failure> {
+    let request = SearchRequest {
+        kind: kinds,
+        limit: Some(0),
+        offset: 0,
+        ..request.clone()
+    };
+    Ok(ui.source.search(&request)?.data.total)
+}
+
+fn plural_label(ui: &Ui<'_>, kind: &str) -> String {
+    match schema::by_name(kind) {
+        Some(schema) => schema.label(ui.language.tag()).plural.to_owned(),
+        None => ui.say("web-kinds-other"),
+    }
+}
+
+fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
+    let page = page_number(ui);
+    let last = data.total.div_ceil(PAGE_SIZE).min(PAGES_MAX);
+    let to = |key, page: u64| Link::new(ui.say(key), ui.with_parameter("page", &page.to_string()));
+
+    let mut links = Vec::new();
+    if page > 1 {
+        links.push(to("web-previous", last.min(page - 1)));
+    }
+    if page < last {
+        links.push(to("web-next", page + 1));
+    }
+    if data.hidden_expired > 0 {
+        links.push(Link::new(
+            ui.fill("web-search-expired", data.hidden_expired),
+            ui.with_parameter("all", "yes"),
+        ));
+    }
+    links
+}
+
+fn place_shortcuts(ui: &Ui<'_>, words: &str) -> Vec<Link> {
+    let mut links = Vec::new();
+    if words.is_empty() {
+        return links;
+    }
+
+    if let Some(member) = county::find(words)
+        .ok()
+        .and_then(|county| ui.member(county.slug()))
+    {
+        links.push(Link::new(
+            ui.fill("web-search-profile", full_name(member)),
+            ui.publisher_href(member),
+        ));
+        links.push(Link::new(
+            ui.fill("web-only-from", &member.name),
+            ui.href("/entries", [("publisher", member.slug.as_str())]),
+        ));
+    } else if let Some(land) = Facet::by_name("land").and_then(|facet| facet.value(words)) {
+        for (key, path) in [("web-search-map", "/map"), ("web-only-from", "/entries")] {
+            links.push(Link::new(
+                ui.fill(key, labels::land(&land)),
+                ui.href(path, [("land", land.as_str())]),
+            ));
+        }
+    }
+    links
+}

@@ -1,0 +1,82 @@
+//! The node status page. All staff can read it, so it shows no addresses or paths.
+
+use askama::Template;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{ago, utc_day};
+use kreisnetz_api::{ForeignHeads, Level, StatusRequest};
+use kreisnetz_wording::heads;
+
+use crate::exchange::Response;
+use crate::table::{Detail, Figure};
+use crate::ui::Ui;
+
+#[derive(Template)]
+#[template(path = "status.html")]
+struct Page<'a> {
+    ui: &'a Ui<'a>,
+    verdict: String,
+    alarm: Option<String>,
+    foreign_heads: Vec<Detail>,
+    figures: Vec<Figure>,
+    details: Vec<Detail>,
+}
+
+pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
+    let status = ui.source.status(&StatusRequest { lang: ui.lang() })?.data;
+    let failed: Vec<_> = status
+        .checks
+        .into_iter()
+        .filter(|check| check.level != Level::Ok)
+        .map(|check| ui.say(&format!("web-health-{}", check.id)))
+        .collect();
+
+    let reconciled = status.replica.reconciled_at.map_or_else(
+        || ui.say("web-status-never"),
+        |at| ago(ui.language, at, ui.now),
+    );
+    let counted = |count, key| Figure::new(ui.number(count), ui.fill(key, count), "");
+    let figures = vec![
+        counted(status.members.admitted, "web-status-members"),
+        counted(status.peers.connected, "web-status-peers"),
+        counted(status.replica.entries, "web-status-entries"),
+        Figure::new(reconciled, ui.say("web-status-compared"), ""),
+    ];
+
+    let alarm = match (status.keys.moved, status.keys.foreign_heads.count) {
+        (true, _) => Some(ui.say("web-status-moved")),
+        (false, 1..) => Some(ui.say("web-status-foreign")),
+        (false, 0) => None,
+    };
+
+    Response::html(&Page {
+        ui,
+        verdict: ui.fill("web-status-verdict", failed.len()),
+        alarm,
+        foreign_heads: foreign_heads(ui, &status.keys.foreign_heads),
+        figures,
+        details: vec![
+            Detail::new(ui.say("web-status-checks"), failed),
+            Detail::new(ui.say("web-status-network"), [status.network.name]),
+            Detail::new(
+                ui.say("web-status-signed"),
+                status.catalog.issued.map(|at| utc_day(ui.language, at)),
+            ),
+            Detail::new(
+                ui.say("web-check-digits"),
+                status.publisher.map(|_| status.keys.check_digits),
+            ),
+            Detail::new(ui.say("web-status-version"), [status.version]),
+            Detail::new(ui.say("heading-contact"), ui.feedback()),
+        ],
+    })
+}
+
+fn foreign_heads(ui: &Ui<'_>, foreign: &ForeignHeads) -> Vec<Detail> {
+    let listed = foreign.listed.iter().map(|head| {
+        let (title, lines) = heads::foreign(ui.language, head, foreign.unsaved);
+        Detail::new(title, lines)
+    });
+    let unlisted = heads::unlisted(ui.language, foreign)
+        .map(|line| Detail::new(ui.say("status-foreign"), [line]));
+    listed.chain(unlisted).collect()
+}

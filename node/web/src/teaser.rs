@@ -1,0 +1,113 @@
+//! Summary of an entry for lists.
+
+use kreisnetz_api::SearchHit;
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_wording::text::line;
+use kreisnetz_wording::{costs, fields, labels, notices, solution};
+
+use crate::card::Tag;
+use crate::pictures::Logo;
+use crate::rich_text::Span;
+use crate::ui::Ui;
+
+pub(crate) struct Teaser {
+    pub(crate) reference: String,
+    pub(crate) href: String,
+    pub(crate) logo: Logo,
+    pub(crate) tag: Tag,
+    /// The language of title and summary.
+    pub(crate) lang: String,
+    pub(crate) title: String,
+    pub(crate) summary: String,
+    /// Excerpt with the matched words; empty if it would repeat the summary.
+    pub(crate) passage: Vec<Span>,
+    pub(crate) facts: Vec<Span>,
+    pub(crate) is_comparable: bool,
+    pub(crate) is_picked: bool,
+}
+
+impl Teaser {
+    pub(crate) fn list(ui: &Ui<'_>, hits: &[SearchHit]) -> Vec<Self> {
+        hits.iter().map(|hit| Self::new(ui, hit)).collect()
+    }
+
+    fn new(ui: &Ui<'_>, hit: &SearchHit) -> Self {
+        let entry = &hit.entry;
+        let language = ui.language;
+
+        let strong = |text: String| Span {
+            is_strong: true,
+            ..Span::plain(&text)
+        };
+        let mut facts = vec![
+            Span::plain(&solution::origin(language, entry)),
+            Span::plain(&solution::extent(language, entry)),
+        ];
+        if entry.kind == Kind::Programme.name() {
+            facts.extend(programme_facts(ui, &entry.reference));
+        }
+        facts.extend(notices::badges(language, hit).map(strong));
+        let price = costs::headline(language, &hit.usage.costs)
+            .unwrap_or_else(|| costs::brief(language, hit));
+        facts.push(Span::plain(&price));
+        facts.push(Span::plain(&labels::mirror(language, entry)));
+        facts.retain(|fact| !fact.text.is_empty());
+
+        Self {
+            reference: entry.reference.clone(),
+            href: ui.entry_href(&entry.reference),
+            logo: Logo::of(ui, entry),
+            tag: Tag::of_entry(ui, entry),
+            lang: entry.lang.clone(),
+            title: line(&entry.title),
+            summary: entry.summary.as_ref().map(line).unwrap_or_default(),
+            passage: passage(ui, hit).unwrap_or_default(),
+            facts,
+            is_comparable: entry.is_adoptable() || ui.all("kind") == [entry.kind.as_str()],
+            is_picked: ui.all("ref").contains(&entry.reference),
+        }
+    }
+}
+
+/// Returns what tells programmes apart: the funder, the amount and the number of results.
+fn programme_facts(ui: &Ui<'_>, reference: &str) -> Vec<Span> {
+    let Ok(response) = ui.show(reference) else {
+        return Vec::new();
+    };
+    let data = response.data;
+
+    let names = ["funder", "amount"];
+    let mut facts: Vec<Span> = fields::selected(ui.language, &data.entry.kind, &data.body, &names)
+        .iter()
+        .map(|fact| Span::plain(&format!("{}: {}", fact.name, fact.text)))
+        .collect();
+    if !data.related_list.is_empty() {
+        let count = ui.fill("web-figure-entries", data.related_list.len());
+        let funded = ui.say("web-figure-funded");
+        facts.push(Span::plain(&format!("{count} {funded}")));
+    }
+    facts
+}
+
+fn passage(ui: &Ui<'_>, hit: &SearchHit) -> Option<Vec<Span>> {
+    if !hit.in_document.is_empty() {
+        return Some(vec![Span::plain(&solution::in_document(ui.language, hit))]);
+    }
+    if hit.marks.is_empty() || hit.snippet == hit.entry.summary {
+        return None;
+    }
+    let text = hit.snippet.as_ref()?.as_untrusted();
+
+    let mut spans = Vec::new();
+    let mut consumed = 0;
+    for mark in &hit.marks {
+        spans.push(Span::plain(text.get(consumed..mark.start)?));
+        spans.push(Span {
+            is_strong: true,
+            ..Span::plain(text.get(mark.clone())?)
+        });
+        consumed = mark.end;
+    }
+    spans.push(Span::plain(text.get(consumed..)?));
+    Some(spans)
+}
