@@ -1,8 +1,7 @@
 //! Text for recalls and releases.
 
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{Adopter, Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_api::{Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
 
 use super::text::{entry_name, join_nonempty, line, quoted};
 
@@ -41,7 +40,7 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
 /// Appends "(recalled)" to the name of a solution if it is recalled.
 pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     if is_recalled {
-        language.text("office-recalled", &args!["name" => name])
+        language.text("recall-marked", &args!["name" => name])
     } else {
         name
     }

@@ -33,7 +33,7 @@ macro_rules! message_files {
         $crate::message_files!($load, $locales:
             "adopt" "backup" "charter" "check" "column" "compare" "cost" "doctor" "edit" "error"
             "foreign" "heading" "help" "hint" "inbox" "init" "label" "list" "mail" "man" "note"
-            "notice" "office" "other" "part" "pending" "phrase" "problem" "progress"
+            "notice" "other" "part" "pending" "phrase" "problem" "progress"
             "publish" "publisher" "recall" "recover" "search" "sheet" "show" "spoken"
             "status" "task" "trust" "unreached" "vouch" "warning" "web"
         )
