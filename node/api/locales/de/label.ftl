@@ -11,6 +11,7 @@ label-class = Ebene
 label-confirmed_on = Bestätigt am
 label-costs = Kosten
 label-effort_days = Einführung
+label-export_url = Frühere Exporte
 label-joinable = offen für andere Kreise
 label-joinable-service = Dienst zur Mitnutzung
 label-licence = Lizenz

@@ -11,6 +11,7 @@ label-class = Level
 label-confirmed_on = Confirmed on
 label-costs = Costs
 label-effort_days = Introduction
+label-export_url = Former exports
 label-joinable = open to other counties
 label-joinable-service = service open to other counties
 label-licence = Licence
