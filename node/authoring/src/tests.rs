@@ -715,12 +715,12 @@ async fn rejects_reuse_of_ineligible_entries() {
         ErrorCode::NotFound
     );
     for reason in ["mistake", "recall"] {
-        let withdraw = WithdrawRequest {
-            slugs: vec!["buergerbus".into()],
-            reason: reason.into(),
-            ..WithdrawRequest::default()
+        // Signed directly, because only 0.11 and earlier withdraw for a recall.
+        let withdraw = PublishCommand {
+            changes: vec![kreisnetz_testkit::withdraw("buergerbus", reason)],
+            based_on: uelzen.authoring.sources.view().rank(),
         };
-        uelzen.authoring.withdraw(withdraw).await.unwrap();
+        uelzen.authoring.sign(withdraw).await.unwrap();
         uelzen.replicate_to(&coesfeld).await;
         assert_eq!(
             refused("uelzen/buergerbus").await.code(),

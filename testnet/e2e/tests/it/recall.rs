@@ -48,16 +48,9 @@ fn users_are_notified_of_a_product_recall() {
     });
 
     publisher
-        .run(&[
-            "withdraw",
-            "landraeume",
-            "--reason",
-            "recall",
-            "--yes",
-            "--no-input",
-            "--json",
-        ])
+        .run(&["recall", REF, "--reason", "Unsicher", "--yes"])
         .ok();
+    publisher.withdraw("landraeume", "replaced");
     for node in [adopter, other] {
         wait_for(&format!("the recall at {}", node.slug), || {
             messages(node).iter().any(|what| what == "recall")

@@ -345,10 +345,10 @@ fn county_can_adopt_from_its_own_starter_content() {
 
     node.run(&["adopt", "nutzung-dorffunk", "--stage", "operation", "--yes"])
         .ok();
-    let shown = node.run(&["show", "dorffunk"]).ok().stdout;
+    let shown = node.run(&["show", "dorffunk"]).ok();
     assert!(
-        shown.contains("Apache-2.0") && shown.contains("openCode"),
-        "{shown}"
+        shown.stdout.contains("Apache-2.0") && shown.stderr.contains("openCode"),
+        "{shown:?}"
     );
 }
 
