@@ -123,6 +123,7 @@ pub(crate) async fn export(
 pub(crate) struct HiddenCopy {
     reference: String,
     manifest: Manifest,
+    is_recalled: bool,
 }
 
 impl HiddenCopy {
@@ -169,6 +170,9 @@ impl HiddenCopy {
                     Some(version.as_untrusted()) == reference.pin().map(|pin| pin.version())
                 })
         });
+        let is_recalled = adoptions.iter().any(|item| {
+            item.reference == entry && item.provider_state.as_deref() == Some("recalled")
+        });
 
         let folder = Home::new(session.home()).blobs();
         let mut records = read_all(&folder).ok()?.into_iter();
@@ -181,6 +185,7 @@ impl HiddenCopy {
         Some(Self {
             reference: entry,
             manifest: read_manifest(&folder, &id).ok()??,
+            is_recalled,
         })
     }
 
@@ -193,7 +198,7 @@ impl HiddenCopy {
         FetchData {
             reference: self.reference.clone(),
             version: None,
-            recalled: false,
+            recalled: self.is_recalled,
             entry: None,
             manifest: Some(self.manifest.digest().to_string()),
             dry_run,

@@ -656,5 +656,9 @@ fn warns_when_downloading_from_a_recalled_entry() {
 
     publisher.withdraw("kuubu", "mistake");
     wait_for("the withdrawal", || adopter.title(REF).is_none());
-    assert!(save().stderr.contains("RECALLED"));
+    adopter
+        .run(&["download", REF, "--json"])
+        .fails(5, "recalled");
+    let inbox = adopter.run(&["inbox", "--json"]).ok().json();
+    assert_eq!(inbox["data"]["items"][0]["what"], "recall", "{inbox}");
 }
