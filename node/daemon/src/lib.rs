@@ -1,7 +1,7 @@
 //! The kreisnetz daemon.
 //!
 //! Each county runs one node. It exchanges signed catalogs with other counties' nodes, verifies and
-//! stores them, and serves queries. The command line (`node`) uses its control API.
+//! stores them, and serves queries. The command line uses its control API.
 //!
 //! [`daemon`] starts, connects and stops the parts of the running node, and is the best place to
 //! start reading. `service` handles requests. [`http`] serves the control API, the pages and the

@@ -77,9 +77,9 @@ fn list_shows_status_of_withdrawn_entries() {
                 ..screen(Language::German)
             },
         ),
-        "uelzen/kuubu\toperation\t\t2.1.0\t\trecalled\n\
-         uelzen/bus\toperation\t\t2.1.0\t\twithdrawn\n\
-         uelzen/wiki\toperation\t\t2.1.0\t\toperation\n"
+        "uelzen/kuubu\toperation\t\t2.1.0\trecalled\n\
+         uelzen/bus\toperation\t\t2.1.0\twithdrawn\n\
+         uelzen/wiki\toperation\t\t2.1.0\toperation\n"
     );
 }
 

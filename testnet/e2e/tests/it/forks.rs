@@ -32,7 +32,7 @@ fn has_conflict_file(node: &Node, slug: &str, title: &str) -> bool {
 }
 
 #[test]
-fn entry_stays_recalled_after_restoring_a_snapshot() {
+fn entry_stays_erased_after_restoring_a_snapshot() {
     let mut town = Town::founded(3);
     let [uelzen, luechow, coesfeld] = &mut town.nodes[..] else {
         unreachable!()
@@ -69,9 +69,7 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
 
     luechow.start();
     luechow.wait_ready();
-    wait_for("the losing entry", || {
-        has_conflict_file(uelzen, "raeume", "Räume und Säle")
-    });
+    wait_for("the merge", || uelzen.title("uelzen/raeume").is_none());
     wait_same_head(&[uelzen, luechow, coesfeld]);
     let winner = uelzen.title("uelzen/lotse").unwrap();
     let mut titles = ["Erster Lotse", "Zweiter Lotse"].into_iter();
@@ -103,7 +101,7 @@ fn entry_stays_recalled_after_restoring_a_snapshot() {
     assert_eq!(
         uelzen.title("uelzen/raeume"),
         None,
-        "the old draft must not undo the recall"
+        "the old draft must not undo the erasure"
     );
 }
 
