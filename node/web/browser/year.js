@@ -183,7 +183,6 @@ async function offerSolution () {
   await bernd.press('Freigeben und veröffentlichen')
   await bernd.sees('Es wurde nichts veröffentlicht', '4.800,50 €')
   await sendAndApprove()
-  await bernd.press(TITLE)
   return new URL(bernd.page.url()).pathname
 }
 

@@ -727,7 +727,7 @@ fn proposal_title_cannot_be_forged() {
         assert_eq!(desk.save(&edit).unwrap().summary.title, "Termine");
     });
     office.by("anna", |desk| {
-        let mut edit = typed(&desk.start(&new("adoption")).unwrap(), &forged);
+        let mut edit = typed(&desk.start(&new("service")).unwrap(), &forged);
         edit.kind = "asset".into();
         assert_fails(desk.save(&edit), "not_editable");
     });
@@ -864,4 +864,19 @@ fn proposal_limit_is_enforced_per_author() {
     }
     assert_fails(save("Anna"), "proposals");
     save("bernd").unwrap();
+}
+
+#[test]
+fn vouch_cannot_be_withdrawn_in_the_browser() {
+    let [founder, newcomer] = network_founded_by(1, ["uelzen", "celle"]).map(Office::new);
+    newcomer.send_to(&founder);
+    let vouching = founder.node.authoring.vouch(kreisnetz_api::VouchRequest {
+        county: "celle".into(),
+        ..Default::default()
+    });
+    founder.runtime.block_on(vouching).unwrap();
+
+    let slug = "vouch-03351".into();
+    let form = founder.by("chef", |desk| desk.start(&Action::Withdraw { slug }));
+    assert_fails(form, "not_editable");
 }

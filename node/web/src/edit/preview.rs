@@ -131,10 +131,11 @@ fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failur
 
 /// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
 pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> String {
-    // The first use also publishes the county's profile.
+    // A county's first publication also includes its profile and its addresses.
+    let is_automatic = |entry: &str| entry.ends_with("/county") || entry.ends_with("/node");
     let shown: Vec<_> = entries
         .iter()
-        .filter(|entry| entries.len() == 1 || !entry.ends_with("/county"))
+        .filter(|entry| entries.len() == 1 || !is_automatic(entry))
         .collect();
     if let [entry] = shown[..]
         && matches!(done, "created" | "released" | "reported" | "published")
