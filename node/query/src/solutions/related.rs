@@ -115,8 +115,15 @@ impl QueryView {
             let known = self.derived.publisher(row.publisher());
             known.is_some_and(|known| shares.take(known.voice()))
         };
-        let rows = self.solutions().rows_with(key);
-        rows.filter(|row| is_wanted(row) && is_within_share(row))
+        // Every page looks for requests, and should not pay for choosing among mirrors.
+        let wanted = self
+            .derived
+            .model
+            .with_key(key)
+            .filter(|row| is_wanted(row));
+        self.solutions()
+            .listed(wanted)
+            .filter(|row| is_within_share(row))
             .take(LINKED_MAX)
             .collect()
     }

@@ -115,7 +115,9 @@ fn name_alone_lists_all_products_that_have_it() {
 
 #[test]
 fn facet_count_equals_number_of_filtered_results() {
-    let world = with_products();
+    let mut world = with_products();
+    // A mirror belongs to no federal state.
+    world.publish(UELZEN, vec![asset("portal", "Portal", "1")]);
     let all = find(&world, "", |_| {});
     for facet in ["task", "topic", "land", "publisher", "kind"] {
         for value in &all.facets[facet] {

@@ -74,7 +74,7 @@ fn list_commands_show_replicated_entries() {
     assert_eq!(&data(neighbour, "list")["entries"], entries);
     assert_eq!(&neighbour.status()["replica"]["entries"], entries);
     assert_eq!(
-        column(&data(neighbour, "topics")["items"], "count"),
+        column(&data(neighbour, "list topics")["items"], "count"),
         json!([1, 1])
     );
     assert_eq!(
