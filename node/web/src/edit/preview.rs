@@ -137,10 +137,16 @@ pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> 
         .iter()
         .filter(|entry| entries.len() == 1 || !is_automatic(entry))
         .collect();
+    let has_page = |entry: &str| match done {
+        // These are not looked up, because this request's view predates the signature.
+        "created" | "released" | "reported" => true,
+        "published" => ui
+            .show(entry)
+            .is_ok_and(|response| response.data.entry.kind != Kind::Recall.name()),
+        _ => false,
+    };
     if let [entry] = shown[..]
-        && matches!(done, "created" | "released" | "reported" | "published")
-        && let Ok(response) = ui.show(entry)
-        && response.data.entry.kind != Kind::Recall.name()
+        && has_page(entry)
     {
         let path = format!("/entries/{}", encode_segments(entry));
         return ui.href(&path, [("done", done)]);
