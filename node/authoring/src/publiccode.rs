@@ -179,9 +179,13 @@ fn translation<'a>(sections: &Node<'a>, language: &str) -> Option<Node<'a>> {
         let primary = tag.split(['-', '_']).next().unwrap_or_default();
         primary.eq_ignore_ascii_case(language) && tag.len() <= TAG_BYTES_MAX
     };
+    let tags = sections.keys()?.filter(is_regional);
+    let regional = tags.filter_map(|tag| sections.get(tag));
     sections
         .get(language)
-        .or_else(|| sections.get(sections.keys()?.find(is_regional)?))
+        .into_iter()
+        .chain(regional)
+        .find(|section| section.keys().is_none_or(|mut keys| keys.next().is_some()))
 }
 
 fn links<'a>(reader: &mut Reader<'a>, section: &Node<'a>, key: &str, rel: &str) {

@@ -133,6 +133,7 @@ error-import_invalid-sheet_data = Die Daten am Ende von { $file } sind beschädi
 error-import_invalid-source_file = { $file } ist nicht lesbar: { $why }
 error-import_invalid-tree = { $file } lässt sich nicht als Ordner veröffentlichen: { $why }
 error-import_invalid-yaml = { $file } lässt sich nicht als YAML lesen: { $why }
+error-import_invalid-yaml_limits = { $file } enthält zu viele Werte oder Verweise oder ist zu tief verschachtelt
 error-internal = Ein interner Fehler ist aufgetreten
 error-internal-what = Ein interner Fehler ist aufgetreten: { $what }
 
@@ -393,7 +394,6 @@ error-usage-product_version = Zu einer Lösung von außerhalb gibt es im Netz we
 error-usage-query = Die Anfrage ist fehlerhaft
 error-usage-query_bytes = Die Anfrage hat { $number } Bytes; gesucht wird mit höchstens { $limit }
 error-usage-query_filters = Die Filter haben zusammen { $number } Werte; höchstens { $limit } sind möglich
-error-usage-query_offset = { $number } Treffer lassen sich nicht überspringen; höchstens { $limit }
 error-usage-query_value = „{ $value }“ ist kein gültiger Wert für { $field }
 error-usage-query_words = Die Anfrage hat { $number } Wörter; gesucht wird mit höchstens { $limit }
 error-usage-read_only = Hier sind nur GET und HEAD erlaubt

@@ -133,6 +133,7 @@ error-import_invalid-sheet_data = the data at the end of { $file } is damaged: {
 error-import_invalid-source_file = { $file } cannot be read: { $why }
 error-import_invalid-tree = { $file } cannot be shared as a folder: { $why }
 error-import_invalid-yaml = { $file } cannot be read as YAML: { $why }
+error-import_invalid-yaml_limits = { $file } has too many values or aliases, or is nested too deeply
 error-internal = something in the program went wrong
 error-internal-what = something in the program went wrong: { $what }
 
@@ -376,7 +377,6 @@ error-usage-product_version = the network has neither versions nor files of a so
 error-usage-query = the query string is malformed
 error-usage-query_bytes = the query has { $number } bytes; the limit is { $limit }
 error-usage-query_filters = the filters have { $number } values in total; the limit is { $limit }
-error-usage-query_offset = cannot skip { $number } hits; the limit is { $limit }
 error-usage-query_value = "{ $value }" is not a valid value for { $field }
 error-usage-query_words = the query has { $number } words; the limit is { $limit }
 error-usage-read_only = only GET and HEAD are allowed here

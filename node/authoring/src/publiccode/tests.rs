@@ -208,6 +208,19 @@ fn limits_size_depth_and_aliases() {
 }
 
 #[test]
+fn empty_section_does_not_hide_a_regional_one() {
+    for empty in ["{}", ""] {
+        let read = read(&format!(
+            "description:\n  de: {empty}\n  de-DE: {{shortDescription: Erfasst Schäden.}}"
+        ));
+        assert_eq!(
+            read.fields["summary"]["de"].as_str(),
+            Some("Erfasst Schäden.")
+        );
+    }
+}
+
+#[test]
 fn limits_the_number_of_problems() {
     let read = read(&format!("platforms: [{}]", "{}, ".repeat(2 * PROBLEMS_MAX)));
     assert_eq!(read.problems.len(), PROBLEMS_MAX);

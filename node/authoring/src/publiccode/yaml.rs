@@ -69,6 +69,9 @@ impl Document {
         };
         let root: Spanned<Yaml> =
             serde_saphyr::from_str_with_options(&source, options).map_err(|error| {
+                if matches!(error, serde_saphyr::Error::Budget { .. }) {
+                    return invalid().detail("yaml_limits");
+                }
                 let why = error.render_with_formatter(&UserMessageFormatter);
                 invalid().detail("yaml").with("why", why)
             })?;
