@@ -30,6 +30,8 @@ pub trait Desk {
     fn start(&self, action: &Action) -> Result<Proposal, Failure>;
     /// Returns a proposal to its author or to an approver.
     fn load(&self, id: &str) -> Result<Proposal, Failure>;
+    /// Whether the proposal `id` was recently signed or discarded.
+    fn was_closed(&self, id: &str) -> Result<bool, Failure>;
     /// Durably stores a posted form and its uploads as a proposal, without validating them. An
     /// unknown `edit.id` creates a new proposal. Only the author may change an existing one.
     ///
@@ -69,9 +71,14 @@ pub struct User {
 }
 
 impl User {
-    /// Whether this user wrote `proposal`. Case and domain are ignored: `Muster`, `KREIS\muster` and
-    /// `muster@kreis.example` are the same account.
+    /// Whether this user wrote `proposal`. The case of login names is ignored.
     pub fn is_author_of(&self, proposal: &Summary) -> bool {
+        self.name.to_lowercase() == proposal.author.to_lowercase()
+    }
+
+    /// Also ignores the domain, because `Muster`, `KREIS\muster` and `muster@kreis.example` can be one
+    /// person. They can also be three, so this is only a reason to refuse, and never grants access.
+    pub(crate) fn may_be_author_of(&self, proposal: &Summary) -> bool {
         let account = |name: &str| {
             let name = name.rsplit('\\').next().unwrap_or(name);
             name.split('@').next().unwrap_or(name).to_lowercase()

@@ -72,6 +72,11 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
         self.describe(record, target.ok().as_ref(), true)
     }
 
+    fn was_closed(&self, id: &str) -> Result<bool, Failure> {
+        let _guard = self.proposals.lock();
+        Ok(self.find(id)?.is_none() && self.proposals.log.last(id)?.is_some())
+    }
+
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure> {
         let _guard = self.proposals.lock();
         let (mut record, target) = if self.find(&edit.id)?.is_none() {
@@ -332,7 +337,7 @@ impl<N: Announce> ProposalDesk<'_, N> {
     /// Checks that the user may approve this proposal.
     fn check_approver(&self, summary: &Summary) -> Result<(), Failure> {
         self.require_approver()?;
-        if self.user.four_eyes && self.user.is_author_of(summary) {
+        if self.user.four_eyes && self.user.may_be_author_of(summary) {
             return Err(Failure::new(ErrorCode::PermissionDenied).detail("four_eyes"));
         }
         Ok(())

@@ -207,7 +207,7 @@ edit-optional = { $value } (freiwillig)
 edit-others = Weitere Funktionen
 edit-ours = Unsere Einträge ändern oder zurückziehen
 edit-outdated = Der veröffentlichte Eintrag wurde geändert, seit dieses Formular ausgefüllt wurde.
-edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden.
+edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber nicht. Gehen Sie weiter zur Vorschau: Dort sehen Sie alles, was Sie überschreiben würden. Sie können den Vorschlag auch verwerfen und mit dem aktuellen Eintrag neu beginnen.
 edit-owner = Administration
 edit-place = Name des Kreises oder achtstelliger Gemeindeschlüssel.
 
@@ -364,7 +364,7 @@ edit-warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis 
 edit-warning-recall_covers_fix = Der Rückruf gilt auch für eine berichtigte Fassung. Ausgenommen ist sie nur, wenn sie eine Versionsnummer trägt und jeder Rückruf auf andere Versionen beschränkt ist.
 edit-warning-recalled = Der Herausgeber hat diese Lösung zurückgerufen. Den Grund finden Sie auf der Seite der Lösung.
 edit-warnings = Bitte beachten Sie:
-edit-was-closed = Während Sie geschrieben haben, wurde dieser Vorschlag veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
+edit-was-closed = Dieser Vorschlag wurde bereits veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
 edit-whole-entry = Den ganzen Eintrag ansehen
 edit-words = Suchwörter anzeigen
 edit-words-decline = Darauf verzichten

@@ -207,7 +207,7 @@ edit-optional = { $value } (optional)
 edit-others = More functions
 edit-ours = Change or withdraw our entries
 edit-outdated = The published entry has changed since this form was filled in.
-edit-outdated-text = Your input has been kept, but it does not include that change. Continue to the preview: it shows everything that you would overwrite.
+edit-outdated-text = Your input has been kept, but it does not include that change. Continue to the preview: it shows everything that you would overwrite. You can also discard this proposal and start again from the current entry.
 edit-owner = Administrator
 edit-place = Name of the county, or the eight-digit key of a municipality.
 
@@ -364,7 +364,7 @@ edit-warning-earlier_files = Your county keeps the earlier version that it adopt
 edit-warning-recall_covers_fix = The recall covers a corrected version too. That version is exempt only if it has a number and every recall is limited to other versions.
 edit-warning-recalled = The publisher has recalled this solution. The reason is on the solution’s page.
 edit-warnings = Please note:
-edit-was-closed = Somebody published or discarded this proposal while you were editing it. Your text is saved as a new proposal; please check whether it is still needed.
+edit-was-closed = This proposal has already been published or discarded. Your text is saved as a new proposal; please check whether it is still needed.
 edit-whole-entry = View the whole entry
 edit-words = Show the words
 edit-words-decline = Do without

@@ -82,7 +82,7 @@ pub struct Proposals {
 }
 
 impl Proposals {
-    /// Opens the proposals folder and deletes the uploads that no proposal has. The caller must hold
+    /// Opens the proposals folder and deletes the files that no proposal has. The caller must hold
     /// the home lock.
     pub fn new(home: &Path, blobs: Arc<BlobStore>) -> Self {
         let folder = home.join(FOLDER);
@@ -96,7 +96,15 @@ impl Proposals {
             let is_orphan = path.is_dir()
                 && path != waiting
                 && path.with_extension("json").symlink_metadata().is_err();
-            if is_orphan && let Err(error) = fs::remove_dir_all(path) {
+            let removed = if is_orphan {
+                fs::remove_dir_all(path)
+            } else if path.extension().is_some_and(|end| end == "unfinished") {
+                // A crash has interrupted its writing. No erasure would find its text.
+                fs::remove_file(path)
+            } else {
+                continue;
+            };
+            if let Err(error) = removed {
                 tracing::warn!(event = "uploads_not_removed", %error, "failed to delete interrupted uploads");
             }
         }
@@ -188,7 +196,7 @@ impl Proposals {
         let all = self.summaries()?;
         let own = all
             .iter()
-            .filter(|summary| author.is_author_of(summary))
+            .filter(|summary| author.may_be_author_of(summary))
             .count();
         let full = Failure::new(ErrorCode::TooLarge).detail("proposals");
         match (all.len(), own) {

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_query::QueryView;
 
 use super::store::{Proposals, Record};
@@ -47,11 +48,17 @@ pub(super) fn note_subjects(
     if let Some(entry) = &target.entry {
         record.slug = Some(entry.slug().to_string());
     }
-    let adopted = match &record.summary.action {
+    let referred = match &record.summary.action {
         Action::Use { reference } => Some(reference),
+        // An answer or a report quotes the title of the entry that it is about.
+        Action::New { kind }
+            if [Kind::Offer.name(), Kind::Report.name()].contains(&kind.as_str()) =>
+        {
+            record.values.get("about[0]")
+        }
         _ => target.adopted.as_ref(),
     };
-    for name in record.slug.iter().chain(adopted) {
+    for name in record.slug.iter().chain(referred) {
         if !is_hidden(view, name)? {
             record.subjects.insert(name.clone());
         }

@@ -526,6 +526,7 @@ fn only_the_author_changes_a_proposal() {
     let save = |user| office.request(user, &[("leitfaden.pdf", "Neu")], |desk| desk.save(&edit));
 
     assert_fails(save("bernd"), "proposal");
+    assert_fails(save("anna@stadt.example"), "proposal");
     assert_fails(save("chef"), "author");
     let preview = office.by("chef", |desk| desk.preview(&id)).unwrap();
     assert_eq!(preview.digest, Some(digest));
@@ -798,6 +799,29 @@ fn erasure_deletes_the_proposals_about_an_entry() {
                 .contains("Termine")
         );
     }
+}
+
+#[test]
+fn erasure_deletes_a_waiting_reply() {
+    let [office] = offices(["uelzen"]);
+    office.publish_guide();
+    let (id, _) = office.propose(&new("offer"), &[("about[0]", "uelzen/termine@1.0")], &[]);
+    office.publish(&withdrawal_of_guide(), &[("reason", "legal")], &[]);
+    office.sweep();
+    assert!(!office.has(&id));
+}
+
+#[test]
+fn start_deletes_a_half_written_proposal() {
+    let [office] = offices(["uelzen"]);
+    let (id, _) = office.propose_guide("anna");
+    let home = office.home();
+    let torn = kreisnetz_home::proposals::waiting_folder(home.root())
+        .join(format!("{id}.json.unfinished"));
+    fs::write(&torn, "Geheim").unwrap();
+
+    Proposals::new(home.root(), office.node.blobs.clone());
+    assert!(!torn.exists() && office.has(&id));
 }
 
 #[test]

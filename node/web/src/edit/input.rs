@@ -63,10 +63,21 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
         values,
     };
 
+    // The browser's back button can bring up a form as it was before it was first saved.
+    let is_saved = text(form, "_saved") == "true";
+    if !is_saved && form.uploads.is_empty() {
+        uploads::keep_stored(editor, &mut edit);
+    }
+
     let mut mistakes = uploads::mistakes(ui, form);
     let is_split = button.verb == "split";
     let is_prefilled = uploads::attach(editor, form, &mut edit, is_split, &mut mistakes);
-    let was_closed = text(form, "_saved") == "true" && editor.desk.load(id).is_err();
+    let was_closed = if is_saved {
+        editor.desk.load(id).is_err()
+    } else {
+        // Saving reports any failure, and keeps what was typed.
+        editor.desk.was_closed(id).unwrap_or(false)
+    };
     let proposal = match editor.desk.save(&edit) {
         Ok(proposal) => proposal,
         Err(failure) => return unsaved(editor, edit, &failure),

@@ -79,6 +79,24 @@ pub(super) fn attach(
     is_prefilled
 }
 
+/// Lists the files that the proposal already has, if some are uploads and its form shows none of those.
+pub(super) fn keep_stored(editor: &Editor<'_>, edit: &mut Edit) {
+    let Ok(stored) = editor.desk.load(&edit.id) else {
+        return;
+    };
+    let uploads: Vec<_> = stored.files.iter().filter(|file| file.is_upload).collect();
+    if uploads.is_empty() || uploads.iter().any(|file| lists(&edit.values, &file.path)) {
+        return;
+    }
+
+    edit.values.retain(|name, _| !is_within(name, "files"));
+    let rows = stored
+        .values
+        .into_iter()
+        .filter(|(name, _)| is_within(name, "files"));
+    edit.values.extend(rows);
+}
+
 /// Unlists the published main file if one of `names` takes its place. Of several main files, nothing
 /// tells which one is outdated.
 fn remove_old_edition(editor: &Editor<'_>, edit: &mut Edit, names: &[&str]) {

@@ -96,6 +96,10 @@ impl Desk for FakeDesk {
         })
     }
 
+    fn was_closed(&self, _: &str) -> Result<bool, Failure> {
+        Ok(false)
+    }
+
     fn save(&self, edit: &Edit) -> Result<Proposal, Failure> {
         *self.posted.lock().unwrap() = Some(edit.clone());
         read_only()

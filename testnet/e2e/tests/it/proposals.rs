@@ -342,7 +342,7 @@ fn owner_publishes_without_a_node(county: &Node, neighbour: &Node) {
         "{entry}"
     );
 
-    let proposal = format!("{base}{PROPOSAL}");
+    let proposal = format!("{base}/edit/proposals/00000000000000bb");
     let guide = Form::guide().with_file("neu.pdf", "Neu");
     assert_eq!(
         request(&format!("{proposal}/form"), cookie, Some(&guide)).0,
@@ -575,6 +575,20 @@ fn editor_gets_the_address_for_an_approver() {
 }
 
 #[test]
+fn back_button_neither_loses_an_upload_nor_publishes_twice() {
+    let town = office();
+    let node = &town.nodes[0];
+    let form = format!("{PROPOSAL}/form?lang=en");
+    let post_again = |status| expect(node, EDITOR, &form, Some(&Form::guide()), status);
+    propose_guide(node);
+
+    post_again(303);
+    assert!(expect(node, EDITOR, PROPOSAL, None, 200).contains("leitfaden.pdf"));
+    approve_guide(node);
+    assert!(post_again(422).contains("has already been published"));
+}
+
+#[test]
 fn author_continues_after_the_entry_has_changed() {
     let town = office();
     let node = &town.nodes[0];
@@ -607,7 +621,7 @@ fn author_continues_after_the_entry_has_changed() {
 
     let late = rename_bus(node, &form, 422);
     assert!(
-        late.contains("published or discarded this proposal"),
+        late.contains("has already been published or discarded"),
         "{late}"
     );
 }
