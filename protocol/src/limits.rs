@@ -32,8 +32,8 @@ pub const ENTRIES_PER_REQUEST: usize = 64;
 /// Maximum size of a request. It must leave room for one signed head.
 pub const REQUEST_BYTES_MAX: usize = HEAD_BYTES_MAX + 1024;
 pub const BATCH_CATALOGS_MAX: usize = 64;
-/// Maximum size of one catalog in a batch, counting head, leaves and entries. An inventory of 100
-/// products fits.
+/// Maximum size of one catalog in a batch, counting head, leaves and entries. A catalog with 100
+/// adoptions fits.
 pub const BATCH_CATALOG_BYTES_MAX: usize = 80 * 1024;
 /// Maximum number of leaves per catalog in a batch.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;

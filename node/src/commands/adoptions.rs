@@ -58,6 +58,7 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
     }
     if items.is_empty() {
         return message_line(screen, "adoptions-none", &Args::default())
+            + &services_note(&response.data, screen)
             + &next_hint(screen, "adoptions-next-none", &Args::default());
     }
 
@@ -78,10 +79,19 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
         "adoptions-count",
         &args!["count" => items.len() - ended, "ended" => ended, "newer" => newer.len()],
     ));
+    out.push_str(&services_note(&response.data, screen));
     match newer.first() {
         Some(item) => out + &next_hint(screen, "adoptions-next", &args!["ref" => &item.reference]),
         None => out,
     }
+}
+
+fn services_note(data: &AdoptionsData, screen: &Screen) -> String {
+    if data.through_services.is_empty() {
+        return String::new();
+    }
+    let names = data.through_services.join(", ");
+    message_line(screen, "adoptions-services", &args!["names" => names])
 }
 
 fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {

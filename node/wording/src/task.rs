@@ -1,8 +1,7 @@
 //! Text on what counties use for a task.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{Adopter, TaskSection, TaskSectionKind, TaskSolution, TasksData, args};
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_api::{TaskSection, TaskSectionKind, TaskSolution, TasksData, args};
 
 use super::text::{format_list, join_nonempty, line};
 use super::{costs, labels, notices, solution};
@@ -55,15 +54,6 @@ pub fn mirror_source(language: Language, solution: &TaskSolution) -> Option<Stri
 /// Formats the price of a solution, or returns an empty string.
 pub fn price(language: Language, solution: &TaskSolution) -> String {
     costs::summary(language, &solution.costs, &solution.entry.publisher.name).join("; ")
-}
-
-/// Says whether a user is similar, and whether it is still introducing the solution.
-pub fn user_note(language: Language, user: &Adopter) -> String {
-    let parts = [
-        user.distance.map(|_| language.say("task-similar")),
-        (user.stage != Stage::Operation).then(|| labels::stage(language, user.stage)),
-    ];
-    join_nonempty(parts, ", ")
 }
 
 /// Returns sentences on the users that the tables of a solution leave out.

@@ -266,7 +266,7 @@ help-command-list =
 
     Mit den Optionen der Suche grenzen Sie eine Liste ein:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
-      --has --where --since --all --sort --limit --offset -o DATEI
+      --has --where --since --all --sort --limit --offset
 help-command-man =
     kreisnetz man: gibt die Handbuchseite kreisnetz(1) aus
 

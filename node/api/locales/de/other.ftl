@@ -35,6 +35,7 @@ adoptions-next = Weiter: kreisnetz zeige { $ref }
 adoptions-next-none = Weiter: kreisnetz suche WORT
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
 
+adoptions-services = Außerdem für Ihre eigenen Dienste im Einsatz: { $names }
 ago-days =
     { $count ->
         [one] vor { $count } Tag

@@ -33,7 +33,6 @@ task-requests = Offene Fragen
 task-reusable = Zum Nachnutzen und Mitnutzen
 task-selection = Diese Seite und ihre Zahlen umfassen nur eine Auswahl.
 task-services = Eigene Dienste einzelner Kreise
-task-similar = ähnlicher Kreis
 task-step-ask-button = Frage stellen
 task-step-ask-text = Ihre Frage erscheint bei allen Kreisen im Netz.
 task-step-ask-title = Andere Kreise fragen

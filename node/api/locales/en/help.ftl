@@ -259,7 +259,7 @@ help-command-list =
 
     The flags of search narrow a list:
       --kind --topic --land --licence --publisher --adopted-by --min-adopters
-      --has --where --since --all --sort --limit --offset -o FILE
+      --has --where --since --all --sort --limit --offset
 help-command-man =
     kreisnetz man: print the manual page kreisnetz(1)
 

@@ -35,6 +35,7 @@ adoptions-next = Next: kreisnetz show { $ref }
 adoptions-next-none = Next: kreisnetz search WORD
 adoptions-none = This county has adopted nothing yet.
 
+adoptions-services = Also in use, because your services run on it: { $names }
 ago-days =
     { $count ->
         [one] { $count } day ago

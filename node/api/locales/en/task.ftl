@@ -33,7 +33,6 @@ task-requests = Open questions
 task-reusable = To reuse or join
 task-selection = This page and its figures cover only a selection.
 task-services = Services of single counties
-task-similar = similar county
 task-step-ask-button = Ask a question
 task-step-ask-text = All counties in the network see your question.
 task-step-ask-title = Ask other counties

@@ -12,6 +12,10 @@ use crate::{Day, InboxItem, Moment, Publisher, UntrustedText};
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct AdoptionsData {
     pub items: Vec<AdoptionItem>,
+    /// References of the further solutions that this county uses because its services run on them.
+    /// Empty if the request has a filter.
+    #[serde(default)]
+    pub through_services: Vec<String>,
 }
 
 /// One adopted entry.

@@ -6,7 +6,7 @@ use kreisnetz_api::{
     Publisher, PublisherKind, UntrustedText, choice, moment_of,
 };
 use kreisnetz_entries::entry::AdoptionView;
-use kreisnetz_entries::vocabulary::STAGE;
+use kreisnetz_entries::vocabulary::{STAGE, Stage};
 
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
@@ -52,8 +52,35 @@ impl QueryView {
         }
 
         items.sort_by(|a, b| (&a.reference, &a.adoption_ref).cmp(&(&b.reference, &b.adoption_ref)));
+        let is_filtered = stage.is_some() || request.newer;
+        let through_services = if is_filtered {
+            Vec::new()
+        } else {
+            self.used_through_services(&items)
+        };
         let has_silent = items.iter().any(|item| item.silent_since.is_some());
-        Ok(self.warn_if_out_of_touch(self.respond(AdoptionsData { items }), has_silent))
+        Ok(self.warn_if_out_of_touch(
+            self.respond(AdoptionsData {
+                items,
+                through_services,
+            }),
+            has_silent,
+        ))
+    }
+
+    /// Returns what our services run on, unless it is among the current `adoptions`.
+    fn used_through_services(&self, adoptions: &[AdoptionItem]) -> Vec<String> {
+        let is_adopted = |reference: &str| {
+            adoptions
+                .iter()
+                .any(|item| item.reference == reference && item.stage != Stage::Ended)
+        };
+        self.uses_of(self.membership.own)
+            .iter()
+            .filter(|used| used.statement.row.is_running_service())
+            .map(|used| self.reference_of(used.shown))
+            .filter(|reference| !is_adopted(reference))
+            .collect()
     }
 
     pub(crate) fn adoption_item(

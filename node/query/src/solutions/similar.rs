@@ -66,6 +66,8 @@ impl QueryView {
         let uses = self.uses_of(known.identity.publisher());
         let mut adopted: Vec<String> = uses
             .iter()
+            // A use without an entry appears only on its own county's page.
+            .filter(|used| used.shown.adoption.is_none())
             .map(|used| self.reference_of(used.shown))
             .collect();
         adopted.sort();

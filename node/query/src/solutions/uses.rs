@@ -13,14 +13,14 @@ use crate::QueryView;
 use crate::solutions::availability;
 
 pub(crate) struct PublisherUse<'a> {
-    statement: Use<'a>,
+    pub(crate) statement: Use<'a>,
     /// The entry of the solution. If it has none, or no longer, the adoption itself.
     pub(crate) shown: &'a Row,
 }
 
 impl QueryView {
-    /// Returns what `publisher` has adopted and not given up, and the work of others on which it runs a
-    /// service. Each solution occurs once.
+    /// Returns what `publisher` has adopted and not given up, and what its services run on.
+    /// Each solution occurs once.
     pub(crate) fn uses_of(&self, publisher: PublisherId) -> Vec<PublisherUse<'_>> {
         let Some(known) = self.derived.publisher(&publisher) else {
             return Vec::new();
@@ -36,9 +36,7 @@ impl QueryView {
         for row in rows {
             let statement = Use { known, row };
             if row.is_running_service() {
-                let hosts = solutions
-                    .referred_to_by(row)
-                    .filter(|host| !host.is_made_by(known));
+                let hosts = solutions.referred_to_by(row);
                 for shown in hosts.filter_map(|host| adoptable_entry(&host, row)) {
                     uses.push(PublisherUse { statement, shown });
                 }

@@ -1,6 +1,5 @@
 //! Who counts as a user of a solution, under which tasks it stands, and how it is named.
 
-use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Adopter, SearchRequest, ShowRequest, TaskData, TaskRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_replica::derived::rows_touched;
@@ -11,7 +10,6 @@ use kreisnetz_testworld::entries::{
 };
 use kreisnetz_testworld::scenarios::products::mirror;
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, LUECHOW, UELZEN, World};
-use kreisnetz_wording::task::user_note;
 use serde_json::json;
 
 use crate::output::{compared, page_in, page_of, show};
@@ -204,8 +202,8 @@ fn county_that_still_introduces_a_product_is_marked() {
     let introduced = with_field(used("Terminus"), "stage", "introduction".into());
     world.publish(CELLE, vec![for_task(introduced, "rufbus")]);
 
-    let text = user_note(Language::German, &in_use(&world, "rufbus")[0].users[0]);
-    assert!(text.ends_with("Einführung"), "{text}");
+    let text = crate::output::page_in("de", &world, 9, "/tasks/rufbus");
+    assert!(text.contains("Einführung"), "{text}");
 }
 
 #[test]
@@ -287,7 +285,7 @@ fn page_of_a_small_task_touches_as_many_rows_with_ten_times_the_entries() {
         world.publish(
             CELLE,
             (0..others)
-                .map(|number| mirrored(&format!("P{number}")))
+                .map(|number| product(&format!("P{number}"), "Uhrwerk GmbH", "rufbus"))
                 .collect(),
         );
         for county in [UELZEN, COESFELD, CELLE] {
@@ -303,4 +301,32 @@ fn page_of_a_small_task_touches_as_many_rows_with_ten_times_the_entries() {
     });
     assert!(touched[0] > 0);
     assert_eq!(touched[0], touched[1]);
+}
+
+#[test]
+fn adoptions_account_for_every_use_of_the_county() {
+    use kreisnetz_testworld::entries::{adoption, asset, service_on};
+
+    let mut world = World::with_kuubu();
+    world.publish(COESFELD, vec![asset("deck", "Dienstedeck", "1")]);
+    let foreign = world.entry_ref(UELZEN, "kuubu");
+    let own = world.entry_ref(COESFELD, "deck");
+    world.publish(
+        COESFELD,
+        vec![
+            adoption("nutzung", &foreign, "interest"),
+            service_on("hilfe", &foreign, "operation"),
+            service_on("portal", &own, "operation"),
+        ],
+    );
+
+    let view = world.view(3);
+    let listed = view.adoptions(&Default::default()).unwrap().data;
+    assert_eq!(listed.items.len(), 1);
+    assert_eq!(listed.through_services, ["coesfeld/deck"]);
+    let used = kreisnetz_api::SearchRequest {
+        adopted_by: Some("coesfeld".to_owned()),
+        ..Default::default()
+    };
+    assert_eq!(view.search(&used).unwrap().data.total, 2);
 }

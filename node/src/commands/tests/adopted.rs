@@ -40,7 +40,10 @@ fn marks_the_version_in_use_as_recalled() {
     let mut item = adoption("uelzen/kuubu", "recalled");
     item.latest_version = Some("2.2.0".into());
     item.newer = true;
-    let data = wrap_response(AdoptionsData { items: vec![item] });
+    let data = wrap_response(AdoptionsData {
+        items: vec![item],
+        through_services: Vec::new(),
+    });
     let text = adoptions::render(&data, &screen(Language::German));
     assert!(text.contains("2.1.0 (zurückgerufen) → 2.2.0"), "{text}");
 }
@@ -52,7 +55,10 @@ fn list_shows_status_of_withdrawn_entries() {
         adoption("uelzen/bus", "withdrawn"),
         adoption("uelzen/wiki", "operation"),
     ];
-    let data = wrap_response(AdoptionsData { items });
+    let data = wrap_response(AdoptionsData {
+        items,
+        through_services: Vec::new(),
+    });
     let text = adoptions::render(&data, &screen(Language::German));
     let row = |reference: &str| {
         text.lines()
@@ -91,7 +97,10 @@ fn blocked_entries_and_inactive_publishers_are_marked() {
     };
     let items = vec![adoption("uelzen/kuubu", "blocked"), silent];
     let text = adoptions::render(
-        &wrap_response(AdoptionsData { items }),
+        &wrap_response(AdoptionsData {
+            items,
+            through_services: Vec::new(),
+        }),
         &screen(Language::German),
     );
     assert!(
