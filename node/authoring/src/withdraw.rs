@@ -7,9 +7,9 @@ use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, PERMANENT_REASONS, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
+use kreisnetz_entries::vocabulary::{TOMBSTONE_REASON, WITHDRAW_REASON};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::is_erasure;
+use kreisnetz_replica::derived::{RECALL, is_erasure};
 
 use crate::plan::{ChangeSet, Plan, has_form};
 use crate::{Announce, Authoring, PlanSources, View};
@@ -44,7 +44,14 @@ pub(crate) fn plan(
     request: &WithdrawRequest,
     next: Position,
 ) -> Result<Plan, Failure> {
-    let reason = choice::term("--reason", &request.reason, &WITHDRAW_REASON)?;
+    let reason =
+        choice::term("--reason", &request.reason, &WITHDRAW_REASON).map_err(|failure| {
+            // Until 0.11, a withdrawal could also recall its entry.
+            match TOMBSTONE_REASON.by_label(&request.reason) {
+                Some(term) if term.value == RECALL => failure.hint("withdraw_recall"),
+                _ => failure,
+            }
+        })?;
     let view = sources.view();
 
     let mut set = ChangeSet::default();
