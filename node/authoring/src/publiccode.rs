@@ -61,6 +61,9 @@ const FORMATS: [FileFormat; 6] = [
     FileFormat::Webp,
 ];
 
+/// Returns the format of the file at a path, if there is such a file.
+type FormatOf<'a> = &'a dyn Fn(&str) -> Option<FileFormat>;
+
 /// What a `publiccode.yml` states.
 #[derive(Debug)]
 pub struct Publiccode {
@@ -79,6 +82,18 @@ impl Publiccode {
     ///
     /// `too_large`, or `import_invalid` if the file is not a YAML mapping within the limits.
     pub fn read(file: &str, bytes: &[u8], folder: &Path) -> Result<Self, Failure> {
+        Self::read_with(file, bytes, &|path| {
+            let picture = open_beneath(folder, path).ok()?;
+            FileFormat::from_reader(picture).ok()
+        })
+    }
+
+    /// Like [`Self::read`], for pictures that need not be on disk.
+    pub(crate) fn read_with(
+        file: &str,
+        bytes: &[u8],
+        format_of: FormatOf<'_>,
+    ) -> Result<Self, Failure> {
         let document = Document::parse(file, bytes)?;
         let root = document.root();
         let mut reader = Reader::new(file, &root);
@@ -97,8 +112,8 @@ impl Publiccode {
 
         links(&mut reader, &root, "landingURL", "homepage");
         links(&mut reader, &root, "roadmap", "roadmap");
-        pictures(&mut reader, &root, "logo", "logo", folder);
-        descriptions(&mut reader, &root, folder);
+        pictures(&mut reader, &root, "logo", "logo", format_of);
+        descriptions(&mut reader, &root, format_of);
         state(&mut reader, &root);
         owner(&mut reader, &root);
         maintainers(&mut reader, &root);
@@ -134,7 +149,7 @@ impl Publiccode {
     }
 }
 
-fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, folder: &Path) {
+fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatOf<'_>) {
     let Some(all) = root.get("description") else {
         return;
     };
@@ -158,7 +173,7 @@ fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, folder: &Path) {
         links(reader, section, "documentation", "documentation");
         links(reader, section, "apiDocumentation", "api");
         links(reader, section, "videos", "video");
-        pictures(reader, section, "screenshots", "screenshot", folder);
+        pictures(reader, section, "screenshots", "screenshot", format_of);
     }
 
     // Nothing says which feature translates which, so only one language is read.
@@ -196,12 +211,18 @@ fn links<'a>(reader: &mut Reader<'a>, section: &Node<'a>, key: &str, rel: &str) 
     }
 }
 
-fn pictures<'a>(reader: &mut Reader<'a>, section: &Node<'a>, key: &str, role: &str, folder: &Path) {
+fn pictures<'a>(
+    reader: &mut Reader<'a>,
+    section: &Node<'a>,
+    key: &str,
+    role: &str,
+    format_of: FormatOf<'_>,
+) {
     for item in reader.items(section, key) {
         let path = item
             .text()
             .and_then(|text| SafePath::parse_lenient(text).ok());
-        let Some(path) = path.filter(|path| is_picture(folder, path.as_str())) else {
+        let Some(path) = path.filter(|path| is_picture(format_of, path.as_str())) else {
             reader.warn(&item, "publiccode_picture", &[]);
             continue;
         };
@@ -223,12 +244,9 @@ fn pictures<'a>(reader: &mut Reader<'a>, section: &Node<'a>, key: &str, role: &s
 }
 
 /// Whether `path` is a visible picture. A publiccode.yml could name any file as its logo.
-fn is_picture(folder: &Path, path: &str) -> bool {
-    let format = open_beneath(folder, path)
-        .ok()
-        .and_then(|file| FileFormat::from_reader(file).ok());
+fn is_picture(format_of: FormatOf<'_>, path: &str) -> bool {
     !path.split('/').any(|part| part.starts_with('.'))
-        && format.is_some_and(|format| FORMATS.contains(&format))
+        && format_of(path).is_some_and(|format| FORMATS.contains(&format))
 }
 
 fn state<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {

@@ -18,7 +18,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::text;
 use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES};
-use kreisnetz_home::{Home, io_failure, read_prefix};
+use kreisnetz_home::{Home, io_failure};
 use toml::{Table, Value, toml};
 
 use crate::files::git::{self, Checkout};
@@ -40,6 +40,8 @@ const PACKAGES: &[&str] = &[
 ];
 /// Maximum length of `release_notes`.
 const NOTES_CHARS_MAX: usize = 2000;
+/// Number of bytes at the start of a picture by which its format is recognised.
+const FORMAT_BYTES: u64 = 64 << 10;
 
 /// A file or a folder that is to be shared.
 #[derive(Debug)]
@@ -50,8 +52,8 @@ pub struct Share {
     path: PathBuf,
     name: String,
     checkout: Option<Checkout>,
-    /// The paths of the files in a folder. `None` for a file.
-    files: Option<Vec<String>>,
+    /// The files of a folder. `None` for a file.
+    tree: Option<Tree>,
 }
 
 /// What the author says about it.
@@ -92,19 +94,23 @@ impl Share {
             .map_or_else(|_| name.to_string(), |name| name.to_string());
 
         let mut checkout = None;
-        let mut files = None;
+        let mut tree = None;
         if metadata.is_dir() {
             checkout = Checkout::open(home, path)?;
-            let tree = Tree::list(
+            let listed = Tree::list(
                 home,
                 path,
                 checkout.clone(),
                 String::new(),
                 &mut Remarks::default(),
             )?;
-            files = Some(tree.files().map(|file| file.path().to_string()).collect());
+            tree = Some(listed);
         }
-        if files.as_ref().map_or(metadata.len() == 0, Vec::is_empty) {
+        let is_empty = match &tree {
+            Some(tree) => tree.files().next().is_none(),
+            None => metadata.len() == 0,
+        };
+        if is_empty {
             return Err(invalid("empty"));
         }
 
@@ -124,7 +130,7 @@ impl Share {
             path,
             name,
             checkout,
-            files,
+            tree,
         })
     }
 
@@ -148,15 +154,18 @@ impl Share {
         self.path.parent().unwrap_or(&self.path)
     }
 
-    fn visible_files(&self) -> impl Iterator<Item = &String> {
-        self.files
-            .iter()
-            .flatten()
+    fn files(&self) -> impl Iterator<Item = &str> {
+        let files = self.tree.iter().flat_map(Tree::files);
+        files.map(|file| file.path().as_str())
+    }
+
+    fn visible_files(&self) -> impl Iterator<Item = &str> {
+        self.files()
             .filter(|path| !path.split('/').any(is_excluded))
     }
 
     fn looks_like_software(&self) -> bool {
-        if self.files.is_none() {
+        if self.tree.is_none() {
             return has_extension(&self.name, PACKAGES);
         }
         !self
@@ -167,7 +176,7 @@ impl Share {
     /// Fails if this is a spreadsheet under any name, or a plain folder with one. A list of software
     /// often has columns that must not become public.
     pub fn require_no_spreadsheet(&self) -> Result<(), Failure> {
-        let mut paths: Vec<String> = match &self.files {
+        let mut paths: Vec<String> = match &self.tree {
             _ if self.checkout.is_some() => Vec::new(),
             Some(_) => self
                 .visible_files()
@@ -196,8 +205,8 @@ impl Share {
 
     /// Returns the files at the top of the folder whose name in lower case `is_wanted`.
     fn top_files(&self, is_wanted: impl Fn(&str) -> bool) -> impl Iterator<Item = &str> {
-        let paths = self.files.iter().flatten().map(String::as_str);
-        paths.filter(move |path| !path.contains('/') && is_wanted(&path.to_lowercase()))
+        self.files()
+            .filter(move |path| !path.contains('/') && is_wanted(&path.to_lowercase()))
     }
 
     /// Returns the one of [`Self::top_files`] with the shortest name.
@@ -224,22 +233,17 @@ impl Share {
     }
 
     fn read(&self, name: &str) -> Option<String> {
-        let path = self.path.join(name);
-        let bytes = match &self.checkout {
-            Some(checkout) => checkout.file_at(&checkout.commit, name)?,
-            None => self
-                .home
-                .as_user(&path, || read_prefix(&path, DRAFT_BYTES_MAX as u64))
-                .ok()?,
-        };
+        let bytes = self.tree.as_ref()?.read(name, DRAFT_BYTES_MAX as u64)?;
         decode(&bytes).ok()
     }
 
     /// Converts a version of the folder's `publiccode.yml`.
     fn convert(&self, name: &str, bytes: &[u8]) -> Result<Publiccode, Failure> {
-        let mut read = self
-            .home
-            .as_user(&self.path, || Publiccode::read(name, bytes, &self.path))?;
+        let format_of = |path: &str| {
+            let start = self.tree.as_ref()?.read(path, FORMAT_BYTES)?;
+            Some(FileFormat::from_bytes(start))
+        };
+        let mut read = Publiccode::read_with(name, bytes, &format_of)?;
         let fields = &mut read.fields;
         // A county's entry needs a German summary. The English one is a start for that.
         if let Some(summary) = fields.get_mut("summary")
@@ -248,19 +252,18 @@ impl Share {
         {
             *summary = english.clone();
         }
-        let mut pictures = take_list(fields, "files");
-        pictures.retain(|picture| self.has_file(path_of(picture)));
-        fields.insert("files".into(), pictures.into());
+        // An empty list removes the pictures that an earlier version of the file had.
+        fields.entry("files").or_insert(Value::Array(Vec::new()));
         Ok(read)
     }
 
     fn has_file(&self, path: &str) -> bool {
-        self.files.iter().flatten().any(|file| file == path)
+        self.files().any(|file| file == path)
     }
 
     /// Returns the fields that the name, the text, the tag, `publiccode.yml`, README and licence suggest.
     pub fn suggest(&self, problems: &mut Vec<Problem>) -> Table {
-        if self.files.is_none() && !self.looks_like_software() {
+        if self.tree.is_none() && !self.looks_like_software() {
             // Publishing reports why a file cannot be read.
             let file = self
                 .home
@@ -292,7 +295,7 @@ impl Share {
             }
         };
 
-        let mut stem = if self.files.is_some() {
+        let mut stem = if self.tree.is_some() {
             &self.name
         } else {
             evidence::without_extension(&self.name)
@@ -466,7 +469,7 @@ impl Share {
 
     /// Returns the folder from which the entry's paths count, and the path of this in it.
     fn listing(&self, fields: &Table) -> (&Path, &str) {
-        if self.checkout.is_some() || (self.files.is_some() && is_software(fields)) {
+        if self.checkout.is_some() || (self.tree.is_some() && is_software(fields)) {
             (&self.path, WHOLE_FOLDER)
         } else {
             (self.parent(), &self.name)

@@ -43,8 +43,15 @@ fn loosely(path: &str) -> String {
     let folded = path.replace(is_ignored, "").to_uppercase().to_lowercase();
     folded
         .split('/')
+        .map(without_version)
         .flat_map(|part| [part.trim_end_matches(['.', ' ']), "/"])
         .collect()
+}
+
+/// Removes an ending such as `;1` or `;`, which `unzip` drops as the version number of a VMS file.
+fn without_version(name: &str) -> &str {
+    let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
+    stem.strip_suffix(';').unwrap_or(name)
 }
 
 fn is_in_dot_git(path: &str) -> bool {
@@ -110,6 +117,9 @@ mod tests {
             "a/.GIT/config",
             ".git. /config",
             "GIT~1/config",
+            ".git;1",
+            ".Git.;12",
+            "HEAD;,commondir;1",
             "HEAD,objects/a,refs/b",
             "a/head,a/Objects>.,a/refs",
             "a/HEAD,a/commondir",
@@ -117,7 +127,7 @@ mod tests {
             assert_eq!(count(tree), 1, "{tree}");
         }
         assert_eq!(
-            count(".gitignore,.github/a,a.git/b,HEAD,objects/a,a/refs/b"),
+            count(".gitignore,.git1,.git;a,.github/a,a.git/b,HEAD,objects/a,a/refs/b"),
             0
         );
     }

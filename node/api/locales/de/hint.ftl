@@ -105,7 +105,7 @@ hint-import_invalid-document_link = geben Sie die Datei selbst an
 hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
 hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
 hint-import_invalid-empty = nennen Sie eine Datei oder einen Ordner mit Inhalt
-hint-import_invalid-git = git muss installiert sein, und das Verzeichnis muss Ihnen gehören
+hint-import_invalid-git = git muss installiert sein; das Verzeichnis muss Ihnen gehören und alle eingecheckten Dateien enthalten
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
 hint-import_invalid-invitation_download =
     die Startseite des öffentlichen Katalogs im Browser öffnen und die Einladung von dort kopieren

@@ -105,7 +105,7 @@ hint-import_invalid-document_link = name the file itself
 hint-import_invalid-document_unreadable = check its name, its size and its permissions
 hint-import_invalid-download = fetch the file with a browser, then: kreisnetz import FILE
 hint-import_invalid-empty = name a file or a folder with content
-hint-import_invalid-git = git must be installed, and the checkout must belong to you
+hint-import_invalid-git = git must be installed, the checkout must belong to you, and a partial clone must have all files of its commit
 hint-import_invalid-identity = init writes identity.cbor into the home
 hint-import_invalid-invitation_download =
     open the start page of the public catalog in a browser, and copy the invitation from there

@@ -2,13 +2,19 @@
 //!
 //! `git archive` would omit and alter files by `.gitattributes`, and the working tree can hide local
 //! passwords. So names and modes come from `ls-tree`, and bytes from `cat-file`.
+//!
+//! Somebody else may have written the repository's settings, and many of them name a program. So only
+//! commands that read objects and names are run here. Whatever compares the content of the working
+//! tree (`status`, `diff`, `ls-files --modified`) runs filters, and `log` and `tag` can run `gpg.program`.
 
+use std::collections::BTreeSet;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::Home;
+use unicode_normalization::UnicodeNormalization;
 
 /// A folder that git tracks, at the commit that is checked out.
 #[derive(Clone, Debug)]
@@ -29,7 +35,8 @@ pub(crate) struct Object {
 
 /// Whether `folder` is the top of a working tree.
 pub(crate) fn is_top(folder: &Path) -> bool {
-    folder.join(".git").is_file() || folder.join(".git/objects").is_dir()
+    let git = folder.join(".git");
+    git.is_file() || git.join("objects").is_dir() || git.join("commondir").is_file()
 }
 
 impl Checkout {
@@ -75,22 +82,26 @@ impl Checkout {
         Some((checkout, depth))
     }
 
-    /// Returns what git ignores in an untracked `folder`, unless that is all of it, as with a build.
-    pub(crate) fn ignored_in(home: &Home, folder: &Path) -> Result<Vec<String>, Failure> {
+    /// Whether git ignores all of `folder`, as with a build.
+    pub(crate) fn ignores_all(home: &Home, folder: &Path) -> bool {
+        Self::find(home, folder)
+            .is_some_and(|(around, _)| around.run(&["check-ignore", "."]).is_ok())
+    }
+
+    /// Returns the files that git ignores at or below `name` in `folder`, with composed names.
+    pub(crate) fn ignored_in(
+        home: &Home,
+        folder: &Path,
+        name: &str,
+    ) -> Result<Vec<String>, Failure> {
         let Some((around, _)) = Self::find(home, folder) else {
             return Ok(Vec::new());
         };
-        if around.run(&["check-ignore", "."]).is_ok() {
-            return Ok(Vec::new());
-        }
-        let listing = around.text(&[
-            "ls-files",
-            "-z",
-            "--others",
-            "--ignored",
-            "--exclude-standard",
-        ])?;
-        Ok(listing.split_terminator('\0').map(str::to_owned).collect())
+        // On disk, a file from a Mac has a decomposed name.
+        let composed = format!(":(literal){name}");
+        let decomposed: String = composed.nfd().collect();
+        let paths = around.paths(&["--others", "--ignored", "--", &composed, &decomposed])?;
+        Ok(paths.iter().map(|path| path.nfc().collect()).collect())
     }
 
     /// Lists the files, links and submodules, relative to the folder.
@@ -120,28 +131,33 @@ impl Checkout {
             .collect()
     }
 
-    /// Returns the paths with uncommitted changes, and those that git ignores.
-    pub(crate) fn local_paths(&self) -> Result<(Vec<String>, Vec<String>), Failure> {
-        let status = self.run(&[
-            "status",
-            "--porcelain",
-            "-z",
-            "--no-renames",
-            "--untracked-files=normal",
-            "--ignored=matching",
-            "--ignore-submodules=all",
-            ".",
-        ])?;
-        let mut changed = Vec::new();
-        let mut ignored = Vec::new();
-        for line in String::from_utf8_lossy(&status).split('\0') {
-            match line.split_at_checked(3) {
-                Some(("!! ", path)) => ignored.push(path.to_owned()),
-                Some((_, path)) => changed.push(path.to_owned()),
-                None => {}
-            }
-        }
-        Ok((changed, ignored))
+    /// Returns the paths that git tracks or would add. An untracked folder is one path.
+    pub(crate) fn local_paths(&self) -> Result<BTreeSet<String>, Failure> {
+        self.paths(&[
+            "--cached",
+            "--others",
+            "--directory",
+            "--no-empty-directory",
+        ])
+    }
+
+    /// Returns the paths that git ignores. An ignored folder is one path.
+    pub(crate) fn ignored_paths(&self) -> Result<BTreeSet<String>, Failure> {
+        self.paths(&["--others", "--ignored", "--directory"])
+    }
+
+    /// Returns the paths that a sparse checkout keeps off the disk.
+    pub(crate) fn sparse_paths(&self) -> Result<BTreeSet<String>, Failure> {
+        let tagged = self.paths(&["--cached", "-t"])?;
+        let sparse = tagged.iter().filter_map(|line| line.strip_prefix("S "));
+        Ok(sparse.map(str::to_owned).collect())
+    }
+
+    fn paths(&self, selection: &[&str]) -> Result<BTreeSet<String>, Failure> {
+        let arguments = [&["ls-files", "-z", "--exclude-standard"], selection].concat();
+        let listing = self.run(&arguments)?;
+        let listing = String::from_utf8_lossy(&listing);
+        Ok(listing.split_terminator('\0').map(str::to_owned).collect())
     }
 
     /// Returns the commit's tag, or else a name such as `v1.2-3-g1a2b3c4`. Tags without a digit, such as
@@ -152,13 +168,12 @@ impl Checkout {
             .text(&[
                 "-c",
                 "versionsort.suffix=-",
-                "tag",
-                "--no-column",
+                "for-each-ref",
+                "--format=%(refname:lstrip=2)",
                 "--sort=-version:refname",
                 "--points-at",
                 &self.commit,
-                "--list",
-                "*[0-9]*",
+                "refs/tags",
             ])
             .ok()?;
         let prefix = self.text(&["rev-parse", "--show-prefix"]).ok()?;
@@ -167,7 +182,10 @@ impl Checkout {
             .rsplit('/')
             .next()
             .unwrap_or_default();
-        if let Some(tag) = tags.lines().min_by_key(|tag| !tag.contains(folder)) {
+        let versions = tags
+            .lines()
+            .filter(|tag| tag.contains(|c: char| c.is_ascii_digit()));
+        if let Some(tag) = versions.min_by_key(|tag| !tag.contains(folder)) {
             return Some(tag.to_owned());
         }
         self.text(&["describe", "--tags", "--match=*[0-9]*", &self.commit])
@@ -256,13 +274,14 @@ impl Checkout {
 
     fn spawn(&self, arguments: &[&str], stderr: Stdio) -> Result<Child, Failure> {
         let mut git = Command::new("git");
-        git.args([
-            "--no-optional-locks",
-            "--no-replace-objects",
-            "-c",
-            "core.fsmonitor=false",
-        ])
-        .args(arguments);
+        git.args(["--no-optional-locks", "--no-replace-objects"]);
+        // Reading the index starts this program. Old versions of git take `false` for its name.
+        git.args(["-c", "core.fsmonitor="]);
+        // A partial clone fetches missing objects with programs that its settings name. Old versions
+        // of git know only the second variable, which here lists a name that no protocol has.
+        git.env("GIT_NO_LAZY_FETCH", "1");
+        git.env("GIT_ALLOW_PROTOCOL", "none");
+        git.args(arguments);
         git.stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(stderr);

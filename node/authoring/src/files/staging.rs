@@ -43,7 +43,8 @@ pub fn stage(
     let is_in_own = |file: &ListedFile| {
         !lists_own
             && home.as_user(&own, || {
-                own.join(file.path.as_str()).symlink_metadata().is_ok()
+                // A link in place of the subfolder could lead anywhere.
+                !own.is_symlink() && own.join(file.path.as_str()).symlink_metadata().is_ok()
             })
     };
     if listed.iter().any(is_in_own) {
@@ -59,7 +60,9 @@ pub fn stage(
     // A folder comes before the paths inside it.
     listed.sort_by_key(|file| (file.path.as_str() != WHOLE_FOLDER, file.path.clone()));
     for file in &listed {
-        staging.add(file, if is_in_own(file) { &own } else { folder })?;
+        let source = if is_in_own(file) { &own } else { folder };
+        staging.add(file, source)?;
+        staging.name_ignored(file, source, folder)?;
     }
     staging.finish()
 }
@@ -82,6 +85,10 @@ pub(crate) fn stage_only(
         .find(|file| file.path.as_str() == path)
     {
         staging.add(file, folder)?;
+        // A single file is what the author has typed, so it cannot come as a surprise.
+        if target.join(path).is_dir() {
+            staging.name_ignored(file, folder, &folder.join(path))?;
+        }
     }
     staging.finish()
 }
@@ -113,7 +120,9 @@ impl<'a> Staging<'a> {
     fn add(&mut self, file: &ListedFile, folder: &Path) -> Result<(), Failure> {
         let name = file.path.as_str();
         let is_whole = name == WHOLE_FOLDER;
-        if !is_whole && self.target.join(name).exists() {
+        // What a tree has left out must not come in from the disk by being listed as well.
+        let is_in_tree = super::is_verbatim(self.text, name);
+        if !is_whole && (is_in_tree || self.target.join(name).exists()) {
             return Ok(());
         }
 
@@ -157,6 +166,31 @@ impl<'a> Staging<'a> {
                 FileMode::Link(_) => &mut self.text.links,
             };
             paths.insert(file.path().to_string());
+        }
+        Ok(())
+    }
+
+    /// Warns about the copies of `file` from `folder` that git ignores, unless it ignores the whole
+    /// folder that the author has `chosen`.
+    fn name_ignored(
+        &mut self,
+        file: &ListedFile,
+        folder: &Path,
+        chosen: &Path,
+    ) -> Result<(), Failure> {
+        let listed = file.path.as_str();
+        if !self.target.join(listed).exists() || Checkout::ignores_all(self.home, chosen) {
+            return Ok(());
+        }
+
+        // The file may lie in another repository than the draft.
+        let (parent, name) = listed.rsplit_once('/').unwrap_or(("", listed));
+        for ignored in Checkout::ignored_in(self.home, &folder.join(parent), name)? {
+            let path = Path::new(parent).join(ignored);
+            if self.target.join(&path).exists() {
+                self.remarks
+                    .warn("files_despite_git", path.to_string_lossy());
+            }
         }
         Ok(())
     }

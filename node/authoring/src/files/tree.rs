@@ -1,6 +1,7 @@
 //! A folder that is published exactly as it is: a git commit, or a plain folder of software.
 
-use std::fs;
+use std::fs::{self, File};
+use std::io::{self, BufReader, Read};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
@@ -12,7 +13,7 @@ use kreisnetz_entries::manifest::{
     FILES_MAX, FileMode, Hazard, Manifest, ManifestError, ManifestFile, hazards,
 };
 use kreisnetz_entries::path::SafePath;
-use kreisnetz_home::{Home, io_failure, read_prefix};
+use kreisnetz_home::{Home, io_failure, open_file, read_prefix};
 use unicode_normalization::UnicodeNormalization;
 
 use super::copy;
@@ -23,49 +24,46 @@ use super::remarks::Remarks;
 const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
 
 /// The files of a folder, listed but not yet read.
-pub(crate) struct Tree<'a> {
-    home: &'a Home,
+#[derive(Debug)]
+pub(crate) struct Tree {
+    home: Home,
     folder: PathBuf,
     /// What precedes each path in the entry: nothing, or a folder with its `/`.
     prefix: String,
     /// Each file without its digests, and where its content is.
     files: Vec<(ManifestFile, Content)>,
-    checkouts: Vec<Checkout>,
+    checkout: Option<Checkout>,
 }
 
+#[derive(Debug)]
 enum Content {
     Disk,
-    Blob { checkout: usize, id: String },
+    Blob { id: String },
 }
 
-impl<'a> Tree<'a> {
+impl Tree {
     /// Lists the commit of `checkout`, or without one all that is in `folder`.
     ///
     /// # Errors
     ///
     /// `import_invalid` if no manifest can describe the files.
     pub(crate) fn list(
-        home: &'a Home,
+        home: &Home,
         folder: &Path,
         checkout: Option<Checkout>,
         prefix: String,
         remarks: &mut Remarks,
     ) -> Result<Self, Failure> {
         let mut tree = Self {
-            home,
+            home: home.clone(),
             folder: folder.to_owned(),
             prefix,
             files: Vec::new(),
-            checkouts: Vec::new(),
+            checkout: checkout.clone(),
         };
         match checkout {
-            Some(checkout) => tree.add_checkout(checkout, Path::new(""), remarks)?,
-            None => {
-                tree.add_folder(Path::new(""), remarks)?;
-                for path in Checkout::ignored_in(home, folder)? {
-                    remarks.warn("files_despite_git", path);
-                }
-            }
+            Some(checkout) => tree.add_checkout(&checkout, remarks)?,
+            None => tree.add_folder(Path::new(""), remarks)?,
         }
 
         let files: Vec<ManifestFile> = tree.files().cloned().collect();
@@ -87,27 +85,55 @@ impl<'a> Tree<'a> {
         self.files.iter().map(|(file, _)| file)
     }
 
-    fn add_checkout(
-        &mut self,
-        checkout: Checkout,
-        at: &Path,
-        remarks: &mut Remarks,
-    ) -> Result<(), Failure> {
-        let (changed, ignored) = checkout.local_paths()?;
-        for path in changed {
-            remarks.warn("files_uncommitted", at.join(path).to_string_lossy());
+    /// Returns up to `limit` bytes of a file as it would be published. A link has none, because following
+    /// it could end at a file that is not in the tree.
+    pub(crate) fn read(&self, path: &str, limit: u64) -> Option<Vec<u8>> {
+        let (file, content) = self
+            .files
+            .iter()
+            .find(|(file, _)| file.path().as_str() == path)?;
+        let mut bytes = Vec::new();
+        match (file.mode(), content) {
+            (FileMode::Link(_), _) => return None,
+            (_, Content::Disk) => {
+                let source = self.open(file).ok()?;
+                source.take(limit).read_to_end(&mut bytes).ok()?;
+            }
+            (_, Content::Blob { id }) => {
+                let checkout = self.checkout.as_ref()?;
+                let read = checkout.read_blobs(&[(id.as_str(), ())], |(), source| {
+                    io::copy(&mut source.take(limit), &mut bytes).map_err(Failure::internal)?;
+                    Ok(())
+                });
+                read.ok()?;
+            }
         }
-        for path in ignored {
-            remarks.add(
-                ProblemLevel::Note,
-                "files_ignored",
-                at.join(path).to_string_lossy(),
-            );
-        }
+        Some(bytes)
+    }
 
+    /// Returns the path of `file` in the folder.
+    fn name_of<'a>(&self, file: &'a ManifestFile) -> &'a str {
+        &file.path().as_str()[self.prefix.len()..]
+    }
+
+    /// Opens `file` on disk, without following any link.
+    fn open(&self, file: &ManifestFile) -> Result<File, Failure> {
+        let opened = self.home.as_user(&self.folder, || {
+            open_beneath(&self.folder, self.name_of(file))
+        });
+        opened.map_err(|error| {
+            Failure::new(ErrorCode::ImportInvalid)
+                .detail("document_unreadable")
+                .with("file", self.folder.display())
+                .with("why", error)
+        })
+    }
+
+    fn add_checkout(&mut self, checkout: &Checkout, remarks: &mut Remarks) -> Result<(), Failure> {
+        let mut uncommitted = checkout.local_paths()?;
         for object in checkout.objects()? {
-            let name = Path::new(std::ffi::OsStr::from_bytes(&object.path));
-            let path = at.join(name);
+            let path = Path::new(std::ffi::OsStr::from_bytes(&object.path));
+            uncommitted.remove(&*path.to_string_lossy());
             let mode = match object.mode.as_str() {
                 "160000" => {
                     remarks.warn("files_submodules", path.to_string_lossy());
@@ -115,32 +141,33 @@ impl<'a> Tree<'a> {
                 }
                 "120000" => link(
                     checkout
-                        .file_at(&checkout.commit, &name.to_string_lossy())
+                        .file_at(&checkout.commit, &path.to_string_lossy())
                         .unwrap_or_default()
                         .as_slice(),
                 ),
                 "100755" => FileMode::Executable,
                 _ => FileMode::Regular,
             };
-            let content = Content::Blob {
-                checkout: self.checkouts.len(),
-                id: object.id,
-            };
-            self.add(&path, object.size, mode, content)?;
+            self.add(path, object.size, mode, Content::Blob { id: object.id })?;
         }
-        self.checkouts.push(checkout);
+
+        for path in uncommitted {
+            remarks.warn("files_uncommitted", path);
+        }
+        for path in checkout.ignored_paths()? {
+            remarks.add(ProblemLevel::Note, "files_ignored", path);
+        }
         Ok(())
     }
 
     fn add_folder(&mut self, at: &Path, remarks: &mut Remarks) -> Result<(), Failure> {
-        let home = self.home;
+        let home = self.home.clone();
         let folder = self.folder.join(at);
         let failed = |error| io_failure(&folder, &error);
-        // A checkout is its commit wherever it lies.
-        if home.as_user(&folder, || is_top(&folder))
-            && let Some(checkout) = Checkout::open(home, &folder)?
-        {
-            return self.add_checkout(checkout, at, remarks);
+        // The author has not named this repository, and its working tree contains ignored files.
+        if home.as_user(&folder, || is_top(&folder)) {
+            remarks.warn("files_repository", at.to_string_lossy());
+            return Ok(());
         }
 
         for entry in home
@@ -226,41 +253,53 @@ impl<'a> Tree<'a> {
 
     /// Copies the files to `target`. A link becomes a file that contains its target.
     pub(crate) fn copy_to(&self, target: &Path, remarks: &mut Remarks) -> Result<(), Failure> {
-        let mut blobs = vec![Vec::new(); self.checkouts.len()];
+        let mut blobs = Vec::new();
         for (file, content) in &self.files {
             let path = file.path().as_str();
             match (file.mode(), content) {
                 (FileMode::Link(link), _) => copy(link.as_bytes(), &target.join(path))?,
-                (_, Content::Blob { checkout, id }) => blobs[*checkout].push((id.as_str(), path)),
-                (_, Content::Disk) => {
-                    let source = self.home.as_user(&self.folder, || {
-                        open_beneath(&self.folder, &path[self.prefix.len()..])
-                    });
-                    let unreadable = |error| {
-                        Failure::new(ErrorCode::ImportInvalid)
-                            .detail("document_unreadable")
-                            .with("file", self.folder.display())
-                            .with("why", error)
-                    };
-                    copy(source.map_err(unreadable)?, &target.join(path))?;
-                }
+                (_, Content::Blob { id }) => blobs.push((id.as_str(), path)),
+                (_, Content::Disk) => copy(self.open(file)?, &target.join(path))?,
             }
         }
+        let Some(checkout) = &self.checkout else {
+            return Ok(());
+        };
+        checkout.read_blobs(&blobs, |path, content| copy(content, &target.join(path)))?;
 
-        for (checkout, blobs) in self.checkouts.iter().zip(blobs) {
-            checkout.read_blobs(&blobs, |path, content| {
-                let staged = target.join(path);
-                copy(content, &staged)?;
-                if read_prefix(&staged, LFS_POINTER.len() as u64)
-                    .is_ok_and(|start| start == LFS_POINTER)
-                {
-                    remarks.warn("files_lfs", *path);
-                }
-                Ok(())
-            })?;
+        let sparse = checkout.sparse_paths()?;
+        for file in self.files() {
+            let name = self.name_of(file);
+            let staged = target.join(file.path().as_str());
+            let start = read_prefix(&staged, LFS_POINTER.len() as u64);
+            if start.is_ok_and(|start| start == LFS_POINTER) {
+                remarks.warn("files_lfs", file.path().as_str());
+            } else if !sparse.contains(name) && !self.is_unchanged(file, &staged) {
+                remarks.warn("files_uncommitted", name);
+            }
         }
         Ok(())
     }
+
+    /// Whether the working tree has `file` as it was committed and `staged`. Asking git would run the
+    /// repository's filters.
+    fn is_unchanged(&self, file: &ManifestFile, staged: &Path) -> bool {
+        if let FileMode::Link(_) = file.mode() {
+            let path = self.folder.join(self.name_of(file));
+            let target = self.home.as_user(&path, || path.read_link());
+            return target.is_ok_and(|target| link(target.as_os_str().as_bytes()) == *file.mode());
+        }
+        match (self.open(file), open_file(staged)) {
+            (Ok(local), Ok(committed)) => without_returns(local).eq(without_returns(committed)),
+            _ => false,
+        }
+    }
+}
+
+/// Returns the bytes of `file` except carriage returns, which git may add on checkout.
+fn without_returns(file: File) -> impl Iterator<Item = u8> {
+    let bytes = BufReader::new(file).bytes().map_while(Result::ok);
+    bytes.filter(|byte| *byte != b'\r')
 }
 
 /// A target that is not UTF-8 becomes empty, which is a hazard.

@@ -125,6 +125,12 @@ impl Input {
         }
 
         for draft in &drafts {
+            // The user has named only the folder, and a link could lead to any private draft.
+            if session.as_user(draft, || draft.is_symlink()) {
+                return Err(Failure::new(ErrorCode::ImportInvalid)
+                    .detail("document_link")
+                    .with("file", draft.display()));
+            }
             self.add_toml(session, draft, true)?;
         }
         for other in others {

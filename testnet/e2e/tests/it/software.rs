@@ -1,6 +1,7 @@
 //! Software arrives as it is in git, or as it lies in a folder.
 
 mod releases;
+mod untrusted;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -311,7 +312,7 @@ fn untracked_folder_names_what_git_ignores() {
         )
         .ok()
     };
-    assert_says(&preview("app"), &["untracked folder: local.sql"]);
+    assert_says(&preview("app"), &["they become public: local.sql"]);
     assert!(!preview("var").stdout.contains("git ignores"));
 }
 
@@ -496,12 +497,7 @@ fn municipality_is_told_its_limit_beforehand() {
 fn git_runs_as_the_sudo_user() {
     let mut town = Town::founded(1);
     let source = checkout(&town);
-    // `git status` passes a touched file through this filter.
-    sh(
-        &source,
-        "git config filter.spy.clean 'id -u >.git/user; cat'
-        echo '* filter=spy' >.git/info/attributes; touch -d yesterday README.md; chown -R 1:1 .",
-    );
+    sh(&source, "chown -R 1:1 .");
     let node = &mut town.nodes[0];
     node.chown_to(NOBODY);
     node.user = None;
@@ -509,10 +505,15 @@ fn git_runs_as_the_sudo_user() {
     for line in [FIRST_RELEASE, "download uelzen/deichwart"] {
         let mut sudo = command(node, &source, line);
         sudo.envs([("SUDO_UID", "1"), ("SUDO_GID", "1")]);
+        // Whoever runs git owns this file.
+        sudo.env("GIT_TRACE", source.join(".git/trace"));
         CommandOutput::from(sudo.output().unwrap()).ok();
     }
     assert_eq!(
-        sh(&source, "cat .git/user; find deichwart-1.1.0 ! -uid 1"),
+        sh(
+            &source,
+            "stat -c %u .git/trace; find deichwart-1.1.0 ! -uid 1"
+        ),
         "1\n"
     );
 }
