@@ -18,9 +18,15 @@ fn column(items: &Value, field: &str) -> Value {
 }
 
 /// Returns a command that runs `wrapper` with the `kreisnetz` binary on its `PATH`.
-fn with_path(node: &Node, wrapper: &[&str]) -> Command {
+pub(crate) fn with_path(node: &Node, wrapper: &[&str]) -> Command {
     let inner = node.command(&[]);
-    let folder = std::path::Path::new(inner.get_program()).parent().unwrap();
+    // The program under test has another name. A `kreisnetz` beside it may be an older build.
+    let folder = node.home.with_extension("bin");
+    if !folder.exists() {
+        std::fs::create_dir(&folder).unwrap();
+        std::os::unix::fs::symlink(&node.program, folder.join("kreisnetz")).unwrap();
+    }
+
     let mut command = wrap_command(wrapper, &inner);
     command.env(
         "PATH",
