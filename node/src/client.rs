@@ -338,6 +338,14 @@ fn http_failure(error: hyper::Error) -> Failure {
     }
 }
 
+/// The error for a file, or part of a file name, that no honest node sends.
+pub(crate) fn unsafe_file(name: &str) -> Failure {
+    Failure::new(ErrorCode::EncodingInvalid)
+        .detail("node_file")
+        .hint("node_file")
+        .with("name", name.escape_debug())
+}
+
 fn malformed_response(error: serde_json::Error) -> Failure {
     Failure::internal(format!("decoding the node's response: {error}"))
 }

@@ -97,7 +97,7 @@ pub(super) fn resolve(
     })
 }
 
-fn parse_row_number(text: &str) -> Option<usize> {
+pub(super) fn parse_row_number(text: &str) -> Option<usize> {
     let number: usize = text.parse().ok()?;
     // `03360` and `3360` are county keys (AGS), not row numbers.
     if text.starts_with('0') || number > ROWS_MAX {

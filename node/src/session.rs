@@ -198,7 +198,9 @@ impl<'a> Session<'a> {
 
     /// Saves the rows of a printed list, so that later commands can use row numbers.
     pub(super) fn remember_rows(&self, list: &str, refs: impl Iterator<Item = String>) {
-        if self.output.is_terminal && !self.global.json {
+        // In another user's home, a link could lead into the caller's own folders.
+        let is_own_home = kreisnetz_home::Home::new(self.home()).is_own();
+        if is_own_home && self.output.is_terminal && !self.global.json {
             row_numbers::remember(
                 self.home(),
                 self.output.now,

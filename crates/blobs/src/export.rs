@@ -9,6 +9,7 @@ use std::os::unix::fs::{OpenOptionsExt, PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_entries::manifest::{FileMode, Hazard, Manifest, ManifestFile};
+use kreisnetz_entries::path::SafePath;
 use rustix::fs::syncfs;
 
 use crate::hash::Sha256;
@@ -94,22 +95,17 @@ impl<'m> Export<'m> {
 
     /// Writes one of [`Self::files`], and verifies its digest. Reads `source` to its end, also for a link.
     pub fn write(&self, file: &ManifestFile, source: impl Read) -> Result<(), ExportError> {
-        let path = self.hidden.join(file.path().as_str());
-        fs::create_dir_all(path.parent().unwrap_or(&self.hidden))?;
         let mode = match file.mode() {
             FileMode::Regular => 0o644,
             FileMode::Executable => 0o755,
             FileMode::Link(_) => {
+                create_parents(&self.hidden, file.path())?;
                 copy_and_hash(source, io::sink(), file.size())?;
                 return Ok(());
             }
         };
 
-        let target = File::options()
-            .write(true)
-            .create_new(true)
-            .mode(mode)
-            .open(path)?;
+        let target = create_beneath(&self.hidden, file.path(), mode)?;
         if copy_and_hash(source, target, file.size())? != *file.sha256() {
             return Err(ExportError::Mismatch {
                 path: file.path().to_string(),
@@ -156,6 +152,23 @@ impl Drop for Export<'_> {
         // The next export deletes what remains.
         let _ = fs::remove_dir_all(&self.hidden);
     }
+}
+
+/// Creates a new regular file under a name that somebody else has chosen.
+///
+/// `folder` must be one that this process has created, and that has no links yet.
+pub fn create_beneath(folder: &Path, path: &SafePath, mode: u32) -> io::Result<File> {
+    create_parents(folder, path)?;
+    File::options()
+        .write(true)
+        .create_new(true)
+        .mode(mode)
+        .open(folder.join(path.as_str()))
+}
+
+fn create_parents(folder: &Path, path: &SafePath) -> io::Result<()> {
+    let path = folder.join(path.as_str());
+    fs::create_dir_all(path.parent().unwrap_or(folder))
 }
 
 fn lock(folder: &Path) -> Result<File, ExportError> {

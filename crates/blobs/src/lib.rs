@@ -46,7 +46,7 @@ mod write_error;
 
 pub use accept::{InvalidManifest, ManifestSummary, accept_manifest};
 pub use blob::Blob;
-pub use export::{Export, ExportError};
+pub use export::{Export, ExportError, create_beneath};
 pub use gaps::Gaps;
 pub use limits::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
 pub use partial::{PartialFile, ReceiveError};

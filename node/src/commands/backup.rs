@@ -10,6 +10,7 @@ use kreisnetz_api::{
     AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
     PublisherRequest, StatusRequest, terminal,
 };
+use kreisnetz_entries::Slug;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::load_lenient;
 use kreisnetz_home::{AtomicFile, FOLDER_MODE, Home, SECRET_MODE, create_folder};
@@ -18,6 +19,7 @@ use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use kreisnetz_wording::text::format_list;
 
+use crate::client::unsafe_file;
 use crate::connect::{Backend, open};
 use crate::invocation::{Invocation, block_on};
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint};
@@ -129,7 +131,12 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
         county: SELF_ALIAS.to_owned(),
     };
     let own = backend.call(&request).await?.data.publisher;
-    let target = folder.join(file_name(own.stable_slug(), session.output.now));
+    // The node's answer becomes part of a path, which may be written with the caller's rights.
+    let slug = own.stable_slug();
+    if slug.parse::<Slug>().is_err() {
+        return Err(unsafe_file(slug));
+    }
+    let target = folder.join(file_name(slug, session.output.now));
     if backup::access(session.loaded, &target, || target.exists()) {
         return Err(Failure::new(ErrorCode::Exists).with("path", target.display()));
     }
@@ -139,7 +146,7 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
             dry_run: true,
             file: target.display().to_string(),
             publisher: own.id.clone(),
-            slug: own.stable_slug().to_owned(),
+            slug: slug.to_owned(),
             ..BackupData::default()
         };
         return print(session, data, render_created);
@@ -154,7 +161,6 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     let catalog = backup::access(session.loaded, &target, || create_spool(&target))?;
     fill_spool(&catalog, ChunkReader::new(export.chunks)).await?;
 
-    let slug = own.stable_slug();
     let now = session.output.now;
     let files = backend.call(&StatusRequest::default()).await?.data.files;
     let mut data = backup::create(session.loaded, slug, catalog, &files, &target, now)?;

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest};
+use kreisnetz_entries::text::slugify;
 use kreisnetz_home::Home;
 
 use crate::asset_files::{HiddenCopy, export, fetch, recall_warning};
@@ -12,6 +13,7 @@ use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
+use crate::{page_url, row_numbers};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "download", aliases = ["herunterladen", "get"])]
@@ -54,7 +56,9 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
         return Err(Failure::new(ErrorCode::Recalled).with("ref", &fetched.reference));
     }
 
-    let to = args.to.unwrap_or_else(|| default_folder(&fetched));
+    let to = args
+        .to
+        .unwrap_or_else(|| default_folder(&args.reference, &fetched));
     let is_hidden = hidden.is_some();
     match hidden {
         _ if request.dry_run => {}
@@ -77,13 +81,26 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
 }
 
 /// Returns `SLUG-VERSION`, without the characters of a version that a path or a shell would interpret.
-fn default_folder(fetched: &FetchData) -> PathBuf {
-    let slug = fetched.reference.rsplit('/').next().unwrap_or_default();
-    let Some(version) = &fetched.version else {
-        return slug.into();
-    };
-    let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
-    format!("{slug}-{}", version.as_untrusted().replace(is_special, "-")).into()
+///
+/// The name begins with what the user has `typed`. Otherwise the node could choose one such as `bin`.
+fn default_folder(typed: &str, fetched: &FetchData) -> PathBuf {
+    let in_url = page_url::reference(typed).unwrap_or_default();
+    let mut parts = vec![slug_in(in_url.as_deref().unwrap_or(typed))];
+    // The same number stands for another entry in the next list.
+    if row_numbers::parse_row_number(typed).is_some() {
+        parts.push(slug_in(&fetched.reference));
+    }
+    if let Some(version) = &fetched.version {
+        let is_special = |c: char| !c.is_ascii_alphanumeric() && c != '.';
+        parts.push(version.as_untrusted().replace(is_special, "-"));
+    }
+    parts.join("-").into()
+}
+
+fn slug_in(reference: &str) -> String {
+    let entry = reference.split(['@', '#']).next().unwrap_or_default();
+    let slug = entry.rsplit('/').map(slugify).find(|slug| !slug.is_empty());
+    slug.unwrap_or_else(|| "download".to_owned())
 }
 
 fn render(data: &FetchData, may_adopt: bool, screen: &Screen) -> String {

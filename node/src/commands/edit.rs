@@ -11,7 +11,9 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{AnswerSource, ApiResponse, DraftRequest, DraftText, ShowRequest, choice};
 use kreisnetz_authoring::draft_text;
+use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::WHOLE_FOLDER;
 use kreisnetz_entries::task;
 use kreisnetz_entries::template::Template;
 use kreisnetz_home::{SECRET_MODE, write_new};
@@ -52,6 +54,17 @@ pub(super) struct EditArgs {
     slug: String,
 }
 
+/// What the editor starts with.
+#[derive(Clone, Copy, Eq, PartialEq)]
+enum Start {
+    /// A template. Leaving it unchanged gives up.
+    Incomplete,
+    /// A template that the flags have filled in.
+    Complete,
+    /// The text that the node has sent.
+    Published,
+}
+
 pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, Failure> {
     let kind = args.kind.as_deref().unwrap_or("offer");
     let path = Path::new(kind);
@@ -77,7 +90,12 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     // A question needs no more than these two.
     let is_complete = args.title.is_some() && args.task.is_some();
     if has_terminal(session) {
-        write(session, &draft, input::parent(path), is_complete).await
+        let start = if is_complete {
+            Start::Complete
+        } else {
+            Start::Incomplete
+        };
+        write(session, &draft, input::parent(path), start).await
     } else if is_complete {
         publish_unedited(session, draft, path).await
     } else {
@@ -163,14 +181,17 @@ async fn answer(
 
 pub(super) async fn edit(session: &mut Session<'_>, args: EditArgs) -> Result<u8, Failure> {
     let slug = page_url::reference(&args.slug)?.unwrap_or(args.slug);
-    let response = node_or_embedded(session)
+    let typed = slug.rsplit('/').next().map(str::to_owned);
+    let mut response = node_or_embedded(session)
         .await?
         .call(&DraftRequest { slug })
         .await?;
+    // The slug names a file of the caller, so the node must not choose it.
+    response.data.slug = typed;
     if only_prints(session) {
         return print(session, &response, &draft_text::with_header(&response.data));
     }
-    write(session, &response.data, Path::new("."), true).await
+    write(session, &response.data, Path::new("."), Start::Published).await
 }
 
 fn print(
@@ -195,12 +216,11 @@ fn has_terminal(session: &Session<'_>) -> bool {
 }
 
 /// Lets the user edit `draft` until it is published or she gives up. Its files are in `folder`.
-/// Leaving it unchanged gives up, unless it `is_complete`.
 async fn write(
     session: &mut Session<'_>,
     draft: &DraftText,
     folder: &Path,
-    is_complete: bool,
+    start: Start,
 ) -> Result<u8, Failure> {
     let text = draft_text::with_header(draft);
     let name = input::edited_file_name(draft.slug.as_deref());
@@ -211,7 +231,7 @@ async fn write(
     };
     let path = create(folder.join(&name)).or_else(|_| create(std::env::temp_dir().join(&name)))?;
 
-    let result = attempt(session, &path, folder, &text, is_complete).await;
+    let result = attempt(session, &path, folder, &text, start).await;
 
     let is_edited = !input::read_draft(session, &path).is_ok_and(|saved| saved.text == text);
     if is_edited && (result.is_err() || session.global.dry_run) {
@@ -230,16 +250,20 @@ async fn attempt(
     path: &Path,
     folder: &Path,
     original: &str,
-    is_complete: bool,
+    start: Start,
 ) -> Result<u8, Failure> {
     loop {
         open_editor(session, path)?;
         let draft = input::read_draft(session, path)?;
         if draft.text == original {
-            if !is_complete {
+            if start == Start::Incomplete {
                 return Err(Failure::new(ErrorCode::Declined).hint("unchanged"));
             }
             session.explain("edit-text-unchanged", &Args::default());
+        }
+        // Even a dry run copies the files.
+        if start == Start::Published && !session.global.yes {
+            confirm_files(session, &draft, folder)?;
         }
 
         let node = handover::connect(session).await?;
@@ -259,6 +283,38 @@ async fn attempt(
             Err(failure) => return Err(failure),
         }
     }
+}
+
+/// Asks before the files that `text` lists in `folder` are copied into the home. The node wrote that
+/// list, and could have put a private key on it.
+fn confirm_files(
+    session: &mut Session<'_>,
+    text: &DraftText,
+    folder: &Path,
+) -> Result<(), Failure> {
+    let slug = text.slug.as_deref().unwrap_or("new");
+    let Ok(draft) = Draft::parse_as(slug, &text.path, &text.text) else {
+        // Nothing is copied for a malformed draft.
+        return Ok(());
+    };
+    let mut listed = draft.files();
+    if draft_text::is_copy(&text.text) {
+        listed.retain(|file| file.path.as_str() != WHOLE_FOLDER);
+    }
+
+    let mut found = String::new();
+    for folder in [folder, &folder.join(draft.slug().as_str())] {
+        for file in &listed {
+            let path = folder.join(file.path.as_str());
+            if session.as_user(&path, || path.exists()) {
+                found += &format!("  {}\n", path.display());
+            }
+        }
+    }
+    if found.is_empty() {
+        return Ok(());
+    }
+    session.confirm_statement(&found, "edit-take-files")
 }
 
 fn open_editor(session: &Session<'_>, path: &Path) -> Result<(), Failure> {

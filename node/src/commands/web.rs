@@ -196,8 +196,11 @@ async fn print_link(
     session.output.note(&note);
 
     if args.open {
+        // The node has chosen the address, so no browser opens it with another user's rights.
+        let home = Home::new(session.home());
+        home.require_owner()?;
         // Other users can read the arguments of a process, so the browser gets a private file.
-        let path = Home::new(session.home()).run_dir().join("edit.html");
+        let path = home.run_dir().join("edit.html");
         let page = format!("<meta http-equiv=\"refresh\" content=\"0; url={url}\">\n");
         replace(&path, SECRET_MODE, page.as_bytes())?;
         if !open_browser(browser(session), &path.to_string_lossy()) {

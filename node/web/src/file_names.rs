@@ -3,6 +3,7 @@
 //! A web host decides by a file's name whether to run it, so foreign text never reaches a name
 //! unchanged unless it is plain.
 
+use kreisnetz_entries::path::SafePath;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::Digest;
 use percent_encoding::percent_decode_str;
@@ -13,6 +14,9 @@ const HARMLESS: [&str; 17] = [
     "csv", "docx", "gif", "gz", "jpeg", "jpg", "json", "mp3", "mp4", "pdf", "png", "pptx", "tar",
     "tgz", "txt", "xlsx", "zip",
 ];
+
+/// Extensions of the files that the program itself adds to the pages.
+const OURS: [&str; 5] = [".atom", ".bin", ".css", ".svg", ".woff2"];
 
 /// Names that Windows reserves for devices, also with one digit, and folders that IIS hides.
 const RESERVED: [&str; 7] = ["aux", "bin", "com", "con", "lpt", "nul", "prn"];
@@ -44,13 +48,7 @@ pub(crate) fn file_of(path: &str) -> String {
     }
 
     // The version in a reference may contain a dot.
-    let is_file = |last: &mut String| {
-        let is_ours = [".atom", ".bin", ".css", ".svg", ".woff2"]
-            .iter()
-            .any(|extension| last.ends_with(extension));
-        is_ours || is_harmless(last)
-    };
-    let file = folders.pop_if(is_file);
+    let file = folders.pop_if(|last| keeps_extension(last));
 
     let name = match file.as_ref().and_then(|file| file.rsplit_once('.')) {
         Some((stem, extension)) => format!("{}.{extension}", plain_name(stem)),
@@ -58,8 +56,30 @@ pub(crate) fn file_of(path: &str) -> String {
     };
 
     let mut parts: Vec<_> = folders.iter().map(|folder| plain_name(folder)).collect();
-    parts.push(name);
-    parts.join("/")
+    parts.push(name.clone());
+    let file = parts.join("/");
+    if file.parse::<SafePath>().is_ok() {
+        return file;
+    }
+    // The path of an attachment may be at the limit even without the folders of its entry.
+    format!("{}/{name}", plain_name(&folders.join("/")))
+}
+
+/// Whether a site may contain `path`. No web host runs such a file, or reads settings from it.
+pub fn is_site_file(path: &SafePath) -> bool {
+    let path = path.as_str();
+    let (stem, _) = path.rsplit_once('.').unwrap_or_default();
+    let is_plain = |part: &str| {
+        !part.is_empty()
+            && part
+                .bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"-_~".contains(&byte))
+    };
+    stem.split('/').all(is_plain) && (path.ends_with(".html") || keeps_extension(path))
+}
+
+fn keeps_extension(name: &str) -> bool {
+    is_harmless(name) || OURS.iter().any(|extension| name.ends_with(extension))
 }
 
 /// Returns `text` if it is a plain name, and otherwise a similar name that no other text has.
@@ -115,6 +135,14 @@ mod tests {
         }
     }
 
+    #[test]
+    fn deepest_attachment_fits_into_a_site() {
+        for folders in ["a/".repeat(15), format!("{}/", "a.".repeat(32)).repeat(11)] {
+            let file = file_of(&format!("/entries/uelzen/kuubu/files/{folders}a.pdf"));
+            assert!(is_site_file(&file.parse().unwrap()), "{file}");
+        }
+    }
+
     proptest! {
         #[test]
         fn foreign_names_give_distinct_files_that_no_host_runs(
@@ -123,6 +151,7 @@ mod tests {
             for pattern in ["/entries/a/NAME/files", "/entries/a/b/files/NAME/NAME.pdf"] {
                 let [one, other] = names.each_ref().map(|name| file_of(&encode_segments(&pattern.replace("NAME", name))));
                 prop_assert_eq!(one == other, names[0] == names[1]);
+                prop_assert!(is_site_file(&one.parse().unwrap()), "{one}");
                 let (stem, extension) = one.split_once('.').unwrap();
                 prop_assert!(extension == "pdf" || extension == "html" && stem.ends_with("/index"), "{one}");
             }

@@ -10,6 +10,7 @@ use kreisnetz_query::page_source::PublicSource;
 
 use crate::assets;
 use crate::exchange::{Request, Settings};
+pub use crate::file_names::is_site_file;
 use crate::file_names::{file_of, relative_link, segments};
 use crate::routes::public_response;
 use crate::ui::Ui;

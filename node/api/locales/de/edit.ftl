@@ -313,6 +313,7 @@ edit-start = Was möchten Sie beitragen?
 
 edit-strategy = Strategie
 
+edit-take-files = Der Eintrag nennt diese Dateien. Aus diesem Ordner übernehmen? [j/N]
 edit-task-add = Weitere Aufgabe angeben
 edit-task-need = Andere Kreise fragen
 edit-task-need-text = Wir haben im Katalog nichts Passendes gefunden und fragen nach einer Lösung oder nach Rat.

@@ -62,6 +62,7 @@ error-encoding_invalid = Die Daten haben ein ungültiges Format
 error-encoding_invalid-entry_files = { $ref } verletzt die Regeln für Einträge; die Dateien werden weder abgerufen noch herausgegeben
 error-encoding_invalid-manifest = Die Dateiliste verletzt eine Regel: { $why } ({ $reason })
 
+error-encoding_invalid-node_file = Der Knoten hat etwas geliefert, das sich nicht gefahrlos speichern lässt: { $name }
 error-encoding_invalid-outward_link = Diese Dateien werden nicht gespeichert: Die Verknüpfung { $path } kann aus dem Ordner hinausführen
 error-encoding_invalid-repository = Diese Dateien werden nicht gespeichert: Wegen { $path } würde git sie für ein Repository halten und Befehle des Herausgebers ausführen
 error-exists = Der Name ist bereits vergeben

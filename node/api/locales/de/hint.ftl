@@ -59,6 +59,7 @@ hint-encoding_invalid = aus anderer Quelle noch einmal holen
 hint-encoding_invalid-entry_files = die Gründe nennt: kreisnetz zeige { $ref }
 
 hint-encoding_invalid-hazard = bitten Sie den Herausgeber um eine Fassung ohne diese Datei
+hint-encoding_invalid-node_file = Starten Sie den Knoten neu. Tritt der Fehler wieder auf, hat womöglich jemand sein Benutzerkonto übernommen
 hint-exists = anderen Namen wählen oder das Vorhandene bearbeiten
 hint-exists-occupied = jede Version braucht einen neuen oder leeren Ordner: --to ORDNER
 hint-exists-site = diese Datei stammt aus keinem früheren Export; verschieben Sie sie, oder nennen Sie einen anderen Ordner

@@ -313,6 +313,7 @@ edit-start = What would you like to contribute?
 
 edit-strategy = Strategy
 
+edit-take-files = The entry lists these files. Take them from this folder? [y/N]
 edit-task-add = Name another task
 edit-task-need = Ask other counties
 edit-task-need-text = We found nothing suitable in the catalog, and ask for a solution or for advice.

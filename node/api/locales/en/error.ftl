@@ -62,6 +62,7 @@ error-encoding_invalid = the bytes are not in the permitted encoding
 error-encoding_invalid-entry_files = { $ref } breaks the rules for entries; its files are neither fetched nor served
 error-encoding_invalid-manifest = the list of files breaks a rule: { $why } ({ $reason })
 
+error-encoding_invalid-node_file = the node has sent something that is not safe to save: { $name }
 error-encoding_invalid-outward_link = these files are not saved: the link { $path } may lead out of their folder
 error-encoding_invalid-repository = these files are not saved: with { $path }, git would take them for a repository, and run the publisher's commands
 error-exists = it exists already

@@ -59,6 +59,7 @@ hint-encoding_invalid = fetch it again from another source
 hint-encoding_invalid-entry_files = for the reasons: kreisnetz show { $ref }
 
 hint-encoding_invalid-hazard = ask the publisher to publish them without it
+hint-encoding_invalid-node_file = restart the node; if this happens again, somebody may have taken over its user account
 hint-exists = choose another name, or edit what is there
 hint-exists-occupied = each version needs a new or empty folder: --to DIR
 hint-exists-site = no earlier export wrote this file; move it away, or name another folder

@@ -1,5 +1,6 @@
 //! `export site`: writes the public page as plain files. The CLI unpacks them, so the node needs no
-//! access to the folder.
+//! access to the folder. The caller may have more rights than the node, so only checked names and
+//! the contents are taken from the archive: no links, modes or times.
 
 use std::collections::BTreeSet;
 use std::fs::{self, DirBuilder, File, Permissions, TryLockError};
@@ -10,10 +11,14 @@ use std::path::{Component, Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, size};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
+use kreisnetz_blobs::create_beneath;
+use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{Home, LockFile, PLAIN_MODE, io_failure, open_file, replace};
 use kreisnetz_replica::bundle::chunks::into_failure;
+use kreisnetz_web::site::is_site_file;
 
+use crate::client::unsafe_file;
 use crate::connect::node_or_embedded;
 use crate::render::layout::{marked_line, message_line};
 use crate::render::screen::{Mark, Screen};
@@ -124,7 +129,7 @@ impl FileList {
 
 #[derive(Default)]
 struct Unpacked {
-    paths: BTreeSet<PathBuf>,
+    paths: BTreeSet<SafePath>,
     bytes: u64,
     omitted: Vec<String>,
     record: Vec<u8>,
@@ -135,17 +140,25 @@ fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
     let mut site = Unpacked::default();
     for member in tar::Archive::new(archive).entries()? {
         let mut member = member?;
-        let path = member.path()?.into_owned();
-        if path == Path::new(SITE_RECORD) {
+        let name = member.path()?.to_string_lossy().into_owned();
+        if name == SITE_RECORD {
             return member.read_to_end(&mut site.record).map(|_| site);
         }
-        if path == Path::new(SITE_OMITTED) {
+        if name == SITE_OMITTED {
             let names = io::read_to_string(member)?;
             site.omitted = names.lines().map(str::to_owned).collect();
             continue;
         }
-        member.unpack_in(staging)?;
-        site.bytes += member.size();
+
+        let is_regular = member.header().entry_type().is_file();
+        let path = match name.parse::<SafePath>() {
+            Ok(path) if is_regular && is_site_file(&path) => path,
+            _ => return Err(io::Error::other(unsafe_file(&name))),
+        };
+        let mut file = create_beneath(staging, &path, PLAIN_MODE)?;
+        // The umask must not hide the file from the web server.
+        file.set_permissions(Permissions::from_mode(PLAIN_MODE))?;
+        site.bytes += io::copy(&mut member, &mut file)?;
         site.paths.insert(path);
     }
     Err(io::Error::other(
@@ -155,12 +168,14 @@ fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
 
 /// Moves `paths` from `staging` to `folder`, and deletes the other files of earlier exports.
 fn install(
-    paths: &BTreeSet<PathBuf>,
+    paths: &BTreeSet<SafePath>,
     staging: &Path,
     folder: &Path,
     list: &mut FileList,
 ) -> io::Result<()> {
+    // Older versions wrote paths that are too long for a `SafePath`, and those must be deleted too.
     let earlier = list.read()?;
+    let paths: &BTreeSet<PathBuf> = &paths.iter().map(|path| path.as_str().into()).collect();
     for path in paths.union(&earlier) {
         reject_links(folder, path)?;
     }

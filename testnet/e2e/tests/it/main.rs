@@ -41,6 +41,7 @@ mod forwarder;
 mod handing_over;
 mod health;
 mod host;
+mod hostile_node;
 mod human_input;
 mod imports;
 mod index;
