@@ -19,6 +19,7 @@ pub use content::Content;
 pub use context::{Context, RefError};
 pub use exclude::{assigns_password, contains_secret, is_excluded, is_secret_name};
 pub use files::ListedFile;
+pub(crate) use files::listed as listed_files;
 use jiff::civil::Date;
 pub use order::order;
 use source::{Source, SourcePosition};
@@ -262,10 +263,10 @@ impl Draft {
         {
             issues.extend(add_local_node(&mut root, node));
         }
-        if kind == Kind::Asset {
-            releases::record(&mut root, previous.as_ref(), context.commit());
-        }
         let manifest = files::add_manifest(&mut root, &self.slug, context, &mut issues);
+        if kind == Kind::Asset {
+            releases::record(&mut root, manifest.as_ref(), previous.as_ref(), context);
+        }
 
         issues.extend(check_schema(schema, &root, context, &failed));
         if let Some(previous) = previous {

@@ -26,6 +26,7 @@ pub mod path;
 pub mod person;
 pub mod product;
 pub mod reference;
+pub mod release;
 pub mod scalar;
 pub mod schema;
 pub mod similarity;

@@ -8,6 +8,7 @@ use std::cmp::Ordering;
 use std::fmt;
 
 use kreisnetz_cbor::DecodeError;
+use kreisnetz_identity::Digest;
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -98,6 +99,12 @@ impl Tree {
 impl From<&str> for Tree {
     fn from(text: &str) -> Self {
         Self::Text(text.to_owned())
+    }
+}
+
+impl From<Digest> for Tree {
+    fn from(digest: Digest) -> Self {
+        Self::Bytes(digest.as_bytes().to_vec())
     }
 }
 

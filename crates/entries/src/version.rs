@@ -5,7 +5,7 @@ use std::str::FromStr;
 /// Maximum length of a version in characters.
 pub const VERSION_CHARS_MAX: usize = 40;
 
-/// An opaque version name matching `^[^\s@#/]{1,40}$`. Versions have no order.
+/// A version name matching `^[^\s@#/]{1,40}$`.
 #[derive(Clone, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct Version(String);
 

@@ -565,9 +565,11 @@ pub struct RecallRequest {
     pub slug: String,
     /// What is wrong, and what users should do.
     pub reason: Option<String>,
-    /// The versions to recall. An empty list means all versions. With `all_clear`, the recalls of
-    /// these versions are lifted instead.
+    /// The versions to recall. An empty list means all releases so far. With `all_clear`, the
+    /// recalls of these versions are lifted instead.
     pub versions: Vec<String>,
+    /// Whether to accept `versions` that match no known release.
+    pub allow_unknown: bool,
     /// If set, the recall is lifted. The text gives the reason.
     pub all_clear: Option<String>,
     /// See [`PublishRequest::shown`].

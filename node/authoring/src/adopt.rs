@@ -12,6 +12,7 @@ use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
@@ -655,10 +656,14 @@ fn select_version(
                 version.name = Some(pin.version().to_owned());
             }
             let subject = (publisher, reference.slug().clone());
+            let release = Release {
+                digest: None,
+                version: version.name.clone(),
+            };
             let recalled = reason == RECALL
                 || view
                     .derived
-                    .is_recalled(&subject, version.name.as_deref(), &view.membership);
+                    .is_recalled(&subject, &release, &view.membership);
             let mut target = AdoptionTarget::load(sources, version, is_public)?;
             target.recalled = recalled;
             return Ok(target);
@@ -700,11 +705,13 @@ fn select_version(
     };
 
     let subject = (publisher, reference.slug().clone());
-    let recalled = view.derived.is_recalled(
-        &subject,
-        version.name.as_deref().or(offered),
-        &view.membership,
-    );
+    let release = Release {
+        digest: None,
+        version: version.name.as_deref().or(offered).map(str::to_owned),
+    };
+    let recalled = view
+        .derived
+        .is_recalled(&subject, &release, &view.membership);
     let mut target = AdoptionTarget::load(sources, version, is_public)?;
     target.recalled = recalled;
     target.add_offer(&entry, request.lang.as_deref().unwrap_or(LANGUAGE));

@@ -185,6 +185,10 @@ pub(crate) fn of(reader: &StoreReader, entry: &Entry) -> String {
     if let Some(body) = entry.body() {
         values.extend(converter.table(body, schema.map_or(&[][..], |schema| schema.body)));
     }
+    // In a draft, the number would be the author's choice, and the next edition would not get its own.
+    if entry.counts_editions() {
+        values.retain(|(key, _)| *key != "version");
+    }
 
     let mut document = DocumentMut::new();
     for (key, value) in values {

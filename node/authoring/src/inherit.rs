@@ -197,7 +197,12 @@ impl Copier<'_> {
             };
             let slug = leaf.slug();
             unknown.retain(|name| *name != slug.as_str());
-            let is_selected = named.is_empty() || named.iter().any(|name| name == slug.as_str());
+            // The recalls of a former member do not count for the copy, so they go with their entry.
+            let recalled = entry.recall().and_then(|recall| recall.about());
+            let is_named = |slug: &Slug| named.iter().any(|name| name == slug.as_str());
+            let is_selected = named.is_empty()
+                || is_named(slug)
+                || recalled.is_some_and(|about| is_named(about.slug()));
             // A withdrawn copy counts too, so that it is not made again.
             let own_leaf = self.reader.leaf(&self.view.own(), slug);
             if own_leaf.map_err(read_failure)?.is_some() {

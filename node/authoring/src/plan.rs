@@ -174,9 +174,10 @@ impl Plan {
                     !["kind", "slug", "issued"].contains(&difference.field.as_str())
                 });
                 // A release only moves the public notes of the last one there.
-                if fields
-                    .iter()
-                    .any(|difference| difference.field == "version" && difference.before.is_some())
+                if change.before.is_some()
+                    && fields
+                        .iter()
+                        .any(|difference| difference.field == "version")
                 {
                     fields.retain(|difference| !difference.field.starts_with("earlier_releases"));
                 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel, Warning};
+use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
 use kreisnetz_entries::entry::{Entry, EntryRef, Writer};
@@ -134,14 +134,15 @@ impl<'a> Planner<'a> {
                 for (key, finding) in findings {
                     problems.push(files::located(draft, &key, finding));
                 }
+                let candidate = releases::Candidate {
+                    planner: self,
+                    draft,
+                    entry: &completed,
+                    files: resolved.manifest().map_or(&[], Manifest::files),
+                    allows_older: input.allow_older,
+                };
+                problems.extend(candidate.check(before.as_ref())?);
                 if let Some(before) = &before {
-                    let release = releases::Release {
-                        draft,
-                        entry: &completed,
-                        files: resolved.manifest().map_or(&[], Manifest::files),
-                        allows_older: input.allow_older,
-                    };
-                    problems.extend(release.check(self, before, &public));
                     problems.extend(documents::outdated_quotes(draft, before, &completed));
                 }
                 entry = Some(completed);
@@ -207,8 +208,6 @@ impl<'a> Planner<'a> {
         if let Some(entry) = checked.entry {
             if checked.before.as_ref() != Some(&entry) {
                 self.set.put(&entry, checked.before.as_ref());
-                let warning = covered_fix(&self.view, checked.before.as_ref(), &entry);
-                self.set.warnings.extend(warning);
             }
             if let Some(files) = checked.files {
                 self.set.files.insert(entry.slug().clone(), files);
@@ -510,6 +509,10 @@ impl Context for Planner<'_> {
         files
     }
 
+    fn published_files(&self, entry: &Entry) -> Vec<ManifestFile> {
+        self.sources.published_files(Some(entry))
+    }
+
     fn commit(&self) -> Option<&str> {
         self.commit.as_deref()
     }
@@ -622,21 +625,4 @@ fn problem(found: draft::Problem) -> Problem {
     } else {
         problem.with_key(found.key)
     }
-}
-
-/// Returns a warning if `entry` brings new files or a new version, and a recall covers them too.
-fn covered_fix(view: &View, before: Option<&Entry>, entry: &Entry) -> Option<Warning> {
-    let version = entry.content_version();
-    let is_same_release = before.is_some_and(|before| {
-        before.content_version() == version && before.manifest() == entry.manifest()
-    });
-    if entry.kind() != Some(Kind::Asset) || is_same_release {
-        return None;
-    }
-
-    let subject = (view.own(), entry.slug().clone());
-    let is_covered = view
-        .derived
-        .is_recalled(&subject, version, &view.membership);
-    is_covered.then(|| Warning::new("recall_covers_fix", Some(entry.slug().to_string())))
 }

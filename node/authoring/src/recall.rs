@@ -6,15 +6,16 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::entry::Conformance;
-use kreisnetz_entries::entry::{Entry, EntryRef};
+use kreisnetz_entries::entry::{Entry, EntryRef, Version};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::person;
+use kreisnetz_entries::release::{DIGESTS_FIELD, DIGESTS_MAX, FIRST_EDITION, Release};
 use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::schema::{self, VERSION};
 use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, text};
 use kreisnetz_identity::Digest;
-use kreisnetz_replica::derived::{KnownPublisher, VersionNames, covers_precisely};
+use kreisnetz_replica::derived::{KnownPublisher, Recall, VersionNames};
 
 use super::plan::Plan;
 use super::{Announce, Authoring, PlanSources, View};
@@ -23,6 +24,8 @@ use kreisnetz_home::store::read_failure;
 
 /// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
 const STEM_BYTES_MAX: usize = 46;
+/// The reason of the recalls that a recovery signs. They are recognised by it, so it must not change.
+const THEFT_REASON: &str = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
 
 impl<N: Announce> Authoring<N> {
     /// Publishes or lifts a recall of one of our entries. A dry run only returns the plan.
@@ -30,6 +33,7 @@ impl<N: Announce> Authoring<N> {
     /// # Errors
     ///
     /// - `usage` unless the request has exactly one of a reason and an all-clear text
+    /// - `missing_input` if the versions have to be named, or match no known release
     /// - `not_found`, and the errors of [`publish`](Self::publish)
     pub async fn recall(
         &self,
@@ -43,41 +47,119 @@ impl<N: Announce> Authoring<N> {
     }
 }
 
-/// Says which releases of the asset `entry` a recall of `names` covers.
-fn coverage(entry: &Entry, names: &VersionNames) -> Vec<Warning> {
-    let covers = |version: &str| {
-        names.precise.is_empty()
-            || names
-                .precise
-                .iter()
-                .any(|name| covers_precisely(name, version))
-    };
-    let mut covered = known_versions(entry);
-    covered.retain(|version| covers(version));
-
-    let mut warnings = Vec::new();
-    if !covered.is_empty() {
-        warnings.push(Warning::new("recall_covers", Some(covered.join(", "))));
-    }
-    if names.precise.is_empty() {
-        warnings.push(Warning::new(
-            "recall_covers_fix",
-            Some(entry.slug().to_string()),
-        ));
-    } else if let Some(current) = entry.content_version()
-        && !covers(current)
-    {
-        warnings.push(Warning::new("recall_not_current", Some(current.to_owned())));
-    }
-    warnings
+/// The known releases of one of our entries. A service, a mirror and a withdrawn entry have none.
+#[derive(Default)]
+struct History {
+    /// The current release comes first.
+    releases: Vec<Release>,
+    is_full: bool,
 }
 
-fn known_versions(entry: &Entry) -> Vec<&str> {
-    entry
-        .releases()
-        .into_iter()
-        .map(|(version, _)| version)
-        .collect()
+impl History {
+    fn load(sources: &PlanSources, slug: &Slug) -> Result<Self, Failure> {
+        let is_own_asset =
+            |entry: &Entry| entry.kind() == Some(Kind::Asset) && entry.mirror().is_none();
+        let Some(asset) = sources.published(slug)?.filter(is_own_asset) else {
+            return Ok(Self::default());
+        };
+        let mut releases = asset.known_releases();
+        releases[0] = asset.release_with(&sources.published_files(Some(&asset)));
+        Ok(Self {
+            releases,
+            is_full: asset.is_history_full(),
+        })
+    }
+
+    fn names(&self) -> Vec<&str> {
+        self.releases.iter().map(name_of).collect()
+    }
+
+    /// Names all releases so far and no later one. Returns `None` if no range can stand for those
+    /// that have left the history.
+    fn so_far(&self) -> Option<VersionNames> {
+        let known = self.names();
+        let mut names = VersionNames::default();
+        if let Some(oldest) = known.last()
+            && self.is_full
+            && *oldest != FIRST_EDITION
+        {
+            names = VersionNames::parse(&[&format!("<{oldest}")], &[]).ok()?;
+            // Names that do not ascend, such as `31.01.2026`, say nothing about the forgotten ones.
+            if known.iter().any(|name| names.covers(name)) {
+                return None;
+            }
+        }
+        for name in known {
+            names.add_exactly(name);
+        }
+        Some(names)
+    }
+
+    /// Parses the `typed` names, and adds the releases with the same files, since 0.11 reads no digests.
+    fn parse(&self, typed: &[&str]) -> Result<VersionNames, String> {
+        let mut names = VersionNames::parse(typed, &self.names())?;
+        let digests = self.digests(&names);
+        for release in &self.releases {
+            let has_same_files = release
+                .digest
+                .is_some_and(|digest| digests.contains(&digest));
+            if has_same_files && !names.covers(name_of(release)) {
+                names.add_exactly(name_of(release));
+            }
+        }
+        Ok(names)
+    }
+
+    fn digests(&self, names: &VersionNames) -> Vec<Digest> {
+        let covered = self
+            .releases
+            .iter()
+            .filter(|release| names.covers(name_of(release)));
+        covered.filter_map(|release| release.digest).collect()
+    }
+
+    /// Says which releases a recall of `names` covers. Fails if there are none, unless that is allowed.
+    fn coverage(
+        &self,
+        names: &VersionNames,
+        allows_unknown: bool,
+    ) -> Result<Vec<Warning>, Failure> {
+        if names.precise.is_empty() {
+            return Ok(vec![Warning::new("recall_unlimited", None)]);
+        }
+        let known = self.names();
+        let covered = distinct(known.iter().copied().filter(|name| names.covers(name)));
+
+        let mut warnings = Vec::new();
+        if !covered.is_empty() {
+            warnings.push(Warning::new("recall_covers", Some(covered.join(", "))));
+        } else if allows_unknown {
+            warnings.push(Warning::new("recall_unmatched", None));
+        } else {
+            return Err(missing("recall_unmatched"));
+        }
+        if let Some(&current) = known.first()
+            && !names.covers(current)
+        {
+            warnings.push(Warning::new("recall_not_current", Some(current.to_owned())));
+        }
+        Ok(warnings)
+    }
+}
+
+/// Every recall covers an unknown release. Naming it as the first edition spares the later ones.
+fn name_of(release: &Release) -> &str {
+    release.name().unwrap_or(FIRST_EDITION)
+}
+
+fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for item in items {
+        if !distinct.contains(&item) {
+            distinct.push(item);
+        }
+    }
+    distinct
 }
 
 pub(super) fn plan(
@@ -94,13 +176,9 @@ pub(super) fn plan(
     let slug = view.own_slug(&request.slug)?;
     let name = format!("{county}/{slug}");
 
-    let asset = sources
-        .published(&slug)?
-        .filter(|entry| entry.kind() == Some(Kind::Asset));
-    let known = asset.as_ref().map(known_versions).unwrap_or_default();
+    let history = History::load(sources, &slug)?;
     let typed = request.versions.iter().flat_map(|names| names.split(','));
-    let mut versions: Vec<&str> = typed.map(str::trim).collect();
-    let parsed = VersionNames::parse(&versions, &known);
+    let versions: Vec<&str> = typed.map(str::trim).collect();
 
     let mut change_set = ChangeSet::default();
     let words = |text: &Option<String>| {
@@ -113,23 +191,34 @@ pub(super) fn plan(
         (Some(reason), None) => {
             reject_personal_data("--reason", &reason)?;
             require_recallable(sources, &view, &slug, &versions, &name)?;
-            let names = parsed.map_err(|value| {
-                usage("recall_notation", &name)
-                    .with("flag", "--versions")
-                    .with("value", value)
-            })?;
-            if let Some(asset) = &asset {
-                change_set.warnings = coverage(asset, &names);
-            }
+            let names = if versions.is_empty() {
+                history
+                    .so_far()
+                    .ok_or_else(|| missing("recall_versions").with("flag", "--versions"))?
+            } else {
+                history.parse(&versions).map_err(|value| {
+                    usage("recall_notation", &name)
+                        .with("flag", "--versions")
+                        .with("value", value)
+                })?
+            };
+            change_set.warnings = history.coverage(&names, request.allow_unknown)?;
+
             let about = EntryRef::any_version(view.own(), slug).with_ags(own.identity.ags());
-            vec![new_recall(&about, &names, &reason, &today)]
+            let mut body = recall_body(&about, &names, &reason);
+            // The known digests change with the history. Repeating a recall must neither make
+            // a second one of it, nor lose a digest.
+            let recall_slug = recall_slug(&about, &body);
+            let mut digests = signed_digests(sources, &recall_slug)?;
+            digests.extend(history.digests(&names));
+            set_digests(&mut body, digests);
+            vec![new_recall(recall_slug, body, &today)]
         }
         (None, Some(text)) => {
             reject_personal_data("--all-clear", &text)?;
-            // A recall by 0.10.0 has the names as they were typed.
-            let names = parsed.unwrap_or_default();
-            versions.extend(names.precise.iter().map(String::as_str));
-            let roots = cleared(sources, &view, slug, &versions, &text)?;
+            let names = history.parse(&versions).ok();
+            let is_meant = |recall: &Recall| is_selected(recall, &versions, names.as_ref());
+            let roots = cleared(sources, &view, slug, is_meant, &text)?;
             if roots.is_empty() {
                 return Err(Failure::new(ErrorCode::NotFound)
                     .detail("open_recall")
@@ -178,23 +267,64 @@ fn usage(detail: &str, name: &str) -> Failure {
         .with("ref", name)
 }
 
-/// Returns the recall of a version that was published with a stolen key, or of all versions.
-pub fn theft_recall(about: &EntryRef, version: Option<&str>, today: Date) -> Vec<u8> {
-    let reason = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
+fn missing(detail: &str) -> Failure {
+    Failure::new(ErrorCode::MissingInput)
+        .detail(detail)
+        .hint(detail)
+}
+
+/// Returns the recall of what a thief has published as `forged` in place of our `honest` entry. If
+/// the thief has left no asset, it covers all versions.
+pub fn theft_recall(
+    about: &EntryRef,
+    forged: Option<&Entry>,
+    honest: Option<&Entry>,
+    today: Date,
+) -> Vec<u8> {
+    let ours = honest.map(Entry::known_releases).unwrap_or_default();
+    let forged = forged.filter(|entry| entry.kind() == Some(Kind::Asset));
+    let theirs = forged.map(Entry::known_releases).unwrap_or_default();
+    // Files that 0.11 has published have no digest, so any digest could be theirs.
+    let knows_our_files =
+        honest.is_none_or(|entry| entry.manifest().is_none() || entry.release().digest.is_some());
+
+    let mut names = VersionNames::default();
+    let mut digests = Vec::new();
+    for (index, release) in theirs.iter().enumerate() {
+        // The thief's history continues ours.
+        let is_ours = ours.iter().any(|our| {
+            let has_other_files = our
+                .digest
+                .zip(release.digest)
+                .is_some_and(|(our, their)| our != their);
+            name_of(our) == name_of(release) && !has_other_files
+        });
+        if index > 0 && is_ours {
+            continue;
+        }
+
+        // Readers drop an invalid version.
+        let version = name_of(release).parse::<Version>();
+        names.add_exactly(version.as_ref().map_or(FIRST_EDITION, Version::as_str));
+        if knows_our_files && ours.iter().all(|our| our.digest != release.digest) {
+            digests.extend(release.digest);
+        }
+    }
+
+    let mut body = recall_body(about, &names, THEFT_REASON);
+    set_digests(&mut body, digests);
     let today = Tree::from(today.to_string());
-    let wide: Vec<String> = version.into_iter().map(str::to_owned).collect();
-    let names = VersionNames {
-        precise: wide.clone(),
-        wide,
-    };
-    let mut root = new_recall(about, &names, reason, &today);
+    let mut root = new_recall(recall_slug(about, &body), body, &today);
     root.insert("modified", today);
     Tree::Map(root).encode()
 }
 
-/// Builds a recall entry. Its slug is derived from its content, so repeating a recall changes
-/// nothing.
-fn new_recall(about: &EntryRef, names: &VersionNames, reason: &str, today: &Tree) -> TreeMap {
+/// Whether a recovery has signed `recall`. It then means a thief's files, even under a name of ours.
+pub(crate) fn is_about_theft(recall: &Entry) -> bool {
+    recall.body().and_then(|body| body.get("reason")) == Some(&german_text(THEFT_REASON))
+}
+
+fn recall_body(about: &EntryRef, names: &VersionNames, reason: &str) -> TreeMap {
     let mut body = TreeMap::default();
     body.insert("about", about.to_tree());
     body.insert("reason", german_text(reason));
@@ -205,39 +335,71 @@ fn new_recall(about: &EntryRef, names: &VersionNames, reason: &str, today: &Tree
     if names.precise != names.wide {
         body.insert("only", list(&names.precise));
     }
-    let body = Tree::Map(body);
+    body
+}
 
+/// Returns the digests in our recall `slug`, if that is published.
+fn signed_digests(sources: &PlanSources, slug: &str) -> Result<Vec<Digest>, Failure> {
+    let slug: Slug = slug.parse().map_err(Failure::internal)?;
+    let entry = sources.published(&slug)?;
+    let recall = entry.as_ref().and_then(Entry::recall);
+    Ok(recall.map(|recall| recall.digests()).unwrap_or_default())
+}
+
+fn set_digests(body: &mut TreeMap, digests: Vec<Digest>) {
+    if !digests.is_empty() {
+        let items = distinct(digests)
+            .into_iter()
+            .take(DIGESTS_MAX)
+            .map(Tree::from);
+        body.insert(DIGESTS_FIELD, Tree::List(items.collect()));
+    }
+}
+
+/// Derives the slug of a recall from its content, so that repeating it changes nothing.
+fn recall_slug(about: &EntryRef, body: &TreeMap) -> String {
     let stem = about.slug().as_str();
     let stem = stem[..stem.len().min(STEM_BYTES_MAX)].trim_end_matches('-');
-    let digest = Digest::of(&body.encode()).to_string();
-    let slug = format!("rueckruf-{stem}-{}", &digest[..8]);
+    let digest = Digest::of(&Tree::Map(body.clone()).encode()).to_string();
+    format!("rueckruf-{stem}-{}", &digest[..8])
+}
 
+fn new_recall(slug: String, body: TreeMap, today: &Tree) -> TreeMap {
     TreeMap::from_iter([
         ("v", Tree::Uint(VERSION)),
         ("kind", Tree::from(Kind::Recall.name())),
         ("slug", Tree::from(slug)),
         ("issued", today.clone()),
-        ("body", body),
+        ("body", Tree::Map(body)),
     ])
 }
 
-/// Returns our active recalls of `slug`, each updated with `text` as its all-clear message. A
-/// non-empty `versions` selects only the recalls that affect no other versions.
+/// Whether an all-clear for the `typed` versions lifts `recall`, which must then name no others.
+fn is_selected(recall: &Recall, typed: &[&str], parsed: Option<&VersionNames>) -> bool {
+    let is_named = |name: &String| {
+        let is_meant = parsed.is_some_and(|parsed| match name.strip_prefix('=') {
+            Some(version) => parsed.covers(version),
+            None => parsed.precise.contains(name),
+        });
+        // An earlier program may have signed a notation that is refused today.
+        is_meant || name.split(',').all(|bound| typed.contains(&bound))
+    };
+    typed.is_empty() || (!recall.versions.is_empty() && recall.names().iter().all(is_named))
+}
+
+/// Returns our active recalls of `slug` for which `is_meant` holds, each with `text` as its all-clear.
 fn cleared(
     sources: &PlanSources,
     view: &View,
     slug: Slug,
-    versions: &[&str],
+    is_meant: impl Fn(&Recall) -> bool,
     text: &str,
 ) -> Result<Vec<TreeMap>, Failure> {
     let mut roots = Vec::new();
     let subject = (view.own(), slug);
     for recall in view.derived.recalls_of(&subject, &view.membership) {
         let (author, recall_slug) = &recall.entry;
-        let is_named = |name: &String| versions.contains(&name.as_str());
-        let is_selected = versions.is_empty()
-            || (!recall.versions.is_empty() && recall.names().iter().all(is_named));
-        if is_selected
+        if is_meant(recall)
             && !recall.is_cleared
             && *author == view.own()
             && let Some(entry) = sources.published(recall_slug)?

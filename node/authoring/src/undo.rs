@@ -104,11 +104,24 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         return Ok(());
     };
 
-    let Ok(before) = Entry::parse(&replaced.before) else {
+    let Ok(mut before) = Entry::parse(&replaced.before) else {
         // The publication added the entry.
         set.withdraw(&leaf, current, MISTAKE);
         return Ok(());
     };
+    if let Some(current) = &current {
+        before = before.restored_after(current).map_err(Failure::internal)?;
+    }
+
+    let view = sources.view();
+    let subject = (view.own(), slug.clone());
+    if view
+        .derived
+        .is_recalled(&subject, &before.release(), &view.membership)
+    {
+        set.warnings
+            .push(Warning::new("undo_recalled", Some(slug.to_string())));
+    }
     if before.manifest().is_some()
         && let Ok(manifest) = Manifest::new(sources.published_files(Some(&before)))
     {

@@ -56,6 +56,6 @@ pub use state::Derived;
 pub use successor_chain::successor_chain;
 pub use suggestions::Suggester;
 pub use update::{derive, derive_cached};
-pub use version_names::{VersionNames, covers_precisely, is_older};
+pub use version_names::VersionNames;
 pub use versions::PrivateVersions;
 pub use vouches::Vouches;

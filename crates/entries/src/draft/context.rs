@@ -29,6 +29,11 @@ pub trait Context {
     /// Returns the files of the entry `slug` that are at or below `path`.
     fn files(&self, slug: &Slug, path: &SafePath) -> Vec<ManifestFile>;
 
+    /// Returns the files of a published entry, or an empty list if they are unknown.
+    fn published_files(&self, _entry: &Entry) -> Vec<ManifestFile> {
+        Vec::new()
+    }
+
     /// Returns the git commit that the files of the draft come from.
     fn commit(&self) -> Option<&str> {
         None

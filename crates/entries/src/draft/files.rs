@@ -30,7 +30,7 @@ pub struct ListedFile {
 }
 
 /// Returns the listed files. The schema check reports those with an unsafe path.
-pub(super) fn listed(body: &TreeMap) -> Vec<ListedFile> {
+pub(crate) fn listed(body: &TreeMap) -> Vec<ListedFile> {
     let files = body
         .items("files")
         .iter()

@@ -1,51 +1,102 @@
-//! Records where an asset's release comes from, and which releases preceded it.
+//! Records which release an asset offers, where it comes from, and which releases preceded it.
 
+use super::{Context, files};
 use crate::entry::Entry;
-use crate::schema::asset::EARLIER_RELEASES_MAX;
+use crate::manifest::Manifest;
+use crate::release::{DIGEST_FIELD, HISTORY_FIELD, Release, main_digest, name_of, remember};
 use crate::tree::{Tree, TreeMap};
 
-const FIELD: &str = "earlier_releases";
-/// Maximum encoded size of the earlier releases, which leaves most of an entry to its author.
-const BYTES_MAX: usize = 8 * 1024;
-
-/// Sets `commit` and `earlier_releases` in the asset `root`.
-pub(super) fn record(root: &mut TreeMap, previous: Option<&Entry>, commit: Option<&str>) {
+/// Sets the commit, the digest, the number of an edition and the history in the asset `root`.
+pub(super) fn record(
+    root: &mut TreeMap,
+    manifest: Option<&Manifest>,
+    previous: Option<&Entry>,
+    context: &dyn Context,
+) {
     let Some(Tree::Map(body)) = root.get_mut("body") else {
         return;
     };
-    if let Some(commit) = commit {
+    if let Some(commit) = context.commit() {
         body.insert("commit", Tree::from(commit));
     }
-    let Some(before) = previous.and_then(Entry::body) else {
+    // A mirror only repeats what its source says.
+    if body.get("mirror").is_some() {
+        return;
+    }
+    let digest = manifest.and_then(|manifest| main_digest(body, manifest.files()));
+    if let Some(digest) = digest {
+        body.insert(DIGEST_FIELD, Tree::from(digest));
+    }
+    let Some((previous, before)) = previous.zip(previous.and_then(Entry::body)) else {
         return;
     };
 
-    // Between two releases the author may correct the list, for example to remove a name.
-    let is_release = body.get("version") != before.get("version");
-    if body.get("mirror").is_some() || (!is_release && body.get(FIELD).is_some()) {
-        return;
+    let last = match manifest {
+        // A job in CI has the files, but no stored list of the published ones.
+        Some(manifest) if body.get("manifest") == before.get("manifest") => {
+            previous.release_with(manifest.files())
+        }
+        _ => previous.release_with(&context.published_files(previous)),
+    };
+    let has_same_files = digest == last.digest;
+
+    if body.get("version").is_none() && previous.counts_editions() {
+        let had_files = files::listed(before).iter().any(|file| file.is_main);
+        let is_first = !had_files && previous.history().is_empty();
+        if !has_same_files && !is_first {
+            body.insert("version", Tree::from(previous.next_edition()));
+        } else if let Some(version) = before.get("version") {
+            body.insert("version", version.clone());
+        }
     }
 
-    let mut releases = before.items(FIELD).to_vec();
-    if is_release && let Some(version) = before.get("version") {
-        let mut release = TreeMap::default();
-        release.insert("version", version.clone());
-        if let Some(notes) = before.get("release_notes") {
-            release.insert("notes", notes.clone());
+    let mut history = previous.history().to_vec();
+    if body.get("version") == before.get("version") {
+        // A release stays as 0.11 has signed it, so publishing it again changes nothing.
+        if has_same_files && before.get(DIGEST_FIELD).is_none() {
+            body.remove(DIGEST_FIELD);
         }
-        if let Some(commit) = before.get("commit") {
-            release.insert("commit", commit.clone());
+        if let Some(drafted) = body.get(HISTORY_FIELD) {
+            history = corrected(&history, drafted.items().to_vec());
         }
-        releases.insert(0, Tree::Map(release));
+    } else if let Some(item) = history_item(&last, before) {
+        remember(&mut history, item);
     }
+    if !history.is_empty() {
+        body.insert(HISTORY_FIELD, Tree::List(history));
+    }
+}
 
-    releases.truncate(EARLIER_RELEASES_MAX);
-    let mut bytes = 0;
-    releases.retain(|release| {
-        bytes += release.encode().len();
-        bytes <= BYTES_MAX
-    });
-    if !releases.is_empty() {
-        body.insert(FIELD, Tree::List(releases));
+/// Returns what the history keeps of `release`, which the asset `body` offered.
+fn history_item(release: &Release, body: &TreeMap) -> Option<TreeMap> {
+    let mut item = release.to_item()?;
+    for (from, to) in [("release_notes", "notes"), ("commit", "commit")] {
+        if let Some(value) = body.get(from) {
+            item.insert(to, value.clone());
+        }
     }
+    Some(item)
+}
+
+/// Applies an author's corrections, for example of notes that name a person. Every `published`
+/// release keeps its name and its digest, because a recall may need them.
+fn corrected(published: &[Tree], mut drafted: Vec<Tree>) -> Vec<Tree> {
+    let mut history = Vec::new();
+    for release in published.iter().filter_map(Tree::as_map) {
+        let index = drafted
+            .iter()
+            .position(|item| name_of(item) == release.text("version"));
+        let mut item = match index.map(|index| drafted.remove(index)) {
+            Some(Tree::Map(item)) => item,
+            _ => TreeMap::default(),
+        };
+        for key in ["version", DIGEST_FIELD] {
+            if let Some(value) = release.get(key) {
+                item.insert(key, value.clone());
+            }
+        }
+        history.push(Tree::Map(item));
+    }
+    history.extend(drafted);
+    history
 }

@@ -225,7 +225,6 @@ impl<'a> AssetView<'a> {
     getters! {
         /// Returns the licence, an SPDX expression.
         licence: text;
-        /// Returns the version. Versions are opaque and have no order.
         version: text;
         released: date;
         /// Returns the URL of the source repository.

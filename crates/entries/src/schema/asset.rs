@@ -8,6 +8,7 @@ use super::envelope::{ABOUT, COSTS, FILES, MANIFEST, PAGES, PERIOD, SEARCHABLE, 
 use super::{
     Facet, Field, Issue, Kind, Label, Listing, Path, Schema, Shape, Targets, licence, mirror, slug,
 };
+use crate::release::DIGEST_FIELD;
 use crate::task::TASKS_MAX;
 use crate::tree::TreeMap;
 use crate::vocabulary::{
@@ -43,6 +44,7 @@ pub(super) const ASSET: Schema = Schema {
             "licence, an SPDX expression or “proprietary”",
         ),
         Field::optional("version", Shape::Version, "Version", "version"),
+        RELEASE_DIGEST,
         Field::optional(
             "release_notes",
             Shape::LangText { max: 2000 },
@@ -145,8 +147,17 @@ pub(super) const ASSET: Schema = Schema {
 /// Maximum number of earlier releases that an entry lists.
 pub(crate) const EARLIER_RELEASES_MAX: usize = 10;
 
+const RELEASE_DIGEST: Field = Field::optional(
+    DIGEST_FIELD,
+    Shape::Digest,
+    "Prüfsumme der Hauptdateien",
+    "digest of the main files",
+)
+.set_on_publish();
+
 const RELEASE: Shape = Shape::Table(&[
     Field::required("version", Shape::Version, "Version", "version"),
+    RELEASE_DIGEST,
     Field::optional(
         "commit",
         Shape::Line { max: 64 },
@@ -227,17 +238,13 @@ const SOFTWARE: Shape = Shape::Table(&[
     ),
 ]);
 
-/// Warns about a release that reuses the previous version number or release notes.
+/// Warns about a release that reuses the previous release notes.
 fn check_release(body: &TreeMap, before: &TreeMap) -> Vec<Issue> {
     let Some((version, previous)) = body.text("version").zip(before.text("version")) else {
         return Vec::new();
     };
-    let is_same = |key| Some(body.get(key)? == before.get(key)?);
-    if version == previous && is_same("manifest") == Some(false) {
-        let args = [("actual", version.to_owned())];
-        let path = Path::from_key("version");
-        vec![Issue::new(path, slug::FILES_SAME_VERSION, args)]
-    } else if version != previous && is_same("release_notes") == Some(true) {
+    let notes = body.get("release_notes");
+    if version != previous && notes.is_some() && notes == before.get("release_notes") {
         let args = [("before", previous.to_owned())];
         let path = Path::from_key("release_notes");
         vec![Issue::new(path, slug::NOTES_UNCHANGED, args)]

@@ -5,6 +5,7 @@
 
 use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Schema, Shape, Targets, slug};
+use crate::release::{DIGESTS_FIELD, DIGESTS_MAX};
 
 const TEXT: Shape = Shape::LangText { max: 500 };
 
@@ -35,6 +36,13 @@ pub(super) const RECALL: Schema = Schema {
             "davon nur",
             "of these only",
         ),
+        Field::optional(
+            DIGESTS_FIELD,
+            Shape::list(&Shape::Digest, DIGESTS_MAX),
+            "Prüfsummen der Hauptdateien",
+            "digests of the main files",
+        )
+        .set_on_publish(),
         Field::required("reason", TEXT, "Grund", "reason"),
         Field::optional("all_clear", TEXT, "Entwarnung", "all-clear"),
     ],

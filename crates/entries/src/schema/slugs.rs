@@ -141,8 +141,6 @@ problems! {
     #[Warning]
     VERSION_PUBLIC = "version_public" [] "The draft publishes the version in use.";
     #[Warning]
-    FILES_SAME_VERSION = "files_same_version" ["actual"] "The files changed, but the version did not.";
-    #[Warning]
     NOTES_UNCHANGED = "notes_unchanged" ["before"] "The release notes are those of the previous version.";
     FOREIGN_RECALL = "foreign_recall" [] "A recall of another publisher's entry.";
 }

@@ -155,6 +155,8 @@ error-missing_input-like = Dieser Datenordner gehört zu keinem Kreis; für „a
 error-missing_input-neighbours = Dieser Datenordner gehört zu keinem Kreis; für „nachbarn“ fehlt daher der Kreis
 error-missing_input-network = Dieser Rechner ist noch mit keinem Netz verbunden
 
+error-missing_input-recall_unmatched = Keine der bekannten Versionen passt zu dieser Angabe; bitte prüfen Sie die Schreibweise
+error-missing_input-recall_versions = Der Eintrag führt möglicherweise nicht mehr alle früheren Versionen auf; bitte nennen Sie alle betroffenen Versionen
 error-missing_input-spreadsheet = Von { $names } würden alle Zeilen und Blätter öffentlich, auch ausgeblendete
 error-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
 

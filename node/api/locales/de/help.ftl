@@ -318,7 +318,8 @@ help-command-recall =
 
       --reason TEXT        was nicht stimmt und was zu tun ist
       --versions LISTE     "=2.1" (nur 2.1), 2.1 (jede 2.1.x) oder ">=2.0,<2.2";
-                           ohne Angabe alle, auch künftige
+                           ohne Angabe alle bisherigen
+      --allow-unknown      auch wenn keine bekannte Version dazu passt
       --all-clear TEXT     Entwarnung: hebt die Rückrufe des Eintrags auf, mit
                            --versions nur die, die diese Versionen nennen
 help-command-recover =

@@ -151,6 +151,8 @@ hint-missing_input-network =
     stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
     ein neues Netz gründen: kreisnetz init --found
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
+hint-missing_input-recall_unmatched = falls Sie eine nicht mehr aufgeführte Version meinen, ergänzen Sie --allow-unknown
+hint-missing_input-recall_versions = zählen Sie sie mit --versions auf, etwa "=r11,=r12"
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
 hint-missing_input-spreadsheet = um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software

@@ -13,3 +13,4 @@ recall-versions =
         [one] Version { $versions }
        *[other] Versionen { $versions }
     }
+recall-which = Der Eintrag führt möglicherweise nicht mehr alle früheren Versionen auf. Welche sind betroffen (etwa =r11,=r12)?

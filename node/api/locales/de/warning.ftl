@@ -38,8 +38,9 @@ warning-original_remains = { $where } wird dadurch nicht gelöscht und kann dies
 warning-other_matches = So heißt auch ein Eintrag aus einer öffentlichen Liste: { $where }
 warning-out_of_touch = Diesem Knoten liegt von keinem anderen Mitglied etwas Neueres als vom { $where } vor. Womöglich war er selbst nicht verbunden, und als inaktiv angezeigte Herausgeber sind aktiv; siehe kreisnetz status
 warning-recall_covers = von den bekannten Versionen betrifft der Rückruf { $where }
-warning-recall_covers_fix = der Rückruf von { $where } gilt auch für eine korrigierte Fassung. Um sie auszunehmen, veröffentlichen Sie sie unter neuer Nummer, etwa mit --version 2, rufen nur die früheren zurück (--versions "<2" oder "=1.0") und ziehen den weiter gefassten Rückruf zurück
 warning-recall_not_current = Die veröffentlichte Version { $where } ist von diesem Rückruf nicht erfasst; bitte prüfen Sie, ob das so gemeint ist
+warning-recall_unlimited = dieser Rückruf gilt bis zur Entwarnung für den gesamten Eintrag, auch nach späteren Änderungen
+warning-recall_unmatched = keine der bekannten Versionen passt zu dieser Angabe; bitte prüfen Sie die Schreibweise
 warning-recalled = { $where } wurde vom Herausgeber ZURÜCKGERUFEN: vor weiterer Nutzung bitte nachfragen
 warning-recover_catalog_only = Aus der Sicherung werden nur der Katalog und seine Dateien übernommen. Für Einstellungen und Vorschläge führen Sie zuerst aus: kreisnetz backup restore DATEI
 warning-recover_file_older = Statt des Katalogs aus der Datei wird ein neuerer Stand verwendet. Wurde der Schlüssel entwendet, ergänzen Sie --stolen; dann gilt die Datei.
@@ -58,4 +59,5 @@ warning-site_legal = Der Website fehlt der Link zum Impressum oder zur Datenschu
 warning-sync_left_out = Diese Version von kreisnetz kann nicht alle Kataloge oder nicht die neueste Satzung lesen; bitte eine neuere Version installieren
 warning-sync_undelivered = Diese Kataloge fehlen oder sind veraltet, weil kein Knoten sie geliefert hat: { $where }
 warning-undo_publication = Rückgängig gemacht wird die letzte Änderung an: { $where }
+warning-undo_recalled = die wiederhergestellte Fassung von { $where } ist zurückgerufen; der Rückruf gilt weiter
 warning-unknown_kind = { $where }: eine Art, die diese Version nicht kennt

@@ -155,6 +155,8 @@ error-missing_input-like = this data folder belongs to no county, so "others" ne
 error-missing_input-neighbours = this data folder belongs to no county, so "neighbours" needs one
 error-missing_input-network = this machine is not connected to a network yet
 
+error-missing_input-recall_unmatched = none of the known releases has one of these versions; please check the spelling
+error-missing_input-recall_versions = the entry may have had more releases than it lists; please name all affected versions
 error-missing_input-spreadsheet = every row and every sheet of { $names } would become public, also hidden ones
 error-moved = the county has moved to another machine; this one signs nothing
 

@@ -311,7 +311,8 @@ help-command-recall =
 
       --reason TEXT        what is wrong, and what to do
       --versions LIST      "=2.1" (only 2.1), 2.1 (every 2.1.x) or ">=2.0,<2.2";
-                           default: all, also future ones
+                           default: all so far
+      --allow-unknown      accept versions that match no known release
       --all-clear TEXT     lift the entry's recalls; with --versions, only those
                            that name these versions
 help-command-recover =

@@ -151,6 +151,8 @@ hint-missing_input-network =
     with a charter file instead: kreisnetz init --network FILE
     to found a new network: kreisnetz init --found
 hint-missing_input-question = for a question, give --title and --task
+hint-missing_input-recall_unmatched = if you mean a release that is no longer listed, add --allow-unknown
+hint-missing_input-recall_versions = list them with --versions, such as "=r11,=r12"
 hint-missing_input-sheet = name the file of the recovery sheet with --sheet FILE, or run the command in a terminal
 
 hint-missing_input-spreadsheet = to share it all, say what it is: --type dataset, template or software

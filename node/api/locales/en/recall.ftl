@@ -13,3 +13,4 @@ recall-versions =
         [one] version { $versions }
        *[other] versions { $versions }
     }
+recall-which = The entry may have had more releases than it lists. Which versions are affected (such as =r11,=r12)?

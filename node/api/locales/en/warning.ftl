@@ -38,8 +38,9 @@ warning-original_remains = this does not erase { $where }, which may have the sa
 warning-other_matches = An entry from a public list has this name too: { $where }
 warning-out_of_touch = this node has nothing newer than { $where } from any other member. It may have been offline itself, so publishers shown as silent may be active; see kreisnetz status
 warning-recall_covers = of the known releases, this recall covers { $where }
-warning-recall_covers_fix = the recall of { $where } covers a corrected version too. To exempt it, publish it under a new number, such as --version 2, recall only the earlier ones with --versions "<2" or "=1.0", and withdraw the wider recall
 warning-recall_not_current = this recall does not cover the published version { $where }; please check that this is intended
+warning-recall_unlimited = this recall applies to the entry as a whole, also after later changes, until you give the all-clear
+warning-recall_unmatched = none of the known releases has one of these versions; please check the spelling
 warning-recalled = { $where } was RECALLED by its publisher: stop using it until you have asked the publisher
 warning-recover_catalog_only = only the catalog and its files are taken from the backup; for its settings and proposals, first run: kreisnetz backup restore FILE
 warning-recover_file_older = A newer copy of the catalog is used instead of the one in the file. If the key was stolen, add --stolen to start from the file.
@@ -58,4 +59,5 @@ warning-site_legal = The site links no legal notice or no privacy statement. Bef
 warning-sync_left_out = this version of kreisnetz cannot read all catalogs or the newest charter; install a newer version
 warning-sync_undelivered = these catalogs are missing or outdated, because nobody delivered them: { $where }
 warning-undo_publication = This reverts the last change to: { $where }
+warning-undo_recalled = the restored version of { $where } has been recalled, and the recall stays in force
 warning-unknown_kind = { $where }: a kind that this version does not know

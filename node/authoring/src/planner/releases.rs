@@ -1,6 +1,6 @@
 //! The rules for a new release of an asset. They apply however it was written.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{Problem, ProblemLevel};
@@ -9,133 +9,149 @@ use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::manifest::{FileMode, ManifestFile};
-use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::manifest::ManifestFile;
+use kreisnetz_entries::release::{FIRST_EDITION, Release};
 use kreisnetz_entries::schema::Path;
-use kreisnetz_entries::tree::Tree;
-use kreisnetz_entries::vocabulary::MAIN_ROLES;
-use kreisnetz_replica::derived::is_older;
+use kreisnetz_replica::derived::Recall;
 
 use super::Planner;
 use crate::files::located;
+use crate::recall::is_about_theft;
 
-pub(super) struct Release<'a> {
+/// An entry that may bring a new release.
+pub(super) struct Candidate<'a> {
+    pub(super) planner: &'a Planner<'a>,
     pub(super) draft: &'a Draft,
     pub(super) entry: &'a Entry,
     pub(super) files: &'a [ManifestFile],
     pub(super) allows_older: bool,
 }
 
-impl Release<'_> {
-    /// Checks that this may follow `before`, whose files are `public`.
-    pub(super) fn check(
-        &self,
-        planner: &Planner<'_>,
-        before: &Entry,
-        public: &[ManifestFile],
-    ) -> Vec<Problem> {
-        let previous = before.content_version();
-        let version = self.entry.content_version();
-        if version == previous || self.entry.mirror().is_some() {
+impl Candidate<'_> {
+    /// Checks that this may follow `before`.
+    pub(super) fn check(&self, before: Option<&Entry>) -> Result<Vec<Problem>, Failure> {
+        let release = self.entry.release();
+        let is_own_asset = self.entry.kind() == Some(Kind::Asset) && self.entry.mirror().is_none();
+        if !is_own_asset || before.is_some_and(|before| before.release() == release) {
+            return Ok(Vec::new());
+        }
+
+        let mut problems = Vec::new();
+        if let Some(before) = before {
+            problems.extend(self.check_name(&release, before));
+            problems.extend(self.inherited_files(before));
+        }
+        problems.extend(self.check_recalls(&release, before)?);
+        Ok(problems)
+    }
+
+    fn check_name(&self, release: &Release, before: &Entry) -> Option<Problem> {
+        if let (None, Some(previous)) = (&release.version, before.content_version()) {
+            return Some(self.problem(
+                ProblemLevel::Error,
+                "version_missing",
+                &[("before", previous)],
+            ));
+        }
+
+        let name = release.name()?;
+        let known = before.known_releases();
+        let namesake = known.iter().find(|known| known.name() == Some(name));
+        if namesake.is_some_and(|namesake| namesake.digest != release.digest) {
+            return Some(self.problem(ProblemLevel::Error, "version_used", &[("actual", name)]));
+        }
+
+        let previous = known.first()?.name()?;
+        if !before.is_older(name, previous) {
+            return None;
+        }
+        let level = if self.allows_older {
+            ProblemLevel::Warning
+        } else {
+            ProblemLevel::Error
+        };
+        Some(self.problem(
+            level,
+            "version_older",
+            &[("actual", name), ("before", previous)],
+        ))
+    }
+
+    /// Reports the main files that a new version would take over from `before`.
+    fn inherited_files(&self, before: &Entry) -> Vec<Problem> {
+        // The number of an edition, and an author's first version, only name the files that are there.
+        if before.counts_editions() || before.content_version() == self.entry.content_version() {
             return Vec::new();
         }
         let mut problems = Vec::new();
-        let mut report = |level, key: &Path, slug, args: &[(&str, &str)]| {
-            problems.push(located(
-                self.draft,
-                key,
-                Problem::with_args(level, "", slug, args),
-            ))
-        };
-        let version_key = Path::from_key("version");
-
-        if let Some((version, previous)) = version.zip(previous)
-            && is_older(version, previous)
-        {
-            let level = if self.allows_older {
-                ProblemLevel::Warning
-            } else {
-                ProblemLevel::Error
-            };
-            report(
-                level,
-                &version_key,
-                "version_older",
-                &[("actual", version), ("before", previous)],
-            );
-        }
-
-        let view = &planner.view;
-        let subject = (view.own(), before.slug().clone());
-        let is_recalled = |version| {
-            view.derived
-                .is_recalled(&subject, version, &view.membership)
-        };
-        let mut main = self.draft.files();
-        main.retain(|listed| listed.is_main);
-        let absent: Vec<_> = main
-            .iter()
-            .filter(|listed| !planner.is_supplied(listed))
-            .collect();
-        // A first version number only names the files that are there.
-        if (previous.is_some() || is_recalled(None)) && !absent.is_empty() {
-            for listed in absent {
-                report(
-                    ProblemLevel::Error,
-                    &listed.key,
-                    "file_of_old_version",
-                    &[("path", listed.path.as_str())],
-                );
+        for listed in self.draft.files() {
+            if listed.is_main && !self.planner.is_supplied(&listed) {
+                let args = [("path", listed.path.as_str())];
+                let problem =
+                    Problem::with_args(ProblemLevel::Error, "", "file_of_old_version", &args);
+                problems.push(located(self.draft, &listed.key, problem));
             }
-            return problems;
-        }
-
-        // A job in CI has only the digest of the published files.
-        let is_unchanged = self.entry.manifest() == before.manifest()
-            || main_contents(self.entry, self.files) == main_contents(before, public);
-        let had_main = before
-            .files()
-            .any(|listed| listed.role().is_some_and(|role| MAIN_ROLES.contains(&role)));
-        let is_renumbered = had_main && is_unchanged && is_recalled(previous);
-        let earlier = before
-            .body()
-            .map_or(&[][..], |body| body.items("earlier_releases"));
-        let is_revived = earlier.iter().filter_map(Tree::as_map).any(|release| {
-            self.entry.commit().is_some()
-                && release.text("commit") == self.entry.commit()
-                && is_recalled(release.text("version"))
-        });
-        if (is_renumbered || is_revived) && !is_recalled(version) {
-            report(ProblemLevel::Error, &version_key, "files_recalled", &[]);
         }
         problems
     }
-}
 
-/// Returns the digests and modes of the main files, each with its path below the listed one. A renamed
-/// archive is no fix.
-fn main_contents<'a>(
-    entry: &Entry,
-    files: &'a [ManifestFile],
-) -> BTreeSet<(&'a str, &'a [u8; 32], &'a FileMode)> {
-    let mut contents = BTreeSet::new();
-    for listed in entry
-        .files()
-        .filter(|listed| listed.role().is_some_and(|role| MAIN_ROLES.contains(&role)))
-    {
-        let Some(Ok(top)) = listed.path().map(SafePath::parse_listed) else {
-            continue;
-        };
-        for file in files.iter().filter(|file| file.path().is_within(&top)) {
-            let path = file.path().as_str();
-            contents.insert((
-                path.strip_prefix(top.as_str()).unwrap_or(path),
-                file.sha256(),
-                file.mode(),
-            ));
+    fn check_recalls(
+        &self,
+        release: &Release,
+        before: Option<&Entry>,
+    ) -> Result<Option<Problem>, Failure> {
+        let view = &self.planner.view;
+        let subject = (view.own(), self.entry.slug().clone());
+        for recall in view.derived.recalls_of(&subject, &view.membership) {
+            if !recall.is_cleared && self.has_files_of(recall, before)? {
+                return Ok(Some(self.problem(
+                    ProblemLevel::Error,
+                    "files_recalled",
+                    &[],
+                )));
+            }
         }
+
+        if !view
+            .derived
+            .is_recalled(&subject, release, &view.membership)
+        {
+            return Ok(None);
+        }
+        let name = release.name().unwrap_or(FIRST_EDITION);
+        Ok(Some(self.problem(
+            ProblemLevel::Warning,
+            "version_recalled",
+            &[("actual", name)],
+        )))
     }
-    contents
+
+    fn has_files_of(&self, recall: &Recall, before: Option<&Entry>) -> Result<bool, Failure> {
+        // Listing the main files as attachments does not correct them.
+        let digest = self.entry.release().digest;
+        let Some(digest) = digest.or_else(|| before?.main_digest(self.files)) else {
+            return Ok(false);
+        };
+        if !recall.digests.is_empty() {
+            return Ok(recall.digests.contains(&digest));
+        }
+
+        // If 0.11 has signed both the release and its recall, neither has a digest.
+        let Some(before) = before.filter(|before| before.release().digest.is_none()) else {
+            return Ok(false);
+        };
+        let sources = self.planner.sources;
+        let is_unchanged = before.manifest() == self.entry.manifest()
+            || before.main_digest(&sources.published_files(Some(before))) == Some(digest);
+        let signed = sources.published(&recall.entry.1)?;
+        let means_our_files = !signed.as_ref().is_some_and(is_about_theft);
+        Ok(is_unchanged && means_our_files && recall.covers(&before.release()))
+    }
+
+    fn problem(&self, level: ProblemLevel, slug: &str, args: &[(&str, &str)]) -> Problem {
+        let problem = Problem::with_args(level, "", slug, args);
+        located(self.draft, &Path::from_key("version"), problem)
+    }
 }
 
 /// Returns a warning if, with the planned changes, our files exceed what others keep for one publisher.

@@ -112,7 +112,12 @@ fn entry_changes(sources: &PlanSources, plan: &Plan) -> Result<Vec<EntryChange>,
     let set = &plan.set;
     let values = |entry: &Option<Entry>| {
         entry.as_ref().map_or_else(Values::new, |entry| {
-            values_of(&sources.store_view.reader, entry)
+            let mut values = values_of(&sources.store_view.reader, entry);
+            // A form lacks the number of an edition, but it becomes public too.
+            if let Some(version) = entry.content_version() {
+                values.insert("version".to_owned(), version.to_owned());
+            }
+            values
         })
     };
     let changes = set.changes.iter().map(|change| {
@@ -304,6 +309,8 @@ fn recall_request(slug: &str, values: &Values) -> RecallRequest {
     RecallRequest {
         slug: slug.to_owned(),
         versions: versions.map(str::to_owned).collect(),
+        // A form has no flags. Its preview warns, and somebody approves that.
+        allow_unknown: true,
         ..RecallRequest::default()
     }
 }

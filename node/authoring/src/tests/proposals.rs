@@ -273,7 +273,12 @@ fn entry_lifecycle_can_be_managed_through_proposals() {
         .iter()
         .map(|file| (file.op, file.path.as_str()));
     assert_eq!(files.collect::<Vec<_>>(), [(Operation::Add, "anhang.txt")]);
-    office.publish(&change("termine"), &[], &[("leitfaden.pdf", "%PDF 22")]);
+    let corrected = [("leitfaden.pdf", "%PDF 22")];
+    for values in [&[][..], &[("version", "")]] {
+        let (_, unnamed) = office.propose(&change("termine"), values, &corrected);
+        assert_eq!(errors(&unnamed), ["version"]);
+    }
+    office.publish(&change("termine"), &[("version", "2.1")], &corrected);
     let removal = [("files[1].path", ""), ("files[1].role", "")];
     office.publish(&change("termine"), &removal, &[]);
     assert_eq!(office.files("termine"), ["leitfaden.pdf 7"]);
@@ -634,6 +639,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
             desk.save(&typed(&desk.load(id).unwrap(), values)).unwrap();
         });
     };
+    let release = [("version", "2.0")];
     let attacks: [&dyn Fn(&str); 5] = [
         &|id| resave(id, &[("version", "6.6.6")], &[]),
         &|id| resave(id, &[], &[("leitfaden.pdf", "Virus")]),
@@ -644,7 +650,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
         &|id| {
             office.request("chef", &[("leitfaden.pdf", "Neu")], |desk| {
                 desk.discard(id).unwrap();
-                let mut edit = typed(&desk.start(&change("termine")).unwrap(), &[]);
+                let mut edit = typed(&desk.start(&change("termine")).unwrap(), &release);
                 edit.id = id.into();
                 desk.save(&edit).unwrap();
             });
@@ -652,7 +658,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
         &|_| drop(office.publish(&change("termine"), &[("licence", "MIT")], &[])),
     ];
     for attack in attacks {
-        let (id, shown) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Neu")]);
+        let (id, shown) = office.propose(&change("termine"), &release, &[("leitfaden.pdf", "Neu")]);
         attack(&id);
         let digest = shown.digest.unwrap();
         let seq = office.node.seq();
@@ -738,8 +744,16 @@ fn proposal_title_cannot_be_forged() {
 fn detects_concurrent_change_to_an_attached_file() {
     let [office] = offices(["uelzen"]);
     office.publish_guide();
-    let (id, _) = office.propose(&change("termine"), &[], &[("leitfaden.pdf", "Anna")]);
-    office.publish(&change("termine"), &[], &[("leitfaden.pdf", "Bernd")]);
+    let (id, _) = office.propose(
+        &change("termine"),
+        &[("version", "3.0")],
+        &[("leitfaden.pdf", "Anna")],
+    );
+    office.publish(
+        &change("termine"),
+        &[("version", "2.0")],
+        &[("leitfaden.pdf", "Bernd")],
+    );
     office.by("chef", |desk| {
         assert_eq!(desk.preview(&id).unwrap().digest, None);
         let shown = desk.load(&id).unwrap();

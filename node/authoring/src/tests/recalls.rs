@@ -1,6 +1,7 @@
 //! Recalls with words.
 
 use kreisnetz_api::RecallRequest;
+use kreisnetz_entries::release::Release;
 
 use super::*;
 
@@ -37,40 +38,59 @@ fn request(version: &str) -> RecallRequest {
 }
 
 #[tokio::test]
-async fn warns_if_recalled_version_looks_mistyped() {
+async fn refuses_versions_that_look_mistyped() {
     let uelzen = maker().await;
-    for (name, expected) in [
-        ("2.0-2.1.3", Some("recall_covers")),
-        ("2.10", Some("recall_not_current")),
-    ] {
-        let warnings = uelzen
-            .authoring
-            .recall(request(name))
-            .await
-            .unwrap()
-            .warnings;
-        let mut slugs = warnings.iter().map(|warning| warning.slug.as_str());
-        assert_eq!(slugs.find(|slug| slug.starts_with("recall_")), expected);
-    }
-    assert!(uelzen.authoring.recall(request("bis2.2")).await.is_err());
+    let recall = |request| uelzen.authoring.recall(request);
+    let warnings = recall(request("2.0-2.1.3")).await.unwrap().warnings;
+    assert_eq!(warnings[0].slug, "recall_covers");
+    assert!(recall(request("bis2.2")).await.is_err());
+
+    let mut unknown = request("2.10");
+    assert_eq!(
+        recall(unknown.clone()).await.unwrap_err().code(),
+        ErrorCode::MissingInput
+    );
+    unknown.allow_unknown = true;
+    assert_eq!(
+        recall(unknown).await.unwrap().warnings[0].slug,
+        "recall_unmatched"
+    );
 }
 
 #[tokio::test]
-async fn warns_that_a_recall_covers_the_corrected_document() {
-    let is_warned = |warnings: &[kreisnetz_api::Warning]| {
-        warnings
-            .iter()
-            .any(|warning| warning.slug == "recall_covers_fix")
-    };
+async fn recall_reaches_editions_that_have_left_the_history() {
     let [uelzen] = network(["uelzen"]);
-    assert!(!is_warned(&share_document(&uelzen, "Falsch").await));
-
-    let recall = RecallRequest {
+    for edition in 0..=12 {
+        share_document(&uelzen, &format!("Fassung {edition}")).await;
+    }
+    let so_far = RecallRequest {
         slug: "konzept".to_owned(),
-        reason: Some("Die Summen stimmen nicht.".to_owned()),
-        ..RecallRequest::default()
+        versions: Vec::new(),
+        ..request("")
     };
-    let recalled = uelzen.authoring.recall(recall).await.unwrap();
-    assert!(is_warned(&recalled.warnings));
-    assert!(is_warned(&share_document(&uelzen, "Berichtigt").await));
+    let range = RecallRequest {
+        versions: vec!["<5".to_owned()],
+        ..so_far.clone()
+    };
+    uelzen.authoring.recall(so_far).await.unwrap();
+
+    let view = uelzen.authoring.sources.view();
+    let subject = (view.own(), "konzept".parse().unwrap());
+    for edition in 0..=13 {
+        let release = Release {
+            digest: None,
+            version: Some(edition.to_string()),
+        };
+        assert_eq!(
+            view.derived
+                .is_recalled(&subject, &release, &view.membership),
+            edition <= 12
+        );
+    }
+
+    // The next edition pushes a recalled one out of the history.
+    uelzen.authoring.recall(range.clone()).await.unwrap();
+    share_document(&uelzen, "Berichtigt").await;
+    let repeated = uelzen.authoring.recall(range).await.unwrap();
+    assert!(repeated.data.changes.is_empty());
 }

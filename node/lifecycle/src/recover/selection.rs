@@ -199,23 +199,27 @@ impl<'a> Selection<'a> {
         let (replaced, added): (Vec<&Leaf>, Vec<&Leaf>) =
             forged.partition(|leaf| self.chosen.contains_key(leaf.slug()));
 
-        let recall = |leaf: &Leaf, version: Option<&str>| {
+        let recall = |leaf: &Leaf| {
             let about = EntryRef::any_version(own.publisher(), leaf.slug().clone());
-            theft_recall(&about.with_ags(own.ags()), version, today)
-        };
-        let mut recalls = Vec::new();
-        for leaf in replaced {
             let theirs = self.entry_of(leaf);
-            let version = theirs.as_ref().and_then(Entry::content_version);
-            recalls.push(recall(leaf, version));
-        }
-        for leaf in added {
-            recalls.push(recall(leaf, None));
-        }
-
+            let ours = self
+                .chosen
+                .get(leaf.slug())
+                .and_then(|ours| self.entry_of(ours));
+            theft_recall(
+                &about.with_ags(own.ags()),
+                theirs.as_ref(),
+                ours.as_ref(),
+                today,
+            )
+        };
         let room = limits.entries - limits.ordinary().entries;
-        recalls.truncate(room / 2);
-        recalls
+        replaced
+            .into_iter()
+            .chain(added)
+            .take(room / 2)
+            .map(recall)
+            .collect()
     }
 
     /// Whether `leaf` of the newest catalog has, or may have had, files that are not ours.

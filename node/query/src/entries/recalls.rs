@@ -13,6 +13,7 @@ use kreisnetz_catalog::Content;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::PublisherId;
 
@@ -40,11 +41,11 @@ struct Found {
 
 impl QueryView {
     pub(crate) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
-        let version = found.entry.content_version();
+        let release = found.entry.release();
         found.is_recalled()
             || self
                 .derived
-                .is_recalled(&found.subject(), version, &self.membership)
+                .is_recalled(&found.subject(), &release, &self.membership)
     }
 
     /// Whether `version` of an entry is recalled. If `version` is `None`, a recall of any version
@@ -55,7 +56,9 @@ impl QueryView {
         version: Option<&UntrustedText>,
     ) -> Result<bool, Failure> {
         let version = version.map(UntrustedText::as_untrusted);
-        Ok(self.derived.is_recalled(subject, version, &self.membership)
+        Ok(self
+            .derived
+            .is_recalled(subject, &named(version), &self.membership)
             || self.recall_by_withdrawal(subject)?.is_some())
     }
 
@@ -133,7 +136,7 @@ impl QueryView {
             .collect();
         recalls.sort_by_key(|recall| {
             (
-                !recall.affects(version),
+                !recall.covers(&named(version)),
                 recall.is_cleared,
                 Reverse(recall.modified),
             )
@@ -186,7 +189,7 @@ impl QueryView {
             author: *author,
             at,
             key: live.entry.digest().to_string(),
-            affects: recall.affects(version),
+            affects: recall.covers(&named(version)),
         }))
     }
 
@@ -322,6 +325,13 @@ impl QueryView {
             recall: Some(recall.info),
             ..item
         }
+    }
+}
+
+fn named(version: Option<&str>) -> Release {
+    Release {
+        digest: None,
+        version: version.map(str::to_owned),
     }
 }
 

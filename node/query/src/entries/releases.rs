@@ -12,11 +12,12 @@ use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, in_use};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
-const WORDING: [&str; 14] = [
+const WORDING: [&str; 15] = [
     "words",
     "pages",
     "searchable",
     "commit",
+    "release_digest",
     "earlier_releases",
     "successor",
     "modified",

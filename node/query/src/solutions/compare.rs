@@ -269,8 +269,12 @@ impl QueryView {
         let mut body = entry.body().map(|body| self.body(body)).unwrap_or_default();
         let tasks = entry.tasks().map(|id| FactValue::Task(id.to_owned()));
         let fields = entry.schema().map_or(&[][..], |schema| schema.body).iter();
-        let fields = fields
-            .filter(|field| !matches!(field.name, "files" | "manifest" | "words" | "searchable"));
+        let fields = fields.filter(|field| {
+            !matches!(
+                field.name,
+                "files" | "manifest" | "release_digest" | "words" | "searchable"
+            )
+        });
         let cells = fields.map(|field| (field.name, body.remove(field.name).map(Json)));
         cells.chain([("tasks", FactValue::list(tasks))]).collect()
     }

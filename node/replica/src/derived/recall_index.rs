@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_entries::release::Release;
+use kreisnetz_identity::{Digest, PublisherId};
 
 use super::Subject;
 use super::version_names::{covers_precisely, may_cover};
@@ -20,6 +21,8 @@ pub struct Recall {
     pub versions: Vec<String>,
     /// Narrows `versions` by notations that 0.10.0 does not know, unless it is empty.
     pub only: Vec<String>,
+    /// The main files that are recalled under any name.
+    pub digests: Vec<Digest>,
     /// The date on which the recall was issued or lifted.
     pub modified: Option<Date>,
     pub is_cleared: bool,
@@ -33,6 +36,7 @@ impl Recall {
             about: view.about()?,
             versions: view.versions().into_iter().map(str::to_owned).collect(),
             only: entry.body()?.texts("only").map(str::to_owned).collect(),
+            digests: view.digests(),
             modified: entry.modified(),
             is_cleared: view.all_clear().is_some(),
         })
@@ -47,14 +51,27 @@ impl Recall {
         }
     }
 
-    /// Whether the recall is in force for `version`. An unknown version counts as affected.
-    pub fn affects(&self, version: Option<&str>) -> bool {
-        let is_named = |version| {
-            let is_spared = !self.only.is_empty()
-                && !self.only.iter().any(|name| covers_precisely(name, version));
-            self.versions.iter().any(|name| may_cover(name, version)) && !is_spared
-        };
-        !self.is_cleared && (self.versions.is_empty() || version.is_none_or(is_named))
+    /// Whether the recall is in force for `release`.
+    pub fn covers(&self, release: &Release) -> bool {
+        !self.is_cleared && self.names_release(release)
+    }
+
+    /// Whether the recall has the name or the digest of `release`, even if it has been lifted. An
+    /// unknown release could be any, so every recall names it.
+    pub fn names_release(&self, release: &Release) -> bool {
+        let has_digest = release
+            .digest
+            .is_some_and(|digest| self.digests.contains(&digest));
+        has_digest || release.name().is_none_or(|name| self.names_version(name))
+    }
+
+    fn names_version(&self, version: &str) -> bool {
+        if self.versions.is_empty() {
+            return true;
+        }
+        let is_spared =
+            !self.only.is_empty() && !self.only.iter().any(|name| covers_precisely(name, version));
+        self.versions.iter().any(|name| may_cover(name, version)) && !is_spared
     }
 }
 

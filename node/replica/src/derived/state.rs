@@ -6,6 +6,7 @@ use std::sync::Arc;
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::Head;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::release::Release;
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
 use super::resolver::Resolver;
@@ -178,15 +179,15 @@ impl Derived {
         newest.into_values().collect()
     }
 
-    /// Whether a recall in force covers `version` of an entry. An unknown version counts as covered.
+    /// Whether a recall in force covers `release` of an entry. An unknown release counts as covered.
     pub fn is_recalled(
         &self,
         subject: &Subject,
-        version: Option<&str>,
+        release: &Release,
         membership: &MembershipView,
     ) -> bool {
         self.recalls_of(subject, membership)
-            .any(|recall| recall.affects(version))
+            .any(|recall| recall.covers(release))
     }
 
     /// Returns the recalls of `subject`, including lifted ones.

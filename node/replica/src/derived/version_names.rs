@@ -5,13 +5,15 @@
 use std::cmp::Ordering;
 use std::ops::Bound::{self, Excluded, Included, Unbounded};
 
+use kreisnetz_entries::entry::VERSION_CHARS_MAX;
+
 type Number = Vec<u64>;
 type Range = (Bound<Number>, Bound<Number>);
 
 /// The versions of a new recall.
 #[derive(Debug, Default, Eq, PartialEq)]
 pub struct VersionNames {
-    /// What the author means, for [`covers_precisely`].
+    /// What the author means, for `covers_precisely`.
     pub precise: Vec<String>,
     /// The same or more, for `may_cover`, which is all that 0.10.0 knows.
     pub wide: Vec<String>,
@@ -29,27 +31,17 @@ impl VersionNames {
         while let [name, following @ ..] = rest {
             rest = following;
             if let Some(version) = exact_version(name, known) {
-                let precise = format!("={version}");
-                // A name that is no number at all covers every version.
-                let wide = if may_cover(version, version) {
-                    version
-                } else {
-                    &precise
-                };
-                names.wide.push(wide.to_owned());
-                names.precise.push(precise);
-            } else if is_misread(name, known) {
+                names.add_exactly(version);
+            } else if is_misread(name) {
                 return Err((*name).to_owned());
             } else if let [next, following @ ..] = rest
-                && !is_misread(next, known)
+                && !is_misread(next)
                 && let Some(wide) = between(name, next).or_else(|| between(next, name))
             {
                 rest = following;
-                names.precise.push(format!("{name},{next}"));
-                names.wide.push(wide);
+                names.add(&format!("{name},{next}"), &wide);
             } else {
-                names.precise.push((*name).to_owned());
-                names.wide.push((*name).to_owned());
+                names.add(name, name);
             }
         }
 
@@ -61,11 +53,44 @@ impl VersionNames {
         {
             return Err(low.clone());
         }
-        for list in [&mut names.precise, &mut names.wide] {
+        Ok(names)
+    }
+
+    /// Adds the one release `version`, even if its name looks like a series or a range.
+    pub fn add_exactly(&mut self, version: &str) {
+        let exact = format!("={version}");
+        // The longest names leave no room for the sign. Covering more is then the safe side.
+        let precise = if exact.chars().count() <= VERSION_CHARS_MAX {
+            &exact
+        } else if covers_precisely(version, version) {
+            version
+        } else {
+            "*"
+        };
+        // A name that is no number at all covers every version.
+        let wide = if may_cover(version, version) {
+            version
+        } else {
+            precise
+        };
+        self.add(precise, wide);
+    }
+
+    /// Whether the author means `version`. No name at all means every version.
+    pub fn covers(&self, version: &str) -> bool {
+        self.precise.is_empty()
+            || self
+                .precise
+                .iter()
+                .any(|name| covers_precisely(name, version))
+    }
+
+    fn add(&mut self, precise: &str, wide: &str) {
+        for (list, name) in [(&mut self.precise, precise), (&mut self.wide, wide)] {
+            list.push(name.to_owned());
             list.sort_unstable();
             list.dedup();
         }
-        Ok(names)
     }
 }
 
@@ -88,33 +113,23 @@ fn exact_version<'a>(name: &'a str, known: &[&str]) -> Option<&'a str> {
     })
 }
 
-fn is_misread(name: &str, known: &[&str]) -> bool {
-    let name = normalise(name);
+fn is_misread(typed: &str) -> bool {
+    let name = normalise(typed);
     let Some((low, high)) = range(&name) else {
         return true;
     };
     // `>2.0` would include 2.0, and `2.0-rc1` all of 2.0.
     let is_widened =
         (name.starts_with('>') && !name.starts_with(">=")) || strip_prerelease(&name).is_some();
-    let has_dates = ends_in_year(&name) || known.iter().any(|version| ends_in_year(version));
-    is_widened || (low != high && has_dates)
+    is_widened || (low != high && !has_plain_bounds(typed))
 }
 
-/// Whether `text` is a date such as `01.06.2026`, `01.06.26` or `03.2026`, which does not sort by its parts.
-fn ends_in_year(text: &str) -> bool {
-    let parts: Vec<&str> = text
-        .split(|c: char| !c.is_ascii_digit())
-        .filter(|part| !part.is_empty())
-        .collect();
-    match parts[..] {
-        [day, month, year] if [day, month, year].map(str::len) == [2; 3] => {
-            day <= "31"
-                && month <= "12"
-                && (day.starts_with('0') || month.starts_with('0'))
-                && year >= "20"
-        }
-        [first, .., year] => first.len() <= 2 && year.len() == 4 && year.starts_with("20"),
-        _ => false,
+/// Whether the bounds of `range` have only digits and dots.
+fn has_plain_bounds(range: &str) -> bool {
+    let is_plain = |bound: &str| bound.chars().all(|c| c.is_ascii_digit() || c == '.');
+    match range.split_once("..").or(range.split_once(['-', '–'])) {
+        Some((low, high)) => is_plain(low) && is_plain(high),
+        None => is_plain(range.trim_matches(['<', '>', '=', '≤', '≥', '+'])),
     }
 }
 
@@ -139,29 +154,13 @@ fn between(from: &str, to: &str) -> Option<String> {
 }
 
 /// Like `may_cover`, but also knows `=1.0` and `>=2.0,<2.20`.
-pub fn covers_precisely(name: &str, version: &str) -> bool {
+pub(super) fn covers_precisely(name: &str, version: &str) -> bool {
     match name.strip_prefix('=') {
         Some(exact) => {
             normalise(exact).trim_end_matches(".0") == normalise(version).trim_end_matches(".0")
         }
         None => name.split(',').all(|bound| may_cover(bound, version)),
     }
-}
-
-/// Whether `version` clearly comes before `other`.
-pub fn is_older(version: &str, other: &str) -> bool {
-    let parts = |version: &str| {
-        let version = normalise(version);
-        let mut parts = number(&version).or_else(|| leading_number(&version))?;
-        if ends_in_year(&version) {
-            parts.reverse();
-        }
-        while parts.pop_if(|part| *part == 0).is_some() {}
-        Some(parts)
-    };
-    parts(version)
-        .zip(parts(other))
-        .is_some_and(|(version, other)| version < other)
 }
 
 /// Whether the version or version range `name` may include `version`. Returns `true` if in doubt.
@@ -315,13 +314,7 @@ mod tests {
             ("15.03.2026", "15.03.2026", "01.06.2026"),
         ] {
             let names = parse(typed).unwrap();
-            let covers = |version| {
-                names
-                    .precise
-                    .iter()
-                    .any(|name| covers_precisely(name, version))
-            };
-            assert!(covers(covered) && !covers(spared), "{typed}");
+            assert!(names.covers(covered) && !names.covers(spared), "{typed}");
             assert!(
                 names.wide.iter().any(|name| may_cover(name, covered)),
                 "{typed}"
@@ -332,9 +325,10 @@ mod tests {
     #[test]
     fn refuses_what_would_be_misread() {
         for typed in [
-            "<01.06.2026",
-            "<03.2026",
-            "<01.06.26",
+            "<2026-03",
+            "<2.x",
+            "v1..v2",
+            "<2.5.0-ue47",
             ">2.0",
             "^2.0",
             "alle",
@@ -346,8 +340,15 @@ mod tests {
     }
 
     #[test]
-    fn orders_numbers_and_dates() {
-        assert!(is_older("2.4.9", "3.0.0") && is_older("15.03.2026", "01.06.2026"));
-        assert!(!is_older("2.10", "2.9") && !is_older("2", "2.0-rc1") && !is_older("Herbst", "1"));
+    fn any_release_can_be_named() {
+        for version in ["<1", "a,b", "2.x", &"a".repeat(40), &format!("<{:039}", 1)] {
+            let mut names = VersionNames::default();
+            names.add_exactly(version);
+            assert!(
+                names.covers(version) && may_cover(&names.wide[0], version),
+                "{version}"
+            );
+            assert!(names.precise[0].len() <= VERSION_CHARS_MAX);
+        }
     }
 }

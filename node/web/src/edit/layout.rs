@@ -108,8 +108,7 @@ impl Layout {
 
     fn release() -> Self {
         let mut fields = editable(Kind::Asset);
-        let mut first = take(&mut fields, "files version release_notes");
-        require(&mut first, "version");
+        let first = take(&mut fields, "files version release_notes");
         Self {
             form: "release",
             first,

@@ -169,6 +169,7 @@ fn other_version_of_the_successor_makes_every_recall_apply() {
         "heidehelfer",
         "--versions",
         "0.4.0",
+        "--allow-unknown",
         "--reason",
         "Lücke",
         "--yes",

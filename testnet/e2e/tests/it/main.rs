@@ -69,6 +69,7 @@ mod recall;
 mod recipes;
 mod recovery;
 mod release;
+mod release_names;
 mod replication;
 mod retention;
 mod services;

@@ -72,6 +72,8 @@ fn new_identity_inherits_entries() {
     vouch(&town, &old_id);
     adopt_in_operation(&town.nodes[0], "celle/kuubu");
     let mut old = town.nodes.remove(3);
+    old.run(&["recall", "rufbus", "--reason", "Unsicher", "--yes"])
+        .ok();
     old.run(&["vouch", "uelzen", "--yes"]).ok();
     wait_for("the old identity's vouch", || {
         town.nodes[0].title("celle/vouch-03360").is_some()
@@ -101,6 +103,7 @@ fn new_identity_inherits_entries() {
             data(node, &["show", &format!("{old_id}/rufbus")])["publisher"]["id"] == new_id.as_str()
         });
     }
+    assert_eq!(data(new, &["show", "rufbus"])["recalled"], true);
     let taken = new
         .run(&["publish", "--from", "celle", "--yes", "--json"])
         .ok()

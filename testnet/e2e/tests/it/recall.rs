@@ -179,9 +179,8 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     }
 
     std::fs::write(maker.home.join("drafts/kuubu/daten/eins.txt"), "2").unwrap();
-    let problems = maker.publish().to_string();
-    assert!(problems.contains("files_same_version"), "{problems}");
-    wait_message(behind, "files_changed");
+    let refused = maker.publish_with(&["--yes", "--json"]);
+    assert!(refused.stdout.contains("version_used"), "{refused:?}");
     let release = DRAFT.replace("2.1.0", "2.2.0") + "release_notes = \"Anmeldung berichtigt.\"\n";
     maker.write_draft("kuubu", &release);
     maker.publish();

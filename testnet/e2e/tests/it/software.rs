@@ -95,7 +95,7 @@ pub(crate) fn assert_says(output: &CommandOutput, phrases: &[&str]) {
 }
 
 #[track_caller]
-fn assert_refused(output: &CommandOutput, phrases: &[&str]) {
+pub(crate) fn assert_refused(output: &CommandOutput, phrases: &[&str]) {
     assert_ne!(output.code, 0, "{output:?}");
     assert_says(output, phrases);
 }
@@ -428,6 +428,8 @@ fn random_trees_come_back_unchanged() {
         let line = "publish . --title Baum --type software --licence MIT --yes";
         run(&town.nodes[0], source.path(), line).ok();
         prop_assert_eq!(read_tree(download(&town.nodes[0], "uelzen/baum").path()), tree);
+        // Otherwise the next tree would need a version.
+        town.nodes[0].withdraw("baum", "mistake");
     });
 }
 

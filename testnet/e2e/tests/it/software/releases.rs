@@ -205,7 +205,7 @@ fn one_version_can_be_recalled_alone() {
         release(node, &source, fix).ok();
         download(node, REF);
     }
-    assert_refused(&recall(node, "<01.06.2026"), &["could be misread"]);
+    assert_refused(&recall(node, "<2026-06"), &["could be misread"]);
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn preview_marks_only_what_was_inserted() {
             .collect();
         fs::write(
             town.folder().join("liste.toml"),
-            format!("{DRAFT}files = [{}]", files.join(",")),
+            format!("{DRAFT}files = [{}]", files.join(",")).replace("version = '1.0'", ""),
         )
         .unwrap();
         run(&town.nodes[0], town.folder(), "publish liste.toml --yes")

@@ -1,8 +1,11 @@
 //! An earlier build of the program in one network with this one.
 
 use crate::compromised_keys::{publish_asset, wait_version};
-use crate::software::{FIRST_RELEASE, REF, assert_says, checkout, differences, download, run, sh};
-use crate::town::{Node, PROGRAM, Town};
+use crate::release_names::{GUIDE, RECALLED_FILES, recall, share, shown};
+use crate::software::{
+    FIRST_RELEASE, REF, assert_refused, assert_says, checkout, differences, download, run, sh,
+};
+use crate::town::{Node, PROGRAM, Town, wait_for};
 
 #[test]
 #[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
@@ -84,6 +87,53 @@ fn earlier_node_passes_on_software_documents_and_services() {
     );
     let service = adopter.run(&["show", "uelzen/service"]);
     assert_says(&service, &["über mindestens zwei Jahre", "2,400"]);
+}
+
+#[test]
+#[ignore = "`.ci/long upgrade` builds the earlier program and runs this"]
+fn recalls_work_across_an_upgrade() {
+    let earlier = std::env::var_os("TEST_EARLIER_PROGRAM").expect("the earlier program's path");
+    let mut town = Town::unfounded(2);
+    for node in &mut town.nodes {
+        node.program = earlier.clone().into();
+        node.uses_processes = true;
+    }
+    town.found(|_, node| format!("/ip4/127.0.0.1/tcp/{}", node.port));
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [maker, adopter] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    share(maker, "alt", "--version 1.0").ok();
+    recall(maker, &["--versions", "=1.0"]).ok();
+    let signed = shown(maker)["digest"].take();
+
+    maker.stop();
+    maker.program = PROGRAM.into();
+    maker.start();
+    maker.wait_ready();
+    share(maker, "alt", "").ok();
+    assert_eq!(shown(maker)["digest"], signed);
+    assert_refused(&share(maker, "neu", ""), &["with other files"]);
+    assert_refused(&share(maker, "alt", "--version 1.1"), RECALLED_FILES);
+
+    share(maker, "neu", "--version 1.1").ok();
+    share(maker, "neu", "--version 1.2").ok();
+    wait_version(adopter, GUIDE, "1.2");
+    adopter.run(&["adopt", GUIDE, "--yes"]).ok();
+    let is_warned = || adopter.failing_checks().contains(&"recalled".to_owned());
+    assert!(!is_warned());
+
+    // The adopter has the same files under another version.
+    recall(maker, &["--versions", "=1.1"]).ok();
+    wait_for("the warning", is_warned);
+
+    recall(maker, &[]).ok();
+    assert_refused(&share(maker, "alt", "--version 1.3"), RECALLED_FILES);
+    share(maker, "berichtigt", "--version 1.2.1").ok();
+    wait_version(adopter, GUIDE, "1.2.1");
+    adopter.run(&["adopt", GUIDE, "--update", "--yes"]).ok();
+    assert!(!is_warned());
 }
 
 /// Lets each county publish an asset, which the others adopt with its file. Returns the assets.
