@@ -53,7 +53,8 @@ pub use partial::{PartialFile, ReceiveError};
 pub use scan::{Progress, ScannedFile, list, open_beneath, scan};
 pub use scan_error::ScanError;
 pub use store::{
-    Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, Retention,
-    RoomError, SliceError, claimed_bytes, read_all, read_complete, read_manifest, stored_path,
+    Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, RequestStamp,
+    Retention, RoomError, SliceError, claimed_bytes, read_all, read_complete, read_manifest,
+    stored_path,
 };
 pub use write_error::WriteError;

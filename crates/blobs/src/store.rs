@@ -13,7 +13,8 @@ mod retention;
 
 pub use checksum::ReadError;
 pub use record::{
-    Audience, FileSet, Kept, Purpose, Retention, claimed_bytes, read_all, read_manifest,
+    Audience, FileSet, Kept, Purpose, RequestStamp, Retention, claimed_bytes, read_all,
+    read_manifest,
 };
 pub use retention::{Limits, RoomError};
 

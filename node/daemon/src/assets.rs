@@ -21,7 +21,7 @@ mod session;
 mod stewardship;
 
 pub(crate) use archive::Archive;
-pub(crate) use fetch::FileSelection;
+pub(crate) use fetch::{FetchCause, FileSelection};
 pub(crate) use handover::Uploads;
 pub(crate) use serving::FileServer;
 

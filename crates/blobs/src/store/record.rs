@@ -54,19 +54,14 @@ pub enum Purpose {
     Stewarded {
         position: u8,
     },
-    /// A user has asked for the files, or is about to publish them. `since` is set later.
-    Requested {
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        since: Option<u64>,
-    },
+    /// The set came with a user's request, and the node has found no other reason to keep it.
+    Unassigned,
     Adopted,
     Own,
 }
 
 impl Purpose {
-    pub const REQUESTED: Self = Self::Requested { since: None };
-
-    /// Whether the files are kept for others. Only these count against the quotas and are evicted.
+    /// Whether the files are kept for others.
     pub const fn is_copy(self) -> bool {
         matches!(
             self,
@@ -82,9 +77,18 @@ impl Purpose {
                 is_publisher_silent,
             } => (1, is_publisher_silent.into()),
             Self::Stewarded { position } => (2, (u8::MAX - position).into()),
-            Self::Requested { .. } | Self::Adopted | Self::Own => (3, 0),
+            Self::Unassigned | Self::Adopted | Self::Own => (3, 0),
         }
     }
+}
+
+/// Marks a file set that a user has recently asked for, or is about to publish.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+pub struct RequestStamp {
+    /// Unix seconds. The node's next round fills them in, so that restored files do not expire before
+    /// the node has run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<u64>,
 }
 
 /// The peers to which a file set is served.
@@ -99,10 +103,18 @@ pub enum Audience {
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Retention {
     pub purpose: Purpose,
+    pub requested: Option<RequestStamp>,
     /// Whether the entry was erased or blocked. The mark outlasts a new entry under the same slug.
     pub is_erased: bool,
     /// Not persisted: nothing is served after a start until the node has decided again.
     pub audience: Audience,
+}
+
+impl Retention {
+    /// Whether the set counts against the quotas, and may have to make room for another.
+    pub const fn is_evictable(self) -> bool {
+        self.purpose.is_copy() && self.requested.is_none()
+    }
 }
 
 /// A file set that is kept, though perhaps without all of its files.
@@ -143,10 +155,22 @@ struct Record {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     valid: Option<bool>,
     erased: bool,
-    purpose: Purpose,
+    purpose: StoredPurpose,
     manifest: ByteBuf,
     received: u64,
     publisher: PublisherId,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    requested: Option<RequestStamp>,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(untagged)]
+enum StoredPurpose {
+    Current(Purpose),
+    /// Up to 0.11, a request took the place of the purpose.
+    Legacy {
+        requested: RequestStamp,
+    },
 }
 
 /// Reads the manifest of the file set `id` without opening the store in `folder`. Returns `None` if
@@ -193,6 +217,10 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
     let held = files
         .filter(|(_, is_held)| **is_held == 1)
         .map(|(file, _)| file.into());
+    let (purpose, requested) = match record.purpose {
+        StoredPurpose::Current(purpose) => (purpose, record.requested),
+        StoredPurpose::Legacy { requested } => (Purpose::Unassigned, Some(requested)),
+    };
 
     let kept = Kept {
         set: FileSet {
@@ -201,7 +229,8 @@ fn decode(bytes: &[u8]) -> Option<(Kept, Manifest)> {
             manifest: manifest.digest(),
         },
         retention: Retention {
-            purpose: record.purpose,
+            purpose,
+            requested,
             is_erased: record.erased,
             audience: Audience::Nobody,
         },
@@ -225,10 +254,11 @@ pub(super) fn write(folder: &Path, kept: &Kept, manifest: &Manifest) -> Result<(
         slug: kept.set.slug.clone(),
         valid: kept.valid,
         erased: kept.retention.is_erased,
-        purpose: kept.retention.purpose,
+        purpose: StoredPurpose::Current(kept.retention.purpose),
         manifest: ByteBuf::from(manifest.encode()),
         received: kept.received,
         publisher: kept.set.publisher,
+        requested: kept.retention.requested,
     };
 
     let path = path(folder, &kept.set.id());

@@ -15,7 +15,7 @@ use kreisnetz_identity::{Digest, PublisherId};
 use rustix::fs::statvfs;
 
 use super::record::{
-    self, Audience, FileSet, Kept, Purpose, Retention, claimed_bytes, fingerprint,
+    self, Audience, FileSet, Kept, Purpose, RequestStamp, Retention, claimed_bytes, fingerprint,
 };
 use super::{BlobStore, lock, sync_folder};
 use crate::ReceiveError;
@@ -80,7 +80,7 @@ impl BlobStore {
     }
 
     /// Starts to keep a file set. The files that are held for other versions of the entry are held
-    /// for this one too. An existing record changes only for a user's request, or if it is damaged.
+    /// for this one too. An existing record keeps its purpose, and is rewritten if it is damaged.
     pub fn keep(
         &self,
         set: &FileSet,
@@ -89,22 +89,39 @@ impl BlobStore {
     ) -> Result<(), WriteError> {
         let mut records = lock(&self.kept);
         let id = set.id();
-        let mut kept = match records.get(&id) {
-            Some(_)
-                if purpose != Purpose::REQUESTED && record::read(&self.folder, &id)?.is_some() =>
-            {
-                return Ok(());
-            }
+        let kept = match records.get(&id) {
+            Some(_) if record::read(&self.folder, &id)?.is_some() => return Ok(()),
             Some(kept) => kept.clone(),
             None => new_record(&records, set, manifest, purpose),
         };
-        kept.retention.purpose = purpose;
+        self.save_with_orphans(&mut records, kept, manifest)
+    }
+
+    /// Stamps a file set as requested by a user, and starts to keep it if it is new.
+    pub fn request(&self, set: &FileSet, manifest: &Manifest) -> Result<(), WriteError> {
+        let mut records = lock(&self.kept);
+        let mut kept = match records.get(&set.id()) {
+            Some(kept) => kept.clone(),
+            None => new_record(&records, set, manifest, Purpose::Unassigned),
+        };
+        kept.retention.requested = Some(RequestStamp { since: None });
+        self.save_with_orphans(&mut records, kept, manifest)
+    }
+
+    /// Saves a record. If it replaces a lost one, it takes back the files which that one left behind.
+    fn save_with_orphans(
+        &self,
+        records: &mut Records,
+        mut kept: Kept,
+        manifest: &Manifest,
+    ) -> Result<(), WriteError> {
+        let id = kept.set.id();
         let mut lost = lock(&self.lost);
         if lost.ids.contains(&id) {
             kept.hold(manifest, |blob| lost.orphans.contains(blob));
         }
 
-        self.save(&mut records, kept, manifest)?;
+        self.save(records, kept, manifest)?;
         lost.ids.remove(&id);
         Ok(())
     }
@@ -132,19 +149,22 @@ impl BlobStore {
         self.update(&mut records, id, |kept, _| kept.retention = next)
     }
 
-    /// Turns all requested file sets of an entry into [`Purpose::Own`].
+    /// Removes the stamps of an entry's file sets. Those without a purpose become [`Purpose::Own`].
     pub fn mark_own(&self, publisher: PublisherId, slug: &Slug) -> Result<(), WriteError> {
         let mut records = lock(&self.kept);
         let requested: Vec<Digest> = records
             .iter()
             .filter(|(_, kept)| kept.set.publisher == publisher && kept.set.slug == *slug)
-            .filter(|(_, kept)| matches!(kept.retention.purpose, Purpose::Requested { .. }))
+            .filter(|(_, kept)| kept.retention.requested.is_some())
             .map(|(id, _)| *id)
             .collect();
 
         for id in &requested {
             self.update(&mut records, id, |kept, _| {
-                kept.retention.purpose = Purpose::Own;
+                kept.retention.requested = None;
+                if kept.retention.purpose == Purpose::Unassigned {
+                    kept.retention.purpose = Purpose::Own;
+                }
             })?;
         }
         Ok(())
@@ -260,7 +280,11 @@ impl BlobStore {
         let bytes = blob.offset(groups.end) - blob.offset(groups.start);
         let purpose = lock(&self.kept).get_mut(id).map(|kept| {
             kept.received = kept.claimed.min(kept.received + bytes);
-            kept.retention.purpose
+            // A user's download is not limited by the total, even if the set is also a copy.
+            match kept.retention.requested {
+                Some(_) => Purpose::Unassigned,
+                None => kept.retention.purpose,
+            }
         });
         if let Some(purpose) = purpose {
             self.make_room(purpose, 0)?;
@@ -404,6 +428,7 @@ fn new_record(records: &Records, set: &FileSet, manifest: &Manifest, purpose: Pu
         set: set.clone(),
         retention: Retention {
             purpose,
+            requested: None,
             is_erased: false,
             audience: Audience::Everybody,
         },
@@ -422,7 +447,7 @@ fn new_record(records: &Records, set: &FileSet, manifest: &Manifest, purpose: Pu
 fn sum_of_copies(records: &Records, size: impl Fn(&Kept) -> u64) -> u64 {
     let copies = records
         .values()
-        .filter(|kept| kept.retention.purpose.is_copy());
+        .filter(|kept| kept.retention.is_evictable());
     copies.map(size).sum()
 }
 
@@ -439,7 +464,7 @@ fn victims(
         |kept: &Kept| excess > 0 && priority(kept) < purpose.priority() && size(kept) > 0;
     let mut candidates: Vec<_> = records
         .iter()
-        .filter(|(_, kept)| is_candidate(kept))
+        .filter(|(_, kept)| kept.retention.is_evictable() && is_candidate(kept))
         .collect();
     candidates.sort_by_key(|(_, kept)| priority(kept));
 

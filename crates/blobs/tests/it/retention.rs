@@ -1,6 +1,8 @@
 //! File sets: what they hold, the quotas, eviction and garbage collection.
 
-use kreisnetz_blobs::{Blob, BlobStore, FileSet, ManifestSummary, Purpose, Retention, RoomError};
+use kreisnetz_blobs::{
+    Blob, BlobStore, FileSet, ManifestSummary, Purpose, RequestStamp, Retention, RoomError,
+};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_identity::{Digest, PublisherId};
 
@@ -38,6 +40,12 @@ fn receive(store: &BlobStore, entry: (u8, &str), bytes: &[u8], purpose: Purpose)
     store.hold(&id, &[file]).unwrap();
     store.finish(&[file]).unwrap();
     id
+}
+
+fn request(store: &BlobStore, id: &Digest) {
+    let set = store.get(id).unwrap().set;
+    let manifest = store.manifest(id).unwrap().unwrap();
+    store.request(&set, &manifest).unwrap();
 }
 
 fn discard(store: &BlobStore, id: &Digest) {
@@ -187,14 +195,51 @@ fn stale_decision_does_not_undo_a_request() {
     let store = &fixture.store;
     let id = receive(store, (1, "kuubu"), &bytes, FIFTH);
     let seen: Retention = store.get(&id).unwrap().retention;
-    keep(
-        store,
-        (1, "kuubu"),
-        &manifest(&[("a", &bytes)]),
-        Purpose::REQUESTED,
-    );
+    request(store, &id);
     store.set_retention(&id, seen, None).unwrap();
     assert!(store.holds(&id, &blob(&bytes)));
+}
+
+#[test]
+fn request_protects_a_copy_and_leaves_its_purpose() {
+    let fixture = TestStore::empty();
+    let id = receive(&fixture.store, (1, "a"), &content(1, 100), FIFTH);
+    let other = receive(
+        &fixture.store,
+        (2, "a"),
+        &content(2, 100),
+        Purpose::Stewarded { position: 1 },
+    );
+    request(&fixture.store, &id);
+
+    let fixture = fixture.reopened();
+    fixture.store.make_room(FIRST, LIMITS.total).unwrap();
+    assert_eq!(fixture.store.get(&id).unwrap().retention.purpose, FIFTH);
+    assert!(fixture.store.get(&other).is_none());
+}
+
+#[test]
+fn reads_requests_of_earlier_releases() {
+    let purposes: [(&[u8], _); 2] = [
+        (b"\xa1\x69requested\xa0", None),
+        (b"\xa1\x69requested\xa1\x65since\x07", Some(7)),
+    ];
+    for (purpose, since) in purposes {
+        let fixture = TestStore::empty();
+        let id = receive(&fixture.store, (1, "a"), b"1", Purpose::Own);
+        let path = fixture.folder.path().join("kept").join(id.to_string());
+        let mut record = std::fs::read(&path).unwrap();
+        let start = record
+            .windows(4)
+            .position(|bytes| bytes == b"\x63own")
+            .unwrap();
+        record.splice(start..start + 4, purpose.iter().copied());
+        std::fs::write(&path, record).unwrap();
+
+        let retention = fixture.reopened().store.get(&id).unwrap().retention;
+        assert_eq!(retention.purpose, Purpose::Unassigned);
+        assert_eq!(retention.requested, Some(RequestStamp { since }));
+    }
 }
 
 #[test]

@@ -57,6 +57,24 @@ impl FileSelection {
     }
 }
 
+/// Why files are fetched. Neither cause changes the purpose of a set that is kept already.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum FetchCause {
+    /// A user has asked for the files, so the set gets a stamp.
+    Request,
+    Keep(Purpose),
+}
+
+impl FetchCause {
+    /// Returns the purpose with which the fetch competes for room.
+    const fn purpose(self) -> Purpose {
+        match self {
+            Self::Request => Purpose::Unassigned,
+            Self::Keep(purpose) => purpose,
+        }
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(crate) struct FetchOutcome {
     pub(crate) manifest: Manifest,
@@ -139,17 +157,17 @@ impl Assets {
         selection: &FileSelection,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
-        // Own files that are requested count as unsigned, and would outlast a withdrawal.
-        let purpose = if asset.subject.0 == self.store_view.membership().own {
-            Purpose::Own
+        // Own files with a stamp count as unsigned, and would outlast an erasure.
+        let cause = if asset.subject.0 == self.store_view.membership().own {
+            FetchCause::Keep(Purpose::Own)
         } else {
-            Purpose::REQUESTED
+            FetchCause::Request
         };
 
         let deadline = Instant::now() + self.spread_time_left(&asset.subject.0);
         let mut pause = RETRY_INTERVAL;
         loop {
-            let result = self.fetch(asset, selection, purpose, progress).await;
+            let result = self.fetch(asset, selection, cause, progress).await;
             let has_no_holder = result
                 .as_ref()
                 .is_err_and(|failure| failure.code() == ErrorCode::NoHolder);
@@ -198,11 +216,12 @@ impl Assets {
         &self,
         asset: &AssetFiles,
         selection: &FileSelection,
-        purpose: Purpose,
+        cause: FetchCause,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchOutcome, Failure> {
         let id = asset.id();
         let publisher = asset.subject.0;
+        let purpose = cause.purpose();
         if purpose.is_copy() && self.store.get(&id).is_none() {
             let asset = asset.clone();
             self.run_blocking(move |assets| assets.admit_copy(&asset, purpose))
@@ -214,7 +233,7 @@ impl Assets {
         let files = manifest.clone();
         let wanted = selection.clone();
         let (missing, missing_bytes) = self
-            .run_blocking(move |assets| assets.prepare(id, &set, &files, &wanted, purpose))
+            .run_blocking(move |assets| assets.prepare(id, &set, &files, &wanted, cause))
             .await?;
 
         let total = distinct_bytes(&manifest, selection);
@@ -261,8 +280,9 @@ impl Assets {
         set: &FileSet,
         manifest: &Manifest,
         selection: &FileSelection,
-        purpose: Purpose,
+        cause: FetchCause,
     ) -> Result<(Vec<Missing>, u64), Failure> {
+        let purpose = cause.purpose();
         let store = &self.store;
         let failed = |error: WriteError| write_failure(&error);
 
@@ -272,7 +292,10 @@ impl Assets {
                 .make_room(purpose, 0)
                 .map_err(|error| self.no_room(set, &error))?;
         }
-        store.keep(set, manifest, purpose).map_err(failed)?;
+        match cause {
+            FetchCause::Request => store.request(set, manifest).map_err(failed)?,
+            FetchCause::Keep(_) => store.keep(set, manifest, purpose).map_err(failed)?,
+        }
         let missing = missing(store, &id, manifest, selection).map_err(failed)?;
 
         // Empty files, and those that a previous fetch received but did not finish.

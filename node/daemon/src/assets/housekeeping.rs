@@ -20,7 +20,7 @@ use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::Assets;
-use super::fetch::FileSelection;
+use super::fetch::{FetchCause, FileSelection};
 use kreisnetz_replica::derived::{Derived, MembershipView};
 use kreisnetz_replica::files::AssetFiles;
 use kreisnetz_replica::storage::throttle;
@@ -294,8 +294,9 @@ impl Assets {
         for (asset, purpose) in assets {
             let (progress, _) = watch::channel(FetchProgress::default());
             let entry = self.name(&asset.set());
+            let cause = FetchCause::Keep(*purpose);
             match self
-                .fetch(asset, &FileSelection::All, *purpose, &progress)
+                .fetch(asset, &FileSelection::All, cause, &progress)
                 .await
             {
                 Ok(_) if self.damaged.borrow().contains(&asset.id()) => {

@@ -10,6 +10,9 @@
 //!
 //! Copies are kept only while there is space. Own files outlast any head that this machine did not
 //! sign until it is acknowledged, since `recover` needs them.
+//!
+//! A user's request only stamps a set. For a week, such a set is neither evicted nor dropped, unless
+//! its entry is erased or blocked.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::PoisonError;
@@ -17,7 +20,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::{Audience, FileSet, Kept, Purpose, Retention};
+use kreisnetz_blobs::{Audience, FileSet, Kept, Purpose, RequestStamp, Retention};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::Slug;
@@ -81,7 +84,7 @@ struct Standing {
     is_live: bool,
     /// The purpose for which this node should fetch the set.
     wanted: Option<Purpose>,
-    /// When a user requested the files, if that is why they are kept.
+    /// When a user requested the files, unless that has expired.
     requested_since: Option<u64>,
     is_own: bool,
     is_member: bool,
@@ -115,7 +118,9 @@ impl Standing {
                 since: self.now.as_seconds(),
             });
         };
-        let is_kept = self.is_former || (self.is_member && age(since, self.now) < RETIRED_SECONDS);
+        let is_kept = self.is_former
+            || self.requested_since.is_some()
+            || (self.is_member && age(since, self.now) < RETIRED_SECONDS);
         is_kept.then_some(before)
     }
 }
@@ -400,8 +405,14 @@ impl Assets {
         let purpose = self
             .lasting_purpose(id, kept, facts, &standing)
             .or_else(|| self.temporary_purpose(kept, &standing))?;
+        let requested_since = match purpose {
+            // The signature or the adoption that the files were waiting for has come.
+            Purpose::Own | Purpose::Adopted => None,
+            _ => standing.requested_since,
+        };
         Some(Retention {
             purpose,
+            requested: requested_since.map(|since| RequestStamp { since: Some(since) }),
             is_erased: standing.is_erased,
             audience: standing.audience(),
         })
@@ -415,10 +426,10 @@ impl Assets {
 
         let is_own = set.publisher == membership.own;
         let is_member = membership.is_member_or_own(&set.publisher);
-        let requested_since = match retention.purpose {
-            Purpose::Requested { since } => Some(since.unwrap_or(now.as_seconds())),
-            _ => None,
-        };
+        let requested_since = retention
+            .requested
+            .map(|stamp| stamp.since.unwrap_or(now.as_seconds()))
+            .filter(|since| age(*since, now) < REQUESTED_SECONDS);
         let is_fresh = requested_since.is_some_and(|since| age(since, now) < UNSIGNED_SECONDS);
 
         Standing {
@@ -449,14 +460,15 @@ impl Assets {
         if standing.wanted == Some(Purpose::Own) {
             return Some(Purpose::Own);
         }
-        // `recover` needs the own files until the alarm is acknowledged.
-        if standing.is_own && facts.is_alarmed && !before.is_copy() {
-            return Some(before);
-        }
-        // Newly published files count as requested until their first round.
-        let was_current = before == Purpose::Own || standing.requested_since.is_some();
-        if standing.is_own && was_current && self.is_signed(set) {
-            return Some(Purpose::Own);
+        // Newly published files have only their stamp until their first round.
+        if standing.is_own && !kept.retention.is_evictable() {
+            // `recover` needs the own files until the alarm is acknowledged.
+            if facts.is_alarmed {
+                return Some(before);
+            }
+            if self.is_signed(set) {
+                return Some(Purpose::Own);
+            }
         }
 
         let OwnAdoptions {
@@ -478,16 +490,16 @@ impl Assets {
         if standing.is_erased && !standing.is_unsigned {
             return None;
         }
-        if let Some(since) = standing.requested_since {
-            if age(since, standing.now) < REQUESTED_SECONDS {
-                return Some(Purpose::Requested { since: Some(since) });
-            }
-            if kept.valid != Some(true) || !self.is_last_copy(&kept.set) {
-                return standing.wanted;
-            }
-        }
         if standing.wanted.is_some() {
             return standing.wanted;
+        }
+        if kept.retention.purpose == Purpose::Unassigned {
+            if standing.requested_since.is_some() {
+                return Some(Purpose::Unassigned);
+            }
+            if kept.valid != Some(true) || !self.is_last_copy(&kept.set) {
+                return None;
+            }
         }
         if !standing.is_live {
             return standing.retired_purpose(kept.retention.purpose);

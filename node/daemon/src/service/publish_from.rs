@@ -2,7 +2,6 @@
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
-use kreisnetz_blobs::Purpose;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::derived::Subject;
@@ -10,7 +9,7 @@ use kreisnetz_replica::files::{AssetFiles, OwnFiles};
 use tokio::sync::watch;
 
 use super::Node;
-use crate::assets::FileSelection;
+use crate::assets::{FetchCause, FileSelection};
 
 /// Files that cannot be fetched are reported as warnings.
 pub(super) async fn run(
@@ -63,7 +62,7 @@ async fn copy_files(node: &Node, original: Subject, copy: &Entry) -> Result<(), 
     let progress = watch::Sender::default();
     let fetched = node
         .assets
-        .fetch(&source, &FileSelection::All, Purpose::REQUESTED, &progress);
+        .fetch(&source, &FileSelection::All, FetchCause::Request, &progress);
     let manifest = fetched.await?.manifest;
 
     blocking(move || {

@@ -45,11 +45,10 @@ pub(super) fn saved_sets(own: &[AssetFiles], foreign: &[ForeignSet]) -> Vec<Save
         with_files: true,
     });
     let foreign = foreign.iter().filter_map(|foreign| {
-        // A copy would be dropped before its catalog has come back from the network.
         let purpose = if foreign.adopted {
             Purpose::Adopted
         } else {
-            Purpose::REQUESTED
+            Purpose::Unassigned
         };
         Some(SavedSet {
             set: foreign.set()?,
@@ -167,7 +166,11 @@ impl VerifiedBackup {
             };
             let id = set.id();
             if store.manifest(&id).map_err(failed)?.is_none() {
-                store.keep(&set, manifest, purpose).map_err(failed)?;
+                match purpose {
+                    // Without a stamp, a copy would be dropped before its catalog has come back.
+                    Purpose::Unassigned => store.request(&set, manifest).map_err(failed)?,
+                    _ => store.keep(&set, manifest, purpose).map_err(failed)?,
+                }
             }
             store.hold(&id, &imported).map_err(failed)?;
             // Each member was chosen by its SHA-256, and verified by its BLAKE3.

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use kreisnetz_api::KeptFiles;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_blobs::{FileSet, Purpose, read_all, read_manifest};
+use kreisnetz_blobs::{FileSet, read_all, read_manifest};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::files::write_failure;
@@ -69,12 +69,13 @@ pub(super) fn select(
         .map_err(|error| write_failure(&error))?
         .into_iter()
         .collect();
-    records.sort_by_key(|(_, kept)| (kept.retention.purpose != Purpose::Adopted, kept.size()));
+    let is_adopted = |id: &Digest| files.adopted.contains(&id.to_string());
+    records.sort_by_cached_key(|(id, kept)| (!is_adopted(id), kept.size()));
 
     let mut selected = Vec::new();
     let mut left_out = Vec::new();
     for (id, kept) in records {
-        let adopted = files.adopted.contains(&id.to_string());
+        let adopted = is_adopted(&id);
         let with_files = files.irreplaceable.contains(&id.to_string());
         if !adopted && !with_files {
             continue;

@@ -250,7 +250,7 @@ impl QueryView {
             for kept in files
                 .kept
                 .values()
-                .filter(|kept| kept.retention.purpose.is_copy())
+                .filter(|kept| kept.retention.is_evictable())
             {
                 *sizes.entry(kept.set.publisher).or_default() += kept.size();
             }

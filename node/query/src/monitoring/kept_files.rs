@@ -5,9 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::{KeptFiles, args};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
+use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::{Home, backup_files};
-use kreisnetz_identity::PublisherId;
+use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
+use kreisnetz_replica::files::AssetFiles;
 
 use crate::QueryView;
 use crate::monitoring::copies::{LISTED_MAX, LOW_COPIES_GRACE_SECONDS};
@@ -66,14 +69,16 @@ impl QueryView {
             ..KeptFiles::default()
         };
         let possible = self.possible_copies();
+        let adopted = self.adopted_sets();
 
         for (id, kept) in &files.kept {
             let Kept { set, retention, .. } = kept;
-            let is_adopted = retention.purpose == Purpose::Adopted;
+            let is_adopted = retention.purpose == Purpose::Adopted || adopted.contains(id);
             if is_adopted && retention.is_erased {
                 fail(CheckId::FilesToDelete, set);
             }
-            if self.is_removed(kept) {
+            let is_retired = !is_adopted && matches!(retention.purpose, Purpose::Retired { .. });
+            if is_retired || self.is_removed(kept) {
                 continue;
             }
 
@@ -121,6 +126,22 @@ impl QueryView {
         Survey { figures, failed }
     }
 
+    /// Returns the sets that we have adopted from others. Their records say so only after the node's
+    /// next round, and a backup may be taken before that.
+    fn adopted_sets(&self) -> BTreeSet<Digest> {
+        let own = self.membership.own;
+        self.derived
+            .adoptions_by(own)
+            .filter(|(_, adoption)| adoption.stage != Stage::Ended && adoption.target.0 != own)
+            .filter_map(|(_, adoption)| {
+                let version = self.derived.versions.digest(adoption)?;
+                let bytes = self.reader.entry(&version).ok()??;
+                let entry = Entry::parse(&bytes).ok()?;
+                Some(AssetFiles::from_entry(adoption.target.0, &entry)?.id())
+            })
+            .collect()
+    }
+
     /// Returns the number of confirmed copies, unless it has only just fallen or the audit is too old.
     fn settled_copies(&self, audit: &Audit) -> Option<usize> {
         if audit
@@ -132,11 +153,10 @@ impl QueryView {
         audit.copies(&self.derived, &self.membership, self.now)
     }
 
-    /// Whether the set is retired, erased or blocked. The record of a stopped node may not say so yet.
+    /// Whether the set is erased or blocked. The record of a stopped node may not say so yet.
     fn is_removed(&self, Kept { set, retention, .. }: &Kept) -> bool {
         let leaf = self.reader.leaf(&set.publisher, &set.slug).ok().flatten();
-        matches!(retention.purpose, Purpose::Retired { .. })
-            || retention.is_erased
+        retention.is_erased
             || leaf.is_some_and(|leaf| leaf.is_erased())
             || self.membership.blocks_catalog(&set.publisher)
             || self

@@ -98,7 +98,7 @@ impl OwnFiles {
         // Hold the files first, so that garbage collection leaves them alone.
         let held = self
             .store
-            .keep(&set, manifest, Purpose::REQUESTED)
+            .request(&set, manifest)
             .and_then(|()| self.store.hold(&set.id(), &blobs));
         held.map_err(|error| write_failure(&error))?;
 

@@ -5,11 +5,13 @@ mod years;
 use std::fs;
 use std::os::unix::fs::FileExt;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use serde_json::Value;
 
 use crate::assets::{DRAFT, random_bytes};
-use crate::compromised_keys::{publish_asset, wait_version};
+use crate::compromised_keys::{publish_asset, retained_for, wait_version};
+use crate::retention::has_file;
 use crate::software::{assert_says, download};
 use crate::town::{COUNTIES, CommandOutput, Node, Town, wait_for};
 
@@ -242,6 +244,54 @@ fn adopted_files_are_fetched_again_and_backed_up_once_superseded() {
     let saved = download(adopter, &format!("{ASSET}@2.1.0"));
     let found = crate::software::sh(saved.path(), "find . -name daten.bin -size +300k");
     assert!(found.contains("daten.bin"));
+}
+
+/// Lets the second node adopt [`ASSET`] 2.1.0, which 3.0.0 then replaces.
+fn adopt_and_supersede(nodes: &mut [Node]) {
+    set(&nodes[1], "backup.dir", "backups");
+    start(nodes);
+    publish(&nodes[0], "kuubu", BYTES);
+    wait_version(&nodes[1], ASSET, "2.1.0");
+    nodes[1].run(&["adopt", ASSET, "--yes"]).ok();
+    publish_asset(&nodes[0], "kuubu", "3.0.0");
+    wait_version(&nodes[1], ASSET, "3.0.0");
+}
+
+/// Deletes the file of [`ASSET`] at a stopped node, and expects `backup` to bring it back.
+#[track_caller]
+fn assert_restores_file(node: &Node, backup: &str) {
+    fs::remove_file(stored(node, BYTES).unwrap()).unwrap();
+    node.run(&["backup", "restore", backup, "--files-only"])
+        .ok();
+    assert!(is_intact(node, BYTES));
+}
+
+#[test]
+fn download_leaves_the_adopted_version_in_the_backup() {
+    let mut town = Town::founded(2);
+    adopt_and_supersede(&mut town.nodes);
+    let adopter = &mut town.nodes[1];
+    wait_for("the next round", || has_file(adopter, "3.0.0"));
+
+    download(adopter, &format!("{ASSET}@2.1.0"));
+    assert_eq!(retained_for(adopter, "Adopted").len(), 1);
+    let backup = file_of(&back_up(adopter).ok());
+
+    adopter.stop();
+    assert_restores_file(adopter, &backup);
+}
+
+#[test]
+fn backup_has_files_that_were_only_just_adopted() {
+    let mut town = Town::founded(2);
+    // No round gets to record the adoption.
+    town.nodes[1].timing.round_pause = Duration::from_secs(3_600);
+    adopt_and_supersede(&mut town.nodes);
+    let adopter = &mut town.nodes[1];
+    adopter.stop();
+
+    let backup = file_of(&back_up(adopter).ok());
+    assert_restores_file(adopter, &backup);
 }
 
 #[test]
