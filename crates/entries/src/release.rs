@@ -19,6 +19,8 @@ pub const DIGESTS_FIELD: &str = "release_digests";
 pub const DIGESTS_MAX: usize = 32;
 /// The name of files that were published without a version.
 pub const FIRST_EDITION: &str = "0";
+/// The reason of the recalls that a recovery signs. They are recognised by it, so it must not change.
+pub const THEFT_REASON: &str = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
 
 pub(crate) const HISTORY_FIELD: &str = "earlier_releases";
 /// The size from which earlier releases lose their notes, which leaves most of an entry to its author.

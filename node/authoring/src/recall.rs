@@ -9,7 +9,9 @@ use kreisnetz_entries::entry::Conformance;
 use kreisnetz_entries::entry::{Entry, EntryRef, Version};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::person;
-use kreisnetz_entries::release::{DIGESTS_FIELD, DIGESTS_MAX, FIRST_EDITION, Release};
+use kreisnetz_entries::release::{
+    DIGESTS_FIELD, DIGESTS_MAX, FIRST_EDITION, Release, THEFT_REASON,
+};
 use kreisnetz_entries::schema::ValidationContext;
 use kreisnetz_entries::schema::{self, VERSION};
 use kreisnetz_entries::tree::{Tree, TreeMap};
@@ -24,8 +26,6 @@ use kreisnetz_home::store::read_failure;
 
 /// Maximum number of bytes of the recalled entry's slug that are reused in the slug of the recall.
 const STEM_BYTES_MAX: usize = 46;
-/// The reason of the recalls that a recovery signs. They are recognised by it, so it must not change.
-const THEFT_REASON: &str = "Diese Fassung wurde mit einem entwendeten Schlüssel veröffentlicht und stammt nicht von uns. Bitte verwenden Sie ihre Dateien nicht.";
 
 impl<N: Announce> Authoring<N> {
     /// Publishes or lifts a recall of one of our entries. A dry run only returns the plan.
@@ -317,11 +317,6 @@ pub fn theft_recall(
     let mut root = new_recall(recall_slug(about, &body), body, &today);
     root.insert("modified", today);
     Tree::Map(root).encode()
-}
-
-/// Whether a recovery has signed `recall`. It then means a thief's files, even under a name of ours.
-pub(crate) fn is_about_theft(recall: &Entry) -> bool {
-    recall.body().and_then(|body| body.get("reason")) == Some(&german_text(THEFT_REASON))
 }
 
 fn recall_body(about: &EntryRef, names: &VersionNames, reason: &str) -> TreeMap {

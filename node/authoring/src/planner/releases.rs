@@ -10,13 +10,12 @@ use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::release::{FIRST_EDITION, Release};
+use kreisnetz_entries::release::{FIRST_EDITION, Release, THEFT_REASON};
 use kreisnetz_entries::schema::Path;
 use kreisnetz_replica::derived::Recall;
 
 use super::Planner;
 use crate::files::located;
-use crate::recall::is_about_theft;
 
 /// An entry that may bring a new release.
 pub(super) struct Candidate<'a> {
@@ -152,6 +151,14 @@ impl Candidate<'_> {
         let problem = Problem::with_args(level, "", slug, args);
         located(self.draft, &Path::from_key("version"), problem)
     }
+}
+
+/// Whether a recovery has signed `recall`. It then means a thief's files, even under a name of ours.
+fn is_about_theft(recall: &Entry) -> bool {
+    let reason = recall
+        .body()
+        .and_then(|body| body.map("reason")?.text("de"));
+    reason == Some(THEFT_REASON)
 }
 
 /// Returns a warning if, with the planned changes, our files exceed what others keep for one publisher.
