@@ -150,8 +150,8 @@ pub(crate) const EARLIER_RELEASES_MAX: usize = 10;
 const RELEASE_DIGEST: Field = Field::optional(
     DIGEST_FIELD,
     Shape::Digest,
-    "Prüfsumme der Hauptdateien",
-    "digest of the main files",
+    "Prüfsumme, der Hauptdateien",
+    "digest, of the main files",
 )
 .set_on_publish();
 

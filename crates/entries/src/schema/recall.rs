@@ -39,8 +39,8 @@ pub(super) const RECALL: Schema = Schema {
         Field::optional(
             DIGESTS_FIELD,
             Shape::list(&Shape::Digest, DIGESTS_MAX),
-            "Prüfsummen der Hauptdateien",
-            "digests of the main files",
+            "Prüfsummen, der Hauptdateien",
+            "digests, of the main files",
         )
         .set_on_publish(),
         Field::required("reason", TEXT, "Grund", "reason"),
