@@ -13,15 +13,12 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    AdoptionsRequest, ContentRequest, FetchData, FetchProgress, FetchRequest, ManifestRequest,
-    TrustRequest, Warning,
+    ContentRequest, FetchData, FetchProgress, FetchRequest, FileOrigin, ManifestRequest, Warning,
 };
-use kreisnetz_blobs::{Export, ExportError, Purpose, read_all, read_manifest, stored_path};
-use kreisnetz_entries::manifest::{Manifest, ManifestFile};
-use kreisnetz_entries::reference::Reference;
+use kreisnetz_blobs::{Export, ExportError};
+use kreisnetz_entries::manifest::Manifest;
+use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_home::{Home, io_failure, open_file};
-use kreisnetz_query::describe_file;
 use kreisnetz_replica::bundle::chunks::{ChunkReader, into_failure};
 use kreisnetz_replica::files::hazard_failure;
 use kreisnetz_web::site::page_of;
@@ -85,11 +82,25 @@ async fn show_download(
     fetched
 }
 
-/// Returns a warning if the files are recalled.
-pub(crate) fn recall_warning(fetched: &FetchData) -> Option<Warning> {
-    fetched
-        .recalled
-        .then(|| Warning::new("recalled", Some(fetched.reference.clone())))
+/// Returns what the user must know about the fetched files.
+pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
+    let warning = |slug| Warning::new(slug, Some(fetched.reference.clone()));
+    let mut warnings = Vec::new();
+    if fetched.recalled {
+        warnings.push(warning("objection"));
+    }
+    if fetched.origin != FileOrigin::Entry {
+        warnings.push(warning("adopted_copy"));
+    }
+    if fetched.origin == FileOrigin::UnverifiedCopy {
+        warnings.push(warning("unsigned_copy"));
+    }
+    warnings
+}
+
+/// Whether the output may promise that the fetched files are genuine and fit for use.
+pub(crate) fn is_verified(fetched: &FetchData) -> bool {
+    !fetched.recalled && fetched.origin != FileOrigin::UnverifiedCopy
 }
 
 /// Saves an asset's files as the folder `to`.
@@ -99,9 +110,11 @@ pub(crate) async fn export(
     fetched: &FetchData,
     to: &Path,
 ) -> Result<(), Failure> {
+    let client = client.as_owner();
     let request = ManifestRequest {
         reference: fetched.reference.clone(),
         entry: fetched.entry.clone(),
+        despite_recall: fetched.recalled,
     };
     let Cbor(document) = client.call(&request).await?;
     let manifest = Manifest::decode(&document)
@@ -113,112 +126,15 @@ pub(crate) async fn export(
     let request = ContentRequest {
         reference: request.reference,
         entry: request.entry,
+        despite_recall: request.despite_recall,
     };
-    let source = Source::Node(client.download(&request).await?);
+    let source = client.download(&request).await?;
     write_folder(session, source, manifest, to).await
-}
-
-/// The adopted files of an erased or blocked entry. The node hands them to nobody, but whoever can
-/// read its home can save them: the erasure may be the work of a thief.
-pub(crate) struct HiddenCopy {
-    reference: String,
-    manifest: Manifest,
-    is_recalled: bool,
-}
-
-impl HiddenCopy {
-    /// Looks for the copy of the entry `name`, if `refusal` says that the entry or its version is gone.
-    pub(crate) async fn find(
-        session: &Session<'_>,
-        client: &Client,
-        name: &str,
-        refusal: &Failure,
-    ) -> Option<Self> {
-        let is_gone = matches!(refusal.code(), ErrorCode::Withdrawn | ErrorCode::Blocked);
-        if !is_gone && refusal.code() != ErrorCode::NotFound {
-            return None;
-        }
-        // If only the version is gone, the refusal names its digest.
-        let resolved = refusal
-            .context()
-            .get("ref")
-            .filter(|name| name.contains('/'));
-        let name = resolved.map_or(name, String::as_str);
-        let reference: Reference = name.parse().ok()?;
-        let county = reference.publisher()?.to_owned();
-        let publisher = client
-            .call(&TrustRequest { county })
-            .await
-            .ok()?
-            .data
-            .publisher;
-
-        // A backup has the files of a superseded version, but not its entry.
-        let entry = format!("{}/{}", publisher.slug, reference.slug());
-        let adoptions = client
-            .call(&AdoptionsRequest {
-                newer: false,
-                stage: None,
-            })
-            .await
-            .ok()?
-            .data
-            .items;
-        let is_in_use = adoptions.iter().any(|item| {
-            item.reference == entry
-                && item.version.as_ref().is_some_and(|version| {
-                    Some(version.as_untrusted()) == reference.pin().map(|pin| pin.version())
-                })
-        });
-        let is_recalled = adoptions.iter().any(|item| {
-            item.reference == entry && item.provider_state.as_deref() == Some("recalled")
-        });
-
-        let folder = Home::new(session.home()).blobs();
-        let mut records = read_all(&folder).ok()?.into_iter();
-        let (id, _) = records.find(|(_, kept)| {
-            kept.retention.purpose == Purpose::Adopted
-                && (is_gone || is_in_use || kept.retention.is_erased)
-                && kept.set.publisher.to_string() == publisher.id
-                && kept.set.slug == *reference.slug()
-        })?;
-        Some(Self {
-            reference: entry,
-            manifest: read_manifest(&folder, &id).ok()??,
-            is_recalled,
-        })
-    }
-
-    pub(crate) fn describe(&self, dry_run: bool) -> FetchData {
-        let files = self
-            .manifest
-            .files()
-            .iter()
-            .map(|file| describe_file(file, file.size()));
-        FetchData {
-            reference: self.reference.clone(),
-            version: None,
-            recalled: self.is_recalled,
-            entry: None,
-            manifest: Some(self.manifest.digest().to_string()),
-            dry_run,
-            files: files.collect(),
-            total_bytes: self.manifest.bytes(),
-            fetched_bytes: 0,
-            resumed_bytes: self.manifest.bytes(),
-            holders: Vec::new(),
-            to: None,
-        }
-    }
-
-    pub(crate) async fn export(self, session: &mut Session<'_>, to: &Path) -> Result<(), Failure> {
-        write_folder(session, Source::Home, self.manifest, to).await
-    }
 }
 
 async fn write_folder(
     session: &mut Session<'_>,
-    source: Source,
+    source: ChunkReader,
     manifest: Manifest,
     to: &Path,
 ) -> Result<(), Failure> {
@@ -243,25 +159,6 @@ async fn write_folder(
     result
 }
 
-/// Where an export reads the files.
-enum Source {
-    /// All files, one after the other.
-    Node(ChunkReader),
-    Home,
-}
-
-impl Source {
-    fn open(&mut self, home: &Home, file: &ManifestFile) -> Result<Box<dyn Read + '_>, Failure> {
-        Ok(match self {
-            Self::Node(content) => Box::new(content.take(file.size())),
-            Self::Home => {
-                let path = stored_path(&home.blobs(), file);
-                Box::new(open_file(&path).map_err(|error| io_failure(&path, &error))?)
-            }
-        })
-    }
-}
-
 /// The blocking part of an export.
 struct FolderWriter {
     home: Home,
@@ -271,12 +168,12 @@ struct FolderWriter {
 }
 
 impl FolderWriter {
-    fn write(&self, mut source: Source, manifest: &Manifest) -> Result<(), Failure> {
+    fn write(&self, mut source: ChunkReader, manifest: &Manifest) -> Result<(), Failure> {
         let Some(export) = self.as_user(|| Export::begin(&self.folder, manifest))? else {
             return Ok(());
         };
         let written = export.files().iter().try_for_each(|file| {
-            let content = source.open(&self.home, file)?;
+            let content = source.by_ref().take(file.size());
             self.as_user(|| export.write(file, content))?;
             self.written.fetch_add(file.size(), Ordering::Relaxed);
             Ok(())

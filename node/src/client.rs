@@ -83,6 +83,15 @@ impl Client {
         }
     }
 
+    /// Returns a client that also reads through the control socket. The node gives some files only to
+    /// its owner.
+    pub(crate) fn as_owner(&self) -> Self {
+        Self {
+            read: self.control.clone(),
+            ..self.clone()
+        }
+    }
+
     /// Returns how long to wait if there is no node to ask about its progress.
     pub(crate) const fn timeout(&self) -> Option<Duration> {
         match &self.patience {

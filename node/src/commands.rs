@@ -33,6 +33,7 @@ mod pending;
 mod publish;
 mod recall;
 mod recover;
+mod resolve;
 mod run;
 pub mod search;
 pub mod show;
@@ -71,6 +72,7 @@ static COMMANDS: LazyLock<Vec<Command>> = LazyLock::new(|| {
         Command::new(publish::run),
         Command::new(withdraw::run),
         Command::new(recall::run),
+        Command::new(resolve::run),
         Command::new(acknowledge::run),
         Command::new(edit::new),
         Command::new(edit::edit),

@@ -40,6 +40,8 @@ pub(crate) async fn add_files(
         let request = FetchRequest {
             reference: reference.to_owned(),
             entry,
+            // Only the list is fetched, and the adopted version may well be recalled.
+            despite_recall: true,
             path: None,
             dry_run: true,
         };

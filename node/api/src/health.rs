@@ -118,8 +118,10 @@ checks! {
     CharterRival "charter_rival" Warning;
     /// The charter blocks one of this county's published entries.
     EntryBlocked "entry_blocked" Warning;
-    /// This county uses a recalled entry.
+    /// A release that this home has saved or uses has an open warning.
     Recalled "recalled" Warning;
+    /// The record of those releases was damaged, and has been set aside.
+    HoldingsDamaged "holdings_damaged" Warning;
     /// The last exported site holds an entry that has since been erased, blocked or recalled.
     SiteOutdated "site_outdated" Warning;
     /// Adopted files are hidden because their entry was erased or blocked, and await deletion.
@@ -144,7 +146,6 @@ impl CheckId {
                 | Self::NotAdmitted
                 | Self::Disputed
                 | Self::EntryBlocked
-                | Self::Recalled
                 | Self::FilesToDelete
                 | Self::FewCopies
                 | Self::ProviderBehind

@@ -103,6 +103,9 @@ endpoints! {
         /// catalog.
         AdoptRequest => ApiResponse<AdoptData>, Route::post("/v1/adopt"),
             check: |request| unless_dry_run(request.dry_run, &["adoptions"]);
+        /// Ends the warnings about releases that this home has saved or uses.
+        ResolveRequest => ApiResponse<crate::ResolveData>, Route::post("/v1/resolve"),
+            check: |request| unless_dry_run(request.dry_run, &["inbox"]);
         /// Vouches for a publisher.
         VouchRequest => ApiResponse<VouchData>, Route::post("/v1/vouch"),
             check: |request| unless_dry_run(request.dry_run, &["vouch"]);
@@ -406,6 +409,9 @@ pub struct ManifestRequest {
     /// SHA-256 of an earlier version of the entry. If set, the file list is read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
+    /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
+    /// accepts this.
+    pub despite_recall: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -417,6 +423,9 @@ pub struct ContentRequest {
     /// SHA-256 of an earlier version of the entry. If set, the files are read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
+    /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
+    /// accepts this.
+    pub despite_recall: bool,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
@@ -428,6 +437,9 @@ pub struct FileRequest {
     /// SHA-256 of an earlier version of the entry. If set, the file is read from that version,
     /// which this county must have adopted.
     pub entry: Option<String>,
+    /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
+    /// accepts this.
+    pub despite_recall: bool,
     /// Path of the file within the asset.
     pub path: String,
 }
@@ -639,6 +651,8 @@ pub struct AdoptRequest {
     pub publish_version: Option<bool>,
     /// Whether to allow the adoption even if the entry was recalled.
     pub despite_recall: bool,
+    /// Whether `update` may change to an older version.
+    pub allow_older: bool,
     /// Whether to skip fetching the entry's files.
     pub no_files: bool,
     /// Digest of the adoption that the operator approved. If the adoption has changed since then,
@@ -646,6 +660,19 @@ pub struct AdoptRequest {
     pub shown: Option<String>,
     /// Language of entry text in the response.
     pub lang: Option<String>,
+    pub dry_run: bool,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+#[schemars(extend("required" = ["ref", "resolution"]))]
+pub struct ResolveRequest {
+    /// One release, as `county/slug@version`. An entry or a publisher stands for all its releases
+    /// with an open warning.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    #[schemars(with = "crate::Resolution")]
+    pub resolution: Option<crate::Resolution>,
     pub dry_run: bool,
 }
 
@@ -700,6 +727,9 @@ pub struct FetchRequest {
     pub reference: String,
     /// SHA-256 of the entry, to select a revision other than the current one.
     pub entry: Option<String>,
+    /// Whether to ignore a recall, an erasure, a block or an open warning. Only the control socket
+    /// accepts this.
+    pub despite_recall: bool,
     /// Path of a single file to fetch. If absent, all files are fetched.
     pub path: Option<String>,
     /// Whether to fetch only the list of files, without their contents.

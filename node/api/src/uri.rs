@@ -208,6 +208,7 @@ mod tests {
     #[test]
     fn file_request_survives_conversion_to_and_from_uri() {
         let request = FileRequest {
+            despite_recall: false,
             reference: "uelzen/kuubu@2".to_owned(),
             path: "docs/a b%2F?.md".to_owned(),
             entry: None,

@@ -6,17 +6,18 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{AdoptData, AdoptRequest, ApiResponse, PublishData, UntrustedText, Warning};
+use kreisnetz_api::{
+    AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, UntrustedText, Warning,
+};
 use kreisnetz_catalog::{Content, Leaf, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef, ManifestSummary};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::reference::{Pin, Reference};
-use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_query::naming_failure;
-use kreisnetz_replica::derived::{KnownPublisher, RECALL, Subject, successor_chain};
+use kreisnetz_replica::derived::{self, Holding, KnownPublisher, Subject, successor_chain};
 use kreisnetz_store::StoreReader;
 use toml::Table;
 
@@ -60,8 +61,10 @@ pub(crate) struct AdoptionTarget {
     licence: Option<String>,
     /// Requirements that an adopter must meet.
     needs: Option<String>,
-    /// Whether the publisher has recalled the version.
-    recalled: bool,
+    /// The private record of the version.
+    holding: Holding,
+    /// Why the version must not be taken.
+    refusal: Option<Failure>,
     discontinued: bool,
 }
 
@@ -72,6 +75,8 @@ struct AdoptedVersion {
 }
 
 pub(crate) struct PlannedAdoption {
+    /// The other releases that are recorded when the adoption is updated.
+    earlier: Vec<HeldRelease>,
     slug: Slug,
     adoption: Entry,
     entry: Option<(String, AdoptionTarget)>,
@@ -131,6 +136,7 @@ impl PlannedAdoption {
             licence: None,
             needs: None,
             update: None,
+            earlier: self.earlier,
             publication,
         };
         if let Some((reference, target)) = self.entry {
@@ -155,6 +161,14 @@ impl AdoptionTarget {
         let is_exact = entry
             .as_ref()
             .is_some_and(|entry| entry.content_version() == name.as_deref());
+
+        let in_use = derived::VersionInUse {
+            pin: about.pin(),
+            name: name.clone(),
+        };
+        let holding = Holding::of_version(in_use, &sources.store_view.reader)?;
+        let refusal = sources.query().refusal(&subject_of(&about), &holding)?;
+
         Ok(Self {
             about,
             is_public,
@@ -165,7 +179,8 @@ impl AdoptionTarget {
             offered_files: None,
             licence: None,
             needs: None,
-            recalled: false,
+            holding,
+            refusal,
             discontinued: false,
         })
     }
@@ -212,23 +227,6 @@ impl AdoptionTarget {
         }
     }
 
-    /// Returns the local record of the version. What the adoption states needs no record.
-    fn version_in_use(&self, adoption: &Slug) -> Option<VersionInUse> {
-        if self.is_pinned_publicly() {
-            return None;
-        }
-        let name = if self.is_public {
-            None
-        } else {
-            self.version.clone()
-        };
-        Some(VersionInUse {
-            adoption: adoption.clone(),
-            about: self.about.clone(),
-            name,
-        })
-    }
-
     /// Returns the warnings about the entry `name` that matter to `adoption`.
     fn warnings(&self, name: &str, adoption: &Entry) -> Vec<Warning> {
         let mut warnings = Vec::new();
@@ -239,8 +237,8 @@ impl AdoptionTarget {
         if self.has_earlier_files() && !is_ended {
             warnings.push(Warning::new("earlier_files", Some(name.to_owned())));
         }
-        if self.recalled {
-            warnings.push(Warning::new("recalled", Some(name.to_owned())));
+        if self.refusal.is_some() && !is_ended {
+            warnings.push(Warning::new("objection", Some(name.to_owned())));
         }
         warnings
     }
@@ -331,7 +329,7 @@ fn add(
         before,
         defaults,
         product,
-        entry,
+        mut entry,
     } = selection;
 
     let mut values = values.clone();
@@ -359,17 +357,39 @@ fn add(
     let problems = planner.accept(checked);
     planner.set.problems.extend(problems);
 
-    if let Some((name, target)) = &entry {
-        if target.recalled && !request.despite_recall && advances(before.as_ref(), &adoption) {
-            return Err(Failure::new(ErrorCode::Recalled).with("ref", name));
+    let mut earlier = Vec::new();
+    if let Some((name, target)) = &mut entry {
+        if let Some(refusal) = &target.refusal
+            && !request.despite_recall
+        {
+            if request.update || advances(before.as_ref(), &adoption) {
+                return Err(refusal.clone());
+            }
+            // Correcting or ending an adoption needs no consent, and no files.
+            target.files = None;
         }
         let warnings = &mut planner.set.warnings;
         warnings.extend(target.warnings(name, &adoption));
         warnings.extend(left_behind(&planner.view, before.as_ref(), &target.about));
-        planner.set.versions.extend(target.version_in_use(&slug));
+
+        if request.update {
+            let query = sources.query();
+            let mut others = query.holdings_named(name);
+            others.retain(|(_, held)| held.release().name() != target.holding.release().name());
+            earlier = query.describe_holdings(&others);
+        }
+        // An adoption that knows nothing of its version adds nothing to the record.
+        if target.holding != Holding::default() {
+            planner.set.versions.push(VersionInUse {
+                subject: subject_of(&target.about),
+                holding: target.holding.clone(),
+                is_assumed: false,
+            });
+        }
     }
 
     Ok(PlannedAdoption {
+        earlier,
         slug,
         adoption,
         entry,
@@ -402,29 +422,16 @@ fn advances(before: Option<&Entry>, adoption: &Entry) -> bool {
     new != Some(Stage::Ended) && (old < new || old == Some(Stage::Ended))
 }
 
-/// Returns the warnings for an adoption that moves to the successor `about`. The county may still
-/// run the old entry, but no longer hears of it.
-fn left_behind(view: &View, before: Option<&Entry>, about: &EntryRef) -> Vec<Warning> {
+/// Returns a warning if the adoption moves to the successor `about`. The county may still run the
+/// old entry.
+fn left_behind(view: &View, before: Option<&Entry>, about: &EntryRef) -> Option<Warning> {
     let derived = &view.derived;
-    let Some(old) = before.and_then(|before| Some(derived.resolve(before.adoption()?.about()?)))
-    else {
-        return Vec::new();
-    };
-    let (publisher, slug) = &old;
-    let Some(known) = derived.publisher(publisher) else {
-        return Vec::new();
-    };
+    let old = derived.resolve(before?.adoption()?.about()?);
     if old == derived.resolve(about) {
-        return Vec::new();
+        return None;
     }
-
-    let name = format!("{}/{slug}", known.slug());
-    let mut warnings = vec![Warning::new("adoption_moved", Some(name.clone()))];
-    let mut recalls = derived.recalls_of(&old, &view.membership);
-    if recalls.any(|recall| !recall.is_cleared) {
-        warnings.push(Warning::new("recalled", Some(name)));
-    }
-    warnings
+    let name = format!("{}/{}", derived.slug_of(&old.0), old.1);
+    Some(Warning::new("adoption_moved", Some(name)))
 }
 
 /// Finds what `request` adopts, and our adoption of it.
@@ -596,7 +603,7 @@ fn existing_version(
     let Some(((_, adoption), about)) = adoption.zip(about) else {
         return Ok(None);
     };
-    let in_use = view.derived.versions.of(adoption);
+    let in_use = view.derived.holdings.version_in_use(adoption);
     // Only a published pin implies the version. A private one may just date the adoption.
     let pinned = load_entry(sources, &about)?;
     let pinned = pinned.as_ref().and_then(Entry::content_version);
@@ -655,18 +662,7 @@ fn select_version(
             if let Some(pin) = reference.pin() {
                 version.name = Some(pin.version().to_owned());
             }
-            let subject = (publisher, reference.slug().clone());
-            let release = Release {
-                digest: None,
-                version: version.name.clone(),
-            };
-            let recalled = reason == RECALL
-                || view
-                    .derived
-                    .is_recalled(&subject, &release, &view.membership);
-            let mut target = AdoptionTarget::load(sources, version, is_public)?;
-            target.recalled = recalled;
-            return Ok(target);
+            return AdoptionTarget::load(sources, version, is_public);
         }
     };
 
@@ -694,6 +690,14 @@ fn select_version(
             .with("version", version)
     })?;
 
+    let takes_offer = pinned.map_or(request.update, |pinned| pinned == offered);
+    if takes_offer
+        && !request.allow_older
+        && let Some(existing) = &existing
+    {
+        reject_older(view, existing, &current, &entry)?;
+    }
+
     let version = match existing {
         Some(existing) if pinned.is_none() && !request.update => {
             keep_version(sources, view, existing, current, &entry)?
@@ -704,18 +708,34 @@ fn select_version(
         },
     };
 
-    let subject = (publisher, reference.slug().clone());
-    let release = Release {
-        digest: None,
-        version: version.name.as_deref().or(offered).map(str::to_owned),
-    };
-    let recalled = view
-        .derived
-        .is_recalled(&subject, &release, &view.membership);
     let mut target = AdoptionTarget::load(sources, version, is_public)?;
-    target.recalled = recalled;
     target.add_offer(&entry, request.lang.as_deref().unwrap_or(LANGUAGE));
     Ok(target)
+}
+
+/// Fails if `entry`, to which `current` refers, offers an older version than the `existing` one.
+fn reject_older(
+    view: &View,
+    existing: &AdoptedVersion,
+    current: &EntryRef,
+    entry: &Entry,
+) -> Result<(), Failure> {
+    // A successor numbers its releases anew.
+    if view.derived.resolve(&existing.about) == subject_of(current)
+        && let Some(in_use) = &existing.name
+        && let Some(offered) = entry.content_version()
+        && entry.is_older(offered, in_use)
+    {
+        return Err(Failure::new(ErrorCode::Usage)
+            .detail("older")
+            .with("offered", offered)
+            .with("version", in_use));
+    }
+    Ok(())
+}
+
+fn subject_of(about: &EntryRef) -> Subject {
+    (about.publisher(), about.slug().clone())
 }
 
 /// Returns the version for an adoption that is not updated. `current` refers to `entry`, which may
@@ -732,7 +752,7 @@ fn keep_version(
 
     // The adoption follows a handover. Unless the successor has the version that the county runs,
     // the version is unknown, so that every recall applies.
-    if view.derived.resolve(&about) != (current.publisher(), current.slug().clone()) {
+    if view.derived.resolve(&about) != subject_of(&current) {
         let name = name.filter(|name| Some(name.as_str()) == offered);
         return Ok(AdoptedVersion {
             about: current,

@@ -14,6 +14,7 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use kreisnetz_entries::{Slug, Vouch};
 use kreisnetz_home::store::{read_failure, revision_failure};
 use kreisnetz_identity::{Digest, PublisherId};
+use kreisnetz_replica::derived::{Holding, Subject};
 
 use crate::{PlanSources, View};
 
@@ -43,9 +44,10 @@ impl EntryChange {
 /// A version that the county uses. It is recorded locally and not published.
 #[derive(Clone, Debug)]
 pub(crate) struct VersionInUse {
-    pub(crate) adoption: Slug,
-    pub(crate) about: EntryRef,
-    pub(crate) name: Option<String>,
+    pub(crate) subject: Subject,
+    pub(crate) holding: Holding,
+    /// Whether the county may also have another release, of which there is no record.
+    pub(crate) is_assumed: bool,
 }
 
 /// What has made a plan.
@@ -292,7 +294,7 @@ fn digest(own: PublisherId, set: &ChangeSet, lapsing: &[Publisher]) -> String {
     let versions: Vec<_> = set
         .versions
         .iter()
-        .map(|version| (version.about.pin(), &version.name))
+        .map(|version| &version.holding)
         .collect();
     let lapsing: Vec<_> = lapsing.iter().map(|publisher| &publisher.id).collect();
 

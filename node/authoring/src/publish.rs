@@ -95,6 +95,15 @@ impl<N: Announce> Authoring<N> {
 
     /// Signs `plan` if it changes the catalog, and then updates the local records.
     async fn commit(&self, plan: Plan) -> Result<(Plan, Option<PublishedHead>), Failure> {
+        // Without a holding, the signed adoption would start with an unknown release.
+        for version in plan.set.versions.clone() {
+            if !version.is_assumed {
+                self.storage
+                    .add_holding(version.subject, version.holding)
+                    .await?;
+            }
+        }
+
         let signed = match command_for(&self.sources, &plan) {
             Some(command) => Some(self.sign(command).await?),
             None => None,
@@ -103,7 +112,7 @@ impl<N: Announce> Authoring<N> {
         // After a crash at this point, the version is unknown or still the previous one.
         for version in plan.set.versions.clone() {
             self.storage
-                .record_version(version.adoption, version.about, version.name)
+                .adopt_holding(version.subject, version.holding)
                 .await?;
         }
         Ok((plan, signed))

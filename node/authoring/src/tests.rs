@@ -8,6 +8,7 @@ mod forked;
 mod one_way;
 mod products;
 mod proposals;
+mod recall_model;
 mod recalls;
 mod vouching;
 

@@ -60,7 +60,9 @@ pub const PLAIN_MODE: u32 = 0o644;
 
 /// Name of the file with what 0.10.0 remembered of imported tables. The node deletes it.
 pub const IMPORTS_FILE: &str = "imports.json";
-/// Name of the file that lists the software versions in use.
+/// Name of the private record of the releases that this home has saved or uses.
+pub const HOLDINGS_FILE: &str = "holdings.cbor";
+/// Name of the file in which 0.10 and 0.11 recorded the adopted versions.
 pub const VERSIONS_FILE: &str = "versions-in-use.cbor";
 
 /// The directory containing all of a node's state.
@@ -106,7 +108,17 @@ impl Home {
         self.root.join("counties.csv")
     }
 
-    /// Path of the private file that lists the software versions in use.
+    /// Path of [`HOLDINGS_FILE`].
+    pub fn holdings(&self) -> PathBuf {
+        self.root.join(HOLDINGS_FILE)
+    }
+
+    /// Path to which a damaged record of the holdings is moved.
+    pub fn damaged_holdings(&self) -> PathBuf {
+        self.root.join("holdings.damaged")
+    }
+
+    /// Path of [`VERSIONS_FILE`].
     pub fn versions_in_use(&self) -> PathBuf {
         self.root.join(VERSIONS_FILE)
     }

@@ -17,6 +17,7 @@ mod search;
 mod solutions;
 mod sources;
 
+pub use entries::gate::{PermittedAsset, Requester};
 pub use entries::pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
@@ -42,7 +43,7 @@ use kreisnetz_identity::{PublisherId, Timestamp};
 use kreisnetz_store::StoreReader;
 
 use kreisnetz_home::clock::day_of;
-use kreisnetz_replica::derived::{Derived, MembershipView, Solutions};
+use kreisnetz_replica::derived::{Catalogs, Derived, MembershipView, Solutions};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_replica::storage::StoreView;
 
@@ -123,6 +124,14 @@ impl QueryView {
     /// Returns the read model as this view's reader may see it.
     fn solutions(&self) -> Solutions<'_> {
         Solutions::new(&self.derived, &self.membership).operated_by(&self.operator)
+    }
+
+    fn catalogs(&self) -> Catalogs<'_> {
+        Catalogs {
+            reader: &self.reader,
+            derived: &self.derived,
+            membership: &self.membership,
+        }
     }
 
     /// Returns the date of the query, in UTC.

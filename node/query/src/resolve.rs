@@ -441,7 +441,7 @@ impl QueryView {
 /// Whether `pin` selects the current revision of `found`.
 fn matches_pin(found: &ResolvedEntry<'_>, pin: &Pin) -> bool {
     let is_seq = |seq| (found.leaf.rev()..=found.head.seq).contains(&seq);
-    found.entry.content_version() == Some(pin.version()) || pin.seq().is_some_and(is_seq)
+    found.entry.release().name() == Some(pin.version()) || pin.seq().is_some_and(is_seq)
 }
 
 /// Converts a name resolution error into an API error.

@@ -6,6 +6,7 @@ pub use own::OwnFiles;
 
 use std::sync::Arc;
 
+use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
 use kreisnetz_entries::entry::Entry;
@@ -15,7 +16,7 @@ use kreisnetz_home::Home;
 use kreisnetz_home::config::Assets as Settings;
 use kreisnetz_identity::{Digest, PublisherId};
 
-use crate::derived::Subject;
+use crate::derived::{Holding, Subject};
 
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct AssetFiles {
@@ -68,32 +69,14 @@ impl AssetFiles {
 pub struct NamedAsset {
     /// Entry reference, as `county/slug`.
     pub reference: String,
-    /// Version label chosen by the publisher.
-    pub version: Option<String>,
-    pub is_recalled: bool,
+    pub subject: Subject,
+    /// The release, as it is recorded once its files are saved.
+    pub holding: Holding,
+    pub origin: FileOrigin,
     /// The asset's files, or `None` if it has none.
     pub files: Option<AssetFiles>,
     /// The digest of the entry, if a specific revision was requested.
     pub entry: Option<Digest>,
-}
-
-impl NamedAsset {
-    pub fn new(
-        reference: String,
-        publisher: PublisherId,
-        entry: &Entry,
-        digest: Option<Digest>,
-        is_recalled: bool,
-    ) -> Self {
-        let version = entry.content_version().map(str::to_owned);
-        Self {
-            reference,
-            version,
-            is_recalled,
-            files: AssetFiles::from_entry(publisher, entry),
-            entry: digest,
-        }
-    }
 }
 
 pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Failure> {

@@ -15,6 +15,7 @@ mod erasure;
 mod erasure_state;
 mod forks;
 mod handle;
+mod holdings;
 mod import;
 mod open;
 mod open_files;

@@ -5,18 +5,24 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
-    AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, Freshness, ShowRequest, terminal,
+    AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, HeldRelease, Resolution,
+    ResolveRequest, terminal,
 };
 use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
+use kreisnetz_wording::recalls::version_name;
 
 use crate::args::{Choice, parse_bool, parse_number};
-use crate::asset_files::{export, fetch};
+use crate::asset_files::{export, fetch, warnings};
 use crate::client::Client;
 use crate::handover;
-use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint, undo};
+use crate::prompts::is_yes;
+use crate::render::layout::{
+    Fact, command, facts, hanging, marked_line, message_line, next_hint, undo,
+};
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
+use crate::shell::shell_quote;
 use crate::update;
 
 #[derive(clap::Parser, Debug)]
@@ -54,6 +60,8 @@ pub(super) struct AdoptArgs {
     no_files: bool,
     #[arg(long)]
     update: bool,
+    #[arg(long)]
+    allow_older: bool,
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true,
         default_missing_value = "yes", value_parser = parse_bool)]
     publish_version: Option<bool>,
@@ -107,7 +115,17 @@ pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Resul
             Some(to) if files.manifest.is_some() => Some(to.display().to_string()),
             _ => None,
         };
+        for warning in warnings(&files) {
+            if !response.warnings.contains(&warning) {
+                response.warnings.push(warning);
+            }
+        }
         response.data.merge_fetch(files);
+    }
+    // Only a person knows what is installed, so `--yes` is no answer.
+    if session.needs_confirmation() && session.is_interactive() {
+        let earlier = std::mem::take(&mut response.data.earlier);
+        response.data.earlier = ask_whether_gone(session, &client, earlier).await?;
     }
 
     let is_temporary = handover::is_temporary(session, &client);
@@ -120,6 +138,31 @@ pub(super) async fn run(session: &mut Session<'_>, mut args: AdoptArgs) -> Resul
     }
     session.print(&response, render_result)?;
     Ok(0)
+}
+
+/// Resolves the `releases` that the user says are gone, and returns the others.
+async fn ask_whether_gone(
+    session: &mut Session<'_>,
+    client: &Client,
+    releases: Vec<HeldRelease>,
+) -> Result<Vec<HeldRelease>, Failure> {
+    let mut present = Vec::new();
+    for release in releases {
+        let version = version_name(session.screen.language, release.version.as_ref());
+        // The adoption is signed by now, so the end of the input only leaves the question open.
+        let answer = session.prompt_with("adopt-is-gone", &args!["version" => version]);
+        if answer.is_ok_and(|answer| is_yes(&answer)) {
+            let request = ResolveRequest {
+                reference: release.selector(),
+                resolution: Some(Resolution::Gone),
+                dry_run: false,
+            };
+            client.call(&request).await?;
+        } else {
+            present.push(release);
+        }
+    }
+    Ok(present)
 }
 
 fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequest, Failure> {
@@ -137,6 +180,7 @@ fn build_request(session: &mut Session<'_>, args: AdoptArgs) -> Result<AdoptRequ
         covers: args.covers,
         effort_days: args.effort_days,
         update: args.update,
+        allow_older: args.allow_older,
         publish_version: args.publish_version,
         despite_recall: args.despite_recall,
         no_files: args.no_files,
@@ -187,23 +231,20 @@ async fn fetch_files(
     let plan = client.call(&preview).await?.data;
 
     if let Some(to) = to {
-        require_exportable(client, &plan, to).await?;
+        require_exportable(&plan, to)?;
     }
-    if adoption.no_files || plan.total_bytes == 0 {
+    if to.is_none() && (adoption.no_files || plan.total_bytes == 0) {
         return Ok(None);
     }
 
     let request = FetchRequest {
         reference: plan.reference,
         entry: Some(plan.digest),
+        despite_recall: adoption.despite_recall,
         path: None,
         dry_run: adoption.dry_run,
     };
     let fetched = fetch(session, client, &request).await?;
-    // Recording the version that is in use needs no consent, but getting it does.
-    if fetched.recalled && (to.is_some() || adoption.update) && !adoption.despite_recall {
-        return Err(Failure::new(ErrorCode::Recalled).with("ref", &fetched.reference));
-    }
     if let Some(to) = to
         && !adoption.dry_run
         && fetched.manifest.is_some()
@@ -217,7 +258,7 @@ async fn fetch_files(
 }
 
 /// Fails if the files of the planned version cannot be written to `to`.
-async fn require_exportable(client: &Client, plan: &AdoptData, to: &Path) -> Result<(), Failure> {
+fn require_exportable(plan: &AdoptData, to: &Path) -> Result<(), Failure> {
     if plan.product.is_some() {
         return Err(Failure::new(ErrorCode::Usage)
             .detail("product_version")
@@ -231,28 +272,12 @@ async fn require_exportable(client: &Client, plan: &AdoptData, to: &Path) -> Res
             .with("path", to.display())
             .with("version", version.unwrap_or_default()));
     }
-    if plan.total_bytes == 0 {
-        reject_withdrawn(client, &plan.reference).await?;
-        if plan.digest.is_empty() {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("unknown_version")
-                .with("ref", &plan.reference));
-        }
+    if plan.digest.is_empty() {
+        return Err(Failure::new(ErrorCode::NotFound)
+            .detail("unknown_version")
+            .with("ref", &plan.reference));
     }
     Ok(())
-}
-
-/// Fails if the entry `reference` was withdrawn.
-async fn reject_withdrawn(client: &Client, reference: &str) -> Result<(), Failure> {
-    let request = ShowRequest {
-        reference: reference.to_owned(),
-        diff: false,
-        lang: None,
-    };
-    match client.call(&request).await?.data.entry.freshness {
-        Freshness::Withdrawn => Err(Failure::new(ErrorCode::Withdrawn).with("ref", reference)),
-        _ => Ok(()),
-    }
 }
 
 /// Renders the signed adoption, the undo command and the next step. Its values are left out unless
@@ -299,6 +324,24 @@ pub(super) fn render(
     }
 
     out.push_str(&undo(screen, published.undo.as_deref()));
+
+    if data.to.is_none() && data.total_bytes > 0 && !data.earlier.is_empty() {
+        out += &command(screen, "adopt-not-saved", &args!["ref" => &data.reference]);
+    }
+    for release in &data.earlier {
+        let version = args!["version" => version_name(screen.language, release.version.as_ref())];
+        let key = if release.has_warning {
+            "adopt-earlier-warned"
+        } else {
+            "adopt-earlier"
+        };
+        out += &marked_line(screen, Mark::Warning, key, &version);
+        out += &command(
+            screen,
+            "adopt-resolve",
+            &args!["release" => shell_quote(&release.selector())],
+        );
+    }
     out + &next_hint(screen, "adopt-next", &Args::default())
 }
 

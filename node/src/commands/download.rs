@@ -8,7 +8,7 @@ use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_home::Home;
 
-use crate::asset_files::{HiddenCopy, export, fetch, recall_warning};
+use crate::asset_files::{export, fetch, is_verified, warnings};
 use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
@@ -30,21 +30,13 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     let request = FetchRequest {
         reference: session.reference(&args.reference)?,
         entry: None,
+        despite_recall: args.despite_recall,
         path: None,
         dry_run: session.global.dry_run,
     };
 
     let node = connect_synced(session).await?;
-    let mut hidden = None;
-    let mut fetched = match fetch(session, &node, &request).await {
-        Ok(fetched) => fetched,
-        Err(failure) => {
-            let copy = HiddenCopy::find(session, &node, &request.reference, &failure).await;
-            hidden
-                .insert(copy.ok_or(failure)?)
-                .describe(request.dry_run)
-        }
-    };
+    let mut fetched = fetch(session, &node, &request).await?;
     if fetched.manifest.is_none() {
         return Err(Failure::new(ErrorCode::NotFound)
             .detail("no_files")
@@ -52,28 +44,17 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
             .with("ref", &fetched.reference));
     }
 
-    if fetched.recalled && !args.despite_recall {
-        return Err(Failure::new(ErrorCode::Recalled).with("ref", &fetched.reference));
-    }
-
     let to = args
         .to
         .unwrap_or_else(|| default_folder(&args.reference, &fetched));
-    let is_hidden = hidden.is_some();
-    match hidden {
-        _ if request.dry_run => {}
-        Some(copy) => copy.export(session, &to).await?,
-        None => export(session, &node, &fetched, &to).await?,
+    if !request.dry_run {
+        export(session, &node, &fetched, &to).await?;
     }
     fetched.to = Some(to.display().to_string());
 
     let mut response = ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
-    response.warnings.extend(recall_warning(&response.data));
-    if is_hidden {
-        let name = response.data.reference.clone();
-        response = response.warn("hidden_copy", Some(name));
-    }
-    let may_adopt = !is_hidden && !response.data.recalled && !Home::new(session.home()).is_reader();
+    response.warnings = warnings(&response.data);
+    let may_adopt = response.warnings.is_empty() && !Home::new(session.home()).is_reader();
     session.print(&response, |_, screen| {
         render(&response.data, may_adopt, screen)
     })?;
@@ -126,6 +107,9 @@ fn render(data: &FetchData, may_adopt: bool, screen: &Screen) -> String {
             + &message_line(screen, "nothing-written", &Args::default());
     }
 
+    if !is_verified(data) {
+        return marked_line(screen, Mark::Warning, "adopt-saved", &msg_args);
+    }
     let done = marked_line(screen, Mark::Success, "download-done", &msg_args);
     if !may_adopt {
         return done;

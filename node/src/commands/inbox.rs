@@ -1,5 +1,7 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::{Args, Language, args, utc_day};
 use kreisnetz_api::{
@@ -95,6 +97,10 @@ pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
         &args!["unread" => data.unread],
     ));
 
+    // The notice has the steps, and reading ends no warning.
+    if first.unresolved.is_some() {
+        return out;
+    }
     let next = translate(screen.language, &first.next);
     out.push_str(&command(screen, "inbox-next", &args!["command" => next]));
     out + &command(screen, "inbox-read", &args!["id" => &first.id])
@@ -114,6 +120,11 @@ pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
             let next = args!["command" => translate(language, &item.next)];
             out += &format!("  {}", command(screen, "inbox-follow", &next));
         }
+    }
+    let unresolved = items.iter().filter(|item| item.unresolved.is_some());
+    let references: BTreeSet<_> = unresolved.map(|item| &item.reference).collect();
+    for reference in references {
+        out += &command(screen, "recall-steps", &args!["ref" => reference]);
     }
     for text in items
         .iter()

@@ -68,6 +68,8 @@ pub(super) struct ShowArgs {
     file: Option<String>,
     #[arg(short = 'o', value_name = "FILE", requires = "file")]
     output: Option<PathBuf>,
+    #[arg(long, requires = "file")]
+    despite_recall: bool,
 }
 
 impl ShowArgs {
@@ -284,6 +286,8 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
     let request = FetchRequest {
         reference: reference.to_owned(),
         entry: None,
+        // The names and checksums help to find recalled files in an installation.
+        despite_recall: true,
         path: None,
         dry_run: true,
     };
@@ -663,7 +667,17 @@ fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> St
         ]);
     }
 
-    table.render() + &message_line(screen, "show-versions-note", &Args::default())
+    let mut out = table.render();
+    for recall in &data.other_recalls {
+        out += &hanging(
+            screen,
+            "",
+            0,
+            &kreisnetz_wording::recalls::text(language, recall),
+            None,
+        );
+    }
+    out + &message_line(screen, "show-versions-note", &Args::default())
 }
 
 /// The marks of a row in the table of versions.

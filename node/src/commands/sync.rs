@@ -1,9 +1,11 @@
 //! `sync`: fetches newer catalogs once, and hands over the own one.
 
+use std::collections::BTreeSet;
+
 use kreisnetz_api::SyncProgressRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{ApiResponse, ApiResult, Document, SyncData};
+use kreisnetz_api::{ApiResponse, ApiResult, Document, InboxRequest, SyncData};
 use kreisnetz_home::config::LoadedConfig;
 
 use super::import;
@@ -26,7 +28,7 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
 
     let node = connect::node_or_embedded(session).await?;
     let site = &session.loaded.config.network.site;
-    let response = match with_progress(session, &node).await {
+    let mut response = match with_progress(session, &node).await {
         Err(failure) if failure.code() == ErrorCode::Timeout && !site.is_empty() => {
             let bundle = site_instead(session.loaded, site, failure).await?;
             let imported = import::send(session, &node, bundle.path()).await?;
@@ -38,6 +40,13 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
         }
         result => result?,
     };
+
+    let items = node.call(&InboxRequest::default()).await?.data.items;
+    let unresolved = items.into_iter().filter(|item| item.unresolved.is_some());
+    let references: BTreeSet<_> = unresolved.map(|item| item.reference).collect();
+    for reference in references {
+        response = response.warn("unresolved", Some(reference));
+    }
     handover::print(session, node, response, render).await
 }
 

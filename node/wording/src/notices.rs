@@ -41,6 +41,15 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
 
 /// Returns the text of a notice, such as a recall. Returns `None` for other inbox items.
 pub fn text(language: Language, item: &InboxItem) -> Option<String> {
+    match (&item.unresolved, &item.about) {
+        (None, _) => notice(language, item),
+        (Some(_), Some(_)) => super::recalls::warning(language, item, notice(language, item)),
+        // The notices speak of an adoption, and this home has none.
+        (Some(_), None) => super::recalls::warning(language, item, None),
+    }
+}
+
+fn notice(language: Language, item: &InboxItem) -> Option<String> {
     if let Some(text) = super::recalls::message(language, item) {
         return Some(text);
     }

@@ -1,7 +1,7 @@
 //! Text for recalls and releases.
 
 use kreisnetz_api::i18n::{Language, args, day};
-use kreisnetz_api::{Freshness, InboxItem, InboxKind, RecallInfo, ShowData};
+use kreisnetz_api::{InboxItem, InboxKind, RecallInfo, ShowData, UntrustedText};
 
 use super::text::{entry_name, join_nonempty, line, quoted};
 
@@ -9,32 +9,80 @@ use super::text::{entry_name, join_nonempty, line, quoted};
 const REASON_CHARS_MAX: usize = 500;
 const NOTES_CHARS_MAX: usize = 400;
 
-/// Returns a description of each recall of an entry, paired with `true` if the recall is
-/// still in force.
-pub fn of_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
-    data.recalls.iter().map(move |recall| {
-        let entry = entry_name(language, recall.title.as_ref(), &recall.reference);
+/// Returns the notices to show next to an entry: our open warnings, and the recalls of its release.
+/// Each comes with a flag that is `false` for an all-clear.
+pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
+    let warnings = data.unresolved.iter().filter_map(move |item| {
+        let text = warning(language, item, None)?;
+        if item.reference == data.entry.reference {
+            return Some((text, true));
+        }
+        let base = entry_name(language, item.title.as_ref(), &item.reference);
+        let link = language.text("recall-of-base", &args!["entry" => base]);
+        Some((format!("{link} {text}"), true))
+    });
 
-        let is_in_force = recall.all_clear.is_none();
-        let software = (is_in_force && recall.reference != data.entry.reference)
-            .then(|| language.text("recall-of-software", &args!["entry" => &entry]));
-        let text = join_nonempty([software, Some(sentence(language, recall, &entry))], " ");
-        (text, is_in_force)
-    })
+    // A recall without a reason would only repeat that the entry is withdrawn.
+    let is_new = |recall: &&RecallInfo| {
+        recall.reason.is_some()
+            && data
+                .unresolved
+                .iter()
+                .all(|item| item.recall.as_ref() != Some(recall))
+    };
+    let recalls = data.recalls.iter().filter(is_new);
+    warnings.chain(recalls.map(move |recall| (text(language, recall), recall.all_clear.is_none())))
 }
 
-/// Returns the recall notices to show next to an entry. Each comes with a flag that is `true` if
-/// the recall is in force.
-///
-/// Omits a notice that would only repeat that the entry is withdrawn.
-pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item = (String, bool)> {
-    let is_repeated = data.entry.freshness == Freshness::Withdrawn
-        && data
-            .recalls
-            .first()
-            .is_some_and(|recall| recall.reason.is_none());
-    let skipped = if is_repeated { 1 } else { 0 };
-    of_entry(language, data).skip(skipped)
+/// Describes a recall, or its all-clear.
+pub fn text(language: Language, recall: &RecallInfo) -> String {
+    let entry = entry_name(language, recall.title.as_ref(), &recall.reference);
+    sentence(language, recall, &entry)
+}
+
+/// Describes the open warning of `item`, if it has one. `event` is what an adopter is told about an
+/// erasure or a block.
+pub(crate) fn warning(
+    language: Language,
+    item: &InboxItem,
+    event: Option<String>,
+) -> Option<String> {
+    let unresolved = item.unresolved.as_ref()?;
+    let entry = entry_name(language, item.title.as_ref(), &item.reference);
+    let about_entry = |key| language.text(key, &args!["entry" => &entry]);
+
+    let mut sentences = vec![match (&item.recall, item.what) {
+        (Some(recall), _) => describe(language, recall, &entry),
+        (None, InboxKind::Withdrawn) => event.unwrap_or_else(|| about_entry("recall-erased")),
+        (None, InboxKind::Blocked) => event.unwrap_or_else(|| about_entry("recall-blocked")),
+        (None, _) => about_entry("recall-vanished"),
+    }];
+    match &item.recall {
+        Some(recall) if recall.all_clear.is_some() => {
+            sentences.push(sentence(language, recall, &entry));
+            sentences.push(language.say("recall-confirm"));
+        }
+        None if item.what == InboxKind::Recall => {}
+        _ if !unresolved.is_in_force => sentences.push(language.say("recall-reversed")),
+        _ => {}
+    }
+
+    let versions = unresolved.versions.iter();
+    let versions = versions.map(|version| version_name(language, version.as_ref()));
+    let versions = args!["versions" => join_nonempty(versions, ", ")];
+    sentences.push(language.text("recall-unresolved", &versions));
+    Some(sentences.join(" "))
+}
+
+/// Names the version of a release that is recorded here.
+pub fn version_name(language: Language, version: Option<&UntrustedText>) -> String {
+    match version {
+        Some(version) => language.text(
+            "recall-versions",
+            &args!["count" => 1_usize, "versions" => version],
+        ),
+        None => language.say("recall-unknown-version"),
+    }
 }
 
 /// Appends "(recalled)" to the name of a solution if it is recalled.
@@ -58,11 +106,10 @@ pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let recall = item.recall.as_ref()?;
     let key = match item.what {
         InboxKind::RecallOther => Some("recall-other"),
-        _ if recall.versions.is_empty() || recall.all_clear.is_some() => None,
-        _ if version.is_empty() => Some("recall-unknown"),
-        _ => Some("recall-affected"),
+        InboxKind::Recall => Some("recall-check"),
+        _ => None,
     };
-    let ours = key.map(|key| language.text(key, &values));
+    let ours = key.map(|key| language.say(key));
     let sentence = sentence(language, recall, &entry);
     Some(join_nonempty([Some(sentence), ours], " "))
 }
@@ -111,7 +158,10 @@ fn describe(language: Language, recall: &RecallInfo, entry: &str) -> String {
 }
 
 fn versions(language: Language, recall: &RecallInfo) -> String {
-    let names: Vec<String> = recall.versions.iter().map(line).collect();
+    let names = recall.versions.iter().map(line);
+    let names: Vec<_> = names
+        .map(|name| name.trim_start_matches('=').to_owned())
+        .collect();
     if names.is_empty() {
         return language.say("recall-all-versions");
     }

@@ -57,6 +57,11 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
         0,
     )?;
     showcase::run(story, READER, "1.0.1", "2027-03-30", showcase::FORGOTTEN)?;
+    story.show_lines(
+        READER,
+        &[story.text("resolve", "erledigen"), PROGRAM, "--gone"],
+        1,
+    )?;
     Ok(story
         .text(
             "Lüchow-Dannenberg was warned without asking, and runs the fixed version.",

@@ -20,7 +20,7 @@ use tempfile::TempDir;
 
 use kreisnetz_home::Home;
 use kreisnetz_query::QueryView;
-use kreisnetz_replica::derived::{Derived, MembershipView, derive};
+use kreisnetz_replica::derived::{Catalogs, Derived, Holdings, MembershipView, derive};
 use kreisnetz_replica::index::{IndexContext, IndexView, index_in_memory};
 use kreisnetz_replica::storage::compute_membership;
 
@@ -260,6 +260,12 @@ impl World {
         let own = self.id(self.own);
         let charter = Arc::clone(&self.charter);
         let membership = compute_membership(own, charter, policy, &mut derived);
+        let catalogs = Catalogs {
+            reader: self.store.reader(),
+            derived: &derived,
+            membership: &membership,
+        };
+        derived.holdings = Arc::new(Holdings::load(&self.home(), catalogs, START).unwrap());
         (derived, membership)
     }
 

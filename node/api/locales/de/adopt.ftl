@@ -1,3 +1,5 @@
+adopt-earlier = Weiterhin als vorhanden vermerkt: { $version }
+adopt-earlier-warned = Für { $version } bleibt die Warnung offen
 adopt-files =
     { $count ->
         [one] 1 Datei
@@ -9,12 +11,15 @@ adopt-files-local =
        *[other] { $count } Dateien
     }, { $size } geprüft und auf diesem Rechner gespeichert
 adopt-go-on = Diese Angaben zur Nachnutzung werden im Namen Ihres Kreises veröffentlicht. Signieren? [j/N]
+adopt-is-gone = Bei Ihnen ist außerdem { $version } vermerkt. Ist sie bereits überall entfernt? [j/N]
 adopt-licence = Lizenz
 adopt-needs = Voraussetzungen
 adopt-next = Weiter: kreisnetz nachnutzungen
+adopt-not-saved = Es wurde kein Ordner angelegt. Dafür: kreisnetz herunterladen { $ref }
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
 adopt-recorded = Version { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht
+adopt-resolve = Nach dem Einspielen der neuen Version: kreisnetz erledigen { $release } --gone
 adopt-saved = Im Ordner { $to } abgelegt
 adopt-version = Version
 adopt-version-private = bleibt auf diesem Rechner und in seinen Sicherungen

@@ -56,6 +56,8 @@ check-foreign_head =
        *[other] { $count } Stände wurden
     } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover --stolen ausführen
 check-foreign_head-hint = andernfalls: kreisnetz acknowledge
+check-holdings_damaged = das Verzeichnis der gespeicherten Versionen war beschädigt; Warnungen dazu können fehlen
+check-holdings_damaged-hint = den Knoten anhalten, holdings.cbor aus einer Sicherung kopieren, falls vorhanden, und { $path } löschen
 check-index_rebuilding = der Suchindex wird neu angelegt; manche Einträge werden noch nicht gefunden
 check-index_rebuilding-hint = bitte abwarten; den Stand zeigt: kreisnetz status
 check-key_missing = { $left ->
@@ -165,8 +167,8 @@ check-proposals_obsolete = es liegen noch Vorschläge aus Version 0.11 oder ält
 check-proposals_obsolete-hint = in { $folder } alles außer log.jsonl und dem Ordner waiting löschen
 check-provider_behind = Sie nutzen Lösungen von { $names }; der neueste Katalog fehlt seit über zehn Minuten und könnte einen Rückruf enthalten
 check-provider_behind-hint = führen Sie kreisnetz sync aus; hilft das nicht, bitten Sie dort um eine Datei aus kreisnetz export und lesen Sie diese ein
-check-recalled = vom Herausgeber zurückgerufen und bei Ihnen im Einsatz oder vorgesehen: { $names }
-check-recalled-hint = kreisnetz zeige { $first }; zu einer korrigierten Version wechseln: kreisnetz adopt { $first } --update
+check-recalled = bei Ihnen ist eine Version gespeichert oder im Einsatz, die zurückgerufen, gelöscht oder gesperrt wurde: { $names }
+check-recalled-hint = kreisnetz posteingang lesen; eine berichtigte Version herunterladen und einspielen; danach: kreisnetz erledigen { $first } --gone
 check-reload_needed = diese geänderten Einstellungen hat der Knoten noch nicht gelesen: { $keys }
 check-reload_needed-hint = sudo systemctl reload kreisnetz
 check-restart_needed = diese geänderten Einstellungen gelten erst nach einem Neustart: { $keys }

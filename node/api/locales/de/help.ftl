@@ -16,8 +16,9 @@ help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der 
 help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Entweder gelang das bei keinem anderen Mitglied, oder zu vielen fehlen die Dateien, etwa aus Platzmangel. Im Übrigen führt ein Mitglied, das von hier nicht erreichbar ist, zu keiner Warnung. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
 help-check-files_damaged = Der Knoten liest alle Dateien einmal in vier Wochen und holt beschädigte Stücke von anderen Knoten. Hat sie niemand, hilft eine Sicherung. Fehlt auch die, veröffentlichen Sie eine neue Version Ihres Eintrags, oder aktualisieren oder beenden Sie die Nachnutzung.
 help-check-files_lost = Ein laufender Knoten arbeitet mit Dateien weiter, die inzwischen gelöscht oder ausgetauscht wurden; sein nächster Start fände sie nicht mehr. Legen Sie sie zurück und starten Sie den Knoten neu.
-help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `kreisnetz herunterladen EINTRAG` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `kreisnetz nachnutzen EINTRAG --update`.
+help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `kreisnetz herunterladen EINTRAG --despite-recall` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `kreisnetz nachnutzen EINTRAG --update`.
 help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `kreisnetz status` nennt die Änderungen. Nach einem Diebstahl hilft `kreisnetz recover`, andernfalls `kreisnetz acknowledge`.
+help-check-holdings_damaged = Der Knoten hat die beschädigte Datei beiseitegelegt. Bei Ihren Nachnutzungen löst nun jeder Rückruf eine Warnung aus; was nur heruntergeladen wurde, ist nicht mehr bekannt. Eine Sicherung ist ein tar-Archiv und enthält holdings.cbor.
 help-check-index_rebuilding = Der Suchindex entsteht aus den gespeicherten Katalogen und wird neu aufgebaut, wenn er beschädigt ist oder sich seine Form geändert hat. Verloren geht dabei nichts.
 help-check-lag = Alle paar Minuten gleicht der Knoten seine Kataloge mit anderen ab. Gelingt das einen Tag lang nicht, kann ihm fehlen, was andere veröffentlicht haben.
 help-check-last_copy = Der Knoten fragt täglich nach, wer seine Dateien außerdem hat. Für diese konnte es niemand nachweisen. Die Warnung endet, sobald ein anderes Mitglied oder die letzte Sicherung sie enthält.
@@ -74,6 +75,7 @@ help-command-adopt =
       --effort-days N      aufgewendete Personentage
       -o, --to ORDNER      die Dateien in diesem neuen Ordner speichern
       --update             die aktuelle Version als eingesetzt vermerken
+      --allow-older        mit --update, auch wenn diese Version älter ist
       --publish-version[=nein]  die sonst private Version veröffentlichen
       --despite-recall     trotz eines Rückrufs durch den Herausgeber
       --no-files           die Dateien nicht laden
@@ -337,6 +339,19 @@ help-command-recover =
       --network DATEI      die Satzung, falls die des Blatts fehlt oder alt ist
       --offline            keinen anderen Knoten fragen
       --stolen             Schlüssel entwendet: fremde Dateien zurückrufen
+help-command-resolve =
+    kreisnetz erledigen EINTRAG: beendet die Warnung vor einer Version
+
+    Wird eine bei Ihnen gespeicherte oder eingesetzte Version zurückgerufen,
+    gelöscht oder gesperrt, bleibt die Warnung, bis Sie sie beenden, auch nach
+    einer Entwarnung. Laden Sie eine berichtigte Version herunter, spielen Sie sie
+    ein und rufen Sie dann diesen Befehl auf. Veröffentlicht wird nichts.
+
+    Ein Eintrag oder ein Kreis steht für alle seine Versionen mit offener Warnung,
+    EINTRAG@VERSION für eine Version, auch ohne Warnung.
+
+      --gone               Sie haben die Version überall entfernt
+      --keep               Sie nutzen sie weiter; ein neuer Rückruf warnt erneut
 help-command-run =
     kreisnetz run: startet den Knoten im Vordergrund
 
@@ -380,6 +395,7 @@ help-command-show =
       --versions           seine Versionen; bei einem Kreis die Katalogstände
       --diff               was sich seit der nachgenutzten Version geändert hat
       --file PFAD -o DATEI eine Datei davon holen und prüfen, ohne Nachnutzung
+      --despite-recall     mit --file, auch trotz eines Rückrufs
 help-command-status =
     kreisnetz status: zeigt, ob der Knoten betriebsbereit ist
 
@@ -523,6 +539,9 @@ help-examples-recall =
     kreisnetz rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
 help-examples-recover =
     kreisnetz wiederherstellen --sheet blatt.txt --dry-run
+help-examples-resolve =
+    kreisnetz erledigen uelzen/heidehelfer --gone
+    kreisnetz erledigen uelzen/heidehelfer@2.0.0 --keep
 help-examples-run =
     kreisnetz starten
     kreisnetz starten --verbose
@@ -602,7 +621,7 @@ help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die A
 help-slug-partial = Ein Teil des Auftrags ließ sich nicht ausführen. Erledigtes bleibt erhalten und wird nicht wiederholt.
 help-slug-permission_denied = Der Zugriff richtet sich nach den Dateirechten des Sockets, der Schlüsseldatei oder des Ordners. Schlüsseldateien, die andere lesen können, werden abgelehnt.
 help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
-help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Wer den Eintrag nutzt, sieht den Rückruf zuerst.
+help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `kreisnetz erledigen EINTRAG --gone` aufrufen. Eine Löschung oder Sperre löst dieselbe Warnung aus.
 help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `kreisnetz recover` widerruft diesen Schlüssel.
 help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
 help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.
@@ -683,6 +702,7 @@ help-topic-all =
       nachnutzen, adopt              die Nachnutzung durch Ihren Kreis melden
       nachnutzungen, adoptions       Ihre Nachnutzungen
       posteingang, inbox             Neues für Ihren Kreis
+      erledigen, resolve             die Warnung vor einer Version beenden
     Veröffentlichen
       einrichten, init               mit Ihrem Kreis beitreten
       veröffentlichen, publish       Dateien veröffentlichen

@@ -19,6 +19,7 @@ hint-ambiguous = nehmen Sie einen der genannten Namen oder die Kennung
 hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt kreisnetz pending
 
 hint-blocked = kreisnetz satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
+hint-blocked-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall
 hint-blocked-hidden = wieder einblenden: kreisnetz trust { $ref } --forget
 hint-blocked-policy = diese lokale Sperre aufheben: kreisnetz trust { $publisher } --forget
 
@@ -192,6 +193,8 @@ hint-not_found-compare_counties =
     Einträge vergleichen: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
 hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen, 03360, Uelzen
 hint-not_found-file = den Pfad prüfen; Ordner, die es nicht gibt, werden nicht angelegt
+hint-not_found-held_version = vermerkte Versionen: { $versions }
+hint-not_found-holding = geben Sie KREIS/NAME oder einen Kreis an; offene Warnungen nennt: kreisnetz posteingang
 hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
     der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
@@ -258,10 +261,12 @@ hint-permission_denied-system = die Einstellungen des Rechners gehören root: su
 
 hint-quota = kreisnetz config show
 
-hint-recalled =
-    fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
-    trotzdem nachnutzen: --despite-recall
 
+hint-recalled = fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
+hint-recalled-release =
+    Grund und Kontakt: kreisnetz zeige { $ref }
+    trotzdem verwenden: --despite-recall
+hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich ist: kreisnetz erledigen { $ref } --keep
 hint-seq_exhausted = den Knoten anhalten, dann auf einem sauberen Rechner: kreisnetz recover
 
 hint-signature_invalid = aus anderer Quelle noch einmal holen
@@ -367,6 +372,7 @@ hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Stadt …, Zweck
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
 hint-usage-nearest = meinten Sie „{ $nearest }“?
 hint-usage-new_kind = verwenden Sie kreisnetz bearbeiten county, kreisnetz bearbeiten node, kreisnetz bürgen oder kreisnetz rückruf
+hint-usage-older = trotzdem zu ihr wechseln: --allow-older
 hint-usage-other_county =
     um eine Lösung zu übernehmen, laden Sie ihre Dateien: kreisnetz herunterladen { $old }/NAME
     veröffentlichen Sie sie als eigenen Eintrag: kreisnetz neu Lösung
@@ -388,3 +394,4 @@ hint-vouch_limit =
     zurück: kreisnetz bürgen KREIS --withdraw
 
 hint-withdrawn = kreisnetz suche WORT
+hint-withdrawn-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall

@@ -42,5 +42,6 @@ inbox-what-request = Frage
 inbox-what-revised = überarbeitet
 inbox-what-rival_charter = konkurrierende Satzung
 inbox-what-unavailable = nicht verfügbar
+inbox-what-variant = Weiterentwicklung
 inbox-what-vouch_request = Bitte um Bürgschaft
 inbox-what-withdrawn = zurückgezogen

@@ -27,6 +27,7 @@ mail-heading =
         [answer] { $county } hat geantwortet
         [request] { $county } hat eine Frage
         [offer] { $county } bietet Hilfe an
+        [variant] { $county } hat eine Lösung weiterentwickelt
         [report] { $county } hat einen Bericht veröffentlicht
        *[adoption] { $county } meldet sich zu einer unserer Lösungen
     }

@@ -84,6 +84,7 @@ command-name =
         [publish] veröffentlichen
         [withdraw] zurückziehen
         [recall] rückruf
+        [resolve] erledigen
         [connect] verbinden
         [sync] abgleichen
         [invite] einladen
@@ -212,6 +213,7 @@ failure-suggestions =
 failure-unreached = { $address }: { $reason }
 
 file-next = Weiter: kreisnetz nachnutzen { $ref }
+file-saved = { $path }, { $size }: nach { $to } geschrieben
 file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.
 file-would-held = { $path }, { $size }: bereits vorhanden.
 file-written = { $path }, { $size }: geprüft und nach { $to } geschrieben
@@ -468,6 +470,12 @@ report-checks = Prüfungen
 report-log = Protokoll, letzte { $count } Zeilen
 report-settings = Geänderte Einstellungen
 
+resolve-gone = { $ref }: { $version } ist als entfernt vermerkt
+resolve-kept = { $ref }: { $version } bleibt im Einsatz; bei einem weiteren Rückruf werden Sie erneut gewarnt
+resolve-nothing = Es ist keine Warnung offen.
+resolve-open = { $ref }: Für { $version } ist die Warnung noch offen
+resolve-recorded = Bei künftigen Rückrufen werden Sie gewarnt: { $ref }, { $version }.
+resolve-would = Erledigt würde { $ref }, { $version }.
 service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }
 
 sign-error = Fehler

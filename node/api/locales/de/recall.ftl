@@ -1,13 +1,24 @@
-recall-affected = Bei Ihnen ist Version { $version } vermerkt; sie gilt als betroffen.
 recall-all-versions = alle Versionen
+recall-blocked = { $entry } oder der Herausgeber wurde gesperrt.
+recall-check = Bitte prüfen Sie, ob Sie selbst oder ein mitgenutzter Dienst betroffen sind.
 recall-cleared = Entwarnung vom { $day } zum Rückruf von { $entry } ({ $versions }): { $text }
+recall-confirm = Bitte lassen Sie sich die Entwarnung vom Herausgeber bestätigen; sie könnte auch von Unbefugten stammen.
+recall-erased = Der Herausgeber hat { $entry } aus Rechts- oder Datenschutzgründen zurückgezogen.
 recall-go-on = Alle Mitglieder können das lesen; wer den Eintrag nachnutzt, wird benachrichtigt. Signieren? [j/N]
 recall-marked = { $name } (zurückgerufen)
 recall-no-reason = Ein Grund ist nicht angegeben; bitte fragen Sie dort nach.
-recall-of-software = Dieser Dienst verwendet { $entry } und kann betroffen sein.
-recall-other = Bei Ihnen ist Version { $version } vermerkt; der Rückruf nennt sie nicht. Bitte prüfen Sie, ob der Vermerk noch stimmt.
+recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
+recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
+recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.
+recall-steps =
+    1. Berichtigte Version laden: kreisnetz herunterladen { $ref }
+    2. Diese einspielen und die betroffene Version entfernen.
+    3. Warnung beenden: kreisnetz erledigen { $ref } --gone
+    Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.
 recall-text = RÜCKRUF: { $name } hat { $entry } ({ $versions }) am { $day } zurückgerufen. { $reason }
-recall-unknown = Die eingesetzte Version ist nicht vermerkt; bitte prüfen Sie, ob Sie betroffen sind.
+recall-unknown-version = eine nicht näher bekannte Version
+recall-unresolved = Bei Ihnen betroffen: { $versions }.
+recall-vanished = { $entry } wurde ZURÜCKGERUFEN. Der Rückruf ist inzwischen zurückgezogen oder hier nicht einsehbar; eine Entwarnung ist das nicht.
 recall-versions =
     { $count ->
         [one] Version { $versions }

@@ -1,3 +1,5 @@
+adopt-earlier = Still recorded as present: { $version }
+adopt-earlier-warned = The warning about { $version } stays open
 adopt-files =
     { $count ->
         [one] 1 file
@@ -9,12 +11,15 @@ adopt-files-local =
        *[other] { $count } files
     }, { $size } verified and stored on this machine
 adopt-go-on = This adoption will be published on behalf of your county. Sign it? [y/N]
+adopt-is-gone = You also had { $version }. Have you already removed it everywhere? [y/N]
 adopt-licence = Licence
 adopt-needs = Needs
 adopt-next = Next: kreisnetz adoptions
+adopt-not-saved = No folder was written. To get one: kreisnetz download { $ref }
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
 adopt-recorded = Version { $version } recorded on this machine; nothing was published
+adopt-resolve = After installing the new version: kreisnetz resolve { $release } --gone
 adopt-saved = Saved in { $to }
 adopt-version = Version
 adopt-version-private = stays on this machine and in its backups

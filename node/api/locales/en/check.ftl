@@ -56,6 +56,8 @@ check-foreign_head =
        *[other] { $count } heads were
     } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run kreisnetz recover --stolen
 check-foreign_head-hint = otherwise: kreisnetz acknowledge
+check-holdings_damaged = the record of the versions that you have saved was damaged; warnings about them may be missing
+check-holdings_damaged-hint = stop the node, copy holdings.cbor from a backup if you have one, and delete { $path }
 check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
 check-index_rebuilding-hint = nothing to do; kreisnetz status says when it is done
 check-key_missing = { $left ->
@@ -165,8 +167,8 @@ check-proposals_obsolete = proposals of version 0.11 or earlier are left; they a
 check-proposals_obsolete-hint = in { $folder }, delete everything except log.jsonl and the folder waiting
 check-provider_behind = you use work of { $names }, whose newest catalog has not arrived for over ten minutes; it may hold a recall
 check-provider_behind-hint = run kreisnetz sync; if that fails, ask them for a file from kreisnetz export, and import it
-check-recalled = recalled by their publishers, and in use or planned here: { $names }
-check-recalled-hint = kreisnetz show { $first }; to move to a fixed version: kreisnetz adopt { $first } --update
+check-recalled = you have saved or use a version that was recalled, erased or blocked: { $names }
+check-recalled-hint = read kreisnetz inbox; download a corrected version and install it; then: kreisnetz resolve { $first } --gone
 check-reload_needed = changed settings that the node has not read yet: { $keys }
 check-reload_needed-hint = sudo systemctl reload kreisnetz
 check-restart_needed = changed settings that take effect only after a restart: { $keys }

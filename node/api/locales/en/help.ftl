@@ -16,8 +16,9 @@ help-check-erasure_overdue = To destroy deleted entries, the node copies its dat
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
 help-check-files_damaged = The node reads all its files once in four weeks, and fetches damaged pieces from other nodes. If nobody has them, they must come from a backup. Without one, publish a new version of your own entry, or update or end the adoption.
 help-check-files_lost = A running node still works with files that were deleted or replaced underneath it, but its next start would not find them. Put them back, then restart the node.
-help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry. Meanwhile, the administrator can save the adopted copy with `kreisnetz download REF`. When a block ends, only the current version returns; `kreisnetz adopt REF --update` changes to it.
+help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry. Meanwhile, the administrator can save the adopted copy with `kreisnetz download REF --despite-recall`. When a block ends, only the current version returns; `kreisnetz adopt REF --update` changes to it.
 help-check-foreign_head = Another machine signed with this county's key: a restored snapshot, a clone, or a thief. The node merges both catalogs and saves losing entries under conflicts/. `kreisnetz status` lists the changes. After a theft run `kreisnetz recover`, otherwise `kreisnetz acknowledge`.
+help-check-holdings_damaged = The node has set the damaged file aside. Every recall of what your county has adopted now raises a warning, but earlier downloads are forgotten. A backup is a tar archive and contains holdings.cbor.
 help-check-index_rebuilding = The search index is built from the stored catalogs, and rebuilt when it is damaged or its format has changed. No data is lost.
 help-check-lag = The node compares its catalogs with those of its peers every few minutes. If that fails for a day, it may miss what others published.
 help-check-last_copy = Each day the node asks who else has the files that it keeps. Nobody could prove it for these. The warning ends when another member has them, or the latest backup does.
@@ -71,6 +72,7 @@ help-command-adopt =
       --effort-days N      effort in person-days
       -o, --to DIR         save the files in this new or empty folder
       --update             record the current version as the one in use
+      --allow-older        with --update, even if that version is older
       --publish-version[=no]  publish the version, which is otherwise private
       --despite-recall     adopt even though the publisher recalled it
       --no-files           do not download the files
@@ -329,6 +331,18 @@ help-command-recover =
       --network FILE       charter, if the one on the sheet is missing or outdated
       --offline            do not contact other nodes
       --stolen             the key was stolen: recall the files of the thief
+help-command-resolve =
+    kreisnetz resolve REF: end the warning about a version that you have
+
+    If a version that you have saved or use is recalled, erased or blocked, the
+    warning stays until you end it, even after an all-clear. Download a corrected
+    version, install it, and then run this command. It publishes nothing.
+
+    REF is an entry or a county, and stands for all its versions with a warning.
+    REF@VERSION is one version, with or without a warning.
+
+      --gone               you have removed the version everywhere
+      --keep               you go on using it; a further recall warns again
 help-command-run =
     kreisnetz run: run the node in the foreground
 
@@ -372,6 +386,7 @@ help-command-show =
       --versions           list its versions, or those of a county's catalog
       --diff               show changes since the version your county adopted
       --file PATH -o FILE  download and verify one file without adopting
+      --despite-recall     with --file, even though it is recalled
 help-command-status =
     kreisnetz status: show the node's state and health checks
 
@@ -513,6 +528,9 @@ help-examples-recall =
     kreisnetz recall heidehelfer --all-clear "False alarm, the login is safe"
 help-examples-recover =
     kreisnetz recover --sheet sheet.txt --dry-run
+help-examples-resolve =
+    kreisnetz resolve uelzen/heidehelfer --gone
+    kreisnetz resolve uelzen/heidehelfer@2.0.0 --keep
 help-examples-run =
     kreisnetz run
     kreisnetz run --verbose
@@ -592,7 +610,7 @@ help-slug-outcome_unknown = The request was sent to the node, but no response ar
 help-slug-partial = A part of the work could not be done. What was done is kept and is not repeated.
 help-slug-permission_denied = Access follows the file mode of the socket, key file or folder. A key file that others can read is refused.
 help-slug-quota = A limit for storage is reached. The message names which.
-help-slug-recalled = A recall warns of a defect. Users of the entry see the recall first.
+help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `kreisnetz resolve REF --gone`. An erasure or a block raises the same warning.
 help-slug-seq_exhausted = The newest head of this county has the highest possible number. Normal use never gets there: somebody else has the signing key. `kreisnetz recover` revokes that key.
 help-slug-signature_invalid = The bytes were not signed by the key they claim. They were not stored.
 help-slug-signatures_missing = A new version of the charter needs the signatures of more than half of the trustees. The signatures that it has stay valid; pass the file on to the other trustees.
@@ -668,7 +686,7 @@ help-topic-all =
     Reuse
       adopt                     declare that your county uses an entry
       adoptions                 list your adoptions
-      inbox                     read news for your county
+      inbox · resolve           read news for your county · end a warning
     Publish
       init · publish            join with your county · publish files
       new · edit                write an entry · change one

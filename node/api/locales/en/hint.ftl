@@ -19,6 +19,7 @@ hint-ambiguous = use one of these names, or the id
 hint-ambiguous-identities = ask for the id by telephone; kreisnetz pending shows ids and check digits
 
 hint-blocked = kreisnetz charter lists what the trustees have blocked; ask one of them for the reason
+hint-blocked-copy = to use the copy that your county adopted all the same: --despite-recall
 hint-blocked-hidden = to show it again: kreisnetz trust { $ref } --forget
 hint-blocked-policy = to end this local block: kreisnetz trust { $publisher } --forget
 
@@ -192,6 +193,8 @@ hint-not_found-compare_counties =
     to compare entries: kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
 hint-not_found-county = a county has a slug, an AGS or an official name: uelzen, 03360, Uelzen
 hint-not_found-file = check the path; missing folders are not created
+hint-not_found-held_version = recorded versions: { $versions }
+hint-not_found-holding = give COUNTY/SLUG or a county; to list the open warnings: kreisnetz inbox
 hint-not_found-identity =
     use the command from its e-mail, which contains the identity
     its node makes itself known once it is connected: kreisnetz pending
@@ -258,10 +261,12 @@ hint-permission_denied-system = only root can change the system settings: sudo k
 
 hint-quota = kreisnetz config show
 
-hint-recalled =
-    ask its publisher; `show` names the contact
-    to take it all the same: --despite-recall
 
+hint-recalled = ask its publisher; `show` names the contact
+hint-recalled-release =
+    for the reason and a contact: kreisnetz show { $ref }
+    to take it all the same: --despite-recall
+hint-recalled-unresolved = if the publisher confirms that it is safe: kreisnetz resolve { $ref } --keep
 hint-seq_exhausted = stop the node, then run on a clean machine: kreisnetz recover
 
 hint-signature_invalid = fetch it again from another source
@@ -367,6 +372,7 @@ hint-usage-name_alike = choose a name that includes your legal form: Stadt …, 
 hint-usage-name_invalid = use 3 to 100 characters in Latin script, on one line
 hint-usage-nearest = did you mean "{ $nearest }"?
 hint-usage-new_kind = use kreisnetz edit county, kreisnetz edit node, kreisnetz vouch or kreisnetz recall
+hint-usage-older = to change to it all the same: --allow-older
 hint-usage-other_county =
     to take over a solution, get its files: kreisnetz download { $old }/SLUG
     publish it as your own entry: kreisnetz new asset
@@ -388,3 +394,4 @@ hint-vouch_limit =
     kreisnetz vouch COUNTY --withdraw
 
 hint-withdrawn = kreisnetz search WORD
+hint-withdrawn-copy = to use the copy that your county adopted all the same: --despite-recall

@@ -42,5 +42,6 @@ inbox-what-request = question
 inbox-what-revised = revised
 inbox-what-rival_charter = competing charter
 inbox-what-unavailable = unavailable
+inbox-what-variant = variant
 inbox-what-vouch_request = asks for a vouch
 inbox-what-withdrawn = withdrawn

@@ -27,6 +27,7 @@ mail-heading =
         [answer] { $county } has answered
         [request] { $county } has a question
         [offer] { $county } offers help
+        [variant] { $county } has published a variant of a solution
         [report] { $county } has published a report
        *[adoption] { $county } has news about one of our solutions
     }

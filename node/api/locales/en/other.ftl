@@ -194,6 +194,7 @@ failure-suggestions =
 failure-unreached = { $address }: { $reason }
 
 file-next = Next: kreisnetz adopt { $ref }
+file-saved = { $path }, { $size }: written to { $to }
 file-would-fetch = { $path }, { $size }, of which { $missing } to fetch from { $holders }.
 file-would-held = { $path }, { $size }: here already.
 file-written = { $path }, { $size }: verified and written to { $to }
@@ -451,6 +452,12 @@ report-checks = Checks
 report-log = Log, the last { $count } lines
 report-settings = Changed settings
 
+resolve-gone = { $ref }: { $version } is recorded as removed
+resolve-kept = { $ref }: { $version } stays in use; a further recall warns you again
+resolve-nothing = There is no open warning.
+resolve-open = { $ref }: the warning about { $version } is still open
+resolve-recorded = You will be warned of later recalls of { $ref }, { $version }.
+resolve-would = Would resolve { $ref }, { $version }.
 service-status = { $state }: { $county }, connected nodes: { $peers }, entries: { $entries }
 
 sign-error = error

@@ -1,13 +1,24 @@
-recall-affected = Your recorded version is { $version }, which counts as affected.
 recall-all-versions = all versions
+recall-blocked = { $entry } or its publisher was blocked.
+recall-check = Please check whether you, or a service that you use, are affected.
 recall-cleared = All-clear of { $day } for the recall of { $entry } ({ $versions }): { $text }
+recall-confirm = Please have the publisher confirm this, because an all-clear can also be signed with a stolen key.
+recall-erased = Its publisher withdrew { $entry } for legal or data protection reasons.
 recall-go-on = All members can read this, and every adopter is notified. Sign? [y/N]
 recall-marked = { $name } (recalled)
 recall-no-reason = No reason is given; please ask there.
-recall-of-software = This service uses { $entry } and may be affected.
-recall-other = Your recorded version is { $version }, which is not named. Please check that the record is still correct.
+recall-of-base = This entry of ours builds on { $entry }.
+recall-other = It names no version that is recorded here. Please check that you use no other one.
+recall-reversed = That no longer applies; please find out why.
+recall-steps =
+    1. Download a corrected version: kreisnetz download { $ref }
+    2. Install it and remove the affected one.
+    3. End the warning: kreisnetz resolve { $ref } --gone
+    If you decide to go on using the affected version, give --keep instead.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
-recall-unknown = Your version is not recorded here; please check whether you are affected.
+recall-unknown-version = an unknown version
+recall-unresolved = Affected here: { $versions }.
+recall-vanished = { $entry } was RECALLED. The recall has since been withdrawn or cannot be shown here, which is no all-clear.
 recall-versions =
     { $count ->
         [one] version { $versions }

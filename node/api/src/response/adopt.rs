@@ -48,14 +48,21 @@ pub struct AdoptData {
     /// What `adopt --update` has moved past. Only the command line fills this in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub update: Option<crate::Update>,
+    /// After an update, the other releases that are still recorded as present.
+    #[serde(default)]
+    pub earlier: Vec<crate::HeldRelease>,
     /// The change to the catalog. It has no changes if the published adoption stays as it is.
     #[serde(flatten)]
     pub publication: crate::PublishData,
 }
 
 impl AdoptData {
-    /// Copies the file list and the download statistics from `fetched`.
+    /// Copies the file list and the download statistics from `fetched`, unless that is only our copy
+    /// of files that are no longer on offer.
     pub fn merge_fetch(&mut self, fetched: FetchData) {
+        if fetched.origin != crate::FileOrigin::Entry {
+            return;
+        }
         self.total_bytes = fetched.total_bytes;
         self.fetched_bytes = fetched.fetched_bytes;
         self.resumed_bytes = fetched.resumed_bytes;

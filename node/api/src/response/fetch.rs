@@ -15,9 +15,10 @@ pub struct FetchData {
     pub reference: String,
     /// The publisher's version string for the entry.
     pub version: Option<UntrustedText>,
-    /// Whether the publisher has recalled this version.
+    /// Whether the files are available only because of `despite_recall`.
     #[serde(default)]
     pub recalled: bool,
+    pub origin: FileOrigin,
     /// SHA-256 of the entry, if a revision other than the current one was requested.
     pub entry: Option<String>,
     /// SHA-256 of the list of files; `null` for an entry without files.
@@ -37,6 +38,18 @@ pub struct FetchData {
     /// The file or folder that the command wrote.
     #[serde(default)]
     pub to: Option<String>,
+}
+
+/// What vouches for the files of an asset.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FileOrigin {
+    /// The signed entry names them.
+    Entry,
+    /// They are the adopted copy of a withdrawn or blocked entry, whose signed version is stored.
+    AdoptedCopy,
+    /// They are the adopted copy, but the signed entry is gone. Only local records name them.
+    UnverifiedCopy,
 }
 
 impl Document for FetchData {

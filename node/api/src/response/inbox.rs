@@ -10,7 +10,7 @@ use crate::{Moment, Problem, Publisher, UntrustedText};
 /// Messages that concern this county, the most urgent first.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxData {
-    /// Unread messages, and recalls that still affect this county.
+    /// Unread messages, and those with an open warning.
     pub items: Vec<InboxItem>,
     /// Number of unread messages.
     pub unread: u64,
@@ -49,6 +49,9 @@ pub struct InboxItem {
     pub release_notes: Option<UntrustedText>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recall: Option<crate::RecallInfo>,
+    /// The open warning that this event has raised.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unresolved: Option<crate::Unresolved>,
     /// The text of a question or an answer, in Markdown.
     pub text: Option<UntrustedText>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -150,6 +153,8 @@ pub enum InboxKind {
     Offer,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,
+    /// Another publisher builds on a local or adopted entry.
+    Variant,
     /// A report about a local or adopted entry.
     Report,
 }
@@ -196,6 +201,7 @@ impl InboxKind {
             Self::Answer => "answer",
             Self::Request => "request",
             Self::Offer => "offer",
+            Self::Variant => "variant",
             Self::Report => "report",
         }
     }

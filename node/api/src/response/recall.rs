@@ -1,4 +1,4 @@
-//! Recalls, as shown with an entry and in the inbox.
+//! Recalls, as shown with an entry and in the inbox, and the warnings that they raise.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -8,8 +8,7 @@ use crate::{Day, UntrustedText};
 /// A recall: a publisher's warning not to use certain versions of its entry.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct RecallInfo {
-    /// The recalled entry, as `county/slug`. For a service, this may be the underlying software
-    /// rather than the service itself.
+    /// The recalled entry, as `county/slug`.
     #[serde(rename = "ref")]
     pub reference: String,
     /// Title of the recalled entry, unless it has been withdrawn.
@@ -30,4 +29,61 @@ pub struct RecallInfo {
 pub struct AllClear {
     pub day: Day,
     pub text: UntrustedText,
+}
+
+/// A warning about releases that this home has saved or uses. Only `resolve` ends it.
+#[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Unresolved {
+    /// The affected versions; `null` stands for an unknown one.
+    pub versions: Vec<Option<UntrustedText>>,
+    /// Whether the recall, erasure or block that raised the warning is still known to apply.
+    pub is_in_force: bool,
+}
+
+/// The version by which `resolve` selects an unknown release.
+pub const UNKNOWN_VERSION: &str = "unknown";
+
+/// The user's answer to a warning.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Resolution {
+    /// The release is no longer installed or stored anywhere.
+    Gone,
+    /// The release stays in use. A further objection warns again.
+    Keep,
+}
+
+/// A release that this home has saved or uses.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct HeldRelease {
+    /// The entry, as `county/slug`.
+    #[serde(rename = "ref")]
+    pub reference: String,
+    /// `null` if the version is unknown.
+    pub version: Option<UntrustedText>,
+    pub has_warning: bool,
+}
+
+impl HeldRelease {
+    /// Returns the name by which `resolve` selects this release. It contains foreign text.
+    pub fn selector(&self) -> String {
+        let version = self.version.as_ref();
+        let version = version.map_or(UNKNOWN_VERSION, UntrustedText::as_untrusted);
+        format!("{}@{version}", self.reference)
+    }
+}
+
+/// Response to `resolve`.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct ResolveData {
+    pub dry_run: bool,
+    pub resolution: Resolution,
+    /// The releases that the answer applies to, as they were before it.
+    pub resolved: Vec<HeldRelease>,
+    /// The releases of the entry or the publisher that are recorded now.
+    pub recorded: Vec<HeldRelease>,
+}
+
+impl crate::Document for ResolveData {
+    const SCHEMA: &'static str = "kreisnetz.resolve/1";
 }

@@ -50,12 +50,15 @@ pub struct ShowData {
     /// Size of the county relative to this node's county. Only set for county profiles.
     pub size: Option<CountySize>,
 
-    /// Recalls that may affect the entry, with active ones first. A lifted recall stays listed for
-    /// 90 days.
-    ///
-    /// For a service, recalls of its underlying software are included.
+    /// The recalls of this release, with active ones first. A lifted recall stays listed for 90 days.
     #[serde(default)]
     pub recalls: Vec<crate::RecallInfo>,
+    /// The recalls of other releases.
+    #[serde(default)]
+    pub other_recalls: Vec<crate::RecallInfo>,
+    /// The messages with an open warning about this entry or, if it is ours, about what it builds on.
+    #[serde(default)]
+    pub unresolved: Vec<crate::InboxItem>,
     /// Changes since the version that this county adopted; `null` unless requested.
     pub diff: Option<Vec<Difference>>,
     /// The releases and files behind `diff`.

@@ -84,7 +84,7 @@ pub(super) fn preview(
         version_in_use: set
             .versions
             .first()
-            .and_then(|version| version.name.clone()),
+            .and_then(|version| version.holding.release().version),
         digest: is_ready.then(|| digest.to_string()),
         profile_contact: plan.profile_contact(sources),
         problems: std::mem::take(&mut plan.set.problems),
@@ -185,7 +185,11 @@ fn order(record: &Record, target: &Target, folder: PathBuf) -> Result<MakePlan, 
 /// Plans an adoption whose own files are in `folder`.
 fn order_adoption(request: AdoptRequest, values: Values, folder: PathBuf) -> MakePlan {
     Box::new(move |sources, next| {
-        let (plan, _) = adopt::plan(sources, &request, &values, Some(folder.clone()), next)?;
+        let (mut plan, _) = adopt::plan(sources, &request, &values, Some(folder.clone()), next)?;
+        // The pages do not record which release the staff have downloaded.
+        for version in &mut plan.set.versions {
+            version.is_assumed = true;
+        }
         Ok(plan)
     })
 }

@@ -243,7 +243,7 @@ impl Office {
     fn version_in_use(&self) -> Option<String> {
         let view = self.node.authoring.sources.view();
         let (_, adoption) = view.derived.adoptions_by(view.own()).next().unwrap();
-        view.derived.versions.of(adoption).name
+        view.derived.holdings.version_in_use(adoption).name
     }
 }
 

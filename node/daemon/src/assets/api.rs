@@ -5,13 +5,13 @@ use std::fs::File;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{FetchData, FetchProgress, Publisher};
+use kreisnetz_api::{FetchData, FetchProgress, FileOrigin, Publisher};
 use kreisnetz_blobs::{Blob, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_query::describe_file;
+use kreisnetz_query::{PermittedAsset, describe_file};
 use tokio::sync::watch;
 
 use super::Assets;
@@ -22,26 +22,21 @@ impl Assets {
     /// Downloads the selected files of an asset, or only plans the download in a dry run.
     pub(crate) async fn handle_fetch(
         &self,
-        asset: NamedAsset,
+        asset: &PermittedAsset,
         selection: FileSelection,
         dry_run: bool,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
-        let NamedAsset {
-            reference,
-            version,
-            is_recalled,
-            files,
-            entry,
-        } = asset;
-        let version = version.map(Into::into);
-        let entry = entry.map(|digest| digest.to_string());
+        let reference = asset.reference.clone();
+        let version = asset.holding.release().version.map(Into::into);
+        let entry = asset.entry.map(|digest| digest.to_string());
 
-        let Some(files) = files else {
+        let Some(files) = &asset.files else {
             return Ok(FetchData {
                 reference,
                 version,
-                recalled: is_recalled,
+                recalled: asset.is_forced(),
+                origin: asset.origin,
                 entry,
                 manifest: None,
                 dry_run,
@@ -59,10 +54,12 @@ impl Assets {
             fetched,
             resumed,
             holders,
-        } = if dry_run {
-            self.predict_fetch(&files, &selection).await?
+        } = if asset.origin != FileOrigin::Entry {
+            self.stored_copy(asset, &selection).await?
+        } else if dry_run {
+            self.predict_fetch(files, &selection).await?
         } else {
-            self.fetch_patiently(&files, &selection, progress).await?
+            self.fetch_patiently(files, &selection, progress).await?
         };
 
         let mut listed = self.describe_files(files.id(), &manifest).await?;
@@ -78,7 +75,8 @@ impl Assets {
         Ok(FetchData {
             reference,
             version,
-            recalled: is_recalled,
+            recalled: asset.is_forced(),
+            origin: asset.origin,
             entry,
             manifest: Some(manifest.digest().to_string()),
             dry_run,
@@ -88,6 +86,21 @@ impl Assets {
             resumed_bytes: resumed,
             holders: self.describe_holders(&holders),
             to: None,
+        })
+    }
+
+    /// Returns the outcome for files that are no longer on offer. No peer is asked for them.
+    async fn stored_copy(
+        &self,
+        asset: &NamedAsset,
+        selection: &FileSelection,
+    ) -> Result<FetchOutcome, Failure> {
+        let (_, manifest) = self.stored_manifest(asset).await?;
+        Ok(FetchOutcome {
+            fetched: 0,
+            resumed: distinct_bytes(&manifest, selection),
+            holders: BTreeSet::new(),
+            manifest: Arc::unwrap_or_clone(manifest),
         })
     }
 
@@ -112,7 +125,7 @@ impl Assets {
         &self,
         asset: NamedAsset,
     ) -> Result<Vec<kreisnetz_api::File>, Failure> {
-        match self.stored_manifest(asset).await {
+        match self.stored_manifest(&asset).await {
             Ok((id, manifest)) => self.describe_files(id, &manifest).await,
             Err(failure) if failure.code() == ErrorCode::FilesIncomplete => Ok(Vec::new()),
             Err(failure) => Err(failure),
@@ -120,7 +133,10 @@ impl Assets {
     }
 
     /// Returns the canonical encoding of a stored manifest.
-    pub(crate) async fn encoded_manifest(&self, asset: NamedAsset) -> Result<Vec<u8>, Failure> {
+    pub(crate) async fn encoded_manifest(
+        &self,
+        asset: &PermittedAsset,
+    ) -> Result<Vec<u8>, Failure> {
         let (_, manifest) = self.stored_manifest(asset).await?;
         Ok(manifest.encode())
     }
@@ -128,11 +144,11 @@ impl Assets {
     /// Opens one file of an asset. Fails unless the file is fully downloaded.
     pub(crate) async fn open_file(
         &self,
-        asset: &NamedAsset,
+        asset: &PermittedAsset,
         path: &str,
     ) -> Result<(File, u64), Failure> {
         let reference = &asset.reference;
-        let (id, manifest) = self.stored_manifest(asset.clone()).await?;
+        let (id, manifest) = self.stored_manifest(asset).await?;
         let missing =
             || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
         let file = manifest.file(path).ok_or_else(missing)?;
@@ -169,7 +185,7 @@ impl Assets {
     /// Returns the id and the manifest of an asset's file set.
     pub(super) async fn stored_manifest(
         &self,
-        asset: NamedAsset,
+        asset: &NamedAsset,
     ) -> Result<(Digest, Arc<Manifest>), Failure> {
         let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
         let store = self.store.clone();

@@ -10,8 +10,9 @@ use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::Digest;
+use kreisnetz_query::PermittedAsset;
 use kreisnetz_replica::bundle::chunks::into_failure;
-use kreisnetz_replica::files::{NamedAsset, hazard_failure};
+use kreisnetz_replica::files::hazard_failure;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -29,8 +30,8 @@ pub(crate) struct Archive {
 impl Assets {
     /// Prepares a zip archive of an asset's files. Fails with `files_incomplete` unless all files
     /// are stored.
-    pub(crate) async fn archive(&self, asset: &NamedAsset) -> Result<Archive, Failure> {
-        let (set, manifest) = self.stored_manifest(asset.clone()).await?;
+    pub(crate) async fn archive(&self, asset: &PermittedAsset) -> Result<Archive, Failure> {
+        let (set, manifest) = self.stored_manifest(asset).await?;
         let archive = Archive {
             assets: self.clone(),
             set,

@@ -72,8 +72,8 @@ struct Facts {
 struct OwnAdoptions {
     /// The adopted versions, each with whether it is public that we use it.
     sets: BTreeMap<Digest, bool>,
-    /// The adopted entries whose version is no longer stored, or unknown (`None`).
-    unreadable: BTreeMap<Subject, Option<Digest>>,
+    /// The adopted entries of which we do not know the files.
+    unknown: BTreeSet<Subject>,
     /// The entries of which we keep a version that is not publicly adopted.
     private: BTreeSet<Subject>,
 }
@@ -383,17 +383,15 @@ impl Assets {
             if adoption.stage == Stage::Ended {
                 continue;
             }
-            let version = derived.versions.digest(adoption);
-            let asset = version.and_then(|entry| self.files_of(adoption.target.0, &entry));
-            let Some(asset) = asset else {
-                found.unreadable.insert(adoption.target.clone(), version);
+            let Some(set) = derived.holdings.adopted_files(adoption) else {
+                found.unknown.insert(adoption.target.clone());
                 continue;
             };
 
             let is_public = adoption.pin().is_some();
-            found.sets.insert(asset.id(), is_public);
-            if !is_public && kept.contains_key(&asset.id()) {
-                found.private.insert(asset.subject);
+            found.sets.insert(set.id(), is_public);
+            if !is_public && kept.contains_key(&set.id()) {
+                found.private.insert(adoption.target.clone());
             }
         }
         found
@@ -471,17 +469,10 @@ impl Assets {
             }
         }
 
-        let OwnAdoptions {
-            sets, unreadable, ..
-        } = &facts.adoptions;
-        let version = unreadable.get(&(set.publisher, set.slug.clone()));
-        // An entry may be erased before the first round after its adoption.
-        let is_just_adopted = standing.is_erased
-            && standing.requested_since.is_some()
-            && version.is_some_and(Option::is_some);
-        let is_adopted = sets.contains_key(id)
-            || (before == Purpose::Adopted && version.is_some())
-            || is_just_adopted;
+        let OwnAdoptions { sets, unknown, .. } = &facts.adoptions;
+        let subject = (set.publisher, set.slug.clone());
+        let is_adopted =
+            sets.contains_key(id) || (before == Purpose::Adopted && unknown.contains(&subject));
         is_adopted.then_some(Purpose::Adopted)
     }
 

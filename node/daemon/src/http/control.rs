@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::http;
 use crate::service::Node;
-use routes::Access;
+use call::Access;
 
 /// Maximum number of concurrent connections per socket.
 const CONNECTIONS_MAX: usize = 128;

@@ -153,7 +153,9 @@ impl Composer {
             details.push(language.text("mail-versions", &versions));
         }
         let to_do_key = format!("mail-to-do-{}", item.what.name());
-        if let Some(to_do) = language.try_text(&to_do_key, &args![]) {
+        if item.unresolved.is_some() {
+            details.push(language.text("recall-steps", &args!["ref" => &item.reference]));
+        } else if let Some(to_do) = language.try_text(&to_do_key, &args![]) {
             details.push(to_do);
         }
         if item.successor.is_some() {

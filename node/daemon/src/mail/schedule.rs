@@ -149,14 +149,14 @@ impl Schedule {
     }
 
     /// Queues alerts for new urgent inbox items, one message per county. On the very first call,
-    /// only recalls trigger an alert.
+    /// only recalls and open warnings trigger an alert.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {
         let now = composer.now;
         if self.last_digest.is_none() {
             self.skip_backlog(items, now);
         }
 
-        let urgent = || items.iter().filter(|item| is_urgent(item.what));
+        let urgent = || items.iter().filter(|item| is_urgent(item));
         // Forget vanished items, so that a recall that returns after its all-clear is new.
         self.alerted = &self.alerted & &ids(urgent());
         self.alert_times.retain(|_, times| {
@@ -165,7 +165,7 @@ impl Schedule {
         });
 
         let mut by_voice: BTreeMap<&str, Vec<&InboxItem>> = BTreeMap::new();
-        for item in urgent().filter(|item| !self.alerted.contains(&item.id)) {
+        for item in urgent().filter(|item| !self.alerted.contains(&event(item))) {
             by_voice.entry(voice(item)).or_default().push(item);
         }
         for (voice, mut items) in by_voice {
@@ -180,11 +180,13 @@ impl Schedule {
         }
     }
 
-    /// Marks the items of the first run as reported, except recalls.
+    /// Marks the items of the first run as reported, except recalls and open warnings.
     fn skip_backlog(&mut self, items: &[InboxItem], now: u64) {
         self.last_digest = Some(now);
         self.digested = ids(items.iter());
-        let skipped = items.iter().filter(|item| item.what != InboxKind::Recall);
+        let skipped = items
+            .iter()
+            .filter(|item| item.what != InboxKind::Recall && item.unresolved.is_none());
         self.alerted = ids(skipped);
     }
 
@@ -202,7 +204,7 @@ impl Schedule {
     pub(super) fn digest(&mut self, composer: &Composer, items: &[InboxItem]) {
         let new = items
             .iter()
-            .filter(|item| !is_urgent(item.what) && !self.digested.contains(&item.id));
+            .filter(|item| !is_urgent(item) && !self.digested.contains(&item.id));
         let (listed, omitted) = fair_share(new);
         let mut sections: Vec<_> = listed.into_iter().map(|item| composer.item(item)).collect();
         if omitted > 0 {
@@ -220,19 +222,20 @@ fn is_among(ids: &[CheckId], check: &Check) -> bool {
     ids.iter().any(|id| id.as_str() == check.id)
 }
 
-/// Whether inbox items of this kind are mailed immediately.
-const fn is_urgent(kind: InboxKind) -> bool {
-    matches!(
-        kind,
-        InboxKind::Recall
-            | InboxKind::RecallOther
-            | InboxKind::AllClear
-            | InboxKind::Blocked
-            | InboxKind::Charter
-            | InboxKind::RivalCharter
-            | InboxKind::PublisherReturned
-            | InboxKind::FilesChanged
-    )
+/// Whether an inbox item is mailed immediately.
+const fn is_urgent(item: &InboxItem) -> bool {
+    item.unresolved.is_some()
+        || matches!(
+            item.what,
+            InboxKind::Recall
+                | InboxKind::RecallOther
+                | InboxKind::AllClear
+                | InboxKind::Blocked
+                | InboxKind::Charter
+                | InboxKind::RivalCharter
+                | InboxKind::PublisherReturned
+                | InboxKind::FilesChanged
+        )
 }
 
 fn voice(item: &InboxItem) -> &str {
@@ -240,7 +243,17 @@ fn voice(item: &InboxItem) -> &str {
 }
 
 fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
-    items.map(|item| item.id.clone()).collect()
+    items
+        .flat_map(|item| [item.id.clone(), event(item)])
+        .collect()
+}
+
+/// Names what an item reports. A warning is news even if its message was mailed before.
+fn event(item: &InboxItem) -> String {
+    match item.unresolved {
+        Some(_) => format!("{} unresolved", item.id),
+        None => item.id.clone(),
+    }
 }
 
 /// Selects the items of a summary mail. Returns them together with the number of omitted items.

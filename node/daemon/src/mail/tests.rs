@@ -92,6 +92,28 @@ fn first_email_omits_old_all_clear_notices() {
 }
 
 #[test]
+fn warning_is_mailed_once_even_if_its_message_was() {
+    let mut schedule = started();
+    for what in ["withdrawn", "recall_other"] {
+        let plain = item(what, what, 1);
+        let warning = InboxItem {
+            unresolved: Some(kreisnetz_api::Unresolved::default()),
+            ..plain.clone()
+        };
+        schedule.alert(&at(1), std::slice::from_ref(&plain));
+        drain(&mut schedule);
+
+        for item in [warning.clone(), warning, plain] {
+            schedule.alert(&at(2), &[item]);
+        }
+        let [mail] = &drain(&mut schedule)[..] else {
+            panic!("one message")
+        };
+        assert!(mail.contains("--gone"), "{mail}");
+    }
+}
+
+#[test]
 fn alert_limit_applies_to_each_county_separately() {
     let mut schedule = started();
     let mut items = Vec::new();

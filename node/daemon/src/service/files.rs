@@ -1,48 +1,89 @@
-//! Fetches and opens the files of assets.
+//! Fetches and opens the files of assets, and keeps the record of what was saved.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest, ManifestRequest,
+    ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
+    ManifestRequest, ResolveData, ResolveRequest,
 };
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_query::{PermittedAsset, Requester};
 use tokio::sync::watch;
 
 use super::{Handler, Node};
 use crate::assets::{Archive, FileSelection};
 
-impl Handler for ManifestRequest {
-    async fn handle(self, node: &Node) -> Result<Cbor, Failure> {
-        let asset = node.asset(self.reference, self.entry).await?;
-        node.assets.encoded_manifest(asset).await.map(Cbor)
+impl Handler for ResolveRequest {
+    async fn handle(self, node: &Node) -> ApiResult<ResolveData> {
+        let missing = || Failure::new(ErrorCode::Usage).detail("resolution");
+        let resolution = self.resolution.ok_or_else(missing)?;
+        let text = self.reference.clone();
+        let selected = node
+            .read(move |view| view.holdings_to_resolve(&text))
+            .await?;
+
+        if !self.dry_run {
+            let open = node.unresolved_messages().await?;
+            node.storage.resolve(selected.clone(), resolution).await?;
+            let answered = &open - &node.unresolved_messages().await?;
+            node.mark_read(move |view| view.read_ids_with(answered))
+                .await?;
+        }
+
+        let data = node.read(move |view| {
+            let name = self.reference.split('@').next().unwrap_or_default();
+            Ok(ResolveData {
+                dry_run: self.dry_run,
+                resolution,
+                resolved: view.describe_holdings(&selected),
+                recorded: view.describe_holdings(&view.holdings_named(name)),
+            })
+        });
+        Ok(node.respond(data.await?))
     }
 }
 
 impl Node {
+    /// Returns the ids of the messages that carry an open warning.
+    async fn unresolved_messages(&self) -> Result<BTreeSet<String>, Failure> {
+        let items = self.read(|view| view.all_messages("en")).await?;
+        let open = items.into_iter().filter(|item| item.unresolved.is_some());
+        Ok(open.map(|item| item.id).collect())
+    }
+
     /// Downloads an asset's files and reports to `progress`. A dry run only reports what would be
     /// downloaded.
     pub(crate) async fn fetch(
         &self,
         request: FetchRequest,
+        requester: Requester,
         progress: watch::Sender<FetchProgress>,
     ) -> ApiResult<FetchData> {
         let _permit = self
             .fetches
             .try_acquire()
             .map_err(|_| ErrorCode::NodeBusy)?;
-        let asset = self.asset(request.reference, request.entry).await?;
-        let data = self
-            .assets
-            .handle_fetch(
-                asset,
-                FileSelection::from_path(request.path),
-                request.dry_run,
-                &progress,
-            )
+        let asset = self
+            .asset(request.reference, request.entry, requester)
             .await?;
+        let selection = FileSelection::from_path(request.path);
+        let fetching = self
+            .assets
+            .handle_fetch(&asset, selection, request.dry_run, &progress);
+        let data = fetching.await?;
+
+        // The command saves the files next. Anonymous users of the pages must not be able to fill
+        // the record, or to cause warnings that only the administrator can end.
+        if requester != Requester::Anybody && !request.dry_run && asset.files.is_some() {
+            let mut holding = asset.holding.clone();
+            holding.has_files = true;
+            self.storage
+                .add_holding(asset.subject.clone(), holding)
+                .await?;
+        }
         Ok(self.respond(data))
     }
 
@@ -52,21 +93,47 @@ impl Node {
         self.assets.fetch_pictures();
     }
 
+    /// Returns the canonical encoding of a stored manifest.
+    pub(crate) async fn manifest(
+        &self,
+        request: ManifestRequest,
+        requester: Requester,
+    ) -> Result<Cbor, Failure> {
+        let asset = self
+            .asset(request.reference, request.entry, requester)
+            .await?;
+        self.assets.encoded_manifest(&asset).await.map(Cbor)
+    }
+
     /// Opens a fully downloaded file and returns it with its size.
-    pub(crate) async fn open_file(&self, request: FileRequest) -> Result<(File, u64), Failure> {
-        let asset = self.asset(request.reference, request.entry).await?;
+    pub(crate) async fn open_file(
+        &self,
+        request: FileRequest,
+        requester: Requester,
+    ) -> Result<(File, u64), Failure> {
+        let asset = self
+            .asset(request.reference, request.entry, requester)
+            .await?;
         self.assets.open_file(&asset, &request.path).await
     }
 
-    /// Opens all files of a fully downloaded asset.
+    /// Opens all files of a fully downloaded asset for a page.
     pub(crate) async fn open_archive(&self, reference: &str) -> Result<Archive, Failure> {
-        let asset = self.asset(reference.to_owned(), None).await?;
+        let asset = self
+            .asset(reference.to_owned(), None, Requester::Anybody)
+            .await?;
         self.assets.archive(&asset).await
     }
 
     /// Opens all files of an asset and verifies them, because a stream that has begun cannot say what is wrong.
-    pub(crate) async fn open_content(&self, request: ContentRequest) -> Result<Archive, Failure> {
-        let asset = self.asset(request.reference, request.entry).await?;
+    pub(crate) async fn open_content(
+        &self,
+        request: ContentRequest,
+        requester: Requester,
+    ) -> Result<Archive, Failure> {
+        let asset = self
+            .asset(request.reference, request.entry, requester)
+            .await?;
         let archive = self.assets.archive(&asset).await?;
         spawn_blocking(move || archive.verify().map(|()| archive))
             .await
@@ -74,7 +141,12 @@ impl Node {
     }
 
     /// Looks up an asset by `reference`. If given, `entry` is the digest of the revision to use.
-    async fn asset(&self, reference: String, entry: Option<String>) -> Result<NamedAsset, Failure> {
+    async fn asset(
+        &self,
+        reference: String,
+        entry: Option<String>,
+        requester: Requester,
+    ) -> Result<PermittedAsset, Failure> {
         let digest = entry
             .map(|digest| {
                 digest
@@ -82,7 +154,7 @@ impl Node {
                     .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", &digest))
             })
             .transpose()?;
-        self.read(move |catalogs| catalogs.asset(&reference, digest))
+        self.read(move |catalogs| catalogs.open_asset(&reference, digest, requester))
             .await
     }
 }

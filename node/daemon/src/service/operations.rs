@@ -8,7 +8,7 @@ use kreisnetz_api::{
     Moment, OpenApiRequest, PeersData, PeersRequest, ReachData, ReachRequest, ReadRequest,
     VersionData, VersionRequest, openapi,
 };
-use kreisnetz_query::READ_IDS_KEY;
+use kreisnetz_query::{QueryView, READ_IDS_KEY};
 
 use super::{Handler, Node, dial_back, stopping};
 use crate::network_memory;
@@ -46,13 +46,21 @@ impl Handler for ReadRequest {
     async fn handle(self, node: &Node) -> ApiResult<InboxData> {
         if !self.dry_run {
             let id = self.id.clone();
-            let ids = node
-                .read(move |catalogs| catalogs.read_ids_after(&id))
-                .await?;
-            let bytes = serde_json::to_vec(&ids).map_err(Failure::internal)?;
-            node.storage.put_record(READ_IDS_KEY, bytes).await?;
+            node.mark_read(move |view| view.read_ids_after(&id)).await?;
         }
         node.query(InboxRequest { lang: self.lang }).await
+    }
+}
+
+impl Node {
+    /// Stores the result of `ids` as the list of all read messages.
+    pub(super) async fn mark_read(
+        &self,
+        ids: impl FnOnce(&QueryView) -> Result<Vec<String>, Failure> + Send + 'static,
+    ) -> Result<(), Failure> {
+        let ids = self.read(ids).await?;
+        let bytes = serde_json::to_vec(&ids).map_err(Failure::internal)?;
+        self.storage.put_record(READ_IDS_KEY, bytes).await
     }
 }
 

@@ -7,6 +7,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_api::{DraftRequest, DraftText, UndoRequest};
 use kreisnetz_catalog::CATALOG_BYTES_MAX;
+use kreisnetz_query::Requester;
 use tokio::sync::watch;
 
 use super::{Handler, Node, publish_from};
@@ -86,13 +87,22 @@ impl Handler for AdoptRequest {
 
         // An adoption claims that the files are stored here. Sign it only after they are fully on
         // disk, and only for the version that was fetched.
+        let despite_recall = self.despite_recall;
         let files = FetchRequest {
             reference: plan.reference,
             entry: Some(plan.digest),
+            despite_recall,
             path: None,
             dry_run: false,
         };
-        let fetched = node.fetch(files, watch::Sender::default()).await?.data;
+        let fetched = node
+            .fetch(
+                files,
+                Requester::Owner { despite_recall },
+                watch::Sender::default(),
+            )
+            .await?
+            .data;
 
         let mut response = node
             .authoring

@@ -8,13 +8,17 @@ use kreisnetz_api::failure::Failure;
 
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::proposals;
-use kreisnetz_home::{IMPORTS_FILE, VERSIONS_FILE, charter_file, io_failure, is_absent};
+use kreisnetz_home::{
+    HOLDINGS_FILE, IMPORTS_FILE, VERSIONS_FILE, charter_file, io_failure, is_absent,
+};
 use kreisnetz_replica::index::SYNONYMS_FILE;
 
 /// The files at the top of the home that a backup contains.
-const FILES: [&str; 5] = [
+const FILES: [&str; 6] = [
     "config.toml",
     SYNONYMS_FILE,
+    HOLDINGS_FILE,
+    // It remains until the node first starts after an upgrade.
     VERSIONS_FILE,
     charter_file::FILE_NAME,
     kreisnetz_home::policy::FILE_NAME,

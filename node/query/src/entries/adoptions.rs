@@ -6,13 +6,14 @@ use kreisnetz_api::{
     Publisher, PublisherKind, UntrustedText, choice, moment_of,
 };
 use kreisnetz_entries::entry::AdoptionView;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
 
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, Subject};
+use kreisnetz_replica::derived::{Adoption, Holding, Subject};
 
 /// State reported for an entry that its publisher recalled.
 const RECALLED: &str = "recalled";
@@ -99,7 +100,9 @@ impl QueryView {
         let view = own_entry.and_then(|entry| entry.adoption());
 
         let version = self.own_version(adoption)?;
-        let is_recalled = self.is_version_recalled(subject, version.as_ref())?;
+        let held = self.derived.holdings.adopted(adoption);
+        let release = held.map_or(Release::UNKNOWN, Holding::release);
+        let is_recalled = self.is_release_recalled(subject, &release)?;
         let newer = match upstream {
             Some(upstream) => self.is_newer(upstream, adoption)?,
             None => false,
@@ -122,6 +125,9 @@ impl QueryView {
         let tasks = own_entry.into_iter().flat_map(|entry| entry.tasks());
         let operating_model = own_entry.and_then(|entry| entry.body()?.text("operating_model"));
 
+        let mut notices = self.notices(subject, adoption, LANGUAGE)?;
+        self.add_warnings(&mut notices, |warned| warned == subject, LANGUAGE)?;
+
         Ok(AdoptionItem {
             reference,
             title,
@@ -133,7 +139,7 @@ impl QueryView {
             stage: adoption.stage,
             since: adoption.since.map(Day::from),
             newer,
-            notices: self.notices(subject, adoption, LANGUAGE)?,
+            notices,
             version,
             latest_version: latest_version.map(UntrustedText::from),
             note: own_entry.and_then(|entry| best_text(entry.description(), LANGUAGE)),

@@ -1,19 +1,20 @@
-//! Resolves a reference to an asset's files, and checks whether they may be fetched and served.
+//! Resolves a reference to an asset's files.
 
+use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_blobs::{FileSet, ManifestSummary, read_manifest};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_identity::{Digest, PublisherId};
 
 use crate::QueryView;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{KnownPublisher, in_use};
-use kreisnetz_replica::files::NamedAsset;
+use kreisnetz_replica::derived::{Holding, KnownPublisher, Subject, in_use, pinned_entry};
+use kreisnetz_replica::files::{AssetFiles, NamedAsset};
 use kreisnetz_replica::storage::referenced_versions;
 
 impl QueryView {
-    /// Looks up an asset and checks that its files may be accessed. The web pages, the control API
-    /// and `adopt` access files only through this function.
+    /// Looks up an asset in order to list its files. To open them, use [`Self::open_asset`].
     ///
     /// `digest` selects a version that we have adopted. The default is the current
     /// version, or the adopted one if `text` names it or its publisher is no longer a member.
@@ -27,12 +28,9 @@ impl QueryView {
         let (current, reference) = self.current_reference(text)?;
         let requested = (current.identity.publisher(), reference.slug().clone());
         let adoption = in_use(&self.derived, self.membership.own, &requested);
-        let adopted_digest = adoption.and_then(|adoption| self.derived.versions.digest(adoption));
-        let adopted_name =
-            adoption.and_then(|adoption| self.derived.versions.of(adoption).name.clone());
-        let names_adopted = reference
-            .pin()
-            .is_some_and(|pin| Some(pin.version()) == adopted_name.as_deref());
+        let adopted_digest =
+            adoption.and_then(|adoption| self.derived.holdings.adopted_digest(adoption));
+        let names_adopted = reference.pin().is_some() && self.adopted_holding(text).is_some();
         let is_replaced = names_adopted
             && self
                 .find_entry(text)
@@ -56,29 +54,103 @@ impl QueryView {
         let publisher = known.identity.publisher();
         let name = format!("{}/{slug}", known.slug());
 
-        // An adopted version stays accessible if its publisher is blocked, but not if the entry is.
-        let is_exempt = adoption.is_some()
-            && digest.is_some()
-            && !self.membership.charter.blocks_entry(&publisher, slug);
-        if !is_exempt {
-            self.membership
-                .require_unblocked(&(publisher, slug.clone()), &name)?;
-        }
+        let subject = (publisher, slug.clone());
+        self.membership.require_unblocked(&subject, &name)?;
 
         let entry = match &digest {
             None => self.find_entry(text)?.entry,
             Some(digest) => self.load_version(digest, slug, &name)?,
         };
         self.check_file_access(known, &entry, &name)?;
-        let version = entry.content_version().map(Into::into);
-        let is_recalled = self.is_version_recalled(&requested, version.as_ref())?;
-        Ok(NamedAsset::new(
-            name,
-            publisher,
-            &entry,
-            digest,
-            is_recalled,
-        ))
+        // Our adoption may name an earlier version than the entry that it pins.
+        if is_replaced
+            && let Some(pin) = reference.pin()
+            && entry.release().name() != Some(pin.version())
+        {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("version")
+                .with("ref", name)
+                .with("version", pin.version()));
+        }
+
+        let leaf = self.reader.leaf(&publisher, slug).map_err(read_failure)?;
+        let pin = leaf.map(|leaf| (leaf.rev(), entry.digest()));
+        let manifest = entry.manifest().map(|files| files.digest());
+        Ok(NamedAsset {
+            reference: name,
+            subject,
+            holding: Holding::new(entry.release(), manifest, pin),
+            origin: FileOrigin::Entry,
+            files: AssetFiles::from_entry(publisher, &entry),
+            entry: digest,
+        })
+    }
+
+    /// Returns the files that we adopted of the entry `text`, if they are stored here, and if `text`
+    /// and `digest` name no other version.
+    pub(super) fn adopted_copy(
+        &self,
+        text: &str,
+        digest: Option<Digest>,
+    ) -> Result<Option<NamedAsset>, Failure> {
+        let Some((subject, held)) = self.adopted_holding(text) else {
+            return Ok(None);
+        };
+        let pinned = held.pin.map(|(_, digest)| digest);
+        if digest.is_some() && digest != pinned {
+            return Ok(None);
+        }
+        let Some(files) = held
+            .manifest
+            .and_then(|manifest| self.stored_files(subject, manifest))
+        else {
+            return Ok(None);
+        };
+
+        // Whoever can edit a backup can swap the files together with the records that name them.
+        let signed = pinned_entry(held.pin, &self.reader)?.and_then(|entry| entry.manifest());
+        let origin = if signed.map(|files| files.digest()) == held.manifest {
+            FileOrigin::AdoptedCopy
+        } else {
+            FileOrigin::UnverifiedCopy
+        };
+        Ok(Some(NamedAsset {
+            reference: self.qualified_name(&subject.0, &subject.1),
+            subject: subject.clone(),
+            holding: Holding::new(held.release(), held.manifest, held.pin),
+            origin,
+            files: Some(files),
+            entry: pinned,
+        }))
+    }
+
+    fn adopted_holding(&self, text: &str) -> Option<(&Subject, &Holding)> {
+        let (known, reference) = self.current_reference(&self.qualify(text)).ok()?;
+        let subject = (known.identity.publisher(), reference.slug().clone());
+        let adoption = in_use(&self.derived, self.membership.own, &subject)?;
+        let held = self.derived.holdings.adopted(adoption)?;
+        let is_named = reference
+            .pin()
+            .is_none_or(|pin| held.release().name() == Some(pin.version()));
+        is_named.then_some((&adoption.target, held))
+    }
+
+    fn stored_files(&self, subject: &Subject, digest: Digest) -> Option<AssetFiles> {
+        let set = FileSet {
+            publisher: subject.0,
+            slug: subject.1.clone(),
+            manifest: digest,
+        };
+        let manifest = read_manifest(&self.blobs, &set.id()).ok()??;
+        Some(AssetFiles {
+            subject: subject.clone(),
+            summary: ManifestSummary {
+                digest,
+                bytes: manifest.bytes(),
+                files: manifest.files().len() as u64,
+            },
+            is_free: false,
+        })
     }
 
     /// Loads the entry with `digest`, which must be a version of `slug`.

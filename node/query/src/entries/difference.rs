@@ -31,7 +31,7 @@ impl QueryView {
         };
         let adoption = in_use(&self.derived, self.membership.own, &found.subject())
             .ok_or_else(|| missing("adoption"))?;
-        if self.derived.versions.digest(adoption).is_none() {
+        if self.derived.holdings.adopted_digest(adoption).is_none() {
             return Err(missing("unknown_version"));
         }
 

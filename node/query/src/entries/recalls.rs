@@ -1,45 +1,38 @@
-//! Recalls: shown with an entry, and delivered to everybody who may run it.
+//! Recalls: shown with an entry, and delivered to its adopters.
 //!
-//! Every adopter gets every recall. The recorded version only decides how urgent the message is,
-//! because the record may be out of date.
+//! Every adopter gets every recall, because the record of what it runs may be out of date.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of};
-use kreisnetz_catalog::Content;
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_identity::PublisherId;
 
 use crate::QueryView;
+use crate::news::inbox::message_id;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::title;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, RECALL, Recall, Subject, in_use};
+use kreisnetz_replica::derived::{Objection, RECALL, Recall, Subject, in_use};
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
 /// Number of days for which a lifted recall is still shown.
 const ALL_CLEAR_DAYS: i32 = 90;
 
-/// A recall of an entry.
-struct Found {
-    info: RecallInfo,
-    author: PublisherId,
-    at: Moment,
-    /// A value that changes whenever the recall changes.
-    key: String,
-    /// Whether the recall is active and affects the requested version.
-    affects: bool,
+/// A recall of an entry, in relation to some of its releases.
+struct Listed {
+    cause: Objection,
+    /// Whether the recall names one of the releases. It may have been lifted.
+    is_relevant: bool,
 }
 
 impl QueryView {
+    /// Whether the release on offer is recalled.
     pub(crate) fn is_recalled(&self, found: &ResolvedEntry<'_>) -> bool {
         let release = found.entry.release();
         found.is_recalled()
@@ -48,34 +41,32 @@ impl QueryView {
                 .is_recalled(&found.subject(), &release, &self.membership)
     }
 
-    /// Whether `version` of an entry is recalled. If `version` is `None`, a recall of any version
-    /// counts.
-    pub(crate) fn is_version_recalled(
+    pub(crate) fn is_release_recalled(
         &self,
         subject: &Subject,
-        version: Option<&UntrustedText>,
+        release: &Release,
     ) -> Result<bool, Failure> {
-        let version = version.map(UntrustedText::as_untrusted);
-        Ok(self
-            .derived
-            .is_recalled(subject, &named(version), &self.membership)
-            || self.recall_by_withdrawal(subject)?.is_some())
+        let objections = self.catalogs().objections(subject, release)?;
+        Ok(objections.iter().any(Objection::is_recall))
     }
 
-    /// Returns the recalls of an entry and of the software it is based on.
+    /// Returns the recalls that name the release on offer, and those of the other releases.
     pub(crate) fn recalls(
         &self,
         found: &ResolvedEntry<'_>,
         lang: &str,
-    ) -> Result<Vec<RecallInfo>, Failure> {
-        let mut recalls =
-            self.find_recalls(&found.subject(), found.entry.content_version(), lang)?;
-        for software in self.software_of(&found.entry) {
-            recalls.extend(self.find_recalls(&software, None, lang)?);
+    ) -> Result<(Vec<RecallInfo>, Vec<RecallInfo>), Failure> {
+        let subject = found.subject();
+        let mut relevant = Vec::new();
+        let mut others = Vec::new();
+        for listed in self.list_recalls(&subject, &[found.entry.release()])? {
+            match self.read_recall(&subject, &listed.cause, lang)? {
+                Some((info, _)) if listed.is_relevant => relevant.push(info),
+                Some((info, _)) => others.push(info),
+                None => {}
+            }
         }
-
-        recalls.sort_by_key(|recall| recall.info.all_clear.is_some());
-        Ok(recalls.into_iter().map(|recall| recall.info).collect())
+        Ok((relevant, others))
     }
 
     /// Returns the reason for the newest active recall.
@@ -83,51 +74,25 @@ impl QueryView {
         &self,
         subject: &Subject,
     ) -> Result<Option<UntrustedText>, Failure> {
-        let recalls = self.find_recalls(subject, None, "de")?.into_iter();
-        Ok(recalls
-            .filter(|recall| recall.affects)
-            .find_map(|recall| recall.info.reason))
-    }
-
-    fn software_of(&self, entry: &Entry) -> BTreeSet<Subject> {
-        if entry.kind() != Some(Kind::Service) {
-            return BTreeSet::new();
+        for listed in self.list_recalls(subject, &[Release::UNKNOWN])? {
+            if let Some((info, _)) = self.read_recall(subject, &listed.cause, "de")?
+                && info.all_clear.is_none()
+                && info.reason.is_some()
+            {
+                return Ok(info.reason);
+            }
         }
-        let uses = entry.about().into_iter();
-        uses.map(|used| self.derived.resolve(&used)).collect()
+        Ok(None)
     }
 
-    /// Returns the recalls of `subject`, starting with those that affect `version`.
-    fn find_recalls(
+    /// Lists the active and the recently lifted recalls that matter most to a user of `releases`.
+    fn list_recalls(
         &self,
         subject: &Subject,
-        version: Option<&str>,
-        lang: &str,
-    ) -> Result<Vec<Found>, Failure> {
-        // A county that hides an entry may still use it.
-        let membership = &self.membership;
-        if membership.blocks_catalog(&subject.0)
-            || membership.charter.blocked_entries.contains(subject)
-        {
-            return Ok(Vec::new());
-        }
-
-        let mut found = Vec::new();
-        for recall in self.most_relevant_recalls(subject, version) {
-            found.extend(self.read_recall(subject, recall, version, lang)?);
-        }
-
-        let covers_all_versions = found
-            .iter()
-            .any(|recall| recall.affects && recall.info.versions.is_empty());
-        if !covers_all_versions && let Some(withdrawal) = self.recall_by_withdrawal(subject)? {
-            found.insert(0, withdrawal);
-        }
-        Ok(found)
-    }
-
-    /// Returns the active and the recently lifted recalls that matter most to a user of `version`.
-    fn most_relevant_recalls(&self, subject: &Subject, version: Option<&str>) -> Vec<&Recall> {
+        releases: &[Release],
+    ) -> Result<Vec<Listed>, Failure> {
+        let is_relevant =
+            |recall: &Recall| releases.iter().any(|release| recall.names_release(release));
         let recent = Some(self.today().saturating_sub(ALL_CLEAR_DAYS.days()));
         let mut recalls: Vec<&Recall> = self
             .derived
@@ -136,24 +101,44 @@ impl QueryView {
             .collect();
         recalls.sort_by_key(|recall| {
             (
-                !recall.covers(&named(version)),
                 recall.is_cleared,
+                !is_relevant(recall),
                 Reverse(recall.modified),
             )
         });
-        recalls.truncate(RECALLS_MAX);
-        recalls
+
+        let mut listed = Vec::new();
+        if self.recall_by_withdrawal(subject)?.is_some() {
+            listed.push(Listed {
+                cause: Objection::RecallByWithdrawal,
+                is_relevant: true,
+            });
+        }
+        for recall in recalls.into_iter().take(RECALLS_MAX) {
+            listed.push(Listed {
+                cause: Objection::Recall(recall.entry.1.clone()),
+                is_relevant: is_relevant(recall),
+            });
+        }
+        Ok(listed)
     }
 
+    /// Returns the recall behind `cause` and the time of its last change, unless it is withdrawn or
+    /// blocked.
     fn read_recall(
         &self,
         subject: &Subject,
-        recall: &Recall,
-        version: Option<&str>,
+        cause: &Objection,
         lang: &str,
-    ) -> Result<Option<Found>, Failure> {
-        let (author, slug) = &recall.entry;
-        let Some(known) = self.derived.publisher(author) else {
+    ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
+        let Objection::Recall(slug) = cause else {
+            return self.recall_by_withdrawal(subject);
+        };
+        let mut recalls = self.derived.recalls_of(subject, &self.membership);
+        let Some(recall) = recalls.find(|recall| recall.entry.1 == *slug) else {
+            return Ok(None);
+        };
+        let Some(known) = self.derived.publisher(&recall.entry.0) else {
             return Ok(None);
         };
         let Some(live) = self.stored_entry(known, slug)? else {
@@ -184,19 +169,15 @@ impl QueryView {
                 text,
             }),
         };
-        Ok(Some(Found {
-            info,
-            author: *author,
-            at,
-            key: live.entry.digest().to_string(),
-            affects: recall.covers(&named(version)),
-        }))
+        Ok(Some((info, at)))
     }
 
-    fn recall_by_withdrawal(&self, (id, slug): &Subject) -> Result<Option<Found>, Failure> {
-        let leaf = self.reader.leaf(id, slug).map_err(read_failure)?.filter(
-            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
-        );
+    pub(crate) fn recall_by_withdrawal(
+        &self,
+        (id, slug): &Subject,
+    ) -> Result<Option<(RecallInfo, Moment)>, Failure> {
+        let leaf = self.reader.leaf(id, slug).map_err(read_failure)?;
+        let leaf = leaf.filter(|leaf| leaf.is_permanent() && !leaf.is_erased());
         Ok(leaf.zip(self.derived.publisher(id)).map(|(leaf, known)| {
             let at = moment_of(known.updated_at(leaf.rev(), None));
             let info = RecallInfo {
@@ -208,141 +189,116 @@ impl QueryView {
                 reason: None,
                 all_clear: None,
             };
-            Found {
-                info,
-                author: *id,
-                at,
-                key: RECALL.to_owned(),
-                affects: true,
-            }
+            (info, at)
         }))
     }
 
-    /// Returns the messages about all recalls that may concern this county.
+    /// Returns the messages about the recalls of what this county has adopted or builds on.
     pub(crate) fn recall_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
-        let own = self.membership.own;
-        let mut items = self.adopter_messages(lang)?;
-
-        // Pairs of a service and our entry that it concerns.
-        let mut services = Vec::new();
-        for (subject, adoption) in self.running_adoptions() {
-            services.push((subject.clone(), (own, adoption.slug.clone())));
-        }
-        for leaf in self.reader.leaves(&own).map_err(read_failure)? {
-            if leaf.kind() == Kind::Service.name() {
-                let key = (own, leaf.slug().clone());
-                services.push((key.clone(), key));
-            }
-        }
-
-        for (service, about) in services {
-            let live = self.live_entry(&service)?;
-            let live = live.filter(|live| !live.entry.is_discontinued());
-            for software in live.iter().flat_map(|live| self.software_of(&live.entry)) {
-                if self.needs_indirect_message(&software) {
-                    let recalls = self.find_recalls(&software, None, lang)?.into_iter();
-                    items.extend(recalls.map(|recall| self.recall_message(recall, &about, "")));
-                }
-            }
-        }
-        Ok(items)
-    }
-
-    /// Returns references to the entries that we use and that may be affected by a recall.
-    pub fn recalled_in_use(&self) -> Result<BTreeSet<String>, Failure> {
-        let items = self.adopter_messages("en")?.into_iter();
-        let urgent = items.filter(|item| item.what == InboxKind::Recall);
-        Ok(urgent.map(|item| item.reference).collect())
-    }
-
-    fn running_adoptions(&self) -> impl Iterator<Item = (&Subject, &Adoption)> {
-        let adoptions = self.derived.adoptions_by(self.membership.own);
-        adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
-    }
-
-    /// Whether we neither publish nor use `subject`. In that case, its recall can affect us only
-    /// indirectly.
-    fn needs_indirect_message(&self, subject: &Subject) -> bool {
-        let own = self.membership.own;
-        subject.0 != own && in_use(&self.derived, own, subject).is_none()
-    }
-
-    fn adopter_messages(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
+        let derived = &self.derived;
         let own = self.membership.own;
         let mut items = Vec::new();
-        for (subject, adoption) in self.running_adoptions() {
-            if subject.0 == own {
-                continue;
-            }
 
-            let version = self.own_version(adoption)?;
-            let name = version.as_ref().map(UntrustedText::as_untrusted);
-            for recall in self.find_recalls(subject, name, lang)? {
-                items.push(self.adopter_message(recall, adoption, version.as_ref(), lang)?);
+        for row in derived.model.catalog(own) {
+            for base in derived.bases_of(row) {
+                items.extend(self.user_messages(
+                    &base,
+                    &self.held_releases(&base),
+                    &row.subject,
+                    lang,
+                )?);
+            }
+        }
+
+        let adoptions = derived.adoptions_by(own);
+        for (subject, adoption) in adoptions.filter(|(_, adoption)| adoption.stage != Stage::Ended)
+        {
+            let about = (own, adoption.slug.clone());
+            items.extend(self.user_messages(
+                subject,
+                &self.held_releases(subject),
+                &about,
+                lang,
+            )?);
+
+            // Only its operator knows which release a service runs.
+            let row = derived.model.row(subject);
+            let service = row.filter(|row| row.kind == Some(Kind::Service));
+            for base in service.into_iter().flat_map(|row| derived.bases_of(row)) {
+                items.extend(self.user_messages(&base, &[Release::UNKNOWN], &about, lang)?);
             }
         }
         Ok(items)
     }
 
-    /// Returns the message about `recall` for our `adoption`, which records that we use `version`.
-    fn adopter_message(
+    fn held_releases(&self, subject: &Subject) -> Vec<Release> {
+        let held = self.derived.holdings.of_entry(subject, &self.derived);
+        held.into_iter().map(|holding| holding.release()).collect()
+    }
+
+    /// Returns a message for each recall of `subject`, of which our entry `about` uses `releases`.
+    fn user_messages(
         &self,
-        recall: Found,
-        adoption: &Adoption,
-        version: Option<&UntrustedText>,
+        subject: &Subject,
+        releases: &[Release],
+        about: &Subject,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        if subject.0 == self.membership.own {
+            return Ok(Vec::new());
+        }
+
+        let mut items = Vec::new();
+        for Listed { cause, is_relevant } in self.list_recalls(subject, releases)? {
+            let mut item = self.recall_message(subject, &cause, self.as_of, lang)?;
+            let Some(recall) = &item.recall else {
+                continue;
+            };
+            if recall.all_clear.is_some() {
+                item.what = InboxKind::AllClear;
+                item.id = message_id(item.what, &item.reference, &item.id);
+            } else if !is_relevant {
+                // The id stays, so that an update does not make the recall news again.
+                item.what = InboxKind::RecallOther;
+            }
+            item.about = Some(self.qualified_name(&about.0, &about.1));
+            items.push(item);
+        }
+        Ok(items)
+    }
+
+    /// Returns the message about the recall behind `cause`. It is dated `since` if the recall can no
+    /// longer be read.
+    pub(crate) fn recall_message(
+        &self,
+        subject: &Subject,
+        cause: &Objection,
+        since: Moment,
         lang: &str,
     ) -> Result<InboxItem, Failure> {
-        // Once we record our version, a recall of particular versions may no longer affect us.
-        let needs_version = recall.affects && version.is_none() && !recall.info.versions.is_empty();
-        // An all-clear is the same message for every version.
-        let key = match version {
-            Some(version) if recall.info.all_clear.is_none() => version.as_untrusted(),
+        let (recall, at) = self.read_recall(subject, cause, lang)?.unzip();
+        let name = self.qualified_name(&subject.0, &subject.1);
+        let known = self.derived.publisher(&subject.0);
+        let key = match cause {
+            Objection::Recall(slug) => slug.as_str(),
             _ => "",
         };
 
-        let about = (self.membership.own, adoption.slug.clone());
-        let mut item = self.recall_message(recall, &about, key);
-        item.title = self
-            .adopted_entry(adoption)?
-            .map(|entry| title(&entry, lang));
-        item.version_before = version.cloned();
-        if needs_version {
-            item.next = format!("kreisnetz adopt {}@VERSION", item.reference);
+        let mut item = InboxItem {
+            reason: Some(RECALL.to_owned()),
+            next: format!("kreisnetz show {name} --versions"),
+            title: recall.as_ref().and_then(|recall| recall.title.clone()),
+            recall,
+            ..self.message(InboxKind::Recall, &name, known, at.unwrap_or(since), key)
+        };
+        if let Some(adoption) = in_use(&self.derived, self.membership.own, subject) {
+            item.version_before = self.own_version(adoption)?;
+            if item.title.is_none() && !self.membership.blocks(subject) {
+                item.title = self
+                    .adopted_entry(adoption)?
+                    .map(|entry| title(&entry, lang));
+            }
         }
         Ok(item)
-    }
-
-    fn recall_message(&self, recall: Found, about: &Subject, version: &str) -> InboxItem {
-        let name = &recall.info.reference;
-        let known = self.derived.publisher(&recall.author);
-        let key = format!("{} {version}", recall.key);
-        let item = self.message(recall.kind(), name, known, recall.at, &key);
-        InboxItem {
-            about: Some(self.qualified_name(&about.0, &about.1)),
-            reason: Some(RECALL.to_owned()),
-            next: format!("kreisnetz show {name}"),
-            title: recall.info.title.clone(),
-            recall: Some(recall.info),
-            ..item
-        }
-    }
-}
-
-fn named(version: Option<&str>) -> Release {
-    Release {
-        digest: None,
-        version: version.map(str::to_owned),
-    }
-}
-
-impl Found {
-    const fn kind(&self) -> InboxKind {
-        if self.affects {
-            InboxKind::Recall
-        } else if self.info.all_clear.is_some() {
-            InboxKind::AllClear
-        } else {
-            InboxKind::RecallOther
-        }
     }
 }

@@ -8,8 +8,7 @@ use kreisnetz_entries::tree::{Tree, TreeMap};
 use crate::QueryView;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::{best_text, title};
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, in_use};
+use kreisnetz_replica::derived::{Adoption, in_use, pinned_entry};
 
 /// Fields whose change is no revision: they only describe an entry, or have a message of their own.
 const WORDING: [&str; 15] = [
@@ -44,17 +43,22 @@ impl QueryView {
         &self,
         adoption: &Adoption,
     ) -> Result<Option<UntrustedText>, Failure> {
-        let private = || self.derived.versions.of(adoption).name.map(Into::into);
+        let private = || {
+            self.derived
+                .holdings
+                .version_in_use(adoption)
+                .name
+                .map(Into::into)
+        };
         Ok(self.version_in_use(adoption)?.or_else(private))
     }
 
     /// Returns the entry as it was when we adopted it, if it is known and stored.
     pub(crate) fn adopted_entry(&self, adoption: &Adoption) -> Result<Option<Entry>, Failure> {
-        let Some(digest) = self.derived.versions.digest(adoption) else {
-            return Ok(None);
-        };
-        let bytes = self.reader.entry(&digest).map_err(read_failure)?;
-        Ok(bytes.and_then(|bytes| Entry::parse(&bytes).ok()))
+        pinned_entry(
+            self.derived.holdings.version_in_use(adoption).pin,
+            &self.reader,
+        )
     }
 
     /// Whether `upstream` offers an update to the version that we use. A recalled or discontinued
@@ -70,7 +74,8 @@ impl QueryView {
 
         let offered = upstream.entry.content_version();
         if let Some((in_use, offered)) = self.own_version(adoption)?.zip(offered) {
-            return Ok(in_use.as_untrusted() != offered);
+            let in_use = in_use.as_untrusted();
+            return Ok(in_use != offered && !upstream.entry.is_older(offered, in_use));
         }
         Ok(match self.adopted_entry(adoption)? {
             Some(before) if offered.is_none() => before.manifest() != upstream.entry.manifest(),
@@ -114,7 +119,7 @@ impl QueryView {
             _ => self.own_version(adoption)?,
         };
         let name = live.reference();
-        let next = if self.derived.versions.digest(adoption).is_some() {
+        let next = if self.derived.holdings.adopted_digest(adoption).is_some() {
             format!("kreisnetz show {name} --diff")
         } else {
             format!("kreisnetz show {name}")
@@ -170,7 +175,9 @@ impl QueryView {
             }));
         }
 
-        let is_revised = before.is_some_and(|before| facts(&before) != facts(entry));
+        let is_revised = before.is_some_and(|before| {
+            before.content_version() == offered && facts(&before) != facts(entry)
+        });
         if is_revised && !entry.is_discontinued() && !self.is_recalled(live) {
             return Ok(Some(Change {
                 kind: InboxKind::Revised,

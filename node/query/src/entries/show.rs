@@ -47,6 +47,8 @@ impl QueryView {
         let entry = self.item(found, request.lang.as_deref());
         let lang = entry.lang.clone();
         let usage = self.usage(found, &lang)?;
+        let reader_lang = request.lang.as_deref().unwrap_or(&lang);
+        let (recalls, other_recalls) = self.recalls(found, reader_lang)?;
         let mut data = ShowData {
             entry,
             description: best_text(found.entry.description(), &lang),
@@ -69,7 +71,9 @@ impl QueryView {
             reports_list: Vec::new(),
             similar_list: Vec::new(),
             size: None,
-            recalls: self.recalls(found, request.lang.as_deref().unwrap_or(&lang))?,
+            recalls,
+            other_recalls,
+            unresolved: self.unresolved_about(&found.subject(), reader_lang)?,
             diff: None,
             update: None,
             versions: versions(found),

@@ -24,8 +24,9 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::address_book::NODE_SLUG;
 use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY};
-use kreisnetz_replica::files::{AssetFiles, NamedAsset};
+use kreisnetz_replica::files::AssetFiles;
 
+use crate::entries::gate::{PermittedAsset, Requester};
 use crate::page_source::{PageSource, PublicSource};
 use crate::sources::running_node::describe_file;
 use crate::{Gallery, QueryView};
@@ -62,6 +63,8 @@ pub struct PublicViews {
 #[derive(Debug)]
 pub struct PublicView {
     view: QueryView,
+    /// The view with our open warnings. Only the gate may read it.
+    local: QueryView,
     offer: Option<Arc<dyn Offer>>,
 }
 
@@ -85,10 +88,11 @@ impl PublicViews {
         let view = QueryView {
             derived: Arc::clone(derived),
             membership: Arc::clone(membership),
-            ..local
+            ..local.clone()
         };
         Ok(PublicView {
             view,
+            local,
             offer: self.offer.clone(),
         })
     }
@@ -125,7 +129,7 @@ fn public_state(derived: &Derived, local: &MembershipView) -> State {
     let membership = MembershipView::new(NOBODY, Arc::clone(&local.charter), Arc::new(register));
 
     let mut derived = derived.clone();
-    derived.versions = Arc::default();
+    derived.holdings = Arc::default();
     derived.redirect(&membership);
     derived.publishers.retain(|id, known| {
         known.received = Arc::default();
@@ -194,7 +198,7 @@ impl PublicView {
     /// # Errors
     ///
     /// `not_found` for any other entry, or the errors of [`QueryView::asset`].
-    pub fn asset(&self, reference: &str) -> Result<NamedAsset, Failure> {
+    pub fn asset(&self, reference: &str) -> Result<PermittedAsset, Failure> {
         let found = self.view.find(reference).map_err(redact_failure)?;
         require_listed(found.entry.kind_name())?;
         let asset = self.view.asset(reference, None)?;
@@ -208,7 +212,9 @@ impl PublicView {
         if !is_offered {
             return Err(ErrorCode::NotFound.into());
         }
-        Ok(asset)
+        // The reason for a refusal could reveal what this county has saved.
+        let permitted = self.local.permit(asset, Requester::Anybody);
+        permitted.map_err(|_| ErrorCode::NotFound.into())
     }
 
     /// Returns the path of an entry's picture. See [`QueryView::picture`].
@@ -220,7 +226,7 @@ impl PublicView {
     }
 
     fn files(&self, reference: &str) -> Option<Vec<File>> {
-        let set = self.asset(reference).ok()?.files?.id();
+        let set = self.asset(reference).ok()?.files.as_ref()?.id();
         let manifest = kreisnetz_blobs::read_manifest(&self.view.blobs, &set).ok()??;
         manifest.tree().ok()?;
         let files = manifest.files().iter().map(|file| describe_file(file, 0));

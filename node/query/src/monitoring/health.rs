@@ -73,13 +73,13 @@ impl QueryView {
         if let Some(own) = own {
             check_own_catalog(&mut checks, own, keys, self.now);
             self.check_membership(&mut checks, own, context.node.is_some());
-            self.check_adopted(&mut checks);
             self.check_copies(&mut checks);
             self.check_upkeep(&mut checks);
             self.check_backup(&mut checks, own, context, home);
         }
 
         check_proposals(&mut checks, home, damaged_proposals);
+        self.check_holdings(&mut checks, home);
         self.check_site(&mut checks, home);
         self.check_charter(&mut checks, context.node);
         self.check_version(&mut checks, context.node);
@@ -327,13 +327,17 @@ impl QueryView {
         names.join(", ")
     }
 
-    /// Warns about adopted entries that were recalled.
-    fn check_adopted(&self, checks: &mut Checks) {
-        let recalled: Vec<_> = self
-            .recalled_in_use()
-            .unwrap_or_default()
-            .into_iter()
-            .collect();
+    /// Reports the open warnings about saved releases, and the loss of their record.
+    fn check_holdings(&self, checks: &mut Checks, home: &Home) {
+        let damaged = home.damaged_holdings();
+        if damaged.exists() {
+            checks.report(
+                CheckId::HoldingsDamaged,
+                &args!["path" => damaged.display().to_string()],
+            );
+        }
+
+        let recalled: Vec<_> = self.unresolved().into_iter().collect();
         if let Some(first) = recalled.first() {
             let args = args!["first" => first, "names" => recalled.join(", ")];
             checks.report(CheckId::Recalled, &args);

@@ -5,12 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use kreisnetz_api::health::{CheckId, Checks};
 use kreisnetz_api::{KeptFiles, args};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
-use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::{Home, backup_files};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
-use kreisnetz_replica::files::AssetFiles;
 
 use crate::QueryView;
 use crate::monitoring::copies::{LISTED_MAX, LOW_COPIES_GRACE_SECONDS};
@@ -133,12 +131,8 @@ impl QueryView {
         self.derived
             .adoptions_by(own)
             .filter(|(_, adoption)| adoption.stage != Stage::Ended && adoption.target.0 != own)
-            .filter_map(|(_, adoption)| {
-                let version = self.derived.versions.digest(adoption)?;
-                let bytes = self.reader.entry(&version).ok()??;
-                let entry = Entry::parse(&bytes).ok()?;
-                Some(AssetFiles::from_entry(adoption.target.0, &entry)?.id())
-            })
+            .filter_map(|(_, adoption)| self.derived.holdings.adopted_files(adoption))
+            .map(|set| set.id())
             .collect()
     }
 

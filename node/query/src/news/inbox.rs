@@ -24,7 +24,7 @@ use crate::solutions::fair_share;
 use crate::solutions::item::{best_text, title};
 use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Subject, Use};
+use kreisnetz_replica::derived::{Adoption, KnownPublisher, RECALL, Row, Subject, Use};
 
 /// Store key for the ids of read messages.
 pub const READ_IDS_KEY: &str = "inbox_read_1";
@@ -36,18 +36,14 @@ const ID_DIGITS: usize = 16;
 const ALL: &str = "all";
 
 impl QueryView {
-    /// Lists unread messages and recalls.
+    /// Lists unread messages and open warnings.
     pub fn inbox(&self, request: &InboxRequest) -> Result<ApiResponse<InboxData>, Failure> {
         let lang = request.lang.as_deref().unwrap_or("en");
         let (mut items, read_count) = self.messages(lang)?;
         let is_full = items.len() == ITEMS_MAX;
         let unread = items.iter().filter(|item| !item.read).count() as u64;
 
-        // A recall stays visible for as long as it affects an adoption.
-        let recalled = self.recalled_in_use()?;
-        items.retain(|item| {
-            !item.read || (item.what == InboxKind::Recall && recalled.contains(&item.reference))
-        });
+        items.retain(|item| !item.read || item.unresolved.is_some());
         self.add_details(&mut items, lang)?;
 
         let response = self.respond(InboxData {
@@ -93,6 +89,12 @@ impl QueryView {
             .collect())
     }
 
+    /// Returns the ids of the read messages, together with `more`.
+    pub fn read_ids_with(&self, mut more: BTreeSet<String>) -> Result<Vec<String>, Failure> {
+        more.extend(self.stored_read_ids()?);
+        Ok(more.into_iter().collect())
+    }
+
     /// Returns the messages to show, sorted by urgency, and the number of messages marked as read.
     pub(crate) fn messages(&self, lang: &str) -> Result<(Vec<InboxItem>, u64), Failure> {
         let all = self.all_messages(lang)?;
@@ -123,6 +125,7 @@ impl QueryView {
         }
 
         items.extend(self.recall_messages(lang)?);
+        self.add_warnings(&mut items, |_| true, lang)?;
         items.extend(self.charter_messages());
 
         if let Ok(own) = self.own() {
@@ -204,7 +207,10 @@ impl QueryView {
             Content::Withdrawn { reason } => {
                 let name = self.qualified_name(publisher, slug);
                 let at = moment_of(known.updated_at(leaf.rev(), None));
-                let key = format!("{reason} {:?}", self.derived.versions.digest(adoption));
+                let key = format!(
+                    "{reason} {:?}",
+                    self.derived.holdings.adopted_digest(adoption)
+                );
                 let adopted = self.adopted_entry(adoption)?;
                 Ok(Some(InboxItem {
                     about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
@@ -361,7 +367,7 @@ impl QueryView {
         Ok(tasks.map(|task| task.id()).collect())
     }
 
-    /// Adds messages about the reports and offers that refer to what we publish or use.
+    /// Adds messages about the reports, offers and variants that refer to what we publish or use.
     fn add_referrer_messages(&self, lang: &str, items: &mut Vec<InboxItem>) -> Result<(), Failure> {
         let own = self.membership.own;
         let used = self
@@ -380,20 +386,21 @@ impl QueryView {
             referrers.retain(|(_, referrer)| *referrer.publisher() != own);
 
             for (_, referrer, _) in fair_share::referrers(referrers) {
-                items.extend(self.referrer_message(&referrer.subject, subject, lang)?);
+                items.extend(self.referrer_message(referrer, subject, lang)?);
             }
         }
         Ok(())
     }
 
-    /// Returns the message about `referrer` if it is a current report or offer. It refers to `subject`.
+    /// Returns the message about `referrer` if it is a current report, offer or variant.
+    /// It refers to `subject`.
     fn referrer_message(
         &self,
-        referrer: &Subject,
+        referrer: &Row,
         subject: &Subject,
         lang: &str,
     ) -> Result<Option<InboxItem>, Failure> {
-        let Some(found) = self.live_entry(referrer)? else {
+        let Some(found) = self.live_entry(&referrer.subject)? else {
             return Ok(None);
         };
         if self.is_expired(&found) {
@@ -404,6 +411,9 @@ impl QueryView {
             Some(Kind::Report) => InboxKind::Report,
             Some(Kind::Offer) if self.is_request(subject)? => InboxKind::Answer,
             Some(Kind::Offer) => InboxKind::Offer,
+            Some(Kind::Asset) if self.derived.bases_of(referrer).contains(subject) => {
+                InboxKind::Variant
+            }
             _ => return Ok(None),
         };
         let about = self.qualified_name(&subject.0, &subject.1);
@@ -424,7 +434,11 @@ impl QueryView {
         lang: &str,
     ) -> InboxItem {
         let name = found.reference();
-        let key = found.entry.digest().to_string();
+        let key = match what {
+            // Its releases are news only to its own adopters.
+            InboxKind::Variant => String::new(),
+            _ => found.entry.digest().to_string(),
+        };
         let at = moment_of(found.known.updated_at(found.leaf.rev(), Some(&found.entry)));
         InboxItem {
             about: Some(about.to_owned()),
@@ -451,9 +465,8 @@ impl QueryView {
         at: Moment,
         key: &str,
     ) -> InboxItem {
-        let id = Digest::of(format!("{} {reference} {key}", kind.name()).as_bytes()).to_string();
         InboxItem {
-            id: id[..ID_DIGITS].to_owned(),
+            id: message_id(kind, reference, key),
             what: kind,
             reference: reference.to_owned(),
             about: None,
@@ -466,6 +479,7 @@ impl QueryView {
             version_after: None,
             release_notes: None,
             recall: None,
+            unresolved: None,
             text: None,
             charter: None,
             successor: None,
@@ -513,4 +527,9 @@ fn adopted_at(adopter: &KnownPublisher, adoption: &Adoption, entry: &Entry) -> M
         Some(since) if is_modified_later => midnight(issued.map_or(since, |day| day.max(since))),
         _ => moment_of(adopter.updated_at(adoption.rev, Some(entry))),
     }
+}
+
+pub(crate) fn message_id(kind: InboxKind, reference: &str, key: &str) -> String {
+    let event = format!("{} {reference} {key}", kind.name());
+    Digest::of(event.as_bytes()).to_string()[..ID_DIGITS].to_owned()
 }

@@ -1,8 +1,8 @@
 //! The `overview` query: members, data freshness and news.
 
+use kreisnetz_api::InboxItem;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResult, OverviewData, OverviewRequest, moment_of};
-use kreisnetz_api::{InboxItem, InboxKind};
 use kreisnetz_catalog::charter::TESTNET_NAME;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::Home;
@@ -55,12 +55,8 @@ impl QueryView {
     /// the administrator, not for the staff.
     fn news(&self, lang: &str) -> Result<Vec<InboxItem>, Failure> {
         let (mut news, _) = self.messages(lang)?;
-        let recalled = self.recalled_in_use()?;
         news.retain(|item| {
-            // A recall stays for as long as it affects an adoption.
-            let is_active_recall =
-                item.what == InboxKind::Recall && recalled.contains(&item.reference);
-            let is_open = !item.read || is_active_recall;
+            let is_open = !item.read || item.unresolved.is_some();
             let is_recent = self.as_of.unix() - item.at.unix() <= NEWS_SECONDS;
             is_open && !item.what.is_about_charter() && (is_recent || item.what.needs_decision())
         });

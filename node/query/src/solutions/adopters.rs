@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
-use kreisnetz_catalog::Content;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::similarity::Distance;
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::Class;
@@ -13,8 +13,7 @@ use crate::solutions::costs;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::distance;
 use crate::{Context, Query, QueryView};
-use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{RECALL, Solution, SolutionId, Subject, Use};
+use kreisnetz_replica::derived::{Solution, SolutionId, Use};
 
 impl QueryView {
     /// Lists the adopters of an entry.
@@ -55,18 +54,11 @@ impl QueryView {
 
         let response = self.respond(data);
         if let SolutionId::Entry(subject) = &solution.id
-            && self.is_withdrawn_by_recall(subject)?
+            && self.recall_by_withdrawal(subject)?.is_some()
         {
             return Ok(response.warn("recalled", Some(reference)));
         }
         Ok(response)
-    }
-
-    fn is_withdrawn_by_recall(&self, (publisher, slug): &Subject) -> Result<bool, Failure> {
-        let leaf = self.reader.leaf(publisher, slug).map_err(read_failure)?;
-        Ok(leaf.is_some_and(
-            |leaf| matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL),
-        ))
     }
 
     /// Returns the solution that `found` is. An adoption is none: its users belong to what it adopts.
@@ -157,7 +149,17 @@ impl QueryView {
         adopter.since = adoption.since.map(Day::from);
         adopter.version = self.version_in_use(adoption)?;
         if let Some(adopted) = self.derived.adopted_by(one.row) {
-            adopter.recalled = self.is_version_recalled(adopted, adopter.version.as_ref())?;
+            let version = adopter
+                .version
+                .as_ref()
+                .map(|name| name.as_untrusted().to_owned());
+            adopter.recalled = self.is_release_recalled(
+                adopted,
+                &Release {
+                    digest: None,
+                    version,
+                },
+            )?;
         }
         adopter.operating_model = view.operating_model().map(str::to_owned);
         adopter.provider = view.provider().map(Into::into);

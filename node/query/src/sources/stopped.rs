@@ -16,7 +16,9 @@ use crate::QueryView;
 use kreisnetz_home::reader::last_sync;
 use kreisnetz_home::store::{open_reader, read_failure, read_own_identity};
 use kreisnetz_home::{Home, HomeLock, charter_file};
-use kreisnetz_replica::derived::{Derived, MembershipView, NOBODY, PrivateVersions, derive_cached};
+use kreisnetz_replica::derived::{
+    Catalogs, Derived, Holdings, MembershipView, NOBODY, derive_cached,
+};
 use kreisnetz_replica::index::{
     IndexContext, IndexView, index_in_memory, index_on_disk, load_synonyms, watermark,
 };
@@ -48,8 +50,13 @@ pub fn open_stopped(
     let reader = reader.with_hidden(charter.blocked_entries.clone());
     let reader = reader.map_err(read_failure)?;
     let mut derived = derive_cached(&reader, home)?;
-    derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let membership = compute_membership(own, charter, policy, &mut derived);
+    let catalogs = Catalogs {
+        reader: &reader,
+        derived: &derived,
+        membership: &membership,
+    };
+    derived.holdings = Arc::new(Holdings::load(home, catalogs, now)?);
     let derived = Arc::new(derived);
     let membership = Arc::new(membership);
 

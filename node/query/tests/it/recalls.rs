@@ -64,7 +64,7 @@ fn recall_notices_apply_to_users_of_unspecified_version() {
     assert_eq!(kinds(&world), [InboxKind::Recall]);
     world.withdraw(UELZEN, "kuubu", "recall");
     assert_eq!(kinds(&world), [InboxKind::Recall; 2]);
-    assert_eq!(world.view(5).recalled_in_use().unwrap().len(), 1);
+    assert_eq!(world.view(5).unresolved().len(), 1);
     let failure = show(&world, "uelzen/kuubu").unwrap_err();
     assert!(failure.message(Language::German).contains(REASON));
 }
@@ -83,7 +83,7 @@ fn inbox_lists_relevant_recall_notice_first() {
 }
 
 #[test]
-fn recall_notice_is_shown_for_dependent_services() {
+fn recall_notice_is_shown_for_our_dependent_service() {
     let (mut world, about) = world();
     world.publish(COESFELD, vec![service_on("portal", &about, "operation")]);
     world.publish(LUECHOW, vec![service_on("portal", &about, "operation")]);
@@ -93,11 +93,13 @@ fn recall_notice_is_shown_for_dependent_services() {
     assert_eq!(inbox(&world)[0].about.as_deref(), Some("coesfeld/portal"));
     assert_eq!(kinds(&world), [InboxKind::Recall]);
 
-    let item = &super::output::show(&world, "luechow-dannenberg/portal");
+    let item = &super::output::show(&world, "coesfeld/portal");
     assert_eq!(item.entry.kind, "service");
-    let (text, _) = recalls::of_entry(Language::German, item).next().unwrap();
+    let (text, _) = recalls::beside_entry(Language::German, item)
+        .next()
+        .unwrap();
     assert!(
-        text.contains("verwendet „kuubu: ") && text.contains(REASON),
+        text.contains("baut auf „kuubu: ") && text.contains(REASON),
         "{text}"
     );
 }
@@ -120,7 +122,7 @@ fn only_the_publisher_can_recall_an_entry() {
     assert_eq!(kinds, []);
     let shown = show(&world, "uelzen/kuubu").unwrap().data;
     assert!(!shown.entry.recalled && shown.recalls.is_empty());
-    assert!(world.view(5).recalled_in_use().unwrap().is_empty());
+    assert!(world.view(5).unresolved().is_empty());
 }
 
 #[test]
@@ -169,4 +171,21 @@ fn merging_a_fork_preserves_recall_notices() {
     let shown = show(&world, "uelzen/kuubu").unwrap().data;
     assert_eq!(shown.body["privacy"], "none");
     assert!(shown.entry.recalled);
+}
+
+#[test]
+fn rewording_a_recall_raises_no_warning() {
+    let (mut world, about) = world();
+    world.publish(COESFELD, vec![adoption("nutzung", &about, "introduction")]);
+    world.publish(UELZEN, vec![recall("r", &about, "2.1.0")]);
+    let before = world.derived().holdings;
+    let id = inbox(&world).remove(0).id;
+
+    let words = tree(&json!({ "de": "Anders gesagt." }));
+    world.publish(
+        UELZEN,
+        vec![with_field(recall("r", &about, "2.1.0"), "reason", words)],
+    );
+    assert_eq!(world.derived().holdings, before);
+    assert_eq!(inbox(&world)[0].id, id);
 }

@@ -42,7 +42,7 @@ pub fn recalled(
     if !matches!(leaf.content(), Content::Withdrawn { reason } if reason == RECALL) {
         return Ok(None);
     }
-    let Some(digest) = derived.versions.digest(adoption) else {
+    let Some(digest) = derived.holdings.adopted_digest(adoption) else {
         return Ok(None);
     };
     let bytes = reader.entry(&digest).map_err(read_failure)?;

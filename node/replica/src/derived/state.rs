@@ -6,13 +6,15 @@ use std::sync::Arc;
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::Head;
 use kreisnetz_entries::entry::EntryRef;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::release::Release;
+use kreisnetz_entries::vocabulary::{AssetType, State};
 use kreisnetz_identity::{PublisherId, Timestamp, Verified};
 
 use super::resolver::Resolver;
 use super::{
-    Adoption, KnownPublisher, MembershipView, PrivateVersions, ReadModel, Recall, Recalls, Row,
-    Subject, Vouches,
+    Adoption, Holdings, KnownPublisher, MembershipView, ReadModel, Recall, Recalls, Row, Subject,
+    Vouches,
 };
 
 /// Age at which a catalog counts as stale. Active members re-sign theirs weekly.
@@ -36,9 +38,9 @@ pub struct Derived {
     /// A row for each valid entry.
     pub model: ReadModel,
     pub recalls: Recalls,
-    /// Private record of which software versions this county uses. It is loaded from a file rather
+    /// The releases that this home has saved or uses. They are loaded from a file rather
     /// than derived from the store.
-    pub versions: Arc<PrivateVersions>,
+    pub holdings: Arc<Holdings>,
     pub vouches: Vouches,
     /// The entries that can only be read by a newer version of this program.
     pub unsupported: BTreeSet<Subject>,
@@ -150,6 +152,24 @@ impl Derived {
         let adoption = row.adoption.as_ref()?;
         let redirected = self.model.redirected_targets(row).and_then(<[_]>::first);
         Some(redirected.unwrap_or(&adoption.target))
+    }
+
+    /// Returns the entries that `row` builds on: what a service runs on, or the originals of a
+    /// variant. A document about software is no variant of it.
+    pub fn bases_of(&self, row: &Row) -> Vec<Subject> {
+        if row.state == Some(State::Discontinued) {
+            return Vec::new();
+        }
+        let is_base = |base: &Subject| match row.asset_type {
+            None => row.kind == Some(Kind::Service),
+            Some(AssetType::Software) => true,
+            other => self
+                .model
+                .row(base)
+                .is_some_and(|base| base.asset_type == other),
+        };
+        let targets = row.about.iter().map(|named| self.resolve(named));
+        targets.filter(is_base).collect()
     }
 
     /// Returns a publisher's adoptions, sorted by slug, each with the entry that it adopts.

@@ -489,7 +489,7 @@ fn fingerprint_of(subject: &Subject, leaf: &Leaf, context: &IndexContext<'_>) ->
         Content::Live { digest, .. } => *digest,
         Content::Withdrawn { reason } if reason == RECALL => {
             let adoption = in_use(derived, context.membership.own, subject)?;
-            derived.versions.digest(adoption)?
+            derived.holdings.adopted_digest(adoption)?
         }
         Content::Withdrawn { .. } => return None,
     };

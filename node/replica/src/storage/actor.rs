@@ -256,6 +256,11 @@ impl Storage {
             self.modify_derived(|derived| derived.redirect(&after));
         }
 
+        let derived = self.derived.borrow().clone();
+        let holdings = self.review_holdings(&derived, &after)?;
+        if holdings != derived.holdings {
+            self.modify_derived(|derived| derived.holdings = holdings);
+        }
         self.membership.send_replace(Arc::clone(&after));
         if has_changed {
             admission::log_changes(&before.admission, &after.admission);

@@ -47,6 +47,8 @@ impl Storage {
             self.readmit()?;
         }
         self.update_former_members()?;
+        let holdings = Arc::clone(&self.derived.borrow().holdings);
+        self.save_holdings_if_possible(&holdings)?;
 
         if self.disk_space.can_write() {
             if std::mem::take(&mut self.erasure.has_changes) {

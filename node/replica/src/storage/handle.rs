@@ -3,11 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use kreisnetz_api::Resolution;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
-use kreisnetz_entries::Slug;
-use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Identity, PublisherId, Verified};
 use kreisnetz_protocol::StoreOutcome;
@@ -18,7 +17,7 @@ use super::command::{Command, Put, PutIdentity};
 use super::state::{Step, Storage, respond, respond_or_stop};
 use super::verify::verify;
 use super::{ImportOutcome, ImportPart, PublishCommand, PublishedHead};
-use crate::derived::MembershipView;
+use crate::derived::{Catalogs, Holding, Holdings, MembershipView, Subject};
 use kreisnetz_home::charter_file::Update;
 use kreisnetz_home::disk_space::SpaceLevel;
 use kreisnetz_home::store::storage_failure;
@@ -262,16 +261,41 @@ impl StorageHandle {
         .await
     }
 
-    /// Privately records which version of an adopted entry we use. `slug` is the slug of our
-    /// adoption.
-    pub async fn record_version(
+    /// See [`Holdings::add`].
+    pub async fn add_holding(&self, subject: Subject, holding: Holding) -> Result<(), Failure> {
+        self.change_holdings(move |holdings, _| {
+            holdings.add(&subject, &holding);
+            Ok(())
+        })
+        .await
+    }
+
+    /// See [`Holdings::adopt`].
+    pub async fn adopt_holding(&self, subject: Subject, holding: Holding) -> Result<(), Failure> {
+        self.change_holdings(move |holdings, _| {
+            holdings.adopt(&subject, &holding);
+            Ok(())
+        })
+        .await
+    }
+
+    /// See [`Holdings::resolve`].
+    pub async fn resolve(
         &self,
-        slug: Slug,
-        about: EntryRef,
-        name: Option<String>,
+        selected: Vec<(Subject, Holding)>,
+        resolution: Resolution,
     ) -> Result<(), Failure> {
-        self.write(move |storage| storage.record_version(slug, &about, name))
-            .await
+        self.change_holdings(move |holdings, catalogs| {
+            holdings.resolve(&selected, resolution, catalogs)
+        })
+        .await
+    }
+
+    async fn change_holdings(
+        &self,
+        change: impl FnOnce(&mut Holdings, Catalogs<'_>) -> Result<(), Failure> + Send + 'static,
+    ) -> Result<(), Failure> {
+        self.write(|storage| storage.change_holdings(change)).await
     }
 
     /// Runs the daily tasks, such as recounting adopters, if the date has changed.

@@ -14,7 +14,7 @@ use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use super::{Storage, StoreView};
 use crate::derived::update::derive_cached;
-use crate::derived::{NOBODY, PrivateVersions};
+use crate::derived::{Catalogs, Holdings, NOBODY};
 use crate::index::IndexView;
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
@@ -63,11 +63,16 @@ pub fn open_with_lag(
     let own = signer.as_ref().map_or(NOBODY, Signer::publisher);
 
     let mut derived = derive_cached(store.reader(), home)?;
-    derived.versions = Arc::new(PrivateVersions::load(&home.versions_in_use()));
     let admission = AdmissionTracker::new(charter, policy, &derived);
     let membership = Arc::new(admission.view(own));
     derived.mark_disputes(&membership.admission);
     derived.redirect(&membership);
+    let catalogs = Catalogs {
+        reader: store.reader(),
+        derived: &derived,
+        membership: &membership,
+    };
+    derived.holdings = Arc::new(Holdings::load(home, catalogs, clock.now())?);
 
     // Restore any missing pins. A pin can be missing after a crash between signing and pinning, or
     // if the adoption was recovered from the network.
@@ -118,7 +123,8 @@ pub fn open_with_lag(
         disk_space: DiskSpace::new(home),
         erasure: ErasureState::new(home),
         charter_file: home.charter(),
-        versions_file: home.versions_in_use(),
+        home: home.clone(),
+        saved_holdings: Arc::default(),
         files: OpenFiles::new([home.store()]),
     };
     storage.expire_losers()?;

@@ -16,7 +16,9 @@ use super::erasure_state::ErasureState;
 use super::open_files::OpenFiles;
 use crate::derived::Silence;
 use crate::derived::update::{apply_update, update_entry};
-use crate::derived::{Derived, KnownPublisher, MembershipView, NOBODY, Postdated, Subject};
+use crate::derived::{
+    Derived, Holdings, KnownPublisher, MembershipView, NOBODY, Postdated, Subject,
+};
 use crate::index::backlog::Backlog;
 use crate::index::indexer::Indexer;
 use kreisnetz_home::clock::Clock;
@@ -30,7 +32,9 @@ pub struct Storage {
     /// Detects deletion or replacement of the store file.
     pub(crate) files: OpenFiles,
     pub(crate) charter_file: std::path::PathBuf,
-    pub(crate) versions_file: std::path::PathBuf,
+    pub(crate) home: kreisnetz_home::Home,
+    /// The holdings as they were last written. They lag behind while the disk is full.
+    pub(crate) saved_holdings: Arc<Holdings>,
     /// The signer for our catalog, or `None` on a reader.
     pub(crate) signer: Option<Signer>,
     /// Notifies subscribers when the state of catalog forks changes.
@@ -81,7 +85,7 @@ impl Storage {
         }
 
         derived.relink();
-        self.derived.send_replace(Arc::new(derived));
+        self.replace_derived(derived)?;
         self.admission
             .update(&changed_publishers, &self.derived.borrow());
         self.record_changes(changes);
@@ -136,7 +140,7 @@ impl Storage {
         }
         derived.relink();
 
-        self.derived.send_replace(Arc::new(derived));
+        self.replace_derived(derived)?;
         let publishers: BTreeSet<_> = subjects.iter().map(|(publisher, _)| *publisher).collect();
         self.admission.update(&publishers, &self.derived.borrow());
         self.record_changes(1 + subjects.len());

@@ -15,7 +15,7 @@ use kreisnetz_replica::bundle::chunks::{self, ChunkReader};
 use sha2::{Digest as _, Sha256};
 
 use super::ShowArgs;
-use crate::asset_files::{fetch, recall_warning};
+use crate::asset_files::{fetch, is_verified, warnings};
 use crate::handover::connect_synced;
 use crate::render::layout::{marked_line, message_line, next_hint};
 use crate::render::screen::{Mark, Screen};
@@ -50,6 +50,7 @@ pub(super) async fn run(
     let request = FetchRequest {
         reference,
         entry: None,
+        despite_recall: args.despite_recall,
         path: Some(path.clone()),
         dry_run,
     };
@@ -59,16 +60,17 @@ pub(super) async fn run(
         return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
     };
 
-    let recall: Vec<_> = recall_warning(&fetched).into_iter().collect();
+    let warnings = warnings(&fetched);
     if !dry_run {
         let request = FileRequest {
             reference: fetched.reference.clone(),
-            entry: None,
+            entry: fetched.entry.clone(),
+            despite_recall: args.despite_recall,
             path,
         };
-        let reader = client.download(&request).await?;
+        let reader = client.as_owner().download(&request).await?;
         if to_stdout {
-            return print(session, reader, sha256, &recall).await.map(|()| 0);
+            return print(session, reader, sha256, &warnings).await.map(|()| 0);
         }
         save(session, reader, sha256, target).await?;
     }
@@ -76,7 +78,7 @@ pub(super) async fn run(
     fetched.to = Some(target.display().to_string());
     let mut response: ApiResponse<FetchData> =
         ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
-    response.warnings = recall;
+    response.warnings = warnings;
     session.print(&response, render)?;
     Ok(0)
 }
@@ -193,6 +195,9 @@ fn render(response: &ApiResponse<FetchData>, screen: &Screen) -> String {
     }
 
     msg_args.set("to", data.to.as_deref().unwrap_or_default());
+    if !is_verified(data) {
+        return marked_line(screen, Mark::Warning, "file-saved", &msg_args);
+    }
     marked_line(screen, Mark::Success, "file-written", &msg_args)
         + &next_hint(screen, "file-next", &args!["ref" => &data.reference])
 }

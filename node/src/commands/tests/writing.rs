@@ -88,6 +88,7 @@ fn adoption() -> ApiResponse<AdoptData> {
     };
     wrap_response(AdoptData {
         update: None,
+        earlier: Vec::new(),
         publication: PublishData {
             dry_run: false,
             head: Some("2".repeat(64)),

@@ -28,7 +28,6 @@ struct Page<'a> {
     origin: String,
     entry_href: String,
     download_href: String,
-    is_recalled: bool,
     note: Option<String>,
     tokens: Vec<Token>,
 }
@@ -60,7 +59,6 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
         origin: ui.text("web-read-origin", &origin),
         entry_href: ui.entry_href(&entry.reference),
         download_href: ui.to(&encode_segments(&download)),
-        is_recalled: entry.recalled,
         note: note.map(|key| ui.say(key)),
         tokens: content.tokens,
     })

@@ -20,7 +20,6 @@ struct Page<'a> {
     title: String,
     text: String,
     entry: Option<Link>,
-    is_recalled: bool,
     files: Option<FileList<'a>>,
 }
 
@@ -74,8 +73,8 @@ impl<'a> FileList<'a> {
         listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
         let listed = &listed[..listed.len().min(limit)];
 
-        // An exported site cannot take back the files of a recalled version.
-        if ui.is_static() && data.entry.recalled {
+        // Every link would lead to a refusal.
+        if data.entry.recalled {
             return Self::new(ui, reference, &[]);
         }
         let mut list = Self::new(ui, reference, listed);
@@ -155,6 +154,7 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         Ok(_) => (200, "list"),
         Err(failure) => match failure.code() {
             ErrorCode::NoHolder | ErrorCode::FilesIncomplete => (503, "unreachable"),
+            ErrorCode::Recalled => (403, "recalled"),
             ErrorCode::NodeBusy => (503, "slow"),
             ErrorCode::Quota | ErrorCode::DiskFull => (507, "space"),
             ErrorCode::HashMismatch | ErrorCode::EncodingInvalid => (422, "refused"),
@@ -170,9 +170,6 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
         title: ui.fill(&format!("web-download-title-{case}"), name),
         text: ui.say(&format!("web-download-text-{case}")),
         entry,
-        is_recalled: ui
-            .show(&reference)
-            .is_ok_and(|shown| shown.data.entry.recalled),
         files: list
             .ok()
             .filter(|list| !list.files.is_empty())
@@ -209,7 +206,6 @@ pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Fail
         title: ui.fill("web-download-title-list", &data.entry.title),
         text: ui.say("web-public-files"),
         entry: ui.entry_link(reference),
-        is_recalled: data.entry.recalled,
         files: Some(FileList::complete(ui, reference, &data.files)),
     })
 }

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::args;
 use kreisnetz_api::i18n::utc_day;
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_wording::text::line;
@@ -73,10 +74,11 @@ impl Message {
                 _ => utc_day(ui.language, item.at),
             },
             label: ui.say(&format!("web-news-label-{what}")),
-            is_recall: matches!(
-                item.what,
-                InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
-            ),
+            is_recall: item.unresolved.is_some()
+                || matches!(
+                    item.what,
+                    InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
+                ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
             href: ui.entry_href(&item.reference),
             text: notices::summary(ui.language, item, &about),
@@ -103,6 +105,13 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         if item.what.needs_decision() {
             if urgent.len() < DETAILED_MAX {
                 message.details = details(ui, item).unwrap_or_default();
+            }
+            if item.unresolved.is_some() {
+                let steps = ui.text("recall-steps", &args!["ref" => &item.reference]);
+                message.details.push(Detail::new(
+                    ui.say("web-news-command"),
+                    steps.lines().map(str::to_owned),
+                ));
             }
             urgent.push(message);
         } else {
@@ -157,6 +166,8 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
 
     let is_about_use = match item.what {
         InboxKind::Refused => false,
+        // A warning may concern a mere download.
+        _ if item.about.is_none() => false,
         what => what.needs_decision(),
     };
     is_about_use.then(|| {

@@ -170,7 +170,7 @@ fn file_list(reference: &str) -> FetchData {
         })
     });
     let list = json!({
-        "ref": reference, "files": files, "dry_run": true, "holders": [],
+        "ref": reference, "files": files, "dry_run": true, "holders": [], "origin": "entry",
         "total_bytes": 0, "fetched_bytes": 0, "resumed_bytes": 0,
     });
     serde_json::from_value(list).unwrap()

@@ -621,6 +621,7 @@ fn adopter_keeps_the_files_of_a_blocked_publisher_to_itself() {
         .run(&[
             "show",
             &by_id,
+            "--despite-recall",
             "--file",
             "daten/eins.txt",
             "-o",
@@ -636,23 +637,19 @@ fn adopter_keeps_the_files_of_a_blocked_publisher_to_itself() {
 }
 
 #[test]
-fn warns_when_downloading_from_a_recalled_entry() {
+fn recall_outlasts_the_withdrawal_of_its_entry() {
     let town = Town::started(2);
     let (publisher, adopter) = (&town.nodes[0], &town.nodes[1]);
     write_asset(publisher, 4, 100);
     publisher.publish();
     wait_known(&[adopter]);
     adopt(adopter, &[]).ok();
-    let save = || {
-        adopter
-            .run(&["show", REF, "--file", "daten/eins.txt", "-o", "-"])
-            .ok()
-    };
-    assert!(!save().stderr.contains("RECALLED"));
+    let save = || adopter.run(&["show", REF, "--file", "daten/eins.txt", "-o", "-"]);
+    save().ok();
     publisher
         .run(&["recall", "kuubu", "--reason", "Unsicher", "--yes"])
         .ok();
-    wait_for("the warning", || save().stderr.contains("RECALLED"));
+    wait_for("the refusal", || save().stderr.contains("--despite-recall"));
 
     publisher.withdraw("kuubu", "mistake");
     wait_for("the withdrawal", || adopter.title(REF).is_none());

@@ -32,7 +32,7 @@ pub(crate) fn has_all_files(node: &Node) -> bool {
     bytes > 0 && file_bytes >= bytes
 }
 
-fn seq_at(node: &Node, county: &str) -> Option<u64> {
+pub(crate) fn seq_at(node: &Node, county: &str) -> Option<u64> {
     let shown = node.run(&["show", "--versions", &format!("{county}/"), "--json"]);
     (shown.code == 0)
         .then(|| shown.json()["data"]["heads"][0]["seq"].as_u64())

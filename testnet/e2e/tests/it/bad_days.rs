@@ -27,7 +27,7 @@ fn node<'a>(town: &'a Town, slug: &str) -> &'a Node {
 }
 
 /// Lets the first county found a network and admit the others, as the manual says.
-fn found(town: &mut Town, counties: &[&'static str]) {
+pub(crate) fn found(town: &mut Town, counties: &[&'static str]) {
     let founder = counties[0];
     town.nodes.push(town.visitor(founder));
     follow(
@@ -355,7 +355,7 @@ fn administrator_saves_the_adopted_copy_of_an_erased_entry() {
             .failing_checks()
             .contains(&"files_to_delete".to_owned())
     });
-    let saved = run_line(adopter, "download uelzen/kuubu --to saved").ok();
+    let saved = run_line(adopter, "download uelzen/kuubu --to saved --despite-recall").ok();
     assert!(saved.stderr.contains("your county adopted"), "{saved:?}");
     let file = town.folder().join("saved/daten/eins.txt");
     assert_eq!(fs::read(file).unwrap(), b"1");
@@ -373,6 +373,7 @@ fn publisher_keeps_its_files_through_many_blocks() {
         wait_error(uelzen, "uelzen/kuubu", "blocked");
         amend(uelzen, "--unblock uelzen/kuubu");
         run_line(uelzen, &format!("download uelzen/kuubu --to round-{round}")).ok();
+        run_line(uelzen, "resolve uelzen/kuubu@2.1.0 --gone").ok();
     }
 }
 

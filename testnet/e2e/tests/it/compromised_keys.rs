@@ -173,7 +173,13 @@ fn adopter_is_warned_of_an_old_key_and_keeps_its_copy() {
     });
     let to = adopter.home.with_extension("out");
     adopter
-        .run(&["download", HONEST, "-o", to.to_str().unwrap()])
+        .run(&[
+            "download",
+            HONEST,
+            "--despite-recall",
+            "-o",
+            to.to_str().unwrap(),
+        ])
         .ok();
     assert_eq!(fs::read(to.join("data.txt")).unwrap(), b"1.0.0");
 }

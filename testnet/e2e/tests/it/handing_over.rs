@@ -162,7 +162,10 @@ fn other_version_of_the_successor_makes_every_recall_apply() {
     handover_message(user);
 
     let moved = user.run(&["adopt", NEW, "--yes"]).ok();
-    assert!(moved.stderr.contains("no longer reach you"), "{moved:?}");
+    assert!(
+        moved.stderr.contains("reach you only for the files"),
+        "{moved:?}"
+    );
 
     let recall = [
         "recall",

@@ -1,5 +1,7 @@
 //! Recalls between real nodes: existing adopters are notified and new adoptions are refused.
 
+mod warnings;
+
 use serde_json::Value;
 
 use crate::assets::{DRAFT, write_asset};
@@ -194,6 +196,8 @@ fn exported_bundle_does_not_reveal_installed_versions() {
         serde_json::json!([])
     );
 
+    json(updated, &["resolve", "uelzen/kuubu@2.1.0", "--gone"]);
+
     let reason = "Die Anmeldung lässt sich umgehen.";
     json(
         maker,
@@ -243,7 +247,7 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     let backup = json(updated, &["backup", "create", folder])["file"].clone();
     let spare = town.visitor("spare");
     json(&spare, &["backup", "restore", backup.as_str().unwrap()]);
-    let record = |node: &Node| node.home.join(kreisnetz_home::VERSIONS_FILE);
+    let record = |node: &Node| node.home.join(kreisnetz_home::HOLDINGS_FILE);
     town.nodes[2].stop();
     let [maker, behind, updated] = &town.nodes[..] else {
         panic!("three nodes")
@@ -256,6 +260,8 @@ fn exported_bundle_does_not_reveal_installed_versions() {
     json(maker, &["recall", "kuubu", "--all-clear", "Fehlalarm."]);
     let lifted = wait_message(behind, "all_clear");
     assert_eq!(lifted["recall"]["all_clear"]["text"], "Fehlalarm.");
+    assert!(behind.failing_checks().contains(&"recalled".to_owned()));
+    json(behind, &["resolve", KUUBU, "--keep"]);
     assert!(!behind.failing_checks().contains(&"recalled".to_owned()));
 
     json(behind, &["adopt", KUUBU, "--publish-version"]);

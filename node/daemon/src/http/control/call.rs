@@ -6,11 +6,12 @@ use axum::http::{HeaderMap, Uri};
 use http_body_util::{BodyExt, LengthLimitError, Limited};
 use kreisnetz_api::endpoint::{self, Endpoint};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_query::Requester;
 
 use crate::http::reply::Reply;
 use crate::service::{BODY_BYTES_MAX, Node};
 
-/// Serves an API endpoint over HTTP. Only streaming endpoints implement this directly.
+/// Serves an API endpoint over HTTP. Only the endpoints for files and streams implement this directly.
 #[diagnostic::on_unimplemented(
     message = "the endpoint `{Self}` has no handler",
     note = "implement `Handler` in node/daemon/src/service, or `Query` in node/query"
@@ -25,8 +26,16 @@ pub(super) trait Serve<K>: Endpoint {
     ) -> impl Future<Output = Result<Reply, Failure>> + Send + 'static;
 }
 
+/// The requests that a socket accepts.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub(super) enum Access {
+    ReadOnly,
+    Full,
+}
+
 /// A request that matched a route but is not parsed yet.
 pub(super) struct Call {
+    access: Access,
     path_parameters: Vec<(String, String)>,
     uri: Uri,
     pub(super) headers: HeaderMap,
@@ -40,6 +49,7 @@ impl Call {
     /// Decodes the path and, if the route expects JSON, reads a body of up to `limit` bytes.
     pub(super) async fn receive(
         request: Request,
+        access: Access,
         expected: endpoint::Body,
         limit: usize,
     ) -> Result<Self, Failure> {
@@ -57,6 +67,7 @@ impl Call {
         };
 
         Ok(Self {
+            access,
             path_parameters: parameters
                 .iter()
                 .map(|(name, value)| (name.to_owned(), value.to_owned()))
@@ -66,6 +77,15 @@ impl Call {
             json,
             stream,
         })
+    }
+
+    /// Returns who asks for files. Fails if a read-only client wants to override a recall.
+    pub(super) fn requester(&self, despite_recall: bool) -> Result<Requester, Failure> {
+        match self.access {
+            Access::Full => Ok(Requester::Owner { despite_recall }),
+            Access::ReadOnly if despite_recall => Err(ErrorCode::PermissionDenied.into()),
+            Access::ReadOnly => Ok(Requester::Anybody),
+        }
     }
 
     pub(super) fn parse<E: Endpoint>(&self) -> Result<E, Failure> {

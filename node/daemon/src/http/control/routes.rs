@@ -13,7 +13,7 @@ use kreisnetz_api::{AliveRequest, ExportRequest, OpenApiRequest, openapi};
 use kreisnetz_query::Query;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-use super::call::{Call, Serve};
+use super::call::{Access, Call, Serve};
 use crate::http::reply::{self, IntoReply, Reply};
 use crate::http::with_permit;
 use crate::service::{Handler, Node};
@@ -36,18 +36,12 @@ impl<H: Handler<Response: IntoReply>> Serve<kind::Operation> for H {
 /// clients cannot starve writers, because they use their own socket.
 const REQUESTS_MAX: usize = 64;
 
-/// The requests that a socket accepts.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub(super) enum Access {
-    ReadOnly,
-    Full,
-}
-
 pub(super) fn router(node: Node, access: Access) -> Router {
     let mut endpoints = Endpoints::default();
     kreisnetz_api::visit_endpoints(&mut endpoints);
     let socket = Arc::new(Socket {
         node,
+        access,
         slots: Arc::new(Semaphore::new(REQUESTS_MAX)),
         long_slots: Arc::new(Semaphore::new(REQUESTS_MAX / 2)),
     });
@@ -99,6 +93,7 @@ impl<E: Endpoint + Serve<<E as Endpoint>::Kind>> Visit<E> for Endpoints {
 
 struct Socket {
     node: Node,
+    access: Access,
     slots: Arc<Semaphore>,
     /// Permits for long-running requests. They may use only half of all request slots, so they
     /// cannot starve short requests.
@@ -136,7 +131,13 @@ impl Socket {
     }
 
     async fn serve(&self, endpoint: ErasedEndpoint, request: Request) -> Result<Reply, Failure> {
-        let call = Call::receive(request, endpoint.route.body, endpoint.body_bytes_max).await?;
+        let call = Call::receive(
+            request,
+            self.access,
+            endpoint.route.body,
+            endpoint.body_bytes_max,
+        )
+        .await?;
         (endpoint.serve)(self.node.clone(), call).await
     }
 }

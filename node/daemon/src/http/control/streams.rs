@@ -5,11 +5,11 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::http::{HeaderName, HeaderValue, StatusCode};
 use futures::{StreamExt, stream};
-use kreisnetz_api::endpoint::kind::Stream;
+use kreisnetz_api::endpoint::kind::{Operation, Stream};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
     ApiResult, ContentRequest, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
-    FileRequest, ImportRequest, SiteRequest,
+    FileRequest, ImportRequest, ManifestRequest, SiteRequest,
 };
 use kreisnetz_bundle::format::BUNDLE_BYTES_MAX;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
@@ -26,16 +26,28 @@ pub const PLAN_HEADER: HeaderName = HeaderName::from_static("kreisnetz-plan");
 
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
 
+impl Serve<Operation> for ManifestRequest {
+    async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
+        let request: Self = call.parse()?;
+        let requester = call.requester(request.despite_recall)?;
+        Ok(node.manifest(request, requester).await?.into_reply())
+    }
+}
+
 impl Serve<Stream> for FileRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
-        let (file, size) = node.open_file(call.parse()?).await?;
+        let request: Self = call.parse()?;
+        let requester = call.requester(request.despite_recall)?;
+        let (file, size) = node.open_file(request, requester).await?;
         Ok(download::reply(file, size, &call.headers, ()))
     }
 }
 
 impl Serve<Stream> for ContentRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
-        let archive = node.open_content(call.parse()?).await?;
+        let request: Self = call.parse()?;
+        let requester = call.requester(request.despite_recall)?;
+        let archive = node.open_content(request, requester).await?;
         Ok(download::stream((), move |client| {
             archive.write_content(client)
         }))
@@ -105,10 +117,11 @@ async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
 
 impl Serve<Stream> for FetchRequest {
     async fn serve(node: Node, call: Call) -> Result<Reply, Failure> {
-        let request = call.parse()?;
+        let request: Self = call.parse()?;
+        let requester = call.requester(request.despite_recall)?;
         let (sender, mut progress) = watch::channel(FetchProgress::default());
         // A disconnect aborts the fetch. Data fetched so far is kept.
-        let fetch = tokio::spawn(async move { node.fetch(request, sender).await });
+        let fetch = tokio::spawn(async move { node.fetch(request, requester, sender).await });
         let mut fetch = AbortOnDropHandle::new(fetch);
 
         // Delay the response until a transfer has started, so that early errors get a status code.

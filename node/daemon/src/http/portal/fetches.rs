@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FetchRequest};
+use kreisnetz_query::Requester;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::timeout;
 
@@ -87,7 +88,10 @@ impl Fetches {
     async fn run(&self, node: &Node, request: FetchRequest) -> Result<FetchData, Failure> {
         let fetch = async {
             let _permit = self.permits.acquire().await.map_err(Failure::internal)?;
-            Ok(node.fetch(request, watch::Sender::default()).await?.data)
+            Ok(node
+                .fetch(request, Requester::Anybody, watch::Sender::default())
+                .await?
+                .data)
         };
         timeout(FETCH_TIMEOUT, fetch)
             .await

@@ -8,6 +8,7 @@ use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{FetchData, FileRequest, encode_path, terminal};
+use kreisnetz_query::Requester;
 use kreisnetz_web::Request;
 
 use super::{Shared, SharedState, pages, pictures};
@@ -69,11 +70,12 @@ async fn attachment(
 async fn open(shared: &Shared, reference: &str, path: &str) -> Result<(File, u64), Failure> {
     let node = &shared.node;
     let open = || {
-        node.open_file(FileRequest {
+        let request = FileRequest {
             reference: reference.to_owned(),
-            entry: None,
             path: path.to_owned(),
-        })
+            ..FileRequest::default()
+        };
+        node.open_file(request, Requester::Anybody)
     };
     match open().await {
         Err(failure) if failure.code() == ErrorCode::FilesIncomplete => {

@@ -70,10 +70,8 @@ pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     }
 
     let is_use = entry.kind == "adoption";
-    let has_open_recall = data
-        .recalls
-        .iter()
-        .any(|recall| recall.reference == entry.reference && recall.all_clear.is_none());
+    let mut recalls = data.recalls.iter().chain(&data.other_recalls);
+    let has_open_recall = recalls.any(|recall| recall.all_clear.is_none());
     let is_original = entry.mirror.is_none();
     // A recall of earlier versions must not prevent one of the current version.
     let can_recall = schema.adoptable && is_original && !entry.recalled;

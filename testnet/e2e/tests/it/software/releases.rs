@@ -90,6 +90,7 @@ fn adopter_gets_the_fix_in_a_folder_of_its_own() {
 
     assert_says(&adopt("--update --to neu").ok(), &news);
     assert_eq!(differences(&source, &town.folder().join("neu")), "");
+    adopter.run(&["resolve", REF, "--gone"]).ok();
     assert!(!is_warned());
 
     release(publisher, &source, "1.3.0").ok();
@@ -132,8 +133,12 @@ fn recalled_files_are_not_handed_out() {
     );
 
     assert_refused(&kreisnetz("download deichwart"), &["recall"]);
-    assert_says(
+    assert_refused(
         &kreisnetz("show deichwart --file upload.php -o datei"),
+        &["recall"],
+    );
+    assert_says(
+        &kreisnetz("show deichwart --file upload.php -o datei --despite-recall").ok(),
         &["RECALLED"],
     );
     kreisnetz("export site site").ok();

@@ -134,6 +134,25 @@ fn recalls_work_across_an_upgrade() {
     wait_version(adopter, GUIDE, "1.2.1");
     adopter.run(&["adopt", GUIDE, "--update", "--yes"]).ok();
     assert!(!is_warned());
+
+    // The adopter is upgraded while it has an open warning.
+    recall(maker, &["--versions", "=1.2.1"]).ok();
+    wait_for("the next warning", is_warned);
+    adopter.stop();
+    adopter.program = PROGRAM.into();
+    assert!(adopter.failing_checks().contains(&"recalled".to_owned()));
+    maker
+        .run(&["recall", GUIDE, "--all-clear", "Fehlalarm", "--yes"])
+        .ok();
+    adopter.start();
+    adopter.wait_ready();
+    wait_for("the all-clear", || shown(adopter)["recalled"] == false);
+    assert_eq!(
+        shown(adopter)["unresolved"][0]["unresolved"]["versions"][0],
+        "1.2.1"
+    );
+    let adoptions = adopter.run(&["adoptions", "--json"]).ok().json();
+    assert_eq!(adoptions["data"]["items"][0]["version"], "1.2.1");
 }
 
 /// Lets each county publish an asset, which the others adopt with its file. Returns the assets.

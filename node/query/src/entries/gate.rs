@@ -1,0 +1,114 @@
+//! Decides whether the files of a release may leave the node.
+
+use std::ops::Deref;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_identity::Digest;
+use kreisnetz_replica::derived::{Holding, Objection, Subject};
+use kreisnetz_replica::files::NamedAsset;
+
+use crate::QueryView;
+
+/// Who asks for files.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Requester {
+    /// A page, a site or a read-only socket.
+    Anybody,
+    /// A client of the control socket. It also gets an adopted copy that is no longer on offer.
+    Owner { despite_recall: bool },
+}
+
+/// An asset that has passed the gate. The node opens files for users only through this type.
+#[derive(Clone, Debug)]
+pub struct PermittedAsset {
+    asset: NamedAsset,
+    is_forced: bool,
+}
+
+impl PermittedAsset {
+    /// Whether the asset has passed only because of `despite_recall`.
+    pub const fn is_forced(&self) -> bool {
+        self.is_forced
+    }
+}
+
+impl Deref for PermittedAsset {
+    type Target = NamedAsset;
+
+    fn deref(&self) -> &NamedAsset {
+        &self.asset
+    }
+}
+
+impl QueryView {
+    /// Looks up an asset like [`Self::asset`], and checks that `requester` may have its files.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::asset`], and the [refusal](Self::refusal) of the release.
+    pub fn open_asset(
+        &self,
+        text: &str,
+        digest: Option<Digest>,
+        requester: Requester,
+    ) -> Result<PermittedAsset, Failure> {
+        let asset = match self.asset(text, digest) {
+            // An erasure may be the work of a thief, and what a county has adopted is its own.
+            Err(failure) if requester != Requester::Anybody && is_gone(&failure) => {
+                self.adopted_copy(text, digest)?.ok_or(failure)?
+            }
+            found => found?,
+        };
+        self.permit(asset, requester)
+    }
+
+    pub(crate) fn permit(
+        &self,
+        asset: NamedAsset,
+        requester: Requester,
+    ) -> Result<PermittedAsset, Failure> {
+        let is_forced = match (self.refusal(&asset.subject, &asset.holding)?, requester) {
+            (None, _) => false,
+            (
+                Some(_),
+                Requester::Owner {
+                    despite_recall: true,
+                },
+            ) => true,
+            (Some(refusal), _) => return Err(refusal),
+        };
+        Ok(PermittedAsset { asset, is_forced })
+    }
+
+    /// Returns why the release of `wanted` must not be taken: an objection to it, or an open
+    /// warning about it. The code is `recalled`, `withdrawn` or `blocked`.
+    pub fn refusal(&self, subject: &Subject, wanted: &Holding) -> Result<Option<Failure>, Failure> {
+        let objections = self.catalogs().objections(subject, &wanted.release())?;
+        let held = self.derived.holdings.of_entry(subject, &self.derived);
+        let is_warned = held
+            .iter()
+            .any(|held| held.warning.is_some() && held.is_same_release(wanted));
+
+        let refusal = match objections.first() {
+            Some(Objection::Recall(_) | Objection::RecallByWithdrawal) => {
+                Failure::new(ErrorCode::Recalled).hint("release")
+            }
+            Some(Objection::Erasure) => Failure::new(ErrorCode::Withdrawn).detail("copy"),
+            Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
+                Failure::new(ErrorCode::Blocked).detail("copy")
+            }
+            None if is_warned => Failure::new(ErrorCode::Recalled).detail("unresolved"),
+            None => return Ok(None),
+        };
+        Ok(Some(
+            refusal.with("ref", self.qualified_name(&subject.0, &subject.1)),
+        ))
+    }
+}
+
+fn is_gone(failure: &Failure) -> bool {
+    matches!(
+        failure.code(),
+        ErrorCode::Withdrawn | ErrorCode::Blocked | ErrorCode::NotFound | ErrorCode::NotAdmitted
+    )
+}

@@ -1,0 +1,196 @@
+//! The open warnings about releases that this home has saved or uses.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::{HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, moment_of};
+use kreisnetz_identity::PublisherId;
+use kreisnetz_replica::derived::{Holding, Objection, Subject};
+
+use crate::QueryView;
+
+impl QueryView {
+    /// Returns the references of the entries with an open warning.
+    pub fn unresolved(&self) -> BTreeSet<String> {
+        let holdings = self.derived.holdings.iter();
+        holdings
+            .filter(|(_, holding)| holding.warning.is_some())
+            .map(|(subject, _)| self.current_name(subject))
+            .collect()
+    }
+
+    /// Returns the messages with an open warning about `subject` or, if it is ours, about what it
+    /// builds on.
+    pub(crate) fn unresolved_about(
+        &self,
+        subject: &Subject,
+        lang: &str,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        let mut subjects = vec![subject.clone()];
+        if subject.0 == self.membership.own
+            && let Some(row) = self.derived.model.row(subject)
+        {
+            subjects.extend(self.derived.bases_of(row));
+        }
+        let mut items = Vec::new();
+        self.add_warnings(&mut items, |warned| subjects.contains(warned), lang)?;
+        Ok(items)
+    }
+
+    /// Attaches each open warning about a wanted entry to the message about its cause. Adds that
+    /// message if `items` lack it, because we are no adopter or the cause has vanished.
+    pub(crate) fn add_warnings(
+        &self,
+        items: &mut Vec<InboxItem>,
+        is_wanted: impl Fn(&Subject) -> bool,
+        lang: &str,
+    ) -> Result<(), Failure> {
+        for (subject, holding) in self.derived.holdings.iter() {
+            let Some(warning) = &holding.warning else {
+                continue;
+            };
+            let current = self.derived.resolve_subject(subject);
+            if !is_wanted(&current) {
+                continue;
+            }
+
+            let release = holding.release();
+            let in_force = self.catalogs().objections(subject, &release)?;
+            let version = release.name().map(Into::into);
+            for cause in &warning.causes {
+                let message =
+                    self.cause_message(&current, cause, moment_of(warning.since), lang)?;
+                let item = find_or_add(items, message);
+
+                let unresolved = item.unresolved.get_or_insert_default();
+                unresolved.is_in_force |= in_force.contains(cause);
+                if !unresolved.versions.contains(&version) {
+                    unresolved.versions.push(version.clone());
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn cause_message(
+        &self,
+        subject: &Subject,
+        cause: &Objection,
+        since: Moment,
+        lang: &str,
+    ) -> Result<InboxItem, Failure> {
+        let kind = match cause {
+            Objection::Recall(_) | Objection::RecallByWithdrawal => {
+                return self.recall_message(subject, cause, since, lang);
+            }
+            Objection::Erasure => InboxKind::Withdrawn,
+            Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden => {
+                InboxKind::Blocked
+            }
+        };
+        let known = self.derived.publisher(&subject.0);
+        Ok(InboxItem {
+            next: "kreisnetz help resolve".to_owned(),
+            ..self.message(kind, &self.current_name(subject), known, since, "")
+        })
+    }
+
+    /// Returns the holdings that `resolve` means by `text`: those of one version, or else those of
+    /// an entry or a publisher that have an open warning. So resolving twice never forgets the fix.
+    ///
+    /// # Errors
+    ///
+    /// `not_found` if nothing of that name is recorded.
+    pub fn holdings_to_resolve(&self, text: &str) -> Result<Vec<(Subject, Holding)>, Failure> {
+        let (name, version) = match text.split_once('@') {
+            Some((name, version)) => (name, Some(version)),
+            None => (text, None),
+        };
+        let mut found = self.holdings_named(name);
+        if found.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("holding")
+                .with("ref", name));
+        }
+
+        let Some(version) = version else {
+            found.retain(|(_, holding)| holding.warning.is_some());
+            return Ok(found);
+        };
+
+        let version_of = |holding: &Holding| {
+            let release = holding.release();
+            release.name().unwrap_or(UNKNOWN_VERSION).to_owned()
+        };
+        let mut recorded: Vec<_> = found.iter().map(|(_, held)| version_of(held)).collect();
+        recorded.dedup();
+        found.retain(|(_, holding)| version_of(holding) == version);
+        if found.is_empty() {
+            return Err(Failure::new(ErrorCode::NotFound)
+                .detail("held_version")
+                .with("ref", text)
+                .with("versions", recorded.join(", ")));
+        }
+        Ok(found)
+    }
+
+    /// Returns all holdings of the entry or the publisher `name`. Both may be blocked or gone.
+    pub fn holdings_named(&self, name: &str) -> Vec<(Subject, Holding)> {
+        let (county, slug) = match name.split_once('/') {
+            Some((county, slug)) => (county, Some(slug)),
+            None => (name, None),
+        };
+
+        // A warning must be resolvable under the name that it shows, whatever became of its publisher.
+        let named = self.any_publisher(county).ok();
+        let is_named = |id: &PublisherId| {
+            named.is_some_and(|known| known.identity.publisher() == *id)
+                || self.derived.slug_of(id) == county
+        };
+        self.derived
+            .holdings
+            .iter()
+            .filter(|(held, _)| slug.is_none_or(|slug| slug == held.1.as_str()))
+            .filter(|(held, _)| {
+                is_named(&held.0) || is_named(&self.derived.resolve_subject(held).0)
+            })
+            .map(|(subject, holding)| (subject.clone(), holding.clone()))
+            .collect()
+    }
+
+    /// Describes `holdings`, each release once.
+    pub fn describe_holdings(&self, holdings: &[(Subject, Holding)]) -> Vec<HeldRelease> {
+        let mut releases = Vec::new();
+        for (subject, holding) in holdings {
+            let release = HeldRelease {
+                reference: self.current_name(subject),
+                version: holding.release().name().map(Into::into),
+                has_warning: holding.warning.is_some(),
+            };
+            if !releases.contains(&release) {
+                releases.push(release);
+            }
+        }
+        releases
+    }
+
+    fn current_name(&self, subject: &Subject) -> String {
+        let (publisher, slug) = self.derived.resolve_subject(subject);
+        self.qualified_name(&publisher, &slug)
+    }
+}
+
+/// Returns the message in `items` that reports the same event as `message`, adding it if necessary.
+fn find_or_add(items: &mut Vec<InboxItem>, message: InboxItem) -> &mut InboxItem {
+    // An entry can have many recalls, but only one message about its block or withdrawal.
+    let is_same = |item: &InboxItem| match message.what {
+        InboxKind::Recall => item.id == message.id,
+        what => item.what == what && item.reference == message.reference,
+    };
+    let index = items.iter().position(is_same).unwrap_or(items.len());
+    match items.get_mut(index) {
+        Some(item) => item.what = message.what,
+        None => items.push(message),
+    }
+    &mut items[index]
+}

@@ -1,0 +1,55 @@
+//! The reasons not to use a release.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::release::Release;
+use kreisnetz_home::store::read_failure;
+use kreisnetz_store::StoreReader;
+
+use super::{Derived, MembershipView, Objection, Subject};
+
+/// The catalogs and the membership at one moment.
+#[derive(Clone, Copy, Debug)]
+pub struct Catalogs<'a> {
+    pub reader: &'a StoreReader,
+    pub derived: &'a Derived,
+    pub membership: &'a MembershipView,
+}
+
+impl Catalogs<'_> {
+    /// Returns all objections to `release` of the entry `subject`, recalls first.
+    pub fn objections(
+        &self,
+        subject: &Subject,
+        release: &Release,
+    ) -> Result<BTreeSet<Objection>, Failure> {
+        // A county's new identity also speaks for what its earlier one has published.
+        let current = self.derived.resolve_subject(subject);
+        let recalls = self.derived.recalls_of(&current, self.membership);
+        let mut objections: BTreeSet<_> = recalls
+            .filter(|recall| recall.covers(release))
+            .map(|recall| Objection::Recall(recall.entry.1.clone()))
+            .collect();
+
+        for subject @ (publisher, slug) in BTreeSet::from([subject, &current]) {
+            if let Some(leaf) = self.reader.leaf(publisher, slug).map_err(read_failure)? {
+                if leaf.is_erased() {
+                    objections.insert(Objection::Erasure);
+                } else if leaf.is_permanent() {
+                    objections.insert(Objection::RecallByWithdrawal);
+                }
+            }
+            if self.membership.charter.blocks_entry(publisher, slug) {
+                objections.insert(Objection::EntryBlock);
+            }
+            if self.membership.blocks_catalog(publisher) {
+                objections.insert(Objection::PublisherBlock);
+            }
+            if self.membership.hidden().contains(subject) {
+                objections.insert(Objection::Hidden);
+            }
+        }
+        Ok(objections)
+    }
+}

@@ -1,0 +1,123 @@
+//! Compares the holdings with the catalogs: raises warnings, and ends them on the user's word.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::Resolution;
+use kreisnetz_api::failure::Failure;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::Timestamp;
+use kreisnetz_store::StoreReader;
+
+use super::{Adoption, Catalogs, Derived, Holding, Holdings, Subject, pinned_entry};
+
+impl Holdings {
+    /// Returns the holdings of `subject` under all identities of its publisher.
+    pub fn of_entry(&self, subject: &Subject, derived: &Derived) -> Vec<&Holding> {
+        let current = derived.resolve_subject(subject);
+        self.0
+            .iter()
+            .filter(|(held, _)| held.1 == current.1 && derived.resolve_subject(held) == current)
+            .flat_map(|(_, all)| all)
+            .collect()
+    }
+
+    /// Adds what our own catalog says we use, and raises a warning for each new objection.
+    pub fn review(&mut self, catalogs: Catalogs<'_>, now: Timestamp) -> Result<(), Failure> {
+        let used = self.add_used(catalogs)?;
+        for (subject, all) in &mut self.0 {
+            let is_used = used.contains(&catalogs.derived.resolve_subject(subject));
+            // A use that has ended without saving any files has left nothing behind.
+            for holding in all.iter_mut().filter(|held| is_used || held.has_files) {
+                holding.notice(catalogs.objections(subject, &holding.release())?, now);
+            }
+        }
+        Ok(())
+    }
+
+    /// Ends the warnings of the `selected` holdings, and forgets those that are gone. A holding that
+    /// has changed since it was selected stays as it is, because the user has not seen its warning.
+    pub fn resolve(
+        &mut self,
+        selected: &[(Subject, Holding)],
+        resolution: Resolution,
+        catalogs: Catalogs<'_>,
+    ) -> Result<(), Failure> {
+        for (subject, holding) in selected {
+            let all = self.0.entry(subject.clone()).or_default();
+            let is_selected = |known: &Holding| {
+                known.has_same_content(holding) && known.warning == holding.warning
+            };
+            let Some(index) = all.iter().position(is_selected) else {
+                continue;
+            };
+            match resolution {
+                Resolution::Keep => all[index].warning = None,
+                Resolution::Gone => {
+                    let was_adopted = all.remove(index).is_adopted;
+                    if was_adopted && let Some(newest) = all.last_mut() {
+                        newest.is_adopted = true;
+                    }
+                }
+            }
+        }
+        self.0.retain(|_, all| !all.is_empty());
+
+        // What is still in use gets a holding again, which only later objections concern.
+        self.add_used(catalogs)?;
+        let resolve = |subject| catalogs.derived.resolve_subject(subject);
+        let answered: BTreeSet<_> = selected
+            .iter()
+            .map(|(subject, _)| resolve(subject))
+            .collect();
+        for (subject, all) in &mut self.0 {
+            if answered.contains(&catalogs.derived.resolve_subject(subject)) {
+                for holding in all {
+                    holding.seen = catalogs.objections(subject, &holding.release())?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Gives each entry that we use at least one holding, and returns these entries.
+    pub(super) fn add_used(
+        &mut self,
+        catalogs: Catalogs<'_>,
+    ) -> Result<BTreeSet<Subject>, Failure> {
+        let derived = catalogs.derived;
+        let own = catalogs.membership.own;
+
+        let rows = derived.model.catalog(own);
+        let mut used: BTreeSet<_> = rows.flat_map(|row| derived.bases_of(row)).collect();
+        for (subject, adoption) in derived.adoptions_by(own) {
+            if adoption.stage != Stage::Ended && !adoption.names_product() {
+                self.add_stated(adoption, catalogs.reader)?;
+                used.insert(subject.clone());
+            }
+        }
+        used.retain(|(publisher, _)| *publisher != own);
+
+        for subject in &used {
+            if !self.0.contains_key(subject) && self.of_entry(subject, derived).is_empty() {
+                self.add(subject, &Holding::default());
+            }
+        }
+        Ok(used)
+    }
+
+    /// Records the version that `adoption` states in public, if any.
+    fn add_stated(&mut self, adoption: &Adoption, reader: &StoreReader) -> Result<(), Failure> {
+        let recorded = self.adopted(adoption).cloned().unwrap_or_default();
+        let mut stated = self.version_in_use(adoption);
+        if stated.pin == recorded.pin && stated.name == recorded.version {
+            return Ok(());
+        }
+
+        if adoption.version().is_none() {
+            let pinned = pinned_entry(stated.pin, reader)?;
+            stated.name = pinned.and_then(|entry| entry.release().version);
+        }
+        self.adopt(&adoption.target, &Holding::of_version(stated, reader)?);
+        Ok(())
+    }
+}
