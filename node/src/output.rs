@@ -169,10 +169,14 @@ impl<'a> Output<'a> {
     /// Writes a line to stderr, unless `--quiet` is set.
     pub(super) fn note(&mut self, text: &str) {
         if !self.quiet {
-            let text = fit::lines(&self.with_home_flag(text), self.widths.stderr);
-            // If stderr is closed, there is nowhere to report the error.
-            let _ = writeln!(self.stderr, "{text}");
+            self.write_note(text);
         }
+    }
+
+    fn write_note(&mut self, text: &str) {
+        let text = fit::lines(&self.with_home_flag(text), self.widths.stderr);
+        // If stderr is closed, there is nowhere to report the error.
+        let _ = writeln!(self.stderr, "{text}");
     }
 
     /// Writes an error in the selected format.
@@ -218,7 +222,10 @@ impl<'a> Output<'a> {
             let note = self
                 .language
                 .text("note-line", &args!["text" => warning.text(self.language)]);
-            self.note(&note);
+            // A quiet `sync` from cron may be all that a reader ever looks at.
+            if !self.quiet || warning.slug == "unresolved" {
+                self.write_note(&note);
+            }
         }
     }
 }

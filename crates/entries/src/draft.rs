@@ -19,7 +19,6 @@ pub use content::Content;
 pub use context::{Context, RefError};
 pub use exclude::{assigns_password, contains_secret, is_excluded, is_secret_name};
 pub use files::ListedFile;
-pub(crate) use files::listed as listed_files;
 use jiff::civil::Date;
 pub use order::order;
 use source::{Source, SourcePosition};

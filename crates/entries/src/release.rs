@@ -10,13 +10,11 @@ use crate::manifest::{FileMode, ManifestFile};
 use crate::path::{SafePath, WHOLE_FOLDER};
 use crate::schema::asset::EARLIER_RELEASES_MAX;
 use crate::tree::{Tree, TreeMap};
+use crate::vocabulary::MAIN_ROLES;
 
-/// The field with the digest of a release, in an asset and in each of its earlier releases.
-pub const DIGEST_FIELD: &str = "release_digest";
-/// The field with the digests that a recall covers.
-pub const DIGESTS_FIELD: &str = "release_digests";
-/// Maximum number of digests in a recall.
-pub const DIGESTS_MAX: usize = 32;
+pub use crate::schema::asset::DIGEST_FIELD;
+pub use crate::schema::recall::{DIGESTS_FIELD, DIGESTS_MAX};
+
 /// The name of files that were published without a version.
 pub const FIRST_EDITION: &str = "0";
 /// The reason of the recalls that a recovery signs. They are recognised by it, so it must not change.
@@ -42,6 +40,14 @@ impl Release {
         digest: None,
         version: None,
     };
+
+    /// Returns a release of which at most the version is known.
+    pub fn named(version: Option<&str>) -> Self {
+        Self {
+            digest: None,
+            version: version.map(str::to_owned),
+        }
+    }
 
     /// Returns the name by which recalls know this release, or `None` if nothing tells it from
     /// the entry's other releases.
@@ -134,10 +140,15 @@ impl Entry {
         edition(version).is_some() && (began_unnamed || self.is_history_full())
     }
 
-    pub(crate) fn next_edition(&self) -> String {
+    /// Returns the number of the next edition. It skips those that a thief has used up.
+    pub(crate) fn next_edition(&self, is_recalled: impl Fn(&str) -> bool) -> String {
         let known = self.known_releases();
         let editions = known.iter().filter_map(|release| edition(release.name()?));
-        (editions.max().unwrap_or(0) + 1).to_string()
+        let next = editions.max().unwrap_or(0) + 1;
+        let mut names = (next..=EDITION_MAX).map(|number| number.to_string());
+        names
+            .find(|name| !is_recalled(name))
+            .unwrap_or_else(|| next.to_string())
     }
 
     /// Returns this entry as it takes the place of its successor `undone` again. Others may have
@@ -201,18 +212,30 @@ pub(crate) fn remember(history: &mut Vec<Tree>, item: TreeMap) {
 ///
 /// Paths count from the listed one, because a renamed archive or folder is no other release.
 pub(crate) fn main_digest(body: &TreeMap, files: &[ManifestFile]) -> Option<Digest> {
-    let listed = crate::draft::listed_files(body);
+    let listing = |file: &TreeMap| {
+        let path = SafePath::parse_listed(file.text("path")?).ok()?;
+        Some((
+            path,
+            file.text("role")
+                .is_some_and(|role| MAIN_ROLES.contains(&role)),
+        ))
+    };
+    let listed: Vec<_> = body
+        .items("files")
+        .iter()
+        .filter_map(Tree::as_map)
+        .filter_map(listing)
+        .collect();
+
     let mut records = BTreeSet::new();
     for file in files {
         // An attachment can lie inside a main folder, so the closest listing decides.
         let closest = listed
             .iter()
-            .filter(|listed| file.path().is_within(&listed.path))
-            .max_by_key(|listed| (depth(&listed.path), listed.is_main));
-        if let Some(listed) = closest
-            && listed.is_main
-        {
-            let below: Vec<&str> = file.path().parts().skip(depth(&listed.path)).collect();
+            .filter(|(path, _)| file.path().is_within(path))
+            .max_by_key(|(path, is_main)| (depth(path), *is_main));
+        if let Some((path, true)) = closest {
+            let below: Vec<&str> = file.path().parts().skip(depth(path)).collect();
             let mode = match file.mode() {
                 FileMode::Regular => 0,
                 FileMode::Executable => 1,

@@ -20,7 +20,7 @@ pub mod mirror;
 pub(crate) mod node;
 mod offer;
 mod programme;
-mod recall;
+pub(crate) mod recall;
 mod report;
 mod request;
 mod service;

@@ -34,7 +34,7 @@ mod withdraw;
 
 pub use acknowledge::acknowledge_stopped;
 pub use announce::{Announce, NoNetwork};
-pub use recall::theft_recall;
+pub use recall::{forged_releases, theft_recall};
 
 use std::path::PathBuf;
 use std::path::{Component, Path};

@@ -13,6 +13,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::path::{SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::reference::Reference;
+use kreisnetz_entries::release::Release;
 use kreisnetz_entries::schema::{self, Level};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{LocalNode, Slug};
@@ -141,7 +142,7 @@ impl<'a> Planner<'a> {
                     files: resolved.manifest().map_or(&[], Manifest::files),
                     allows_older: input.allow_older,
                 };
-                problems.extend(candidate.check(before.as_ref())?);
+                problems.extend(candidate.check(before.as_ref()));
                 if let Some(before) = &before {
                     problems.extend(documents::outdated_quotes(draft, before, &completed));
                 }
@@ -511,6 +512,15 @@ impl Context for Planner<'_> {
 
     fn published_files(&self, entry: &Entry) -> Vec<ManifestFile> {
         self.sources.published_files(Some(entry))
+    }
+
+    fn is_recalled(&self, slug: &Slug, version: &str) -> bool {
+        let subject = (self.view.own(), slug.clone());
+        self.view.derived.is_recalled(
+            &subject,
+            &Release::named(Some(version)),
+            &self.view.membership,
+        )
     }
 
     fn commit(&self) -> Option<&str> {

@@ -282,27 +282,13 @@ pub fn theft_recall(
     today: Date,
 ) -> Vec<u8> {
     let ours = honest.map(Entry::known_releases).unwrap_or_default();
-    let forged = forged.filter(|entry| entry.kind() == Some(Kind::Asset));
-    let theirs = forged.map(Entry::known_releases).unwrap_or_default();
     // Files that 0.11 has published have no digest, so any digest could be theirs.
     let knows_our_files =
         honest.is_none_or(|entry| entry.manifest().is_none() || entry.release().digest.is_some());
 
     let mut names = VersionNames::default();
     let mut digests = Vec::new();
-    for (index, release) in theirs.iter().enumerate() {
-        // The thief's history continues ours.
-        let is_ours = ours.iter().any(|our| {
-            let has_other_files = our
-                .digest
-                .zip(release.digest)
-                .is_some_and(|(our, their)| our != their);
-            name_of(our) == name_of(release) && !has_other_files
-        });
-        if index > 0 && is_ours {
-            continue;
-        }
-
+    for release in &forged_releases(forged, honest) {
         // Readers drop an invalid version.
         let version = name_of(release).parse::<Version>();
         names.add_exactly(version.as_ref().map_or(FIRST_EDITION, Version::as_str));
@@ -317,6 +303,31 @@ pub fn theft_recall(
     let mut root = new_recall(recall_slug(about, &body), body, &today);
     root.insert("modified", today);
     Tree::Map(root).encode()
+}
+
+/// Returns the releases that the asset `forged` offers or lists, except those of our `honest` entry.
+pub fn forged_releases(forged: Option<&Entry>, honest: Option<&Entry>) -> Vec<Release> {
+    let Some(forged) = forged.filter(|entry| entry.kind() == Some(Kind::Asset)) else {
+        return Vec::new();
+    };
+    let ours = honest.map(Entry::known_releases).unwrap_or_default();
+    let is_ours = |release: &Release| {
+        ours.iter().any(|our| {
+            let has_other_files = our
+                .digest
+                .zip(release.digest)
+                .is_some_and(|(our, their)| our != their);
+            name_of(our) == name_of(release) && !has_other_files
+        })
+    };
+
+    // The thief can state any digest, but the manifest shows which files are on offer.
+    let has_other_files = forged.manifest() != honest.and_then(Entry::manifest);
+    let theirs = forged.known_releases().into_iter().enumerate();
+    theirs
+        .filter(|(index, release)| (*index == 0 && has_other_files) || !is_ours(release))
+        .map(|(_, release)| release)
+        .collect()
 }
 
 fn recall_body(about: &EntryRef, names: &VersionNames, reason: &str) -> TreeMap {

@@ -211,7 +211,12 @@ async fn confirm(
         summary += &hanging(screen, "", 0, &text, None);
     }
 
-    session.confirm_plan(&summary, "adopt-go-on")?;
+    let question = if planned.publication.changes.is_empty() {
+        "adopt-record-go-on"
+    } else {
+        "adopt-go-on"
+    };
+    session.confirm_plan(&summary, question)?;
     Ok(planned.publication.shown)
 }
 

@@ -66,7 +66,17 @@ fn render(data: &ResolveData, screen: &Screen) -> String {
         if release.has_warning {
             out += &marked_line(screen, Mark::Warning, "resolve-open", &describe(release));
         } else if data.resolution == Resolution::Gone {
-            out += &message_line(screen, "resolve-recorded", &describe(release));
+            let has_returned = release.version.is_some()
+                && data
+                    .resolved
+                    .iter()
+                    .any(|gone| gone.selector() == release.selector());
+            let key = if has_returned {
+                "resolve-stated"
+            } else {
+                "resolve-recorded"
+            };
+            out += &message_line(screen, key, &describe(release));
         }
     }
     out

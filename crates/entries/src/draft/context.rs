@@ -34,6 +34,11 @@ pub trait Context {
         Vec::new()
     }
 
+    /// Whether a recall of the entry `slug` names `version`.
+    fn is_recalled(&self, _slug: &Slug, _version: &str) -> bool {
+        false
+    }
+
     /// Returns the git commit that the files of the draft come from.
     fn commit(&self) -> Option<&str> {
         None

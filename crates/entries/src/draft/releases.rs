@@ -44,7 +44,8 @@ pub(super) fn record(
         let had_files = files::listed(before).iter().any(|file| file.is_main);
         let is_first = !had_files && previous.history().is_empty();
         if !has_same_files && !is_first {
-            body.insert("version", Tree::from(previous.next_edition()));
+            let edition = previous.next_edition(|name| context.is_recalled(previous.slug(), name));
+            body.insert("version", Tree::from(edition));
         } else if let Some(version) = before.get("version") {
             body.insert("version", version.clone());
         }

@@ -5,7 +5,7 @@ use kreisnetz_identity::Digest;
 use super::EntryRef;
 use super::views::getters;
 use crate::language::LangMap;
-use crate::release::DIGESTS_FIELD;
+use crate::schema::recall::DIGESTS_FIELD;
 use crate::tree::{Tree, TreeMap};
 
 /// Typed view of a recall, which warns against certain versions of an entry.

@@ -8,7 +8,6 @@ use super::envelope::{ABOUT, COSTS, FILES, MANIFEST, PAGES, PERIOD, SEARCHABLE, 
 use super::{
     Facet, Field, Issue, Kind, Label, Listing, Path, Schema, Shape, Targets, licence, mirror, slug,
 };
-use crate::release::DIGEST_FIELD;
 use crate::task::TASKS_MAX;
 use crate::tree::TreeMap;
 use crate::vocabulary::{
@@ -144,6 +143,8 @@ pub(super) const ASSET: Schema = Schema {
     ..Schema::DEFAULT
 };
 
+/// The field with the digest of a release, in an asset and in each of its earlier releases.
+pub const DIGEST_FIELD: &str = "release_digest";
 /// Maximum number of earlier releases that an entry lists.
 pub(crate) const EARLIER_RELEASES_MAX: usize = 10;
 

@@ -5,7 +5,11 @@
 
 use super::check::Check;
 use super::{Field, Label, Listing, Origin, Path, Schema, Shape, Targets, slug};
-use crate::release::{DIGESTS_FIELD, DIGESTS_MAX};
+
+/// The field with the digests that a recall covers.
+pub const DIGESTS_FIELD: &str = "release_digests";
+/// Maximum number of digests in a recall.
+pub const DIGESTS_MAX: usize = 32;
 
 const TEXT: Shape = Shape::LangText { max: 500 };
 

@@ -18,6 +18,7 @@ adopt-next = Weiter: kreisnetz nachnutzungen
 adopt-not-saved = Es wurde kein Ordner angelegt. Dafür: kreisnetz herunterladen { $ref }
 adopt-offered = Angebot
 adopt-offered-what = Version { $version }; ihre Dateien werden nicht geladen
+adopt-record-go-on = Diese Version auf diesem Rechner vermerken? [j/N]
 adopt-recorded = Version { $version } auf diesem Rechner vermerkt; nichts wurde veröffentlicht
 adopt-resolve = Nach dem Einspielen der neuen Version: kreisnetz erledigen { $release } --gone
 adopt-saved = Im Ordner { $to } abgelegt

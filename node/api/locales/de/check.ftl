@@ -48,7 +48,7 @@ check-files_damaged-hint = prüfen Sie die Platte; bleibt es dabei, halten Sie d
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-files_to_delete = nachgenutzte Dateien sind ausgeblendet, weil diese Version des Eintrags gelöscht oder gesperrt wurde: { $names }
-check-files_to_delete-hint = ist der Eintrag wieder verfügbar, mit kreisnetz adopt { $first } --update zur aktuellen Version wechseln; sonst die Dateien löschen: kreisnetz adopt { $first } --stage ended
+check-files_to_delete-hint = ist der Eintrag wieder verfügbar, die aktuelle Version herunterladen, einspielen und die Warnung erledigen; sonst die Dateien löschen: kreisnetz adopt { $first } --stage ended
 check-fine = kein Fehler gefunden
 check-foreign_head =
     { $count ->

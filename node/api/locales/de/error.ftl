@@ -260,7 +260,7 @@ error-recalled = Der Eintrag wurde vom Herausgeber zurückgerufen
 error-recalled-proposal = Der Herausgeber hat diese Lösung zurückgerufen. Bitte lesen Sie den Rückruf und bestätigen Sie im Formular, dass Sie die Lösung dennoch nutzen.
 
 error-recalled-ref = Diese Version von { $ref } wurde vom Herausgeber zurückgerufen
-error-recalled-unresolved = Diese Version von { $ref } war zurückgerufen, gelöscht oder gesperrt, und die Warnung ist hier noch offen
+error-recalled-unresolved = Diese Dateien von { $ref } waren zurückgerufen, gelöscht oder gesperrt, und die Warnung ist hier noch offen
 error-seq_exhausted = der Katalog hat die höchstmögliche Nummer erreicht; der Signierschlüssel wurde entwendet und ist nicht mehr verwendbar
 
 error-signature_invalid = Eine Signatur stammt nicht vom Herausgeber
@@ -390,7 +390,7 @@ error-usage-name_needless = Der Name eines Kreises ergibt sich aus dem amtlichen
 error-usage-new_kind = Diese Art von Eintrag wird nicht mit „neu“ angelegt
 error-usage-no_value = { $flag } verlangt einen Wert
 error-usage-not_adoptable = { $ref } ist ein Eintrag der Art { TERM($kind, of: "kind") } und lässt sich nicht nachnutzen
-error-usage-not_editable = Dieser Eintrag lässt sich im Browser nicht auf diese Weise bearbeiten. Bitte wenden Sie sich an die IT.
+error-usage-not_editable = Dieser Eintrag lässt sich auf diese Weise nicht bearbeiten.
 error-usage-offered = Dateien gibt es nur noch zu Version { $offered }, nicht zu { $version }; wechseln Sie mit --update zu dieser Version
 error-usage-older = Die angebotene Version { $offered } ist älter als Ihre Version { $version }
 error-usage-other_county = --from gilt nur für eine frühere Identität Ihres Kreises, nicht für { $name }

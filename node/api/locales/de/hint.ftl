@@ -266,7 +266,7 @@ hint-recalled = fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
 hint-recalled-release =
     Grund und Kontakt: kreisnetz zeige { $ref }
     trotzdem verwenden: --despite-recall
-hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich ist: kreisnetz erledigen { $ref } --keep
+hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich sind: kreisnetz erledigen { $ref } --keep
 hint-seq_exhausted = den Knoten anhalten, dann auf einem sauberen Rechner: kreisnetz recover
 
 hint-signature_invalid = aus anderer Quelle noch einmal holen

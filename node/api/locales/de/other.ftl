@@ -472,9 +472,10 @@ report-settings = Geänderte Einstellungen
 
 resolve-gone = { $ref }: { $version } ist als entfernt vermerkt
 resolve-kept = { $ref }: { $version } bleibt im Einsatz; bei einem weiteren Rückruf werden Sie erneut gewarnt
-resolve-nothing = Es ist keine Warnung offen.
+resolve-nothing = Es ist keine Warnung offen. Um eine Version ohne Warnung auszutragen, geben Sie EINTRAG@VERSION an.
 resolve-open = { $ref }: Für { $version } ist die Warnung noch offen
 resolve-recorded = Bei künftigen Rückrufen werden Sie gewarnt: { $ref }, { $version }.
+resolve-stated = Ihre veröffentlichte Nachnutzung nennt noch { $version }. Berichtigen: kreisnetz nachnutzen { $ref } --update
 resolve-would = Erledigt würde { $ref }, { $version }.
 service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }
 

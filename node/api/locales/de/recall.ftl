@@ -11,7 +11,7 @@ recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
 recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
 recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.
 recall-steps =
-    1. Berichtigte Version laden: kreisnetz herunterladen { $ref }
+    1. Sobald die Korrektur vorliegt: kreisnetz herunterladen { $ref }
     2. Diese einspielen und die betroffene Version entfernen.
     3. Warnung beenden: kreisnetz erledigen { $ref } --gone
     Soll die betroffene Version im Einsatz bleiben, geben Sie stattdessen --keep an.

@@ -18,6 +18,7 @@ adopt-next = Next: kreisnetz adoptions
 adopt-not-saved = No folder was written. To get one: kreisnetz download { $ref }
 adopt-offered = Offered
 adopt-offered-what = version { $version }; its files are not fetched
+adopt-record-go-on = Record this version on this machine? [y/N]
 adopt-recorded = Version { $version } recorded on this machine; nothing was published
 adopt-resolve = After installing the new version: kreisnetz resolve { $release } --gone
 adopt-saved = Saved in { $to }

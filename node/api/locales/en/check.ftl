@@ -48,7 +48,7 @@ check-files_damaged-hint = check the disk; if this lasts, stop the node and run 
 check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
 check-files_to_delete = adopted files are hidden, because their version of the entry was erased or blocked: { $names }
-check-files_to_delete-hint = if the entry is back, change to its current version with kreisnetz adopt { $first } --update; otherwise delete the files: kreisnetz adopt { $first } --stage ended
+check-files_to_delete-hint = if the entry is back, download and install its current version, and resolve the warning; otherwise delete the files: kreisnetz adopt { $first } --stage ended
 check-fine = no problems found
 check-foreign_head =
     { $count ->

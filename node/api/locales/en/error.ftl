@@ -260,7 +260,7 @@ error-recalled = the entry was recalled by its publisher
 error-recalled-proposal = The publisher has recalled this solution. Please read the recall, and confirm in the form that you use it nevertheless.
 
 error-recalled-ref = this version of { $ref } was recalled by its publisher
-error-recalled-unresolved = this version of { $ref } was recalled, erased or blocked earlier, and the warning is still open here
+error-recalled-unresolved = these files of { $ref } were recalled, erased or blocked earlier, and the warning is still open here
 error-seq_exhausted = the catalog has reached the highest possible number; the signing key was stolen and can sign nothing more
 
 error-signature_invalid = a signature is not its publisher's
@@ -373,7 +373,7 @@ error-usage-name_needless = counties use their name from the official list; --na
 error-usage-new_kind = this kind of entry is not written with new
 error-usage-no_value = { $flag } needs a value
 error-usage-not_adoptable = { $ref } is of the kind { TERM($kind, of: "kind") }, which cannot be adopted
-error-usage-not_editable = This entry cannot be edited this way in the browser. Please ask the IT department.
+error-usage-not_editable = This entry cannot be edited in this way.
 error-usage-offered = files are offered for version { $offered } only, not for { $version }; add --update to adopt that version
 error-usage-older = the version on offer, { $offered }, is older than your { $version }
 error-usage-other_county = --from is only for an earlier identity of your county, and { $name } is not one

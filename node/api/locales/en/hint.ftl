@@ -266,7 +266,7 @@ hint-recalled = ask its publisher; `show` names the contact
 hint-recalled-release =
     for the reason and a contact: kreisnetz show { $ref }
     to take it all the same: --despite-recall
-hint-recalled-unresolved = if the publisher confirms that it is safe: kreisnetz resolve { $ref } --keep
+hint-recalled-unresolved = if the publisher confirms that they are safe: kreisnetz resolve { $ref } --keep
 hint-seq_exhausted = stop the node, then run on a clean machine: kreisnetz recover
 
 hint-signature_invalid = fetch it again from another source

@@ -454,9 +454,10 @@ report-settings = Changed settings
 
 resolve-gone = { $ref }: { $version } is recorded as removed
 resolve-kept = { $ref }: { $version } stays in use; a further recall warns you again
-resolve-nothing = There is no open warning.
+resolve-nothing = There is no open warning. To remove a version without one from the record, give REF@VERSION.
 resolve-open = { $ref }: the warning about { $version } is still open
 resolve-recorded = You will be warned of later recalls of { $ref }, { $version }.
+resolve-stated = Your published adoption still names { $version }. To correct it: kreisnetz adopt { $ref } --update
 resolve-would = Would resolve { $ref }, { $version }.
 service-status = { $state }: { $county }, connected nodes: { $peers }, entries: { $entries }
 

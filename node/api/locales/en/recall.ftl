@@ -11,8 +11,8 @@ recall-of-base = This entry of ours builds on { $entry }.
 recall-other = It names no version that is recorded here. Please check that you use no other one.
 recall-reversed = That no longer applies; please find out why.
 recall-steps =
-    1. Download a corrected version: kreisnetz download { $ref }
-    2. Install it and remove the affected one.
+    1. Once there is a fix: kreisnetz download { $ref }
+    2. Install it and remove the affected version.
     3. End the warning: kreisnetz resolve { $ref } --gone
     If you decide to go on using the affected version, give --keep instead.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }

@@ -10,7 +10,7 @@ use kreisnetz_entries::draft::Draft;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::ManifestFile;
-use kreisnetz_entries::release::{FIRST_EDITION, Release, THEFT_REASON};
+use kreisnetz_entries::release::{FIRST_EDITION, Release};
 use kreisnetz_entries::schema::Path;
 use kreisnetz_replica::derived::Recall;
 
@@ -28,11 +28,11 @@ pub(super) struct Candidate<'a> {
 
 impl Candidate<'_> {
     /// Checks that this may follow `before`.
-    pub(super) fn check(&self, before: Option<&Entry>) -> Result<Vec<Problem>, Failure> {
+    pub(super) fn check(&self, before: Option<&Entry>) -> Vec<Problem> {
         let release = self.entry.release();
         let is_own_asset = self.entry.kind() == Some(Kind::Asset) && self.entry.mirror().is_none();
         if !is_own_asset || before.is_some_and(|before| before.release() == release) {
-            return Ok(Vec::new());
+            return Vec::new();
         }
 
         let mut problems = Vec::new();
@@ -40,8 +40,8 @@ impl Candidate<'_> {
             problems.extend(self.check_name(&release, before));
             problems.extend(self.inherited_files(before));
         }
-        problems.extend(self.check_recalls(&release, before)?);
-        Ok(problems)
+        problems.extend(self.check_recalls(&release, before));
+        problems
     }
 
     fn check_name(&self, release: &Release, before: &Entry) -> Option<Problem> {
@@ -94,20 +94,12 @@ impl Candidate<'_> {
         problems
     }
 
-    fn check_recalls(
-        &self,
-        release: &Release,
-        before: Option<&Entry>,
-    ) -> Result<Option<Problem>, Failure> {
+    fn check_recalls(&self, release: &Release, before: Option<&Entry>) -> Option<Problem> {
         let view = &self.planner.view;
         let subject = (view.own(), self.entry.slug().clone());
         for recall in view.derived.recalls_of(&subject, &view.membership) {
-            if !recall.is_cleared && self.has_files_of(recall, before)? {
-                return Ok(Some(self.problem(
-                    ProblemLevel::Error,
-                    "files_recalled",
-                    &[],
-                )));
+            if !recall.is_cleared && self.has_files_of(recall, before) {
+                return Some(self.problem(ProblemLevel::Error, "files_recalled", &[]));
             }
         }
 
@@ -115,50 +107,40 @@ impl Candidate<'_> {
             .derived
             .is_recalled(&subject, release, &view.membership)
         {
-            return Ok(None);
+            return None;
         }
         let name = release.name().unwrap_or(FIRST_EDITION);
-        Ok(Some(self.problem(
+        Some(self.problem(
             ProblemLevel::Warning,
             "version_recalled",
             &[("actual", name)],
-        )))
+        ))
     }
 
-    fn has_files_of(&self, recall: &Recall, before: Option<&Entry>) -> Result<bool, Failure> {
+    fn has_files_of(&self, recall: &Recall, before: Option<&Entry>) -> bool {
         // Listing the main files as attachments does not correct them.
         let digest = self.entry.release().digest;
         let Some(digest) = digest.or_else(|| before?.main_digest(self.files)) else {
-            return Ok(false);
+            return false;
         };
         if !recall.digests.is_empty() {
-            return Ok(recall.digests.contains(&digest));
+            return recall.digests.contains(&digest);
         }
 
         // If 0.11 has signed both the release and its recall, neither has a digest.
         let Some(before) = before.filter(|before| before.release().digest.is_none()) else {
-            return Ok(false);
+            return false;
         };
         let sources = self.planner.sources;
         let is_unchanged = before.manifest() == self.entry.manifest()
             || before.main_digest(&sources.published_files(Some(before))) == Some(digest);
-        let signed = sources.published(&recall.entry.1)?;
-        let means_our_files = !signed.as_ref().is_some_and(is_about_theft);
-        Ok(is_unchanged && means_our_files && recall.covers(&before.release()))
+        is_unchanged && recall.condemns_files_of(&before.release())
     }
 
     fn problem(&self, level: ProblemLevel, slug: &str, args: &[(&str, &str)]) -> Problem {
         let problem = Problem::with_args(level, "", slug, args);
         located(self.draft, &Path::from_key("version"), problem)
     }
-}
-
-/// Whether a recovery has signed `recall`. It then means a thief's files, even under a name of ours.
-fn is_about_theft(recall: &Entry) -> bool {
-    let reason = recall
-        .body()
-        .and_then(|body| body.map("reason")?.text("de"));
-    reason == Some(THEFT_REASON)
 }
 
 /// Returns a warning if, with the planned changes, our files exceed what others keep for one publisher.

@@ -9,7 +9,6 @@ use kreisnetz_catalog::Change;
 use kreisnetz_entries::entry::EntryRef;
 use kreisnetz_entries::release::{DIGEST_FIELD, Release};
 use kreisnetz_entries::tree::Tree;
-use kreisnetz_identity::Digest;
 use kreisnetz_query::Requester;
 use kreisnetz_replica::derived::{HOLDINGS_MAX, Subject};
 use kreisnetz_replica::storage::PublishCommand;
@@ -96,6 +95,8 @@ struct History {
     answered: BTreeSet<(Edition, String)>,
     /// The names that have had any reason for a warning.
     suspect: BTreeSet<u32>,
+    /// The saved editions whose files were recalled, until the user answers.
+    condemned: BTreeSet<Edition>,
 }
 
 impl History {
@@ -123,6 +124,7 @@ impl History {
             adopted: None,
             answered: BTreeSet::new(),
             suspect: BTreeSet::new(),
+            condemned: BTreeSet::new(),
         }
     }
 
@@ -215,10 +217,12 @@ impl History {
             .honest
             .iter()
             .filter(|edition| edition.name < current.name);
-        let meant = earlier
-            .copied()
-            .chain([current])
-            .filter(|edition| names.contains(&edition.name));
+        let known: Vec<_> = earlier.copied().chain([current]).collect();
+        let named = known.iter().filter(|edition| names.contains(&edition.name));
+        let files: BTreeSet<_> = named.map(|edition| edition.files).collect();
+        let meant = known
+            .into_iter()
+            .filter(|edition| files.contains(&edition.files));
         self.truth.recalls.insert(slug, meant.collect());
     }
 
@@ -246,8 +250,19 @@ impl History {
     async fn forge(&mut self) {
         self.steal();
         let mut root = own_entry(&self.maker, SLUG).root().clone();
+        // The program insists on a new name, so the thief copies its result into the old entry.
+        let forged = Edition {
+            name: self.truth.current.name + 1,
+            files: THIEFS_FILES,
+        };
+        if publish(&self.maker, forged).await.is_err() {
+            return;
+        }
+        let forged = own_entry(&self.maker, SLUG);
         if let Some(Tree::Map(body)) = root.get_mut("body") {
-            body.insert(DIGEST_FIELD, Tree::from(Digest::of(b"backdoor")));
+            for field in ["manifest", DIGEST_FIELD] {
+                body.insert(field, forged.body().unwrap().get(field).unwrap().clone());
+            }
         }
         self.sign(vec![put(&Entry::parse(&Tree::Map(root).encode()).unwrap())])
             .await;
@@ -378,9 +393,11 @@ impl History {
             Resolution::Keep => {
                 assert_eq!(self.warned(), BTreeSet::new());
                 self.answered = self.dangers();
+                self.condemned.clear();
             }
             Resolution::Gone => {
                 assert!(!self.warned().contains(&first));
+                self.condemned.retain(|edition| Some(edition.name) != first);
                 self.saved.retain(|edition| Some(edition.name) != first);
                 self.adopted.take_if(|edition| Some(edition.name) == first);
             }
@@ -423,6 +440,11 @@ impl History {
     }
 
     fn note_suspects(&mut self) {
+        for (edition, reason) in &self.dangers() - &self.answered {
+            if self.received.recalls.contains_key(&reason) {
+                self.condemned.insert(edition);
+            }
+        }
         for edition in &self.saved {
             if self.block.is_some() || self.received.is_erased || self.received.touches(*edition) {
                 self.suspect.insert(edition.name);
@@ -432,19 +454,30 @@ impl History {
 
     /// Recalled files pass under no name, and all others do.
     fn check_gate(&self) {
-        let is_clean = |edition: Edition| {
-            self.block.is_none()
-                && !self.received.is_erased
-                && !self.received.touches(edition)
-                && !self.warned().contains(&Some(edition.name))
+        let warned = self.warned();
+        let check = |edition: Edition, has_passed: bool| {
+            let has_same_files = |other: &Edition| other.files == edition.files;
+            let must_refuse = self.block.is_some()
+                || self.received.is_erased
+                || self.received.touches(edition)
+                || warned.contains(&Some(edition.name))
+                || self.condemned.iter().any(has_same_files);
+            let may_refuse = self
+                .saved
+                .iter()
+                .any(|saved| has_same_files(saved) && warned.contains(&Some(saved.name)));
+            if has_passed {
+                assert!(!must_refuse, "{edition:?} has passed");
+            } else {
+                assert!(must_refuse || may_refuse, "{edition:?} was refused");
+            }
         };
+
         let current = self.received.current;
         let page = self.view().open_asset(REF, None, Requester::Anybody);
-        assert_eq!(
-            page.is_ok(),
-            self.is_on_offer() && is_clean(current),
-            "{page:?}"
-        );
+        if page.is_ok() || self.is_on_offer() {
+            check(current, page.is_ok());
+        }
 
         if let Some(adopted) = self.adopted
             && (adopted.name != current.name || !self.is_on_offer())
@@ -455,7 +488,7 @@ impl History {
             let copy = self
                 .view()
                 .open_asset(&format!("{REF}@{}", adopted.name), None, owner);
-            assert_eq!(copy.is_ok(), is_clean(adopted), "{copy:?}");
+            check(adopted, copy.is_ok());
         }
     }
 

@@ -154,7 +154,8 @@ impl Composer {
         }
         let to_do_key = format!("mail-to-do-{}", item.what.name());
         if item.unresolved.is_some() {
-            details.push(language.text("recall-steps", &args!["ref" => &item.reference]));
+            let steps = language.text("recall-steps", &args!["ref" => &item.reference]);
+            details.extend(steps.lines().map(str::to_owned));
         } else if let Some(to_do) = language.try_text(&to_do_key, &args![]) {
             details.push(to_do);
         }

@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{IgnoredChange, LeafChange, RecoveredEntry};
-use kreisnetz_authoring::theft_recall;
+use kreisnetz_authoring::{forged_releases, theft_recall};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_catalog::{Content, Leaf, Ranked, Revision};
 use kreisnetz_entries::entry::Entry;
@@ -230,8 +230,12 @@ impl<'a> Selection<'a> {
             let was_asset = theirs.is_none() && leaf.kind() == Kind::Asset.name();
             return their_files.is_some() || was_asset;
         };
-        let our_files = self.entry_of(ours).and_then(|entry| entry.manifest());
-        their_files.is_some() && their_files != our_files
+        let ours = self.entry_of(ours);
+        let our_files = ours.as_ref().and_then(Entry::manifest);
+        // The thief may have gone back to our files after others had saved the forged ones.
+        let forged = forged_releases(theirs.as_ref(), ours.as_ref());
+        let had_other_files = forged.iter().any(|release| release.digest.is_some());
+        had_other_files || (their_files.is_some() && their_files != our_files)
     }
 
     fn entry_of(&self, leaf: &Leaf) -> Option<Entry> {

@@ -85,9 +85,7 @@ impl QueryView {
     pub fn refusal(&self, subject: &Subject, wanted: &Holding) -> Result<Option<Failure>, Failure> {
         let objections = self.catalogs().objections(subject, &wanted.release())?;
         let held = self.derived.holdings.of_entry(subject, &self.derived);
-        let is_warned = held
-            .iter()
-            .any(|held| held.warning.is_some() && held.is_same_release(wanted));
+        let is_warned = held.iter().any(|held| held.warns_of(wanted));
 
         let refusal = match objections.first() {
             Some(Objection::Recall(_) | Objection::RecallByWithdrawal) => {

@@ -149,17 +149,8 @@ impl QueryView {
         adopter.since = adoption.since.map(Day::from);
         adopter.version = self.version_in_use(adoption)?;
         if let Some(adopted) = self.derived.adopted_by(one.row) {
-            let version = adopter
-                .version
-                .as_ref()
-                .map(|name| name.as_untrusted().to_owned());
-            adopter.recalled = self.is_release_recalled(
-                adopted,
-                &Release {
-                    digest: None,
-                    version,
-                },
-            )?;
+            let version = adopter.version.as_ref().map(|name| name.as_untrusted());
+            adopter.recalled = self.is_release_recalled(adopted, &Release::named(version))?;
         }
         adopter.operating_model = view.operating_model().map(str::to_owned);
         adopter.provider = view.provider().map(Into::into);

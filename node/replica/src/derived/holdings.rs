@@ -76,6 +76,8 @@ pub struct OpenWarning {
     pub since: Timestamp,
     /// The objections that raised it, the latest last. They may no longer be in force.
     pub causes: Vec<Objection>,
+    /// Whether a recall has meant the files, which are then refused under any name.
+    pub(super) is_about_files: bool,
 }
 
 impl Holding {
@@ -103,10 +105,7 @@ impl Holding {
 
         let mut known = entry.iter().flat_map(Entry::known_releases);
         let listed = known.find(|release| release.version == name);
-        let release = listed.unwrap_or(Release {
-            digest: None,
-            version: name,
-        });
+        let release = listed.unwrap_or_else(|| Release::named(name.as_deref()));
         Ok(Self::new(release, None, pin))
     }
 
@@ -117,12 +116,19 @@ impl Holding {
         }
     }
 
-    /// Whether both stand for one release. Without a name, only the files can tell.
-    pub fn is_same_release(&self, other: &Self) -> bool {
-        match self.release().name() {
+    /// Whether this holding has an open warning that also applies to `other`.
+    pub fn warns_of(&self, other: &Self) -> bool {
+        let Some(warning) = &self.warning else {
+            return false;
+        };
+        let is_same_release = match self.release().name() {
             Some(name) => other.release().name() == Some(name),
             None => self.manifest == other.manifest && other.version.is_none(),
-        }
+        };
+        // A thief could lift the recall, and offer the same files as the fix.
+        let has_same_files = (self.digest.is_some() && self.digest == other.digest)
+            || (self.manifest.is_some() && self.manifest == other.manifest);
+        is_same_release || (warning.is_about_files && has_same_files)
     }
 
     pub(super) fn has_same_content(&self, other: &Self) -> bool {
@@ -150,6 +156,7 @@ impl Holding {
         let OpenWarning { causes, .. } = self.warning.get_or_insert(OpenWarning {
             since,
             causes: Vec::new(),
+            is_about_files: false,
         });
         if causes.contains(&cause) {
             return;
@@ -167,7 +174,7 @@ impl Holding {
         self.version = None;
         self.manifest = None;
         self.has_files |= other.has_files;
-        if let Some(OpenWarning { since, causes }) = other.warning {
+        if let Some(OpenWarning { since, causes, .. }) = other.warning {
             for cause in causes {
                 self.warn(cause, since);
             }

@@ -10,7 +10,7 @@ use kreisnetz_identity::Timestamp;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::{Catalogs, Holding, Holdings, Subject, VersionInUse};
+use super::{Catalogs, Holding, Holdings, Subject, VersionInUse, in_use};
 
 /// Maximum size of the file. A holding takes about 250 bytes.
 const FILE_BYTES_MAX: usize = 64 << 20;
@@ -55,8 +55,7 @@ impl Holdings {
             }
             holdings.adopt(&target, &Holding::of_version(version, catalogs.reader)?);
         }
-        let used = holdings.add_used(catalogs)?;
-        if used.is_empty() {
+        if holdings.add_used(catalogs)?.is_empty() {
             return Ok(holdings);
         }
 
@@ -72,11 +71,17 @@ impl Holdings {
             }
         }
 
-        // Whether files were saved is not recorded, so assume it of what is still in use.
+        // Whether files were saved is not recorded, so assume it of every adoption that may have some.
+        let derived = catalogs.derived;
         for (subject, all) in &mut holdings.0 {
-            let is_used = used.contains(&catalogs.derived.resolve_subject(subject));
+            let adoption = in_use(
+                derived,
+                catalogs.membership.own,
+                &derived.resolve_subject(subject),
+            );
             for holding in all {
-                holding.has_files = is_used && holding.manifest.is_some();
+                let may_have_files = holding.manifest.is_some() || holding.pin.is_none();
+                holding.has_files = adoption.is_some() && may_have_files;
             }
         }
         Ok(holdings)

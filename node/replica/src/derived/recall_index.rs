@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use jiff::civil::Date;
 use kreisnetz_entries::entry::{Entry, EntryRef};
-use kreisnetz_entries::release::Release;
+use kreisnetz_entries::release::{Release, THEFT_REASON};
 use kreisnetz_identity::{Digest, PublisherId};
 
 use super::Subject;
@@ -26,6 +26,8 @@ pub struct Recall {
     /// The date on which the recall was issued or lifted.
     pub modified: Option<Date>,
     pub is_cleared: bool,
+    /// Whether a recovery has signed it.
+    is_about_theft: bool,
 }
 
 impl Recall {
@@ -38,8 +40,18 @@ impl Recall {
             only: entry.body()?.texts("only").map(str::to_owned).collect(),
             digests: view.digests(),
             modified: entry.modified(),
+            is_about_theft: entry.body()?.map("reason")?.text("de") == Some(THEFT_REASON),
             is_cleared: view.all_clear().is_some(),
         })
+    }
+
+    /// Whether the recall is about the files of `release`. After a theft, it may cover an honest
+    /// release only because the thief has used the same name.
+    pub fn condemns_files_of(&self, release: &Release) -> bool {
+        let has_digest = release
+            .digest
+            .is_some_and(|digest| self.digests.contains(&digest));
+        self.covers(release) && (has_digest || !self.is_about_theft)
     }
 
     /// Returns the versions as the author has named them.

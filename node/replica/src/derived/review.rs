@@ -25,10 +25,17 @@ impl Holdings {
     pub fn review(&mut self, catalogs: Catalogs<'_>, now: Timestamp) -> Result<(), Failure> {
         let used = self.add_used(catalogs)?;
         for (subject, all) in &mut self.0 {
-            let is_used = used.contains(&catalogs.derived.resolve_subject(subject));
+            let current = catalogs.derived.resolve_subject(subject);
+            let is_used = used.contains(&current);
             // A use that has ended without saving any files has left nothing behind.
             for holding in all.iter_mut().filter(|held| is_used || held.has_files) {
-                holding.notice(catalogs.objections(subject, &holding.release())?, now);
+                let release = holding.release();
+                holding.notice(catalogs.objections(subject, &release)?, now);
+                if let Some(warning) = &mut holding.warning {
+                    let mut recalls = catalogs.derived.recalls_of(&current, catalogs.membership);
+                    warning.is_about_files |=
+                        recalls.any(|recall| recall.condemns_files_of(&release));
+                }
             }
         }
         Ok(())

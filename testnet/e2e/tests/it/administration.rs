@@ -151,7 +151,7 @@ fn restored_files_of_an_erased_entry_are_deleted() {
 }
 
 #[test]
-fn update_ends_the_warning_after_a_block() {
+fn resolving_deletes_the_blocked_version() {
     let town = Town::started(1);
     let uelzen = &town.nodes[0];
     publish_asset(uelzen, "kuubu", "1.0.0");
@@ -171,12 +171,20 @@ fn update_ends_the_warning_after_a_block() {
     amend(uelzen, "--block uelzen/kuubu");
     wait_error(&celle, "uelzen/kuubu", "blocked");
     wait_for("the warning", || fails_check(&celle, "files_to_delete"));
+    // The publisher hides its files, and serves them again, in a task of its own.
+    let serves_files = || {
+        let kept = kreisnetz_blobs::read_all(&uelzen.home.join("blobs")).unwrap();
+        kept.values().any(|kept| !kept.retention.is_erased)
+    };
+    wait_for("the hiding of the files", || !serves_files());
     amend(uelzen, "--unblock uelzen/kuubu");
     wait_for("the entry", || celle.title("uelzen/kuubu").is_some());
+    wait_for("the return of the files", serves_files);
 
-    let update = "adopt uelzen/kuubu --update";
-    assert!(celle.status().to_string().contains(update));
-    run_line(&celle, update).ok();
+    let resolve = "resolve uelzen/kuubu --gone";
+    assert!(celle.status().to_string().contains(resolve));
+    run_line(&celle, "download uelzen/kuubu").ok();
+    run_line(&celle, resolve).ok();
     wait_for("the end of the warning", || {
         !fails_check(&celle, "files_to_delete")
     });

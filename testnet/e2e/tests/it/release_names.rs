@@ -81,7 +81,10 @@ fn version_stays_taken_after_undo() {
     node.run(&["undo", "--yes"]).ok();
     assert_eq!(shown(node)["version"], "1.0");
     assert_refused(&share(node, "drei", "--version 1.1"), USED);
-    assert_says(&recall(node, &["--dry-run"]).ok(), &["covers 1.0, 1.1"]);
+    assert_says(
+        &recall(node, &["--dry-run"]).ok(),
+        &["covers version 1.0, 1.1"],
+    );
     share(node, "zwei", "--version 1.1").ok();
 }
 
@@ -132,6 +135,8 @@ fn recall_asks_for_versions_that_it_cannot_know() {
 fn clean_files_are_released_again_after_a_theft() {
     let mut town = Town::started(2);
     share(&town.nodes[0], "sauber", "--version 1.0").ok();
+    wait_version(&town.nodes[1], GUIDE, "1.0");
+    crate::software::download(&town.nodes[1], GUIDE);
     town.nodes[0].stop();
     let mut thief = town.clone_node(0);
     let [owner, other] = &mut town.nodes[..] else {
@@ -153,5 +158,34 @@ fn clean_files_are_released_again_after_a_theft() {
     assert_eq!(shown(owner)["recalled"], true);
     share(owner, "sauber", "--version 1.0.1").ok();
     assert_eq!(shown(owner)["recalled"], false);
+    wait_version(other, GUIDE, "1.0.1");
+    crate::software::download(other, GUIDE);
     assert_refused(&share(owner, "vergiftet", "--version 1.1"), RECALLED_FILES);
+}
+
+#[test]
+fn recovery_recalls_an_edition_that_the_thief_has_undone() {
+    let mut town = Town::started(2);
+    share(&town.nodes[0], "sauber", "").ok();
+    town.nodes[0].stop();
+    let mut thief = town.clone_node(0);
+    let [owner, other] = &mut town.nodes[..] else {
+        unreachable!()
+    };
+    thief.start();
+    thief.wait_ready();
+    share(&thief, "vergiftet", "").ok();
+    wait_version(other, GUIDE, "1");
+    crate::software::download(other, GUIDE);
+    thief.run(&["undo", "--yes"]).ok();
+    crate::town::wait_for("the undo", || shown(other)["version"] != "1");
+    thief.stop();
+
+    owner.recover(&["--stolen"]).ok();
+    owner.start();
+    owner.wait_ready();
+    assert_eq!(shown(owner)["recalled"], false);
+    share(owner, "ergänzt", "").ok();
+    wait_version(other, GUIDE, "2");
+    assert!(other.failing_checks().contains(&"recalled".to_owned()));
 }

@@ -239,7 +239,7 @@ fn reader_is_warned_of_a_download() {
     data(&reader, "download uelzen/kuubu");
     recall(&town, "Unsicher");
 
-    assert_says(&run_line(&reader, "sync"), &["RECALLED"]);
+    assert_says(&run_line(&reader, "sync --quiet"), &["RECALLED"]);
     assert!(is_warned(&reader));
     assert_eq!(
         messages(&reader, "recall")[0]["unresolved"]["versions"][0],
@@ -266,6 +266,21 @@ fn warning_outlasts_a_withdrawn_recall() {
 
     data(user, "resolve uelzen/kuubu --keep");
     assert_says(&run_line(user, "download uelzen/kuubu").ok(), &["verified"]);
+}
+
+#[test]
+fn same_files_are_no_fix_after_an_all_clear() {
+    let town = recalled();
+    let [maker, user] = &town.nodes[..] else {
+        unreachable!()
+    };
+    data(maker, "recall kuubu --all-clear Fehlalarm");
+    let draft = fs::read_to_string(maker.draft("kuubu")).unwrap();
+    maker.write_draft("kuubu", &draft.replace("\"1.0\"", "\"1.1\""));
+    maker.publish();
+    wait_version(user, REF, "1.1");
+
+    run_line(user, "download uelzen/kuubu --json").fails(5, "recalled");
 }
 
 #[test]

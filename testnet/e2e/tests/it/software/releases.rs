@@ -129,7 +129,7 @@ fn recalled_files_are_not_handed_out() {
     let kreisnetz = |line| run(&town.nodes[0], town.folder(), line);
     assert_says(
         &recall(&town.nodes[0], "<1.1").ok(),
-        &["this recall covers 1.0.0"],
+        &["this recall covers version 1.0.0"],
     );
 
     assert_refused(&kreisnetz("download deichwart"), &["recall"]);
