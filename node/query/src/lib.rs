@@ -24,6 +24,7 @@ pub use monitoring::status::{StatusContext, foreign_heads};
 pub use network::admission::vouch_items;
 pub use news::inbox::READ_IDS_KEY;
 pub use resolve::naming_failure;
+pub use solutions::start_page::StartData;
 pub use solutions::tasks::suggest_task;
 pub use sources::context::{Context, Query};
 pub use sources::home_view::HomeView;

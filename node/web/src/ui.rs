@@ -321,7 +321,7 @@ impl<'a> Ui<'a> {
         }
     }
 
-    pub(crate) fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
+    fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
         // Check for existence first: `show` on a missing entry would scan all catalogs for
         // suggestions.
         self.source

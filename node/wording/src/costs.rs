@@ -254,7 +254,7 @@ pub fn rows_of_entry(language: Language, data: &ShowData) -> Vec<Row<'_>> {
 /// amounts.
 pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
     let mut rows = Vec::new();
-    for user in users.iter().filter(|user| user.stage.is_in_use()) {
+    for user in users.iter().filter(|user| user.stage.is_acquired()) {
         let mut row = row(language, user);
         if let Some(speaker) = &user.priced_by
             && user.costs.has_amount()

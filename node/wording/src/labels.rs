@@ -256,10 +256,10 @@ pub fn format_contact(contact: &ContactInfo) -> String {
 pub fn sort(language: Language, entry: &Entry) -> String {
     use kreisnetz_entries::vocabulary::{ASSET_TYPE, REPORT_TYPE};
     match entry.subtype.as_deref() {
+        _ if entry.is_joinable() => language.say("label-joinable-service"),
         Some("answer") => language.say("label-answer"),
         Some(value) if entry.is_adoptable() => term(&ASSET_TYPE, language, value),
         Some(value) => term(&REPORT_TYPE, language, value),
-        None if entry.is_joinable() => language.say("label-joinable-service"),
         None => kind(language, &entry.kind),
     }
 }

@@ -1,12 +1,34 @@
 //! Text on solutions and their tasks.
 
 use super::text::{format_list, join_nonempty, line};
-use super::{Fact, labels};
+use super::{Fact, fields, labels};
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, UntrustedText};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
+
+/// Returns the terms of a funding programme for its row in a list, each as "name: value".
+pub fn programme_terms(language: Language, hit: &SearchHit) -> Vec<String> {
+    let Some(programme) = &hit.programme else {
+        return Vec::new();
+    };
+    let names = schema::of(Kind::Programme).overview;
+    let facts = fields::selected(language, &hit.entry.kind, &programme.body, names);
+    let mut terms: Vec<String> = facts
+        .iter()
+        .map(|fact| format!("{}: {}", fact.name, fact.text))
+        .collect();
+    if programme.results > 0 {
+        terms.push(language.text(
+            "label-programme-results",
+            &args!["count" => programme.results],
+        ));
+    }
+    terms
+}
 
 /// Formats the vendor of a product or the issuer of a document, or returns an empty string.
 pub fn vendor(language: Language, entry: &Entry) -> String {
@@ -39,6 +61,26 @@ pub fn in_document(language: Language, hit: &SearchHit) -> String {
     }
     let words = join_nonempty(hit.in_document.iter().map(line), ", ");
     language.text("search-in-document", &args!["words" => words])
+}
+
+/// Returns the terms of a funding programme for its row in a list, each as "name: value".
+pub fn programme_terms(language: Language, hit: &SearchHit) -> Vec<String> {
+    let Some(programme) = &hit.programme else {
+        return Vec::new();
+    };
+    let names = schema::of(Kind::Programme).overview;
+    let facts = fields::selected(language, &hit.entry.kind, &programme.body, names);
+    let mut terms: Vec<String> = facts
+        .iter()
+        .map(|fact| format!("{}: {}", fact.name, fact.text))
+        .collect();
+    if programme.results > 0 {
+        terms.push(language.text(
+            "label-programme-results",
+            &args!["count" => programme.results],
+        ));
+    }
+    terms
 }
 
 /// Formats the vendor of a mirror, or else the name of the publisher.

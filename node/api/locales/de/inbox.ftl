@@ -17,6 +17,10 @@ inbox-none =
         [one] {" "}1 Nachricht wurde gelesen.
        *[other] {" "}{ $read } Nachrichten wurden gelesen.
     }
+inbox-questions = { $count ->
+        [one] 1 offene Frage
+       *[other] { $count } offene Fragen
+    }
 inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
 inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer von der amtlichen Internetseite an und vergleichen Sie die Prüfziffern { $digits }
 inbox-what-adoption = Nachnutzung
@@ -34,6 +38,7 @@ inbox-what-new_version = neue Version
 inbox-what-offer = Hilfsangebot
 inbox-what-publisher_returned = Herausgeber nach langer Pause aktiv
 inbox-what-publisher_silent = Herausgeber inaktiv
+inbox-what-questions = aus anderen Kreisen
 inbox-what-recall = RÜCKRUF
 inbox-what-recall_other = Rückruf anderer Versionen
 inbox-what-refused = nicht auffindbar

@@ -410,11 +410,6 @@ other-users-none = Postfächer weiterer Nachnutzer sind nicht bekannt.
 
 others-choose = Für einen Kreis Ihrer Wahl vergleichen
 others-column = Eingetragen von
-others-count =
-    { $value ->
-        [one] Zu einer Aufgabe haben vergleichbare Kreise etwas eingetragen, wir bisher nicht
-       *[other] Zu { $value } Aufgaben haben vergleichbare Kreise etwas eingetragen, wir bisher nicht
-    }
 others-lead = Zu diesen Aufgaben haben die genannten Kreise etwas eingetragen, { $county } bisher nicht.
 others-none = Zu jeder Aufgabe, zu der sie etwas eingetragen haben, ist auch für { $county } etwas eingetragen.
 others-title = Was andere Kreise haben

@@ -17,6 +17,10 @@ inbox-none =
         [one] {" "}1 message was read.
        *[other] {" "}{ $read } messages were read.
     }
+inbox-questions = { $count ->
+        [one] 1 open question
+       *[other] { $count } open questions
+    }
 inbox-read = Read: kreisnetz inbox read { $id }
 inbox-vouch-request = An identity with the name { $name } asks for your vouch. Anybody can claim a name: call the number on its official website and compare the check digits { $digits }
 inbox-what-adoption = adoption
@@ -34,6 +38,7 @@ inbox-what-new_version = new version
 inbox-what-offer = offer of help
 inbox-what-publisher_returned = publisher back after a long silence
 inbox-what-publisher_silent = publisher silent
+inbox-what-questions = from other counties
 inbox-what-recall = RECALLED
 inbox-what-recall_other = other versions recalled
 inbox-what-refused = not searched

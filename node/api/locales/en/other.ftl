@@ -392,11 +392,6 @@ other-users-none = No mailbox of another user is known.
 
 others-choose = Compare for a county of your choice
 others-column = Listed by
-others-count =
-    { $value ->
-        [one] Similar counties list something for one task for which we do not
-       *[other] Similar counties list something for { $value } tasks for which we do not
-    }
 others-lead = They list something for the following tasks; { $county } lists nothing.
 others-none = { $county } lists something for every task for which they do.
 others-title = What others have

@@ -86,7 +86,7 @@ impl ShowData {
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
             .filter(|adopter| Some(&adopter.publisher) != self.entry.author())
-            .filter(|adopter| adopter.stage.is_in_use())
+            .filter(|adopter| adopter.stage.is_acquired())
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
@@ -244,7 +244,7 @@ pub struct SimilarCounty {
     pub distance: f64,
     /// Components of `distance`.
     pub parts: DistanceComponents,
-    /// References (`county/slug`) to the entries that the county has adopted.
+    /// References (`county/slug`) to the entries that the county has in operation.
     pub adopted: Vec<String>,
     /// Size of the similar county relative to the shown county.
     pub size: Option<CountySize>,

@@ -39,7 +39,7 @@ impl QueryView {
         Ok(response)
     }
 
-    fn show_data(
+    pub(crate) fn show_data(
         &self,
         found: &ResolvedEntry<'_>,
         request: &ShowRequest,

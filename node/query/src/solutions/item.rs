@@ -38,7 +38,7 @@ pub(crate) fn best_text(text: Option<LangMap<'_>>, lang: &str) -> Option<Untrust
 }
 
 /// Maps a language tag to the language used for generated text.
-fn text_language(language: &str) -> Language {
+pub(crate) fn text_language(language: &str) -> Language {
     if language.starts_with("de") {
         Language::German
     } else {

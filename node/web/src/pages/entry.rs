@@ -31,6 +31,8 @@ use crate::rich_text::{self, Span, Token};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
+/// Maximum number of files that are listed with an answer.
+const ANSWER_FILES_MAX: usize = 5;
 /// Maximum number of items in each list on the page, such as the list of files.
 const LISTED_MAX: usize = 50;
 /// Maximum number of the response's warnings that are considered for a notice.
@@ -57,7 +59,7 @@ struct Page<'a> {
     description: Vec<Token>,
     fields: fields::Fields,
     /// Answers, results, offers or papers, each list with its heading.
-    related: Vec<(String, Vec<Related>)>,
+    related: Vec<(String, Vec<Related<'a>>)>,
     usage: Usage,
     /// The tasks, each with the other solutions for it.
     tasks: Vec<Detail>,
@@ -100,11 +102,13 @@ struct Step {
     command: Option<String>,
 }
 
-struct Related {
+struct Related<'a> {
     link: Link,
     summary: Option<String>,
     /// The text of an answer.
     text: Vec<Token>,
+    /// The files of an answer.
+    files: Option<super::files::FileList<'a>>,
 }
 
 struct Finding {
@@ -337,17 +341,30 @@ fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
         .collect()
 }
 
-fn related(ui: &Ui<'_>, data: &ShowData) -> Vec<(String, Vec<Related>)> {
-    let mut groups: Vec<(String, Vec<Related>)> = Vec::new();
+fn related<'a>(ui: &'a Ui<'a>, data: &ShowData) -> Vec<(String, Vec<Related<'a>>)> {
+    let mut groups: Vec<(String, Vec<Related<'a>>)> = Vec::new();
     for item in data.related_list.iter().take(LISTED_MAX) {
         let href = ui.entry_href(&item.reference);
+        let mut files = None;
+        if data.entry.kind == "request"
+            && item.files > 0
+            && let Ok(answer) = ui.show(&item.reference)
+        {
+            files = Some(super::files::FileList::of_answer(
+                ui,
+                &answer.data,
+                ANSWER_FILES_MAX,
+            ));
+        }
         let related = match &item.text {
             Some(text) => Related {
+                files,
                 link: Link::new(line(&item.publisher.name), href),
                 text: rich_text::field(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
                 summary: None,
             },
             None => Related {
+                files,
                 link: Link::new(line(&item.title), href)
                     .note(wording::sourcing::related_details(ui.language, item)),
                 text: Vec::new(),
@@ -425,7 +442,8 @@ fn steps(
     if let Some(button) = actions::report_use(ui, data) {
         let name = if actions::is_used_by_us(data) {
             "update"
-        } else if data.entry.is_joinable() {
+        } else if data.entry.is_joinable() && !data.entry.is_outside() {
+            // This promises to notify the operator, who has to be a member for that.
             "take-part"
         } else {
             "report"

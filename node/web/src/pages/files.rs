@@ -92,6 +92,21 @@ impl<'a> FileList<'a> {
         list.with_archive(reference, counts.count, counts.bytes)
     }
 
+    /// Like [`Self::of_entry`], but names the files even before this node has fetched their list.
+    pub(crate) fn of_answer(ui: &'a Ui<'a>, data: &ShowData, limit: usize) -> Self {
+        let mut list = Self::of_entry(ui, data, limit);
+        if data.files.is_empty()
+            && !ui.is_public()
+            && let Some(stated) = data.body.get("files").and_then(|files| files.as_array())
+            && let Some((link, _)) = list.files.first_mut()
+        {
+            let paths = stated.iter().filter_map(|file| file["path"].as_str());
+            let names: Vec<_> = paths.take(limit).map(|path| line(&path.into())).collect();
+            link.note = names.join(", ");
+        }
+        list
+    }
+
     /// Returns the link that gets everything: the archive, the only file, or the page that has them.
     pub(crate) fn download(&self) -> Option<&Link> {
         self.files.last().map(|(link, _)| link)

@@ -241,6 +241,22 @@ fn form_suggests_a_task() {
 }
 
 #[test]
+fn asset_is_a_shared_service_only_if_it_was_one() {
+    let world = World::with_kuubu();
+    for (stored, is_offered) in [("guide", false), ("service", true)] {
+        let mut site = Site::new(&world, 2);
+        let values = values_of(Kind::Asset, json!({ "type": stored }));
+        site.desk = Some(FakeDesk::new("asset", values));
+        let page = site.page(CHANGE, "de");
+        let mut options = page.all("option").into_iter();
+        assert_eq!(
+            options.any(|option| option.attribute("value") == Some("service")),
+            is_offered
+        );
+    }
+}
+
+#[test]
 fn what_has_no_entry_is_described_as_a_service() {
     let world = World::with_kuubu();
     let site = Site::new(&world, 0).with_forms();

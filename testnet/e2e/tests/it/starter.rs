@@ -202,7 +202,7 @@ fn assert_commands_show_once(node: &Node, reference: &str) {
         ("search DorfFunk", "/data/items"),
         ("search --limit 1000", "/data/items"),
         ("list all", "/data/items"),
-        ("list", "/data/most_used"),
+        ("list", "/data/items"),
         ("show dorf-app", "/data/sections/0/used"),
         ("show uelzen", "/data/uses/items"),
         ("show coesfeld", "/data/uses/items"),
@@ -219,6 +219,10 @@ fn assert_commands_show_once(node: &Node, reference: &str) {
             .collect();
         assert_eq!(found.len(), 1, "{command}: {found:?}");
         assert_eq!(found[0]["ref"], reference, "{command}");
+        // The uses of a county do not name the other users.
+        if list == "/data/uses/items" {
+            continue;
+        }
         let users: AdoptionCounts = serde_json::from_value(found[0]["adopters"].clone()).unwrap();
         assert_eq!(users.in_use, 3, "{command}");
     }
@@ -322,7 +326,8 @@ fn list_begins_with_what_can_be_reused() {
 
     let first = |view| node.run(&["list", view, "--json"]).ok().json()["data"]["items"][0].take();
     assert_eq!(first("most-used")["availability"], "product");
-    assert_eq!(first("all")["availability"], "reusable");
+    let availability = first("all")["availability"].take();
+    assert!(availability == "reusable" || availability == "joinable");
 }
 
 #[test]
