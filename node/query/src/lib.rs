@@ -18,7 +18,9 @@ mod solutions;
 mod sources;
 
 pub use entries::gate::{PermittedAsset, Requester};
-pub use entries::pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
+pub use entries::pictures::{
+    GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureRole, PictureSource, README_FILE,
+};
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
 pub use network::admission::vouch_items;

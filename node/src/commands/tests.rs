@@ -82,6 +82,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
             ..AdoptionCounts::default()
         },
         evaluations: 0,
+        released: None,
         availability: None,
         subtype: None,
         files: None,

@@ -43,6 +43,7 @@ impl Teaser {
         let mut facts = vec![
             Span::plain(&solution::origin(language, entry)),
             Span::plain(&solution::extent(language, entry)),
+            Span::plain(&labels::released(language, entry).unwrap_or_default()),
         ];
         facts.extend(notices::badges(language, hit).map(strong));
         let price = costs::headline(language, &hit.usage.costs)

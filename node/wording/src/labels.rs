@@ -181,15 +181,22 @@ pub fn updated(language: Language, date: Day) -> String {
     language.text("origin-updated", &args!["day" => day(language, date)])
 }
 
-/// Formats the day of an entry's last change. Of a mirror, only the day of its listing is known.
+/// Formats the day of an entry's release or last change, or of a mirror's listing.
 pub fn date_of(language: Language, entry: &Entry) -> String {
     match entry.mirror {
         Some(_) => language.text(
             "origin-listed-on",
             &args!["day" => day(language, entry.updated.day())],
         ),
-        None => updated(language, entry.updated.day()),
+        // Old code can be published today.
+        None => released(language, entry).unwrap_or_else(|| updated(language, entry.updated.day())),
     }
+}
+
+/// Formats the day of an asset's release, if its publisher states it.
+pub fn released(language: Language, entry: &Entry) -> Option<String> {
+    let date = day(language, entry.released?);
+    Some(language.text("origin-released", &args!["day" => date]))
 }
 
 /// Formats how long ago an entry changed, in days at least: often only the day is known.

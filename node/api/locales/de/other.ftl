@@ -403,6 +403,7 @@ origin-by = { $kind } von { $name }
 origin-default = eingebaut
 origin-listed = { $kind }, eingetragen von { $name }
 origin-listed-on = aufgenommen am { $day }
+origin-released = erschienen am { $day }
 origin-updated = aktualisiert am { $day }
 
 other-users = Weitere Nachnutzer: { $mailboxes }

@@ -27,6 +27,7 @@ web-by = Herausgeber:
 web-by-topic = Nach Handlungsfeld
 web-card-from = Von { $value }
 web-card-mirror = Aus einer öffentlichen Liste, ungeprüft
+web-card-released = Erschienen
 web-card-use = Im Einsatz
 web-changes = Änderungen
 web-check-digits = Prüfziffern
@@ -372,6 +373,7 @@ web-messages =
        *[other] Nachrichten
     }
 web-narrow = Eingrenzen
+web-narrow-further = Weitere Filter
 web-need-all = Alle Fragen
 web-need-open = Offene Fragen
 web-needs = Voraussetzungen

@@ -385,6 +385,7 @@ origin-by = { $kind } by { $name }
 origin-default = built in
 origin-listed = { $kind }, listed by { $name }
 origin-listed-on = listed on { $day }
+origin-released = released { $day }
 origin-updated = as of { $day }
 
 other-users = Other users: { $mailboxes }

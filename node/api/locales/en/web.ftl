@@ -27,6 +27,7 @@ web-by = Published by
 web-by-topic = By field of work
 web-card-from = From { $value }
 web-card-mirror = From a public list, unchecked
+web-card-released = Released
 web-card-use = In use
 web-changes = What has changed
 web-check-digits = Check digits
@@ -376,6 +377,7 @@ web-messages =
        *[other] messages
     }
 web-narrow = Narrow down
+web-narrow-further = More filters
 web-need-all = All questions
 web-need-open = Open questions
 web-needs = What a county needs for it

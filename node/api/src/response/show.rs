@@ -18,6 +18,9 @@ pub struct ShowData {
     pub entry: Entry,
     /// The description, in Markdown.
     pub description: Option<UntrustedText>,
+    /// The README of software that has no description, if this node holds it.
+    #[serde(default)]
+    pub readme: Option<Readme>,
     /// Kind-specific fields, keyed as in the schema.
     pub body: Map<String, Value>,
     /// The entry's contact, falling back to the one in the publisher's profile.
@@ -116,6 +119,14 @@ impl ShowData {
         first.sort_by_key(significance);
         (first, further)
     }
+}
+
+/// The file that introduces a piece of software. It is not part of the catalog.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Readme {
+    /// Relative path in the asset. Its extension says whether the text is Markdown.
+    pub path: UntrustedText,
+    pub text: UntrustedText,
 }
 
 /// Summary of who uses an entry and what it costs, as shown in entry lists.

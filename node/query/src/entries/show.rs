@@ -11,9 +11,11 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
 
 use crate::QueryView;
+use crate::entries::gate::Requester;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::relative_size;
+use crate::sources::running_node::describe_file;
 use crate::{Context, Query};
 use kreisnetz_replica::derived::KnownPublisher;
 
@@ -52,6 +54,8 @@ impl QueryView {
         let mut data = ShowData {
             entry,
             description: best_text(found.entry.description(), &lang),
+            // Who may read it depends on the caller.
+            readme: None,
             body: found
                 .entry
                 .body()
@@ -140,12 +144,18 @@ impl Query for ShowRequest {
 }
 
 impl Context<'_> {
-    /// Adds the file list and download progress, if a node is running.
+    /// Adds the README and, if a node is running, the file list and download progress.
     pub(crate) fn with_files(&self, mut response: ApiResponse<ShowData>) -> ApiResult<ShowData> {
         let data = &mut response.data;
         let Some(counts) = data.entry.files else {
             return Ok(response);
         };
+        let permitted = self
+            .catalogs
+            .open_asset(&data.entry.reference, None, Requester::Anybody);
+        if let Ok(asset) = &permitted {
+            data.readme = self.catalogs.readme(asset);
+        }
         let Some(node) = self.node else {
             return Ok(response);
         };
@@ -164,6 +174,14 @@ impl Context<'_> {
                     _ => Ok(response),
                 };
             }
+        }
+
+        if data.files.is_empty()
+            && let Ok(asset) = &permitted
+            && let Some(manifest) = self.catalogs.prefetched_manifest(&asset.subject)
+        {
+            let files = manifest.files().iter();
+            data.files = files.map(|file| describe_file(file, 0)).collect();
         }
 
         let held_bytes = data.files.iter().map(|file| file.held_bytes).sum();

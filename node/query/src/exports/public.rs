@@ -282,6 +282,11 @@ impl PageSource for PublicView {
         require_listed(&data.entry.kind)?;
         data.copies = None;
         data.files = self.files(&request.reference).unwrap_or_default();
+        if !data.files.is_empty()
+            && let Ok(asset) = self.asset(&request.reference)
+        {
+            data.readme = self.view.readme(&asset);
+        }
         Ok(response)
     }
 

@@ -145,6 +145,10 @@ impl QueryView {
                 vendor: product.vendor.map(Into::into),
             }),
             updated: moment_of(updated),
+            released: entry
+                .asset()
+                .and_then(|asset| asset.released())
+                .map(Into::into),
             licence: entry
                 .asset()
                 .and_then(|asset| asset.licence())

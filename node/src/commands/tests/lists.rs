@@ -92,6 +92,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
     };
 
     wrap_response(ShowData {
+        readme: None,
         update: None,
         entry,
         recalls: Vec::new(),

@@ -3,6 +3,7 @@
 mod actions;
 mod fields;
 mod first_screen;
+mod readme;
 mod usage;
 
 use std::collections::BTreeMap;
@@ -14,6 +15,7 @@ use kreisnetz_api::terminal;
 use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::entry::age_warnings;
 use kreisnetz_wording::recalls;
 use kreisnetz_wording::sourcing::ANSWER_CHARS_MAX;
@@ -21,6 +23,7 @@ use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_wording::{self as wording, findings, labels};
 
 use self::first_screen::FirstScreen;
+use self::readme::Readme;
 use self::usage::Usage;
 use crate::card::Tag;
 use crate::exchange::Response;
@@ -57,6 +60,7 @@ struct Page<'a> {
     grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     description: Vec<Token>,
+    readme: Option<Readme>,
     fields: fields::Fields,
     /// Answers, results, offers or papers, each list with its heading.
     related: Vec<(String, Vec<Related<'a>>)>,
@@ -177,7 +181,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         author: entry
             .author()
             .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
-        meta: meta(ui, entry, &response.warnings),
+        meta: meta(ui, data, &response.warnings),
         writing_actions,
         grave_actions,
         reading_actions: actions::reading(ui, data),
@@ -186,6 +190,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             .iter()
             .flat_map(|text| rich_text::field(text.as_untrusted()))
             .collect(),
+        readme: Readme::new(ui, data),
         fields: fields::Fields::new(ui, data),
         related: related(ui, data),
         tasks: task_details(ui, data),
@@ -201,7 +206,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 }
 
 /// Returns the short facts below the title, such as the version.
-fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
+fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
+    let entry = &data.entry;
     let language = ui.language;
     let mut meta = vec![wording::solution::extent(language, entry)];
     if entry.is_outside() {
@@ -210,7 +216,11 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     if let Some(version) = &entry.version {
         meta.push(ui.fill("web-version", version));
     }
-    meta.extend(wording::entry::state(language, entry));
+    if entry.stage == Some(Stage::Operation) && is_about_document(ui, data) {
+        meta.push(ui.say("web-reused"));
+    } else {
+        meta.extend(wording::entry::state(language, entry));
+    }
     // Otherwise the figure of the users has this.
     if entry.adopters.in_use == 0 {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
@@ -222,6 +232,12 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     }
     meta.retain(|fact| !fact.is_empty());
     meta
+}
+
+fn is_about_document(ui: &Ui<'_>, adoption: &ShowData) -> bool {
+    let about = adoption.body.get("about");
+    let subject = about.and_then(|about| ui.show_if_stored(about["ref"].as_str()?));
+    subject.is_some_and(|subject| subject.entry.is_document())
 }
 
 /// Whether `action` recalls or withdraws the entry.
