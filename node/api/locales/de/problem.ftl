@@ -53,16 +53,18 @@ problem-dates_out_of_order =
        *[stage] Die Stufe „{ TERM($before, of: "stage") }“ muss vor der Stufe „{ TERM($after, of: "stage") }“ beginnen
     }
 problem-document_attachments = Angehängte oder eingebettete Dateien in { $names }, etwa die ganze Excel-Arbeitsmappe hinter einem Diagramm. Löschen Sie sie oder drucken Sie in eine neue PDF-Datei
+problem-document_cells = Ausgeblendete Zeilen oder Spalten in { $names }. Heben Sie alle Filter auf, blenden Sie alles ein und löschen Sie, was nicht öffentlich werden darf
 problem-document_changes = Nachverfolgte Änderungen in { $names }; Gelöschtes bleibt dort lesbar. Nehmen Sie alle Änderungen an und speichern Sie erneut
 problem-document_comments = Kommentare in { $names }. Löschen Sie alle Kommentare und speichern Sie erneut
 problem-document_damaged = { $names }: anscheinend beschädigt, daher weder geprüft noch durchsuchbar
+problem-document_fields = Ausgefüllte Formularfelder in { $names }. Wenn die Angaben nicht öffentlich werden dürfen, verwenden Sie den leeren Vordruck
 problem-document_format = { $names }: älteres Dateiformat, daher weder geprüft noch durchsuchbar. Speichern Sie als PDF oder in einem aktuellen Format
 problem-document_hidden_text = Ausgeblendeter Text oder ausgeblendete Ebenen in { $names }. Blenden Sie sie ein und löschen Sie sie, oder drucken Sie in eine neue PDF-Datei
-problem-document_limit = { $names }: zu aufwendig zu lesen, daher weder geprüft noch durchsuchbar
+problem-document_limit = { $names }: zu aufwendig zu lesen, daher weder geprüft noch durchsuchbar. Falls der Rechner ausgelastet war, veröffentlichen Sie die Datei später erneut
 problem-document_macros = Makros oder Skripte in { $names }. Speichern Sie in einem Format ohne Makros, etwa .docx, oder drucken Sie in eine neue PDF-Datei
 problem-document_no_text = In { $names } wurde kein Text gefunden; der Inhalt ist daher nicht durchsuchbar. Ein Scan braucht zuvor eine Texterkennung (OCR)
 problem-document_notes = Vortragsnotizen in { $names }. Löschen Sie sie in der Notizenansicht oder geben Sie die Folien als PDF weiter
-problem-document_pages = Einzelne Seiten von { $names } ließen sich nicht lesen; durchsuchbar sind nur die übrigen
+problem-document_pages = Einzelne Seiten, Schriften oder Schaubilder in { $names } ließen sich nicht lesen; ihr Text ist daher nicht durchsuchbar
 problem-document_password = Ohne das Kennwort kann niemand { $names } öffnen, und der Text ist nicht durchsuchbar. Speichern Sie ohne Kennwort
 problem-document_sheets = Ausgeblendete Tabellenblätter in { $names }. Blenden Sie sie ein und löschen Sie sie, oder kopieren Sie die übrigen in eine neue Datei
 problem-document_slides = Ausgeblendete Folien in { $names }. Löschen Sie sie in der Foliensortierung

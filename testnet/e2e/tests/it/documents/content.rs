@@ -120,6 +120,8 @@ fn preview_names_what_a_file_hides() {
     for (name, warning) in [
         ("tracked-deletion.docx", "tracked changes"),
         ("hidden-sheet.xlsx", "hidden sheets"),
+        ("hidden-column.xlsx", "hidden rows or columns"),
+        ("filled-form.pdf", "filled-in form fields"),
         ("black-box.pdf", "becomes searchable"),
         ("password.pdf", "nobody can open"),
     ] {
@@ -136,6 +138,32 @@ fn preview_names_what_a_file_hides() {
             .to_string()
             .contains("Wiebke")
     );
+}
+
+#[test]
+fn unusual_fonts_and_smartart_give_their_words() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    for (slug, extension, expected) in [
+        ("notdef", "pdf", "Bekanntmachung Rufbus"),
+        ("odd-cmap", "pdf", "Hundesteuer Kreisgebiet"),
+        ("smartart", "docx", "Deichschau Konzept"),
+    ] {
+        publish(node, &case(&format!("{slug}.{extension}")), &[]);
+        assert_eq!(words(node, slug), expected);
+    }
+}
+
+#[test]
+fn large_drawing_costs_neither_words_nor_warnings() {
+    // Only the real program limits the memory for reading.
+    let town = Town::spawned(1);
+    let node = &town.nodes[0];
+    assert_says(
+        &publish(node, &case("large-drawing.pdf"), &[]),
+        &["comments in"],
+    );
+    assert_eq!(words(node, "large-drawing"), "Radverkehrskonzept");
 }
 
 #[test]
