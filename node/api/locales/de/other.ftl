@@ -161,6 +161,7 @@ course-since = { $stage } seit { $day }
 
 document-description = Beschreibung, oder - für keine [wie oben]:
 document-licence = Was dürfen andere damit tun?
+document-licence-again = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Bisherige Lizenz: { $before }
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.
 document-pages =
     { $count ->
@@ -170,13 +171,19 @@ document-pages =
 document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
+document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{ $default }]:
 document-searchable = Der Text wird überall durchsuchbar, auch schwarz überdeckte Stellen. Bei langen Texten werden nur die häufigsten Wörter erfasst. Zahl der Suchwörter: { $value }.
 document-searchable-how = --dry-run zeigt sie; --searchable=nein verzichtet darauf (im Entwurf: searchable = false).
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
+document-summary-foreign = In den Dateien steht dazu: { $text }
+document-summary-open = Kurzbeschreibung: Worum geht es, in einem deutschen Satz? Eingabetaste für keine:
+document-summary-software = Kurzbeschreibung: Was leistet die Software, in einem deutschen Satz?
 document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
 document-title = Titel [{ $default }]:
+document-titles = Wie lautet der Titel? Sie können auch einen anderen eingeben.
 document-type = Worum handelt es sich?
 document-version = Version [{ $default }]:
+document-versions = Dieser Commit hat mehrere Tags. Um welche Version handelt es sich?
 document-words = Die Suchwörter von { $slug }:
 download-done =
     { $count ->

@@ -142,6 +142,7 @@ course-since = { $stage } since { $day }
 
 document-description = Description, or - for none [as above]:
 document-licence = What may others do with it?
+document-licence-again = The files that name the licence have changed, are missing, or could not be compared. The licence so far: { $before }
 document-new = A few questions about { $name }. Enter accepts each suggestion.
 document-pages =
     { $count ->
@@ -151,13 +152,19 @@ document-pages =
 document-replace = Is this a new version of one of your entries? You can also type its slug.
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
+document-repository = Public address of the repository, or - for none [{ $default }]:
 document-searchable = The text becomes searchable everywhere, also text under a black box. Of a long text, only the most frequent words are taken. Distinct words: { $value }.
 document-searchable-how = --dry-run shows them; --searchable=no declines (in a draft: searchable = false).
-document-summary = Summary, or - for none [{ $default }]:
+document-summary = Summary in German, or - for none [{ $default }]:
+document-summary-foreign = It describes itself as: { $text }
+document-summary-open = Summary: what is it about, in one German sentence? Enter for none:
+document-summary-software = Summary: what does it do, in one German sentence?
 document-task = Which task is it for? Type a German keyword to find others.
 document-title = Title [{ $default }]:
+document-titles = What is its title? You can also type another one.
 document-type = What is it?
 document-version = Version [{ $default }]:
+document-versions = This commit has several tags. Which version is it?
 document-words = The words of { $slug }:
 download-done =
     { $count ->

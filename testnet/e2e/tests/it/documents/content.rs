@@ -78,17 +78,24 @@ fn mentions_come_after_all_entries_on_the_subject() {
 }
 
 #[test]
-fn text_suggests_type_summary_and_description() {
+fn text_suggests_type_and_description_but_no_summary() {
     let town = Town::started(1);
-    publish(&town.nodes[0], &write(&town, "anlage.md", STATUTE), &[]);
-    let shown = show(&town.nodes[0], "anlage");
-    assert_eq!(shown["type"], "statute");
+    let node = &town.nodes[0];
+    publish(node, &write(&town, "ungefragt.md", STATUTE), &[]);
+    let text = node.text_of("ungefragt");
     assert!(
-        shown["summary"]
-            .as_str()
-            .unwrap()
-            .starts_with("Satzung Der Kreistag")
+        !text.contains("summary") && !text.contains("description"),
+        "{text}"
     );
+
+    node.converse(
+        &["publish", &write(&town, "anlage.md", STATUTE)],
+        "\n\n\n\n\n\n\ny\n",
+    )
+    .ok();
+    let shown = show(node, "anlage");
+    assert_eq!(shown["type"], "statute");
+    assert!(shown["summary"].is_null());
     assert_eq!(
         shown["description"],
         "Aus dem Inhalt:\n\n- Satzung\n- Gebühren"
@@ -208,7 +215,7 @@ fn software_is_found_by_its_readme() {
     run(
         &town.nodes[0],
         town.folder(),
-        "publish app --type software --licence MIT --yes",
+        "publish app --type software --summary Deichschau --licence MIT --yes",
     )
     .ok();
     assert_eq!(words(&town.nodes[0], "uelzen/app"), "Zwergotter Zweck App");
@@ -252,7 +259,7 @@ fn removed_name_that_stays_in_the_summary_is_pointed_out() {
     publish(
         &town.nodes[0],
         &write(&town, "vermerk.txt", "Vermerk von Quirlbeck"),
-        &[],
+        &["--summary", "Vermerk von Quirlbeck"],
     );
     let redacted = publish(&town.nodes[0], &write(&town, "vermerk.txt", "Vermerk"), &[]);
     assert_says(&redacted, &["earlier edition: Quirlbeck"]);
