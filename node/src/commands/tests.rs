@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod adopted;
+mod agreement;
 mod bundles;
 mod comparing;
 mod lists;

@@ -1,9 +1,9 @@
 //! Localised labels for vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, ago, args, day, integer, utc_day, with_fraction};
+use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Moment, Operation, Publisher,
-    PublisherKind, terminal,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, PublisherKind,
+    terminal,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -197,16 +197,6 @@ pub fn date_of(language: Language, entry: &Entry) -> String {
 pub fn released(language: Language, entry: &Entry) -> Option<String> {
     let date = day(language, entry.released?);
     Some(language.text("origin-released", &args!["day" => date]))
-}
-
-/// Formats how long ago an entry changed, in days at least: often only the day is known.
-pub fn age(language: Language, entry: &Entry, now: Moment) -> String {
-    const DAY_SECONDS: i64 = 24 * 60 * 60;
-    match now.unix().div_euclid(DAY_SECONDS) - entry.updated.unix().div_euclid(DAY_SECONDS) {
-        ..=0 => language.say("ago-today"),
-        1 => language.say("ago-yesterday"),
-        _ => ago(language, entry.updated, now),
-    }
 }
 
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.

@@ -210,6 +210,7 @@ error-not_found-no_backup = In { $folder } liegt keine Sicherung
 error-not_found-no_catalog = Von { $county } liegt hier noch kein Katalog vor
 error-not_found-no_files = Zu { $ref } gibt es keine Dateien
 error-not_found-no_folder = Den Ordner { $parent } gibt es nicht
+error-not_found-no_readme = Zu { $ref } gibt es keine README, die sich anzeigen lässt
 error-not_found-not_in_file = { $file } enthält keinen Katalog für { $name }
 error-not_found-old_catalog = Dieser Knoten hat keinen Katalog einer früheren Identität von { $name }
 error-not_found-open_recall = Zu { $ref } gibt es keinen solchen Rückruf; die geltenden zeigt: kreisnetz zeige { $ref } --versions

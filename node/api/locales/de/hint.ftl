@@ -220,6 +220,7 @@ hint-not_found-no_addresses =
 hint-not_found-no_backup = jetzt sichern: kreisnetz backup create
 hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
 hint-not_found-no_files = Links und Kontakt: kreisnetz zeige { $ref }
+hint-not_found-no_readme = Dateien auflisten: kreisnetz zeige { $ref } --files
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
 hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
 hint-not_found-own_asset = kreisnetz list mine

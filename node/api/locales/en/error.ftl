@@ -210,6 +210,7 @@ error-not_found-no_backup = there is no backup in { $folder }
 error-not_found-no_catalog = there is no catalog of { $county } here yet
 error-not_found-no_files = { $ref } has no files
 error-not_found-no_folder = there is no folder { $parent }
+error-not_found-no_readme = { $ref } has no README that can be shown
 error-not_found-not_in_file = { $file } has no catalog of { $name }
 error-not_found-old_catalog = this node holds no catalog of an earlier identity of { $name }
 error-not_found-open_recall = { $ref } has no such recall; to see those in force: kreisnetz show { $ref } --versions

@@ -220,6 +220,7 @@ hint-not_found-no_addresses =
 hint-not_found-no_backup = make one: kreisnetz backup create
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: kreisnetz peers
 hint-not_found-no_files = its links and contacts: kreisnetz show { $ref }
+hint-not_found-no_readme = list its files: kreisnetz show { $ref } --files
 hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
 hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise import a bundle or a backup that has its catalog.
 hint-not_found-own_asset = kreisnetz list mine

@@ -30,6 +30,9 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
+    /// The path that the entry lists as its first documentation, or the only one that it lists.
+    #[serde(default)]
+    pub first_file: Option<UntrustedText>,
     /// Number of members that store the files; `null` if not checked in the last 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties and municipalities that use the entry, counties first.

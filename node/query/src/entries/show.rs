@@ -66,6 +66,7 @@ impl QueryView {
             // The manifest is fetched separately. Without the manifest, only the file count and
             // total size are known.
             files: Vec::new(),
+            first_file: first_file(found),
             copies: self.copies(found),
             adopters_list: Vec::new(),
             ended_list: Vec::new(),
@@ -206,6 +207,18 @@ fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
         })
     };
     found.entry.links().filter_map(link).collect()
+}
+
+fn first_file(found: &ResolvedEntry<'_>) -> Option<UntrustedText> {
+    let listed: Vec<_> = found.entry.files().collect();
+    let file = match listed.as_slice() {
+        // The source is a folder, whose name says nothing.
+        [only] if only.role() != Some("source") => only,
+        all => all
+            .iter()
+            .find(|file| file.role() == Some("documentation"))?,
+    };
+    file.path().map(Into::into)
 }
 
 /// Returns a list that contains only the entry's current version.

@@ -90,11 +90,11 @@ fn starter_content_is_not_the_countys_work() {
     let shown = node.converse(&["show", "dorffunk"], "").ok();
     let said = shown.stdout + &shown.stderr;
     assert!(
-        said.contains("by Fraunhofer IESE") && said.contains("openCode"),
+        said.contains("· Fraunhofer IESE") && said.contains("openCode"),
         "{said}"
     );
     assert!(
-        said.contains("kreisnetz adopt") && !said.contains("Uelzen"),
+        said.contains("kreisnetz adopt") && !said.contains("· Uelzen"),
         "{said}"
     );
 
@@ -179,10 +179,10 @@ fn changed_copy_cannot_stand_for_the_others() {
     let changed = "luechow-dannenberg/verzeichnis-dorffunk";
     for node in [honest, third] {
         wait_for("two different copies", || {
-            node.run(&["show", changed])
-                .stdout
-                .contains("as published by Lüchow-Dannenberg")
+            node.run(&["show", changed, "--json"]).json()["data"]["mirror"]["contested"] == true
         });
+        let shown = node.run(&["show", changed]).stdout;
+        assert!(shown.contains("copied by Lüchow-Dannenberg"), "{shown}");
     }
     let licences = |node| -> Vec<Value> {
         let found = hits(node, &["--where", "task=dorf-app"]).into_iter();
@@ -352,7 +352,7 @@ fn county_can_adopt_from_its_own_starter_content() {
         .ok();
     let shown = node.run(&["show", "dorffunk"]).ok();
     assert!(
-        shown.stdout.contains("Apache-2.0") && shown.stderr.contains("openCode"),
+        shown.stdout.contains("Apache-2.0") && shown.stdout.contains("openCode"),
         "{shown:?}"
     );
 }

@@ -43,8 +43,9 @@ fn another_county_finds_a_word_of_the_current_edition() {
     reader.wait_hits("Zwergottern", &["uelzen/regeln"]);
     assert_says(
         &reader.converse(&["search", "Zwergottern", "--lang", "de"], ""),
-        &["im Dokument: Zwergotter", "TXT"],
+        &["im Dokument: Zwergotter"],
     );
+    assert_says(&reader.run(&["show", "uelzen/regeln"]), &["regeln.txt"]);
 
     publish(
         publisher,

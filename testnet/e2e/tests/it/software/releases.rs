@@ -282,7 +282,7 @@ fn variant_is_listed_as_building_on_the_original() {
     .unwrap();
     run(&town.nodes[0], town.folder(), "publish variante.toml --yes").ok();
     assert_says(
-        &town.nodes[0].run(&["show", REF]).ok(),
+        &town.nodes[0].run(&["show", REF, "--all"]).ok(),
         &["Builds on it", "uelzen/variante"],
     );
 }
