@@ -170,11 +170,12 @@ fn add_filter(query: &mut Query, name: &str) -> bool {
     let wanted = slugify(name);
     let is_named = |schema: &&Schema| {
         let labels = Language::ALL.map(|language| schema.label(language.tag()));
-        labels
-            .iter()
-            .flat_map(|label| [label.singular, label.plural])
-            .chain([schema.name])
-            .any(|label| slugify(label) == wanted)
+        wanted.strip_suffix('s') == Some(schema.name)
+            || labels
+                .iter()
+                .flat_map(|label| [label.singular, label.plural])
+                .chain([schema.name])
+                .any(|label| slugify(label) == wanted)
     };
 
     if let Some(schema) = schema::all().find(is_named) {

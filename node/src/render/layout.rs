@@ -146,7 +146,8 @@ pub(crate) fn prose(screen: &Screen, text: &str) -> String {
 
 fn indented(screen: &Screen, text: &str, indent: usize) -> String {
     let prefix = " ".repeat(indent);
-    let clean = terminal::block(text);
+    // An empty Braille pattern could indent foreign text until it looks like one of our facts.
+    let clean = terminal::block(text).replace('\u{2800}', " ");
     clean
         .trim_end()
         .lines()

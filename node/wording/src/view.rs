@@ -43,7 +43,10 @@ pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
     let updated = utc_day(language, entry.updated);
     let date = match labels::released(language, entry) {
         Some(released) => released,
-        None if entry.is_outside() => language.text("view-listed", &args!["day" => updated]),
+        // A bare date would pass for the age of a document.
+        None if entry.kind == Kind::Asset.name() || entry.is_outside() => {
+            language.text("view-listed", &args!["day" => updated])
+        }
         None => updated,
     };
 

@@ -153,7 +153,7 @@ course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 
 document-description = Beschreibung, oder - für keine [wie oben]:
-document-licence = Was dürfen andere damit tun?
+document-licence = Was dürfen andere damit tun? Wählen Sie, oder nennen Sie das SPDX-Kürzel einer Lizenz.
 document-licence-again = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Bisherige Lizenz: { $before }
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.
 document-pages =

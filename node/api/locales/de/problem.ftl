@@ -123,7 +123,7 @@ problem-kind_not_for_class =
         [municipality] Eine Gemeinde
        *[other] Ein Partner
     } darf Einträge dieser Art nicht schreiben
-problem-licence_overruled = die publiccode.yml nennt eine andere Lizenz: { $actual }. Bitte berichtigen Sie das, sonst übernimmt eine spätere Version diese Angabe
+problem-licence_overruled = die publiccode.yml nennt eine andere Lizenz: { $actual }. Bitte berichtigen Sie das, denn spätere Versionen greifen auf diese Angabe zurück
 problem-licence_unconfirmed = die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Nennen Sie die Lizenz dieser Version mit --licence (bisher: { $before })
 problem-licence_unstated = eine Lizenz wird nie ungefragt erteilt; nennen Sie sie mit --licence, etwa EUPL-1.2, CC-BY-4.0 oder keine
 problem-list_duplicate = Diese Angabe steht bereits an Position { $first }

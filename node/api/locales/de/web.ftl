@@ -269,7 +269,7 @@ web-info-text-accessibility =
     # Barrieren melden
     Bitte teilen Sie uns mit, was Sie nicht nutzen können. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schwerbehindertenvertretung oder an die Schlichtungsstelle des Landes wenden.
 web-info-text-contribute =
-    Um hier selbst eine Unterlage bereitzustellen, eine Nutzung zu melden oder eine Frage zu stellen, benötigen Sie einen Zugang zum Bearbeiten.
+    Um hier selbst ein Dokument bereitzustellen, eine Nutzung zu melden oder eine Frage zu stellen, benötigen Sie einen Zugang zum Bearbeiten.
     # Wenn Sie die Einträge betreuen
     Bitten Sie Ihre IT um den Zugang. Sie erzeugt einen Link für Sie oder richtet Ihnen eine Anmeldung ein (Handbuch, „Bearbeiten im Browser“).
     # Wenn Sie nur etwas vorschlagen möchten

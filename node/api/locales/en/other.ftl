@@ -134,7 +134,7 @@ course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
 
 document-description = Description, or - for none [as above]:
-document-licence = What may others do with it?
+document-licence = What may others do with it? Choose, or type the SPDX name of a licence.
 document-licence-again = The files that name the licence have changed, are missing, or could not be compared. The licence so far: { $before }
 document-new = A few questions about { $name }. Enter accepts each suggestion.
 document-pages =

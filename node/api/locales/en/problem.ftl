@@ -118,7 +118,7 @@ problem-kind_not_for_class =
         [municipality] a municipality
        *[other] a partner
     } may not write entries of this kind
-problem-licence_overruled = publiccode.yml names another licence, { $actual }. Correct it, or a later release will take the licence from there
+problem-licence_overruled = publiccode.yml names another licence, { $actual }. Correct it, because later releases read the licence from there
 problem-licence_unconfirmed = the files that name the licence have changed, are missing, or could not be compared. Name the licence of this release with --licence (so far: { $before })
 problem-licence_unstated = no licence is granted without asking; name one with --licence, such as EUPL-1.2, CC-BY-4.0 or none
 problem-list_duplicate = the same as item { $first }

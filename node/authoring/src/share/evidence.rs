@@ -18,7 +18,7 @@ const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und ode
 const ENGLISH_WORDS: &str = "the a and or for with of to on from is are this that it you your";
 
 /// Phrases that identify a licence, in lower case and without punctuation.
-const LICENCES: [(&str, &str); 13] = [
+const LICENCES: [(&str, &str); 14] = [
     ("european union public licence v 1 2", "EUPL-1.2"),
     ("lizenz für die europäische union v 1 2", "EUPL-1.2"),
     ("european union public licence v 1 1", "EUPL-1.1"),
@@ -37,6 +37,7 @@ const LICENCES: [(&str, &str); 13] = [
     ("gnu general public license version 3", "GPL-3.0-only"),
     ("gnu general public license version 2", "GPL-2.0-only"),
     ("apache license version 2 0", "Apache-2.0"),
+    ("cc0 1 0 universal", "CC0-1.0"),
     ("mozilla public license version 2 0", "MPL-2.0"),
     (
         "permission is hereby granted free of charge to any person obtaining a copy of this software",

@@ -34,7 +34,7 @@ impl QueryView {
             return None;
         }
         let bytes = read_complete(&self.blobs, file).ok()??;
-        decode(file, &bytes)
+        Some(decode(file, &bytes))
     }
 
     fn prefetched_readme(&self, source: &PictureSource) -> Option<Readme> {
@@ -45,7 +45,7 @@ impl QueryView {
         if Digest::of(&bytes).as_bytes() != file.sha256() {
             return None;
         }
-        decode(file, &bytes)
+        Some(decode(file, &bytes))
     }
 
     /// Returns the list of files that was fetched with the README.
@@ -57,9 +57,12 @@ impl QueryView {
     }
 }
 
-fn decode(file: &ManifestFile, bytes: &[u8]) -> Option<Readme> {
-    Some(Readme {
+fn decode(file: &ManifestFile, bytes: &[u8]) -> Readme {
+    // One damaged character must not hide the whole text.
+    let text =
+        encoding::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
+    Readme {
         path: file.path().as_str().into(),
-        text: encoding::decode(bytes).ok()?.into(),
-    })
+        text: text.into(),
+    }
 }

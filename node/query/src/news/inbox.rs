@@ -445,7 +445,10 @@ impl QueryView {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),
             text: match what {
-                InboxKind::Answer | InboxKind::Request => {
+                InboxKind::Request => {
+                    best_text(found.entry.summary().or(found.entry.description()), lang)
+                }
+                InboxKind::Answer => {
                     best_text(found.entry.description().or(found.entry.summary()), lang)
                 }
                 _ => None,

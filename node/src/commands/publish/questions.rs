@@ -286,7 +286,8 @@ impl Interview<'_> {
             self.fields.insert("type".into(), asset_type.into());
         }
         if !self.has("tasks") {
-            let task = ask_task(session, &title, self.guess("tasks"))?;
+            let summary = text_of(&self.fields, "summary").unwrap_or_default();
+            let task = ask_task(session, &title, summary, self.guess("tasks"))?;
             set_main_task(&mut self.fields, &task);
         }
         Ok(())
@@ -584,13 +585,20 @@ fn ask_type(
 fn ask_task(
     session: &mut Session<'_>,
     title: &str,
+    summary: &str,
     guess: Option<&str>,
 ) -> Result<String, Failure> {
+    // Nobody would check the guess, and a wrong task shows the entry to the wrong people.
+    if !session.is_interactive() {
+        return Ok(OTHER_TASK.to_owned());
+    }
+
     let language = session.screen.language.tag();
     let choice = |id: &str| Choice::new(id, task::label(id, language));
 
     let mut choices: Vec<Choice> = guess.into_iter().map(choice).collect();
     choices.extend(tasks_for(title).iter().map(|task| choice(task.id())));
+    choices.extend(suggest_task(summary).map(|task| choice(task.id())));
     choices.push(choice(OTHER_TASK));
 
     session.choose("document-task", choices, |words| {

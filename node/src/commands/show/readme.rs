@@ -12,12 +12,14 @@ use super::file::spool;
 use crate::asset_files::{self, fetch};
 use crate::fit;
 use crate::handover::connect_synced;
-use crate::render::layout::{command, prose};
+use crate::render::layout::command;
 use crate::render::screen::Screen;
 use crate::session::Session;
 use crate::shell::shell_quote;
 
 const EXCERPT_LINES: usize = 15;
+const EXCERPT_COLUMNS_MAX: usize = 120;
+const QUOTE: &str = "> ";
 
 /// Maximum size of a README that is printed. All of it is held in memory.
 const BYTES_MAX: u64 = 4 * 1024 * 1024;
@@ -30,11 +32,28 @@ pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
         return if may_exist(data) { hint } else { String::new() };
     };
 
-    let lines = readable_lines(readme.text.as_untrusted());
-    if lines.len() <= EXCERPT_LINES {
-        return prose(screen, &lines.join("\n"));
+    let (mut text, is_cut) = quote(readme.text.as_untrusted(), screen.columns());
+    if is_cut {
+        text += &hint;
     }
-    prose(screen, &lines[..EXCERPT_LINES].join("\n")) + &hint
+    text
+}
+
+/// Returns the first lines of `readme` at a width of `columns`, and whether there are more. They are
+/// marked as a quotation, so that they cannot pass for the facts below them.
+fn quote(readme: &str, columns: usize) -> (String, bool) {
+    let text = terminal::block(&readable_lines(readme).join("\n"));
+    let text = fit::lines(
+        text.trim_end(),
+        columns.min(EXCERPT_COLUMNS_MAX).saturating_sub(QUOTE.len()),
+    );
+    let mut lines = text.lines();
+    let mut quoted = String::new();
+    for line in lines.by_ref().take(EXCERPT_LINES) {
+        quoted += format!("{QUOTE}{line}").trim_end();
+        quoted.push('\n');
+    }
+    (quoted, lines.next().is_some())
 }
 
 fn may_exist(data: &ShowData) -> bool {
@@ -144,6 +163,16 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn excerpt_counts_wrapped_lines() {
+        let (text, is_cut) = super::quote(&"Wort ".repeat(1_000), 80);
+        assert_eq!((text.lines().count(), is_cut), (15, true));
+        assert!(
+            text.lines()
+                .all(|line| line.starts_with("> ") && line.len() <= 80)
+        );
+    }
+
     #[test]
     fn excerpt_skips_badges_and_tags() {
         let text = "<p>\n<img\n src=\"a.png\">\n</p>\n\n<h1>Kasse</h1>\n\n[![CI](a)](b)\n\n1 < 2";

@@ -68,6 +68,16 @@ fn suggestions_follow_the_file_name() {
 }
 
 #[test]
+fn script_signs_no_guessed_task() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "rufbus.md", "Text");
+    node.run(&["publish", &path, "--licence", "none", "--yes"])
+        .ok();
+    assert_eq!(show(node, "rufbus")["tasks"], json!(["sonstiges"]));
+}
+
+#[test]
 fn answers_are_numbers_or_words() {
     let town = Town::started(1);
     let node = &town.nodes[0];
