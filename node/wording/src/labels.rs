@@ -188,8 +188,14 @@ pub fn date_of(language: Language, entry: &Entry) -> String {
             "origin-listed-on",
             &args!["day" => day(language, entry.updated.day())],
         ),
-        // Old code can be published today.
-        None => released(language, entry).unwrap_or_else(|| updated(language, entry.updated.day())),
+        // Old code and old documents can be published today.
+        None if entry.kind == "asset" => released(language, entry).unwrap_or_else(|| {
+            language.text(
+                "view-listed",
+                &args!["day" => utc_day(language, entry.updated)],
+            )
+        }),
+        None => updated(language, entry.updated.day()),
     }
 }
 

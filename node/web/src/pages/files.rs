@@ -65,8 +65,11 @@ impl<'a> FileList<'a> {
             listed.retain(|file| !file.path.as_untrusted().contains('/'));
             folders = top_level_folders(ui, data, limit);
         }
-        // The pictures are already shown further up.
-        listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
+        // The pictures are already shown further up, and hidden files only configure tools.
+        listed.sort_by_key(|file| {
+            let path = file.path.as_untrusted();
+            (path.starts_with('.'), has_picture_extension(path))
+        });
         let listed = &listed[..listed.len().min(limit)];
 
         // Every link would lead to a refusal.
