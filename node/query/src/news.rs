@@ -3,5 +3,4 @@
 pub(crate) mod inbox;
 pub(crate) mod notices;
 pub(crate) mod overview;
-pub(crate) mod questions;
 pub(crate) mod warnings;

@@ -10,8 +10,6 @@ use kreisnetz_testworld::scenarios::decision_support::{NEUSTADT, shown, with_jso
 use kreisnetz_testworld::world::{COESFELD, UELZEN, World, at};
 use serde_json::json;
 
-use crate::output::{full_view, view};
-
 fn screen(language: Language) -> Screen {
     Screen {
         language,
@@ -25,7 +23,7 @@ fn screen(language: Language) -> Screen {
 }
 
 #[test]
-fn view_names_prices_users_and_reports() {
+fn summary_fits_one_screen() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     let long = json!({ "de": format!("Zwei Kreise.{}", " Und so weiter.".repeat(100)) });
@@ -33,25 +31,29 @@ fn view_names_prices_users_and_reports() {
     world.publish(NEUSTADT, ["a", "b", "c"].map(study).into());
     let response = shown(&world, "uelzen/kuubu", false);
     for language in Language::ALL {
-        let text = view(&response, &screen(language));
+        let text = show::render(&response, &screen(language));
+        assert!(text.lines().count() < 24, "{text}");
         assert!(
             text.lines().all(|line| line.chars().count() <= 80),
             "{text}"
         );
     }
     assert_contains(
-        &view(&response, &screen(Language::German)),
+        &show::render(&response, &screen(Language::German)),
         &[
-            "Genutzt von Neustadt",
+            "2 Kreise nutzen es",
             "1 Kreis hat die Prüfung oder Nutzung beendet",
-            "3.900 € im Jahr laut Neustadt",
-            "Evaluation von Neustadt",
+            "3.900 € im Jahr (laut Neustadt",
+            "Erfahrung 1/2",
+            "Grenzen: Zwei Kreise.",
+            "Waldnaab (uns am ähnlichsten)",
+            "vergleiche uelzen/kuubu uelzen/hilfe",
+            "nachnutzen uelzen/kuubu",
         ],
     );
     assert_contains(
-        &full_view(&response, &screen(Language::German)),
+        &show::render_full(&response, &screen(Language::German)),
         &[
-            "Grenzen: Zwei Kreise.",
             "Lörrach, 2.1.0 beendet am 01.01.2026",
             "7.200 € im Jahr; 15 Personentage",
         ],

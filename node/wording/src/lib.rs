@@ -22,6 +22,5 @@ pub mod sourcing;
 pub mod task;
 pub mod text;
 mod value;
-pub mod view;
 
 pub use fact::Fact;

@@ -27,7 +27,7 @@ pub(super) const ASSET: Schema = Schema {
         Facet::field("type"),
         Facet::field("privacy"),
     ],
-    overview: &["period"],
+    overview: &["about", "period", "release_notes", "successor"],
     body: &[
         Field::required(
             "type",

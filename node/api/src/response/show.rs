@@ -18,9 +18,6 @@ pub struct ShowData {
     pub entry: Entry,
     /// The description, in Markdown.
     pub description: Option<UntrustedText>,
-    /// The README of software that has no description, if this node holds it.
-    #[serde(default)]
-    pub readme: Option<Readme>,
     /// Kind-specific fields, keyed as in the schema.
     pub body: Map<String, Value>,
     /// The entry's contact, falling back to the one in the publisher's profile.
@@ -30,9 +27,6 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
-    /// The path that the entry lists as its first documentation, or the only one that it lists.
-    #[serde(default)]
-    pub first_file: Option<UntrustedText>,
     /// Number of members that store the files; `null` if not checked in the last 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties and municipalities that use the entry, counties first.
@@ -92,7 +86,7 @@ impl ShowData {
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
             .filter(|adopter| Some(&adopter.publisher) != self.entry.author())
-            .filter(|adopter| adopter.stage.is_acquired())
+            .filter(|adopter| adopter.stage.is_in_use())
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
@@ -122,14 +116,6 @@ impl ShowData {
         first.sort_by_key(significance);
         (first, further)
     }
-}
-
-/// The file that introduces a piece of software. It is not part of the catalog.
-#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
-pub struct Readme {
-    /// Relative path in the asset. Its extension says whether the text is Markdown.
-    pub path: UntrustedText,
-    pub text: UntrustedText,
 }
 
 /// Summary of who uses an entry and what it costs, as shown in entry lists.
@@ -258,7 +244,7 @@ pub struct SimilarCounty {
     pub distance: f64,
     /// Components of `distance`.
     pub parts: DistanceComponents,
-    /// References (`county/slug`) to the entries that the county has in operation.
+    /// References (`county/slug`) to the entries that the county has adopted.
     pub adopted: Vec<String>,
     /// Size of the similar county relative to the shown county.
     pub size: Option<CountySize>,

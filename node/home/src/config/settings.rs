@@ -76,7 +76,7 @@ settings! {
         steward: bool = true, Bool, Restart;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE), Restart;
-        /// Disk space that the files of others leave free.
+        /// Disk space to keep free.
         free_min: Size = "1GiB", Text(SIZE), Restart;
     }
 

@@ -73,19 +73,20 @@ impl QueryView {
     pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
         let mut items = self.all_messages("en")?;
         let read = self.stored_read_ids()?;
-        items.extend(self.requests(self.pending().data.items));
+        for mut request in self.requests(self.pending().data.items) {
+            request.read = read.contains(&request.id);
+            items.push(request);
+        }
 
         if id != ALL && !items.iter().any(|item| item.id == id) {
             return Err(Failure::new(ErrorCode::NotFound).with("message", id));
         }
-
-        let mut ids = Vec::new();
-        for item in &items {
-            let is_marked = id == ALL || item.id == id;
-            let events = item.event_ids().into_iter();
-            ids.extend(events.filter(|event| is_marked || read.contains(event)));
-        }
-        Ok(ids)
+        let is_read = |item: &&InboxItem| item.read || id == ALL || item.id == id;
+        Ok(items
+            .iter()
+            .filter(is_read)
+            .map(|item| item.id.clone())
+            .collect())
     }
 
     /// Returns the ids of the read messages, together with `more`.
@@ -144,7 +145,7 @@ impl QueryView {
 
         let read = self.stored_read_ids()?;
         for item in &mut items {
-            item.read = item.event_ids().iter().all(|id| read.contains(id));
+            item.read = read.contains(&item.id);
         }
         Ok(items)
     }
@@ -159,8 +160,7 @@ impl QueryView {
             item.about_title = about.as_ref().map(|found| self.title(found, lang));
             if item.what.is_about_charter() {
                 item.charter = self.charter_notice(item);
-            } else if item.what != InboxKind::Questions
-                && let Ok(found) = self.find_entry(&item.reference)
+            } else if let Ok(found) = self.find_entry(&item.reference)
                 && found.subject().0 != self.membership.own
             {
                 item.contact = self.contact(&found, lang)?;
@@ -251,7 +251,6 @@ impl QueryView {
         }
 
         items.extend(self.task_messages(&tasks, lang)?);
-        items.extend(self.questions_message(&tasks, lang)?);
         Ok(())
     }
 
@@ -445,10 +444,7 @@ impl QueryView {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),
             text: match what {
-                InboxKind::Request => {
-                    best_text(found.entry.summary().or(found.entry.description()), lang)
-                }
-                InboxKind::Answer => {
+                InboxKind::Answer | InboxKind::Request => {
                     best_text(found.entry.description().or(found.entry.summary()), lang)
                 }
                 _ => None,
@@ -485,7 +481,6 @@ impl QueryView {
             recall: None,
             unresolved: None,
             text: None,
-            questions: Vec::new(),
             charter: None,
             successor: None,
             stage: None,

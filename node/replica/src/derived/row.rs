@@ -78,8 +78,6 @@ pub enum Key {
     Task(&'static str),
     /// A funding programme.
     Funding(Subject),
-    /// Any question. Every page looks for the open ones.
-    Question,
 }
 
 impl Row {
@@ -194,8 +192,7 @@ impl Row {
     pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
         let tasks = self.tasks.iter().map(|task| Key::Task(task.id()));
         let funding = self.funding.iter().cloned().map(Key::Funding);
-        let question = (self.kind == Some(Kind::Request)).then_some(Key::Question);
-        tasks.chain(funding).chain(question)
+        tasks.chain(funding)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Shows a Markdown or text file of an entry.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
@@ -15,14 +15,10 @@ use crate::rich_text::{self, Token};
 use crate::ui::{Ui, full_name};
 
 /// Maximum number of source bytes shown.
-pub(super) const SHOWN_BYTES_MAX: usize = 48 * 1024;
-
+const SHOWN_BYTES_MAX: usize = 48 * 1024;
 /// Ensures that only one document is rendered at a time, because a malicious one can use about 10
 /// MB of memory.
-pub(super) fn lock_rendering() -> MutexGuard<'static, ()> {
-    static RENDERING: Mutex<()> = Mutex::new(());
-    RENDERING.lock().unwrap_or_else(PoisonError::into_inner)
-}
+static RENDERING: Mutex<()> = Mutex::new(());
 
 #[derive(Template)]
 #[template(path = "document.html")]
@@ -43,7 +39,7 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
     let text = file.text.as_deref().unwrap_or_default();
     let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
 
-    let _guard = lock_rendering();
+    let _guard = RENDERING.lock().unwrap_or_else(PoisonError::into_inner);
     let content = if TextFile::is_markdown(&file.path) {
         rich_text::document(shown, &ui.say("web-read-picture"))
     } else {

@@ -3,7 +3,6 @@
 mod actions;
 mod fields;
 mod first_screen;
-mod readme;
 mod usage;
 
 use std::collections::BTreeMap;
@@ -15,7 +14,6 @@ use kreisnetz_api::terminal;
 use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::entry::age_warnings;
 use kreisnetz_wording::recalls;
 use kreisnetz_wording::sourcing::ANSWER_CHARS_MAX;
@@ -23,7 +21,6 @@ use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_wording::{self as wording, findings, labels};
 
 use self::first_screen::FirstScreen;
-use self::readme::Readme;
 use self::usage::Usage;
 use crate::card::Tag;
 use crate::exchange::Response;
@@ -34,8 +31,6 @@ use crate::rich_text::{self, Span, Token};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
-/// Maximum number of files that are listed with an answer.
-const ANSWER_FILES_MAX: usize = 5;
 /// Maximum number of items in each list on the page, such as the list of files.
 const LISTED_MAX: usize = 50;
 /// Maximum number of the response's warnings that are considered for a notice.
@@ -60,10 +55,9 @@ struct Page<'a> {
     grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     description: Vec<Token>,
-    readme: Option<Readme>,
     fields: fields::Fields,
     /// Answers, results, offers or papers, each list with its heading.
-    related: Vec<(String, Vec<Related<'a>>)>,
+    related: Vec<(String, Vec<Related>)>,
     usage: Usage,
     /// The tasks, each with the other solutions for it.
     tasks: Vec<Detail>,
@@ -106,13 +100,11 @@ struct Step {
     command: Option<String>,
 }
 
-struct Related<'a> {
+struct Related {
     link: Link,
     summary: Option<String>,
     /// The text of an answer.
     text: Vec<Token>,
-    /// The files of an answer.
-    files: Option<super::files::FileList<'a>>,
 }
 
 struct Finding {
@@ -181,7 +173,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         author: entry
             .author()
             .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
-        meta: meta(ui, data, &response.warnings),
+        meta: meta(ui, entry, &response.warnings),
         writing_actions,
         grave_actions,
         reading_actions: actions::reading(ui, data),
@@ -190,7 +182,6 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             .iter()
             .flat_map(|text| rich_text::field(text.as_untrusted()))
             .collect(),
-        readme: Readme::new(ui, data),
         fields: fields::Fields::new(ui, data),
         related: related(ui, data),
         tasks: task_details(ui, data),
@@ -206,8 +197,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 }
 
 /// Returns the short facts below the title, such as the version.
-fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
-    let entry = &data.entry;
+fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     let language = ui.language;
     let mut meta = vec![wording::solution::extent(language, entry)];
     if entry.is_outside() {
@@ -216,11 +206,7 @@ fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
     if let Some(version) = &entry.version {
         meta.push(ui.fill("web-version", version));
     }
-    if entry.stage == Some(Stage::Operation) && is_about_document(ui, data) {
-        meta.push(ui.say("web-reused"));
-    } else {
-        meta.extend(wording::entry::state(language, entry));
-    }
+    meta.extend(wording::entry::state(language, entry));
     // Otherwise the figure of the users has this.
     if entry.adopters.in_use == 0 {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
@@ -232,12 +218,6 @@ fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
     }
     meta.retain(|fact| !fact.is_empty());
     meta
-}
-
-fn is_about_document(ui: &Ui<'_>, adoption: &ShowData) -> bool {
-    let about = adoption.body.get("about");
-    let subject = about.and_then(|about| ui.show_if_stored(about["ref"].as_str()?));
-    subject.is_some_and(|subject| subject.entry.is_document())
 }
 
 /// Whether `action` recalls or withdraws the entry.
@@ -357,30 +337,17 @@ fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
         .collect()
 }
 
-fn related<'a>(ui: &'a Ui<'a>, data: &ShowData) -> Vec<(String, Vec<Related<'a>>)> {
-    let mut groups: Vec<(String, Vec<Related<'a>>)> = Vec::new();
+fn related(ui: &Ui<'_>, data: &ShowData) -> Vec<(String, Vec<Related>)> {
+    let mut groups: Vec<(String, Vec<Related>)> = Vec::new();
     for item in data.related_list.iter().take(LISTED_MAX) {
         let href = ui.entry_href(&item.reference);
-        let mut files = None;
-        if data.entry.kind == "request"
-            && item.files > 0
-            && let Ok(answer) = ui.show(&item.reference)
-        {
-            files = Some(super::files::FileList::of_answer(
-                ui,
-                &answer.data,
-                ANSWER_FILES_MAX,
-            ));
-        }
         let related = match &item.text {
             Some(text) => Related {
-                files,
                 link: Link::new(line(&item.publisher.name), href),
                 text: rich_text::field(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
                 summary: None,
             },
             None => Related {
-                files,
                 link: Link::new(line(&item.title), href)
                     .note(wording::sourcing::related_details(ui.language, item)),
                 text: Vec::new(),
@@ -458,8 +425,7 @@ fn steps(
     if let Some(button) = actions::report_use(ui, data) {
         let name = if actions::is_used_by_us(data) {
             "update"
-        } else if data.entry.is_joinable() && !data.entry.is_outside() {
-            // This promises to notify the operator, who has to be a member for that.
+        } else if data.entry.is_joinable() {
             "take-part"
         } else {
             "report"

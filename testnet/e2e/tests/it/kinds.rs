@@ -34,7 +34,7 @@ const EXAMPLES: [Example; 7] = [
             ("licence", r#""CC0-1.0""#),
             ("files", r#"[{ path = "heft.md", role = "main" }]"#),
         ],
-        label: ["Vorlage", "template"],
+        label: ["Lösung", "asset"],
         search_term: "Querformat",
     },
     Example {
@@ -45,7 +45,7 @@ const EXAMPLES: [Example; 7] = [
             ("type", r#""trial""#),
             ("about", r#"["rufbus"]"#),
         ],
-        label: ["Erprobung", "trial"],
+        label: ["Bericht", "report"],
         search_term: "Winter",
     },
     Example {
@@ -70,7 +70,7 @@ const EXAMPLES: [Example; 7] = [
         kind: "request",
         slug: "gesuch",
         filled: &[("title", r#""Abrechnung in der Kämmerei""#)],
-        label: ["Frage", "question"],
+        label: ["Frage", "request"],
         search_term: "Kämmerei",
     },
     Example {

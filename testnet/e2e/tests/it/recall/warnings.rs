@@ -79,9 +79,7 @@ fn assert_needs_consent(node: &Node) {
         "download uelzen/kuubu@1.0 --to kopie --despite-recall",
     )
     .ok();
-    for promise in ["verified", "signed by"] {
-        assert!(!forced.stdout.contains(promise), "{forced:?}");
-    }
+    assert!(!forced.stdout.contains("verified"), "{forced:?}");
     assert_eq!(
         fs::read(node.home.with_file_name("kopie/data.txt")).unwrap(),
         b"1.0"
@@ -229,9 +227,7 @@ fn restored_copy_is_not_called_verified() {
     restore_from_backup(user);
 
     let saved = run_line(user, "download uelzen/kuubu@1.0").ok();
-    for promise in ["verified", "signed by"] {
-        assert!(!saved.stdout.contains(promise), "{saved:?}");
-    }
+    assert!(!saved.stdout.contains("verified"), "{saved:?}");
     assert_says(&saved, &["could not be compared"]);
 }
 
@@ -269,10 +265,7 @@ fn warning_outlasts_a_withdrawn_recall() {
     assert_needs_consent(user);
 
     data(user, "resolve uelzen/kuubu --keep");
-    assert_says(
-        &run_line(user, "download uelzen/kuubu").ok(),
-        &["✓", "signed by"],
-    );
+    assert_says(&run_line(user, "download uelzen/kuubu").ok(), &["verified"]);
 }
 
 #[test]
