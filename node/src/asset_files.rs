@@ -13,7 +13,8 @@ use std::time::Duration;
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    ContentRequest, FetchData, FetchProgress, FetchRequest, FileOrigin, ManifestRequest, Warning,
+    ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, ManifestRequest,
+    Warning,
 };
 use kreisnetz_blobs::{Export, ExportError};
 use kreisnetz_entries::manifest::Manifest;
@@ -101,6 +102,15 @@ pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
 /// Whether the output may promise that the fetched files are genuine and fit for use.
 pub(crate) fn is_verified(fetched: &FetchData) -> bool {
     !fetched.recalled && fetched.origin != FileOrigin::UnverifiedCopy
+}
+
+/// Returns the README among `files`. A link holds only the name of its target.
+pub(crate) fn readme(files: &[File]) -> Option<&File> {
+    let texts = files
+        .iter()
+        .filter(|file| file.link.is_none() && file.size_bytes > 0);
+    let path = kreisnetz_entries::readme::pick(texts.map(|file| file.path.as_untrusted()))?;
+    files.iter().find(|file| file.path.as_untrusted() == path)
 }
 
 /// Saves an asset's files as the folder `to`.

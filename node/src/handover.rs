@@ -1,5 +1,6 @@
 //! Publishing without a server: compare with a peer, sign, then stay until others hold the change.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
@@ -266,8 +267,15 @@ impl Handover {
             let held = args!["count" => held_by.len(), "names" => names(held_by)];
             out += &marked_line(screen, Mark::Success, "publish-held", &held);
         }
+        let mut by_holders: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         for asset in assets.iter().filter(|asset| !asset.held_by.is_empty()) {
-            let held = args!["slug" => &asset.slug, "names" => names(&asset.held_by)];
+            by_holders
+                .entry(names(&asset.held_by))
+                .or_default()
+                .push(asset.slug.as_str());
+        }
+        for (holders, slugs) in by_holders {
+            let held = args!["slug" => slugs.join(", "), "names" => holders];
             out += &marked_line(screen, Mark::Success, "handover-files-held", &held);
         }
         if let Some(warning) = self.warning() {

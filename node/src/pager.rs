@@ -3,7 +3,8 @@
 //! The pager starts after the command has finished, so that no store or lock stays open while a
 //! person reads.
 
-use std::io::Write;
+use std::cell::RefCell;
+use std::io::{self, Write};
 use std::process::{Command, Stdio};
 
 use kreisnetz_api::failure::Failure;
@@ -42,14 +43,66 @@ pub(crate) fn run(
         return body(process);
     };
 
-    let mut buffer = Vec::new();
-    let result = body(&mut process.with_stdout(&mut buffer));
-    let text = String::from_utf8_lossy(&buffer);
-    let fits = fit::rows(&text, style::widths(process, false).stdout) < height;
-    if fits || style::is_accessible(process) || !show(process, &pager, &text) {
+    let held = RefCell::new(Vec::new());
+    let mut stdout = HeldOutput(&held);
+    let buffered = process.with_stdout(&mut stdout);
+    let mut stderr = Notes {
+        stderr: buffered.stderr,
+        output: &held,
+        footer: Vec::new(),
+    };
+    let result = body(&mut Process {
+        stdin: &mut *buffered.stdin,
+        stdout: &mut *buffered.stdout,
+        stderr: &mut stderr,
+        ..buffered
+    });
+    let footer = stderr.footer;
+
+    let output = held.take();
+    let text = String::from_utf8_lossy(&output);
+    let width = style::widths(process, false).stdout;
+    let rows = fit::rows(&text, width) + fit::rows(&String::from_utf8_lossy(&footer), width);
+    if rows < height || style::is_accessible(process) || !show(process, &pager, &text) {
         write_out(process.stdout, &text)?;
     }
+    // If stderr is closed, there is nowhere to report the error.
+    let _ = process.stderr.write_all(&footer);
     result
+}
+
+/// Collects stdout.
+struct HeldOutput<'a>(&'a RefCell<Vec<u8>>);
+
+impl Write for HeldOutput<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.borrow_mut().write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+/// Passes progress on to stderr at once, but keeps what belongs below the held output.
+struct Notes<'a> {
+    stderr: &'a mut dyn Write,
+    output: &'a RefCell<Vec<u8>>,
+    footer: Vec<u8>,
+}
+
+impl Write for Notes<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.output.borrow().is_empty() {
+            self.stderr.write(bytes)
+        } else {
+            self.footer.write(bytes)
+        }
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.stderr.flush()
+    }
 }
 
 /// Returns the pager's shell command, or `None` if no pager should be used.

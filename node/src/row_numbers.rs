@@ -23,6 +23,14 @@ const WRAPPERS_MAX: usize = 8;
 /// Words that users may type between references.
 const CONJUNCTIONS: [&str; 6] = ["und", "mit", "and", "with", "vs", "+"];
 
+/// What row numbers stand for. Each has its own file, so that the numbers of the inbox outlast a
+/// look at one of its entries.
+#[derive(Clone, Copy)]
+pub(super) enum Numbered {
+    References,
+    Messages,
+}
+
 #[derive(Deserialize, Serialize)]
 struct Rows {
     at: Moment,
@@ -33,7 +41,7 @@ struct Rows {
 
 /// Saves the references of a printed list, so that later commands can refer to them by row number.
 /// Errors are ignored.
-pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>) {
+pub(super) fn remember(home: &Path, what: Numbered, now: Moment, list: String, refs: Vec<String>) {
     let rows = Rows {
         at: now,
         list,
@@ -43,7 +51,7 @@ pub(super) fn remember(home: &Path, now: Moment, list: String, refs: Vec<String>
         return;
     };
     remove_expired(home);
-    let _ = replace(&path(home), SECRET_MODE, text.as_bytes());
+    let _ = replace(&path(home, what), SECRET_MODE, text.as_bytes());
 }
 
 /// An entry reference that the user either typed or selected by row number.
@@ -72,6 +80,7 @@ pub(super) fn split_references(words: &[String]) -> impl Iterator<Item = &str> {
 /// returned unchanged. Row numbers are only accepted on a terminal.
 pub(super) fn resolve(
     home: &Path,
+    what: Numbered,
     now: Moment,
     is_terminal: bool,
     text: &str,
@@ -89,7 +98,7 @@ pub(super) fn resolve(
             .hint("row"));
     }
 
-    look_up(home, now, row).ok_or_else(|| {
+    look_up(home, what, now, row).ok_or_else(|| {
         Failure::new(ErrorCode::Usage)
             .detail("row")
             .with("row", row)
@@ -107,8 +116,8 @@ pub(super) fn parse_row_number(text: &str) -> Option<usize> {
 }
 
 /// Returns the 1-based `row` of the last list, unless that list has expired.
-fn look_up(home: &Path, now: Moment, row: usize) -> Option<Resolved> {
-    let text = read_text(&path(home), BYTES_MAX).ok()?;
+fn look_up(home: &Path, what: Numbered, now: Moment, row: usize) -> Option<Resolved> {
+    let text = read_text(&path(home, what), BYTES_MAX).ok()?;
     let rows: Rows = serde_json::from_str(&text).ok()?;
     let age = now.unix() - rows.at.unix();
     if !(0..=TTL_SECS).contains(&age) {
@@ -123,9 +132,13 @@ fn look_up(home: &Path, now: Moment, row: usize) -> Option<Resolved> {
 }
 
 /// Returns the path of the file that stores this terminal session's row numbers.
-fn path(home: &Path) -> PathBuf {
+fn path(home: &Path, what: Numbered) -> PathBuf {
+    let prefix = match what {
+        Numbered::References => "rows",
+        Numbered::Messages => "rows-inbox",
+    };
     home.join(format!(
-        "run/rows-{}.json",
+        "run/{prefix}-{}.json",
         session_id().unwrap_or_default()
     ))
 }
@@ -195,6 +208,7 @@ mod tests {
         let now = Moment::from_unix(1_000_000).unwrap();
         remember(
             home.path(),
+            Numbered::References,
             now,
             "search coworking".into(),
             vec!["uelzen/kuubu".into(), "coesfeld/landraeume".into()],
@@ -202,6 +216,7 @@ mod tests {
         let at = |seconds: u64, row: &str| {
             resolve(
                 home.path(),
+                Numbered::References,
                 Moment::from_unix(1_000_000 + seconds).unwrap(),
                 true,
                 row,
@@ -227,11 +242,11 @@ mod tests {
         );
         assert_eq!(at(0, "3").unwrap_err().code(), ErrorCode::Usage);
         assert!(
-            resolve(home.path(), now, false, "1").is_err(),
+            resolve(home.path(), Numbered::References, now, false, "1").is_err(),
             "row numbers need a terminal"
         );
         // The session ID is zero if the session began outside the PID namespace, as in many
         // containers.
-        assert!(session_id().is_some() && path(home.path()).exists());
+        assert!(session_id().is_some() && path(home.path(), Numbered::References).exists());
     }
 }

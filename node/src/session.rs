@@ -16,7 +16,9 @@ use crate::client::Client;
 use crate::output::{Output, OutputFormat, WriteResult, problem_line};
 use crate::process::Process;
 use crate::render::command_names;
+use crate::render::page::{Page, ROWS, Window};
 use crate::render::screen::Screen;
+use crate::row_numbers::{Numbered, Resolved};
 use crate::{page_url, row_numbers, style};
 
 /// Context passed to every command.
@@ -95,6 +97,39 @@ impl<'a> Session<'a> {
             .write_response(response, || render(response, screen))
     }
 
+    /// Prints a response whose text form is `page`. `list` is the command that asked for it.
+    pub(super) fn print_page<T: Document + Serialize>(
+        &mut self,
+        list: &str,
+        response: &ApiResponse<T>,
+        page: Page,
+    ) -> WriteResult {
+        // After a view without rows, the numbers of the list above it still apply.
+        if !page.references.is_empty() {
+            self.remember_rows(
+                Numbered::References,
+                list.trim_end(),
+                page.references.into_iter(),
+            );
+        }
+        self.output.write_response(response, || page.text)?;
+        if self.output.format == OutputFormat::Text && !page.footer.is_empty() {
+            self.output.note(&page.footer);
+        }
+        Ok(())
+    }
+
+    /// Returns the rows to print. Only a terminal has a default limit.
+    pub(super) fn window(&self, offset: Option<u64>, mut limit: Option<u64>) -> Window {
+        if self.output.is_terminal && !self.global.json {
+            limit.get_or_insert(ROWS);
+        }
+        Window {
+            offset: offset.unwrap_or(0),
+            limit,
+        }
+    }
+
     /// Lists the settings that have no effect, on stderr.
     pub(super) fn note_ignored_settings(&mut self) {
         let language = self.output.language;
@@ -171,8 +206,7 @@ impl<'a> Session<'a> {
         if let Some(reference) = page_url::reference(text)? {
             return Ok(reference);
         }
-        let resolved =
-            row_numbers::resolve(self.home(), self.output.now, self.output.is_terminal, text)?;
+        let resolved = self.resolve_row(Numbered::References, text)?;
         if let Some(list) = &resolved.list {
             let language = self.output.language;
             let list = command_names::translate(language, list);
@@ -183,6 +217,12 @@ impl<'a> Session<'a> {
             self.output.note(&note);
         }
         Ok(resolved.reference)
+    }
+
+    /// Looks up `text` if it is a row number.
+    pub(super) fn resolve_row(&self, what: Numbered, text: &str) -> Result<Resolved, Failure> {
+        let output = &self.output;
+        row_numbers::resolve(self.home(), what, output.now, output.is_terminal, text)
     }
 
     /// Resolves a list of references such as `1,2 und 3`.
@@ -197,12 +237,18 @@ impl<'a> Session<'a> {
     }
 
     /// Saves the rows of a printed list, so that later commands can use row numbers.
-    pub(super) fn remember_rows(&self, list: &str, refs: impl Iterator<Item = String>) {
+    pub(super) fn remember_rows(
+        &self,
+        what: Numbered,
+        list: &str,
+        refs: impl Iterator<Item = String>,
+    ) {
         // In another user's home, a link could lead into the caller's own folders.
         let is_own_home = kreisnetz_home::Home::new(self.home()).is_own();
         if is_own_home && self.output.is_terminal && !self.global.json {
             row_numbers::remember(
                 self.home(),
+                what,
                 self.output.now,
                 list.to_owned(),
                 refs.collect(),

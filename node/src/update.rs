@@ -112,6 +112,12 @@ pub(crate) fn render(update: &Update, screen: &Screen) -> String {
         text += &message_line(screen, "update-files-unknown", &Args::default());
     }
 
+    text + &render_notes(update, screen)
+}
+
+/// Renders the notes of each release since the adopted one.
+pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
+    let mut text = String::new();
     for release in &update.releases {
         let key = if release.notes.is_some() {
             "update-release"

@@ -55,6 +55,6 @@ pub use scan_error::ScanError;
 pub use store::{
     Audience, BlobStore, FileSet, ImportError, Kept, Limits, Purpose, ReadError, RequestStamp,
     Retention, RoomError, SliceError, claimed_bytes, read_all, read_complete, read_manifest,
-    stored_path,
+    read_record, stored_path,
 };
 pub use write_error::WriteError;

@@ -14,7 +14,7 @@ mod retention;
 pub use checksum::ReadError;
 pub use record::{
     Audience, FileSet, Kept, Purpose, RequestStamp, Retention, claimed_bytes, read_all,
-    read_manifest,
+    read_manifest, read_record,
 };
 pub use retention::{Limits, RoomError};
 

@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 pub use content::Content;
 pub use context::{Context, RefError};
-pub use exclude::{assigns_password, contains_secret, is_excluded, is_secret_name};
+pub use exclude::{assigns_password, is_excluded, is_secret_name, secret_line};
 pub use files::ListedFile;
 use jiff::civil::Date;
 pub use order::order;

@@ -25,6 +25,7 @@ pub mod naming;
 pub mod path;
 pub mod person;
 pub mod product;
+pub mod readme;
 pub mod reference;
 pub mod release;
 pub mod scalar;

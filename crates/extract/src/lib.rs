@@ -1,4 +1,4 @@
-//! Reads a document for its publisher: its words, its opening lines and what it hides.
+//! Reads a document for its publisher: its words, its title and what it hides.
 //!
 //! A file of 2 kB can make a parser take all memory, so [`read`] starts a confined copy of this
 //! program for each file. No node ever reads another publisher's document.
@@ -33,7 +33,9 @@ pub struct Reading {
     pub pages: Option<u64>,
     /// The distinct words between spaces, the most frequent first.
     pub words: String,
-    /// The first lines, as one.
+    /// The first heading, or the largest type on the first page of a PDF. It is only a guess.
+    pub title: Option<String>,
+    /// The first lines, as one. They suggest the type and the task, and are never published.
     pub opening: String,
     pub headings: Vec<String>,
     pub hidden: BTreeSet<Hidden>,
@@ -50,6 +52,10 @@ pub enum Hidden {
     Notes,
     Text,
     Slides,
+    /// Values in hidden rows or columns.
+    Cells,
+    /// What somebody has entered into a form.
+    Fields,
     Attachments,
     Macros,
 }
@@ -64,8 +70,8 @@ pub enum Obstacle {
     Format,
     /// Reading took too much time or memory.
     Limit,
-    /// Some pages could not be read. The words are those of the others.
-    Pages,
+    /// A page, a font or a diagram could not be read. The words are those of the rest.
+    Parts,
 }
 
 impl From<Obstacle> for Reading {
@@ -116,7 +122,7 @@ impl Format {
             && text.as_ref().is_ok_and(|text| !text.is_spreadsheet);
         let mut reading = text.map_or_else(Reading::from, Text::finish);
         if may_be_scan && reading.words.is_empty() {
-            reading.obstacle = Some(Obstacle::NoText);
+            reading.obstacle.get_or_insert(Obstacle::NoText);
         }
         reading
     }

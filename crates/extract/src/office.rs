@@ -2,9 +2,10 @@
 
 mod odf;
 mod ooxml;
+mod worksheet;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{Cursor, read_to_string};
+use std::io::{BufReader, Cursor, read_to_string};
 
 use roxmltree::{Document, Node, ParsingOptions};
 use zip::ZipArchive;
@@ -54,36 +55,50 @@ impl Package<'_> {
         self.names.iter().any(|name| name.contains(part_of_name))
     }
 
+    /// Returns the names of the XML files that start with `prefix`.
+    fn parts(&self, prefix: &str) -> Vec<&str> {
+        let names = self.names.iter().map(String::as_str);
+        names
+            .filter(|name| name.starts_with(prefix) && name.ends_with(".xml"))
+            .collect()
+    }
+
     /// Passes the root of each XML file whose name starts with `prefix` to `visit`.
     fn each(&self, prefix: &str, mut visit: impl FnMut(Node<'_, '_>)) -> Result<(), Obstacle> {
-        let mut archive = self.archive.clone();
-        for name in self
-            .names
-            .iter()
-            .filter(|name| name.starts_with(prefix) && name.ends_with(".xml"))
-        {
-            let member = archive.by_name(name).map_err(|_| Obstacle::Damaged)?;
-            let xml = read_to_string(member).map_err(|_| Obstacle::Damaged)?;
-            let options = ParsingOptions {
-                allow_dtd: true,
-                ..ParsingOptions::default()
-            };
-            let document =
-                Document::parse_with_options(&xml, options).map_err(|_| Obstacle::Damaged)?;
-            visit(document.root_element());
+        for name in self.parts(prefix) {
+            self.with(name, &mut visit)?;
         }
         Ok(())
     }
+
+    fn with<T>(&self, name: &str, visit: impl FnOnce(Node<'_, '_>) -> T) -> Result<T, Obstacle> {
+        let mut archive = self.archive.clone();
+        let member = archive.by_name(name).map_err(|_| Obstacle::Damaged)?;
+        let xml = read_to_string(member).map_err(|_| Obstacle::Damaged)?;
+        let options = ParsingOptions {
+            allow_dtd: true,
+            ..ParsingOptions::default()
+        };
+        let document =
+            Document::parse_with_options(&xml, options).map_err(|_| Obstacle::Damaged)?;
+        Ok(visit(document.root_element()))
+    }
+
+    fn hides_values(&self, sheet: &str) -> Result<bool, Obstacle> {
+        let mut archive = self.archive.clone();
+        let member = archive.by_name(sheet).map_err(|_| Obstacle::Damaged)?;
+        worksheet::hides_values(BufReader::new(member)).map_err(|_| Obstacle::Damaged)
+    }
 }
 
-/// The styles that hide what they apply to.
 #[derive(Default)]
-struct HidingStyles {
+struct Styles {
+    /// The styles that hide what they apply to.
     hiding: BTreeSet<String>,
     parents: BTreeMap<String, String>,
 }
 
-impl HidingStyles {
+impl Styles {
     fn add(&mut self, style: &str, parent: Option<&str>, hides: bool) {
         if hides {
             self.hiding.insert(style.to_owned());
@@ -93,12 +108,14 @@ impl HidingStyles {
         }
     }
 
-    fn contains(&self, style: Option<&str>) -> bool {
-        let lineage =
-            std::iter::successors(style, |style| self.parents.get(*style).map(String::as_str));
-        lineage
+    /// Returns `style` and those that it inherits from. It ends even if they form a cycle.
+    fn lineage<'a>(&'a self, style: Option<&'a str>) -> impl Iterator<Item = &'a str> {
+        std::iter::successors(style, |style| self.parents.get(*style).map(String::as_str))
             .take(self.parents.len() + 1)
-            .any(|style| self.hiding.contains(style))
+    }
+
+    fn hides(&self, style: Option<&str>) -> bool {
+        self.lineage(style).any(|style| self.hiding.contains(style))
     }
 }
 

@@ -1,10 +1,19 @@
 //! PDF (ISO 32000-1). No page is rendered, so text under a black box is read like any other.
 
+mod characters;
 mod lines;
+mod page;
 
 use lopdf::{Dictionary, Document, Object};
 
 use crate::{Hidden, Obstacle, Text};
+
+/// Maximum unpacked size of the instructions for one page.
+const PAGE_BYTES_MAX: usize = 4 << 20;
+/// Once this much has been read, each further page only gets enough for text. Otherwise many
+/// detailed maps would use up the time for the whole file.
+const DOCUMENT_BYTES_MAX: usize = 24 << 20;
+const TEXT_PAGE_BYTES_MAX: usize = 128 << 10;
 
 pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
     let document = match Document::load_mem(bytes) {
@@ -34,19 +43,23 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Text, Obstacle> {
     }
 
     let skips_layers = text.reading.hidden.contains(&Hidden::Text);
-    let mut is_complete = true;
-    for page in pages.into_values() {
-        // One detailed map does not cost the text of the other pages.
-        match lines::of_page(&document, page, skips_layers) {
-            Ok(lines) => text.body += &lines,
-            Err(_) => is_complete = false,
+    let mut spent = 0;
+    for (number, id) in pages {
+        let budget = if spent < DOCUMENT_BYTES_MAX {
+            PAGE_BYTES_MAX
+        } else {
+            TEXT_PAGE_BYTES_MAX
+        };
+        let (page, bytes) = lines::of_page(&document, id, skips_layers, budget);
+        spent += bytes;
+        if number == 1 {
+            text.title = page.title();
         }
-    }
-    if !is_complete {
-        if text.body.trim().is_empty() {
-            return Err(Obstacle::Limit);
+        if !page.is_complete() {
+            text.reading.obstacle = Some(Obstacle::Parts);
         }
-        text.reading.obstacle = Some(Obstacle::Pages);
+        text.body += page.text();
+        text.body.push('\n');
     }
 
     if let Ok(outline) = document.get_toc() {
@@ -71,11 +84,33 @@ fn hidden(document: &Document, dictionary: &Dictionary) -> Option<Hidden> {
     match name(b"Subtype") {
         b"Text" | b"FreeText" | b"Highlight" | b"Underline" | b"StrikeOut" | b"Caret"
         | b"Popup" | b"Redact" => Some(Hidden::Comments),
+        _ if is_filled_field(document, dictionary) => Some(Hidden::Fields),
         _ if dictionary.has(b"EF") => Some(Hidden::Attachments),
         _ if dictionary.has(b"JS") => Some(Hidden::Macros),
         _ if layers_off.is_ok_and(|layers| !layers.is_empty()) || name(b"BaseState") == b"OFF" => {
             Some(Hidden::Text)
         }
         _ => None,
+    }
+}
+
+/// Whether `field` is a field of a form, and has a value (section 12.7.3).
+fn is_filled_field(document: &Document, field: &Dictionary) -> bool {
+    // A field may inherit its type and its name.
+    if !field.has(b"FT") && !field.has(b"T") && !field.has(b"Parent") {
+        return false;
+    }
+    let get = |key: &[u8]| field.get_deref(key, document).ok();
+    // In an empty form too, a list or a group of buttons may have a selection.
+    let is_preset = get(b"V") == get(b"DV");
+    match get(b"V") {
+        _ if is_preset && field.has(b"Opt") => false,
+        Some(Object::Name(state)) => !is_preset && !state.is_empty() && state != b"Off",
+        Some(text @ Object::String(..)) => {
+            !lopdf::decode_text_string(text).is_ok_and(|text| text.trim().is_empty())
+        }
+        Some(Object::Array(selected)) => !selected.is_empty(),
+        Some(Object::Stream(_)) => true,
+        _ => false,
     }
 }

@@ -108,18 +108,31 @@ pub fn read(name: &str, mut file: File) -> io::Result<Option<Reading>> {
     let key = (digest, format);
     file.rewind()?;
 
+    let reading = remembered_or(key, || {
+        if CAN_BE_CHILD.load(Ordering::Relaxed) {
+            parse_in_child(format, file)
+        } else {
+            parse(format, file)
+        }
+    })?;
+    Ok(Some(reading))
+}
+
+fn remembered_or(
+    key: (blake3::Hash, Format),
+    parse: impl FnOnce() -> io::Result<Reading>,
+) -> io::Result<Reading> {
     let mut remembered = REMEMBERED.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some((_, reading)) = remembered.iter().find(|(known, _)| *known == key) {
-        return Ok(Some(reading.clone()));
+        return Ok(reading.clone());
     }
-    let reading = if CAN_BE_CHILD.load(Ordering::Relaxed) {
-        parse_in_child(format, file)?
-    } else {
-        parse(format, file)?
-    };
-    remembered.push_front((key, reading.clone()));
-    remembered.truncate(REMEMBERED_MAX);
-    Ok(Some(reading))
+    let reading = parse()?;
+    // The machine may only have been busy, so the next attempt can succeed.
+    if reading.obstacle != Some(Obstacle::Limit) {
+        remembered.push_front((key, reading.clone()));
+        remembered.truncate(REMEMBERED_MAX);
+    }
+    Ok(reading)
 }
 
 fn parse_in_child(format: Format, file: File) -> io::Result<Reading> {
@@ -151,5 +164,19 @@ fn parse_in_child(format: Format, file: File) -> io::Result<Reading> {
         )),
         // A parser has panicked.
         Some(_) => Ok(Obstacle::Damaged.into()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn file_is_read_again_only_after_a_timeout() {
+        let key = (blake3::hash(b"slow"), Format::Pdf);
+        let attempt = |outcome: Reading| remembered_or(key, || Ok(outcome)).unwrap().obstacle;
+        assert_eq!(attempt(Obstacle::Limit.into()), Some(Obstacle::Limit));
+        assert_eq!(attempt(Reading::default()), None);
+        assert_eq!(attempt(Obstacle::Limit.into()), None);
     }
 }

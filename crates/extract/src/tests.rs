@@ -1,6 +1,6 @@
 use std::io::{Cursor, Write};
 
-use lopdf::dictionary;
+use lopdf::{Dictionary, Object, Stream, dictionary};
 
 use super::*;
 
@@ -123,12 +123,23 @@ fn opendocument_hides_by_styles_and_changes() {
 
 /// Reads a PDF file with one page for each content stream, whose layers are switched off.
 fn pdf(contents: &[&[u8]]) -> Reading {
+    pdf_with(
+        contents,
+        |_| dictionary! { "Encoding" => "WinAnsiEncoding" },
+    )
+}
+
+/// `prepare` may add objects, and returns the font `F`.
+fn pdf_with(
+    contents: &[&[u8]],
+    prepare: impl FnOnce(&mut lopdf::Document) -> Dictionary,
+) -> Reading {
     let mut document = lopdf::Document::with_version("1.5");
-    let mut kids: Vec<lopdf::Object> = Vec::new();
+    let font = prepare(&mut document);
+    let mut kids: Vec<Object> = Vec::new();
     for content in contents {
-        let content = document.add_object(lopdf::Stream::new(dictionary! {}, content.to_vec()));
-        let font = dictionary! { "Type" => "Font", "Encoding" => "WinAnsiEncoding" };
-        let resources = dictionary! { "Font" => dictionary! { "F" => font } };
+        let content = document.add_object(Stream::new(dictionary! {}, content.to_vec()));
+        let resources = dictionary! { "Font" => dictionary! { "F" => font.clone() } };
         let page =
             dictionary! { "Type" => "Page", "Contents" => content, "Resources" => resources };
         kids.push(document.add_object(page).into());
@@ -157,7 +168,7 @@ fn pdf_words_follow_positions_and_skip_hidden_layers() {
 fn skipped_pdf_page_is_reported() {
     let reading = pdf(&[b"BT /F 10 Tf (Satzung) Tj ET", &vec![b' '; 5 << 20]]);
     assert_eq!(reading.opening, "Satzung");
-    assert_eq!(reading.obstacle, Some(Obstacle::Pages));
+    assert_eq!(reading.obstacle, Some(Obstacle::Parts));
 }
 
 #[test]
@@ -168,5 +179,192 @@ fn sections_of_a_statute_are_its_headings() {
     assert_eq!(
         reading.headings,
         ["§ 1 Zweck", "§ 2 Gebühren", "§ 3 Inkrafttreten"]
+    );
+}
+
+fn opendocument(content: &str) -> Reading {
+    office(&[("META-INF/manifest.xml", "<a/>"), ("content.xml", content)])
+}
+
+#[test]
+fn unknown_glyph_costs_only_its_word() {
+    let mut differences = vec![Object::Integer(49)];
+    differences.extend([".notdef", "uni00FC", "f_l", "r.sc", "g17"].map(Object::from));
+    let font = dictionary! { "Encoding" => dictionary! { "Differences" => differences } };
+    let reading = pdf_with(&[b"BT /F 10 Tf (Geb2h4 P3egeheim Sat5ung) Tj ET"], |_| font);
+    assert_eq!(reading.words, "Pflegeheim Gebühr");
+}
+
+#[test]
+fn font_table_needs_only_its_mappings() {
+    let table = b"//odd ) 1 beginbfchar<0001><0041>% A\rendbfchar 1 beginbfrange <0002><0003>[<6d><0074>] endbfrange";
+    let reading = pdf_with(&[b"BT /F 10 Tf <000100020003> Tj ET"], |document| {
+        let table = document.add_object(Stream::new(dictionary! {}, table.to_vec()));
+        dictionary! { "DescendantFonts" => vec![dictionary! {}.into()], "ToUnicode" => table }
+    });
+    assert_eq!((&*reading.words, reading.obstacle), ("Amt", None));
+}
+
+#[test]
+fn font_without_a_table_gives_a_warning_and_no_words() {
+    for font in [
+        dictionary! { "DescendantFonts" => vec![dictionary! {}.into()], "Encoding" => "Identity-H" },
+        dictionary! { "Subtype" => "TrueType", "BaseFont" => "ABCDEF+Arial" },
+    ] {
+        let reading = pdf_with(&[b"BT /F 10 Tf (Erkabpqb) Tj ET"], |_| font);
+        assert_eq!(
+            (&*reading.words, reading.obstacle),
+            ("", Some(Obstacle::Parts))
+        );
+    }
+}
+
+#[test]
+fn unreadable_pdf_still_reports_what_it_hides() {
+    let reading = pdf(&[&vec![b' '; 5 << 20]]);
+    assert_eq!(reading.hidden, [Hidden::Text].into());
+}
+
+#[test]
+fn only_filled_fields_are_reported() {
+    for (mut field, is_filled) in [
+        (dictionary! { "V" => Object::string_literal("Erika") }, true),
+        (dictionary! { "V" => "Yes" }, true),
+        (
+            dictionary! { "V" => Object::string_literal(b"\xfe\xff".to_vec()) },
+            false,
+        ),
+        (dictionary! { "V" => "Off" }, false),
+        (dictionary! { "V" => "Yes", "DV" => "Yes" }, false),
+        (dictionary! {}, false),
+    ] {
+        field.set("T", Object::string_literal("Name"));
+        let reading = pdf_with(&[b""], |document| {
+            document.add_object(field.clone());
+            dictionary! {}
+        });
+        assert_eq!(
+            reading.hidden.contains(&Hidden::Fields),
+            is_filled,
+            "{field:?}"
+        );
+    }
+}
+
+#[test]
+fn excel_hides_values_in_rows_and_columns() {
+    for (sheet, hides) in [
+        ("<x:row hidden='true'><x:c><x:v>1</x:v></x:c></x:row>", true),
+        (
+            "<col min='27' max='28' hidden='1'/><row><c r='AB1'><v>1</v></c></row>",
+            true,
+        ),
+        (
+            "<col min='2' max='2' width='0'/><row><c/><c><v>1</v></c></row>",
+            true,
+        ),
+        (
+            "<col min='2' max='99' hidden='1'/><row><c r='A1'><v>1</v></c><c r='B1'/></row>",
+            false,
+        ),
+        (
+            "<row hidden='1'/><row hidden='false'><c><v>1</v></c></row>",
+            false,
+        ),
+    ] {
+        let reading = office(&[
+            ("xl/workbook.xml", "<a/>"),
+            ("xl/worksheets/sheet1.xml", sheet),
+        ]);
+        assert_eq!(reading.hidden.contains(&Hidden::Cells), hides, "{sheet}");
+    }
+}
+
+#[test]
+fn opendocument_hides_values_in_rows_and_columns() {
+    for (visible_columns, row, hides) in [
+        (2, "visible", true),
+        (3, "visible", false),
+        (3, "collapse", true),
+        (3, "filter", true),
+    ] {
+        let reading = opendocument(&format!(
+            "<a><body><spreadsheet><table><table-column number-columns-repeated='{visible_columns}'/>
+            <table-column visibility='collapse'/><table-row visibility='{row}'>
+            <table-cell number-columns-repeated='2'/><table-cell><p>412</p></table-cell><table-cell/>
+            </table-row><table-row visibility='collapse'/></table></spreadsheet></body></a>"
+        ));
+        assert_eq!(
+            reading.hidden.contains(&Hidden::Cells),
+            hides,
+            "{visible_columns} {row}"
+        );
+    }
+}
+
+#[test]
+fn only_visible_diagrams_give_words() {
+    let reading = office(&[
+        (
+            "ppt/slides/slide1.xml",
+            "<sld><relIds dm='a'/><chart id='b'/></sld>",
+        ),
+        (
+            "ppt/slides/slide2.xml",
+            "<sld show='0'><relIds dm='a'/></sld>",
+        ),
+        (
+            "ppt/slides/_rels/slide1.xml.rels",
+            "<a><r Id='a' Target='../diagrams/data1.xml'/><r Id='b' Target='/ppt/charts/chart1.xml'/></a>",
+        ),
+        (
+            "ppt/slides/_rels/slide2.xml.rels",
+            "<a><r Id='a' Target='../diagrams/data2.xml'/></a>",
+        ),
+        ("ppt/diagrams/data1.xml", "<p><t>Deichschau</t></p>"),
+        ("ppt/diagrams/data2.xml", "<p><t>Geheim</t></p>"),
+        (
+            "ppt/charts/chart1.xml",
+            "<chart><p><t>Pegel</t></p></chart>",
+        ),
+    ]);
+    assert_eq!(reading.words, "Deichschau Pegel");
+}
+
+#[test]
+fn first_heading_is_the_title() {
+    let styles = "<a><style styleId='Titel'><name val='Title'/></style><style styleId='x'><basedOn val='Titel'/></style></a>";
+    let body = "<a><p><t>Anlage</t></p><p><pPr><pStyle val='x'/></pPr><t>Neue</t><br/><t>Satzung</t></p></a>";
+    let slide =
+        "<sp><nvSpPr><nvPr><ph type='ctrTitle'/></nvPr></nvSpPr><p><t>Neue Satzung</t></p></sp>";
+    for reading in [
+        Format::Markdown.parse(b"Anlage\n\n# ![Wappen](a.png)\n## Neue *Satzung*\n# Zweck"),
+        office(&[("word/styles.xml", styles), ("word/document.xml", body)]),
+        office(&[("ppt/slides/slide1.xml", slide)]),
+        opendocument(
+            "<a><style name='P1' parent-style-name='Title'/><body><p style-name='P1'>Neue Satzung</p><h>Zweck</h></body></a>",
+        ),
+    ] {
+        assert_eq!(reading.title.as_deref(), Some("Neue Satzung"));
+    }
+}
+
+#[test]
+fn largest_type_on_the_first_page_is_the_title() {
+    let first = b"BT /F 10 Tf (Anlage) Tj 2 0 0 2 0 -50 Tm (Neue Sat-) Tj 0 -12 Td (zung) Tj
+        1 0 0 1 0 -200 Tm /F 40 Tf (D) Tj /F 12 Tf (er Kreistag) Tj 5 5 -5 5 0 -600 Tm (Entwurf) Tj ET";
+    let reading = pdf(&[first, b"BT /F 90 Tf (Anhang) Tj ET"]);
+    assert_eq!(reading.title.as_deref(), Some("Neue Satzung"));
+}
+
+#[test]
+fn running_text_and_addresses_are_no_titles() {
+    let page = format!("BT /F 10 Tf 12 TL {} ET", "(Der Kreistag) ' ".repeat(9));
+    assert_eq!(pdf(&[page.as_bytes()]).title, None);
+    assert_eq!(
+        Format::Markdown
+            .parse(b"# Von erika@kreis.example\n# Zweck")
+            .title,
+        None
     );
 }

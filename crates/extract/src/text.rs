@@ -1,5 +1,6 @@
-//! Reduces the visible text of a document to its words, its opening and its headings.
+//! Reduces the visible text of a document to its words, its title, its opening and its headings.
 
+use std::char::REPLACEMENT_CHARACTER;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,9 @@ use unicode_normalization::UnicodeNormalization;
 
 use crate::Reading;
 
-/// The limit of an entry's summary.
+/// The limit of an entry's title.
+const TITLE_CHARS_MAX: usize = 100;
+/// Further on, a text mentions other types and tasks than its own.
 const OPENING_CHARS_MAX: usize = 150;
 const HEADINGS_MAX: usize = 20;
 /// Fewer numbered lines may be dates or a list.
@@ -27,6 +30,7 @@ const PAGE_BYTES_MAX: u64 = 10_000;
 #[derive(Debug, Default)]
 pub(crate) struct Text {
     pub(crate) body: String,
+    pub(crate) title: Option<String>,
     /// Each heading with its level. It is in `body` too.
     pub(crate) headings: Vec<(usize, String)>,
     pub(crate) is_spreadsheet: bool,
@@ -36,8 +40,12 @@ pub(crate) struct Text {
 impl Text {
     /// Ends the paragraph that began at the offset `start`. With a `level`, it is a heading.
     pub(crate) fn end_paragraph(&mut self, start: usize, level: Option<usize>) {
-        if let Some(level) = level {
-            self.headings.push((level, self.body[start..].to_owned()));
+        let paragraph = &self.body[start..];
+        if let Some(level) = level
+            && paragraph.contains(char::is_alphabetic)
+        {
+            self.title.get_or_insert_with(|| paragraph.to_owned());
+            self.headings.push((level, paragraph.to_owned()));
         }
         self.body.push('\n');
     }
@@ -55,12 +63,9 @@ impl Text {
         if reading.words.is_empty() {
             return reading;
         }
-        // A header repeats the title, and counts the pages.
-        let mut seen = BTreeSet::new();
-        let quoted = body
-            .lines()
-            .filter_map(quotable)
-            .filter(|line| !line.contains("Seite 1") && seen.insert(line.clone()));
+        reading.title = self.title.as_deref().and_then(title);
+        // This skips most of a letterhead.
+        let quoted = body.lines().filter_map(quotable);
         let lines: Vec<String> = quoted.take(OPENING_CHARS_MAX).collect();
         reading.opening = shorten(&lines.join(" "), OPENING_CHARS_MAX);
         let headings = if self.headings.is_empty() {
@@ -77,6 +82,15 @@ impl Text {
         self.reading.pages =
             stated.filter(|pages| self.body.len() as u64 / PAGE_BYTES_MAX < *pages);
     }
+}
+
+/// Returns `heading` as one line that an entry may have as its title.
+fn title(heading: &str) -> Option<String> {
+    let line = clean_line(&join_divided(&heading.nfkc().collect::<String>()));
+    let is_fit = !heading.contains(REPLACEMENT_CHARACTER)
+        && !has_contact(&line)
+        && check(&line, TextFormat::Line).is_ok();
+    is_fit.then(|| shorten(&line, TITLE_CHARS_MAX))
 }
 
 /// Joins what the end of a line divides, as in `Ver- waltung`, but not `Ein- und Ausgang`.
@@ -119,6 +133,10 @@ fn spells_out_address(line: &str) -> bool {
     hosts.any(|host| host.trim_end_matches('.').contains('.'))
 }
 
+fn has_contact(line: &str) -> bool {
+    is_address(line) || spells_out_address(line) || !find_phone_numbers(line).is_empty()
+}
+
 fn is_word(word: &str) -> bool {
     WORD_CHARS.contains(&word.chars().count())
         && word.chars().all(|c| c.is_alphanumeric() || c == '-')
@@ -133,7 +151,10 @@ fn words(text: &str) -> String {
     let text = text.split('@').map(str::trim).collect::<Vec<_>>().join("@");
     let mut forms: BTreeMap<&str, usize> = BTreeMap::new();
     for token in text.split_whitespace().filter(|token| !is_address(token)) {
-        for word in token.split(|c: char| !c.is_alphanumeric() && c != '-') {
+        // An unknown glyph spoils its word, rather than dividing it into two false ones.
+        for word in token
+            .split(|c: char| !c.is_alphanumeric() && !['-', REPLACEMENT_CHARACTER].contains(&c))
+        {
             *forms.entry(word.trim_matches('-')).or_default() += 1;
         }
     }
@@ -200,16 +221,17 @@ fn list<'a>(words: impl Iterator<Item = &'a str>) -> String {
 
 /// Returns `line` as an entry may quote it, unless it has an address, a long number or markup.
 fn quotable(line: &str) -> Option<String> {
+    if line.contains(REPLACEMENT_CHARACTER) {
+        return None;
+    }
     let line = clean_line(&line.split_whitespace().collect::<Vec<_>>().join(" "));
     let unspaced = line.replace(' ', "");
     let has_long_number = unspaced
         .split(|c: char| !c.is_ascii_digit())
         .any(|digits| digits.len() > DIGITS_MAX);
     let is_quotable = line.contains(char::is_alphabetic)
-        && !is_address(&line)
-        && !spells_out_address(&line)
+        && !has_contact(&line)
         && !has_long_number
-        && find_phone_numbers(&line).is_empty()
         && check(&line, TextFormat::Markdown).is_ok();
     is_quotable.then_some(line)
 }

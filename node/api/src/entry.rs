@@ -176,6 +176,9 @@ pub struct Entry {
     pub product: Option<Product>,
     /// Time of the last signed change.
     pub updated: Moment,
+    /// Day on which this version of an asset was released, if its publisher states it.
+    #[serde(default)]
+    pub released: Option<Day>,
     /// Licence as an SPDX expression.
     pub licence: Option<UntrustedText>,
     /// Ids of the tasks.

@@ -50,6 +50,7 @@ pub use response::charter::*;
 pub use response::compare::*;
 pub use response::config::*;
 pub use response::costs::*;
+pub use response::county::*;
 pub use response::difference::*;
 pub use response::doctor::*;
 pub use response::fact::*;

@@ -38,6 +38,8 @@ endpoints! {
         TaskRequest => ApiResponse<crate::TaskData>, Route::get("/v1/task");
         /// Lists all tasks, and who has something for each.
         TasksRequest => ApiResponse<crate::TasksData>, Route::get("/v1/tasks");
+        /// Returns who a publisher is, and what it offers and uses.
+        CountyRequest => ApiResponse<crate::CountyData>, Route::get("/v1/counties/{county}");
         /// Returns an entry with its adopters, costs and evaluations.
         ShowRequest => ApiResponse<ShowData>, Route::get("/v1/entries/{county}/{slug}");
         /// Lists the counties that use an entry.
@@ -287,6 +289,21 @@ pub struct TasksRequest {
     /// The county to compare with, which need not be a member. Defaults to our own.
     #[schemars(transform = like("uelzen"))]
     pub like: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct CountyRequest {
+    /// The publisher's slug, municipality code (AGS), name or id. `self` means the local publisher.
+    pub county: String,
+    /// Maximum number of its own entries. Defaults to 20.
+    #[schemars(range(max = 1000))]
+    pub limit: Option<u64>,
+    /// Number of its own entries to skip.
+    #[schemars(range(max = 10_000))]
+    pub offset: u64,
+    /// Language for titles, `de` or `en`.
+    pub lang: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

@@ -13,6 +13,7 @@ pub(super) mod charter;
 pub(super) mod compare;
 pub(super) mod config;
 pub(super) mod costs;
+pub(super) mod county;
 pub(super) mod difference;
 pub(super) mod doctor;
 pub(super) mod fact;

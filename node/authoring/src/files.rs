@@ -12,7 +12,7 @@ use self::remarks::{Remarks, enumerate};
 use file_format::FileFormat;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{DraftText, Problem, ProblemLevel};
-use kreisnetz_entries::draft::{Draft, assigns_password, contains_secret, is_secret_name};
+use kreisnetz_entries::draft::{Draft, assigns_password, is_secret_name, secret_line};
 use kreisnetz_entries::manifest::{FileMode, ManifestFile, hazards};
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::schema;
@@ -114,7 +114,8 @@ pub(crate) fn admit(
 
         let file = hash(folder, path)?.with_mode(mode(input, &name, &start));
         if !public.contains(file.sha256()) {
-            if is_secret_name(&file_name) || contains_secret(&start) {
+            let line = secret_line(&start);
+            if is_secret_name(&file_name) || line.is_some() {
                 if input
                     .allow_secrets
                     .iter()
@@ -122,7 +123,8 @@ pub(crate) fn admit(
                 {
                     remarks.warn("files_allowed", &name);
                 } else {
-                    report(ProblemLevel::Error, "file_secret", "");
+                    let place = line.map_or(name.clone(), |line| format!("{name}:{line}"));
+                    report(ProblemLevel::Error, "file_secret", &place);
                 }
             } else if assigns_password(&start) {
                 remarks.warn("files_password", &name);
@@ -222,7 +224,7 @@ fn inspect(
     Ok(())
 }
 
-fn is_cleanable(format: FileFormat) -> bool {
+pub(crate) fn is_cleanable(format: FileFormat) -> bool {
     matches!(
         format,
         FileFormat::JointPhotographicExpertsGroup

@@ -186,6 +186,7 @@ impl Plan {
                 fields
             });
 
+            let text = |key| Some(change.after.as_ref()?.body()?.text(key)?.to_owned());
             kreisnetz_api::Change {
                 op: change.op(),
                 reference: format!("{county}/{}", change.slug()),
@@ -197,6 +198,8 @@ impl Plan {
                     .as_ref()
                     .map(|entry| entry.digest().to_string()),
                 fields: fields.unwrap_or_default(),
+                licence: text("licence"),
+                version: text("version"),
                 files: files
                     .map(|file| PlannedFile {
                         path: file.path().to_string(),

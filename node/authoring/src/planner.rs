@@ -36,7 +36,7 @@ pub(crate) const MISTAKE: &str = "mistake";
 /// The fields that are never left out because of a problem.
 const ESSENTIAL_FIELDS: [&str; 6] = ["kind", "type", "title", "product", "stage", "mirror"];
 /// The other fields that the author of a shared file has decided.
-const ANSWERED_FIELDS: [&str; 4] = ["files", "licence", "tasks", "version"];
+const ANSWERED_FIELDS: [&str; 5] = ["files", "licence", "summary", "tasks", "version"];
 
 pub(crate) struct Planner<'a> {
     pub(crate) sources: &'a PlanSources,
@@ -260,13 +260,21 @@ impl<'a> Planner<'a> {
         texts: &'t [DraftText],
     ) -> Result<Vec<(Draft, &'t DraftText)>, Failure> {
         let mut drafts = Vec::new();
-        let mut slugs = BTreeMap::new();
+        let mut slugs: BTreeMap<String, &String> = BTreeMap::new();
         for text in texts {
             let slug = match &text.slug {
                 Some(slug) => slug.clone(),
-                None => self
-                    .slug_for(&text.text.parse().unwrap_or_default())?
-                    .to_string(),
+                None => {
+                    // Different files can have one title, or long ones that start alike.
+                    let words = self.slug_words(&text.text.parse().unwrap_or_default());
+                    let is_taken = |slug: &Slug| {
+                        text.is_generated
+                            && slugs
+                                .get(slug.as_str())
+                                .is_some_and(|other| **other != text.path)
+                    };
+                    self.free_slug_except(&words, is_taken)?.to_string()
+                }
             };
             if let Some(other) = slugs.insert(slug.clone(), &text.path) {
                 self.report(
@@ -335,6 +343,10 @@ impl<'a> Planner<'a> {
         }
 
         if input.is_generated {
+            if !draft.is_software() {
+                let warning = self.replacement(draft, &checked);
+                checked.problems.extend(warning);
+            }
             for problem in &mut checked.problems {
                 problem.line = None;
                 problem.column = None;
@@ -345,6 +357,22 @@ impl<'a> Planner<'a> {
         let problems = self.accept(checked);
         self.set.problems.extend(problems);
         Ok(())
+    }
+
+    /// Says which entry a shared document replaces. It may have been chosen only by the file's name.
+    fn replacement(&self, draft: &Draft, checked: &Checked) -> Option<Problem> {
+        let before = checked.before.as_ref()?;
+        if before.manifest()? == checked.entry.as_ref()?.manifest()? {
+            return None;
+        }
+        let (_, title) = before.title()?.best("de")?;
+        let name = format!("{title} ({}/{})", self.own.slug(), before.slug());
+        Some(Problem::with_args(
+            ProblemLevel::Warning,
+            draft.file(),
+            "document_replaces",
+            &[("names", &name)],
+        ))
     }
 
     fn report_differences(&mut self, draft: &Draft, published: &Entry, ours: &Entry) {
@@ -418,8 +446,17 @@ impl<'a> Planner<'a> {
 
     /// Returns an unused slug that is derived from `name`.
     pub(crate) fn free_slug(&self, name: &str) -> Result<Slug, Failure> {
+        self.free_slug_except(name, |_| false)
+    }
+
+    fn free_slug_except(
+        &self,
+        name: &str,
+        is_taken: impl Fn(&Slug) -> bool,
+    ) -> Result<Slug, Failure> {
         for slug in numbered_slugs(name) {
-            if !self.accepted.contains_key(&slug)
+            if !is_taken(&slug)
+                && !self.accepted.contains_key(&slug)
                 && self.previous(&slug).is_none()
                 && !self.is_retired(&slug)?
             {
@@ -565,7 +602,7 @@ fn without_bad_suggestions(
 }
 
 /// Says that `field` is left out because of `problem`.
-fn left_out(problem: &Problem, field: &str) -> [Problem; 2] {
+pub(crate) fn left_out(problem: &Problem, field: &str) -> [Problem; 2] {
     let reason = Problem {
         level: ProblemLevel::Warning,
         ..problem.clone()

@@ -20,7 +20,7 @@ use crate::desk::{
 };
 use crate::form_values::to_values;
 use crate::planner::Planner;
-use crate::share::{document, is_software};
+use crate::share::document;
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_entries::kind::Kind;
@@ -119,13 +119,10 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
 
     fn suggest(&self, name: &str) -> Values {
         let upload = self.uploads.iter().find(|file| file.name() == name);
-        let mut fields = document::suggest(
+        let fields = document::suggest(
             name,
             &upload.and_then(ReceivedFile::read).unwrap_or_default(),
         );
-        if !is_software(&fields) {
-            fields.insert("licence".into(), document::DEFAULT_LICENCE.into());
-        }
         to_values(Kind::Asset, &fields)
     }
 

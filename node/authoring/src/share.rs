@@ -1,27 +1,37 @@
 //! `publish PATH`: shares a checkout, a folder, an archive or any other file as an asset.
 //!
-//! A [`Share`] suggests the fields of a new entry, and the published entry that it may replace. The
-//! author decides both.
+//! The commit gives facts, such as the version and its date. The author makes claims, such as the
+//! summary and the licence, by answering a question or in a `publiccode.yml`. What a [`Share`] guesses
+//! from a README or a licence text only prefills those questions.
 
 pub mod document;
 mod evidence;
+pub mod fields;
+mod release;
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use file_format::{FileFormat, Kind as FormatKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_api::{DraftText, File, Problem, ProblemLevel};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
 use kreisnetz_entries::encoding::decode;
 use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::manifest::FileMode;
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
-use kreisnetz_entries::text;
-use kreisnetz_entries::vocabulary::{AssetType, MAIN_ROLES};
+use kreisnetz_entries::vocabulary::AssetType;
+use kreisnetz_entries::{readme, text};
 use kreisnetz_home::{Home, io_failure};
+use kreisnetz_identity::Digest;
 use toml::{Table, Value, toml};
 
+use self::fields::{
+    fields_of, is_fit, is_main, is_software, path_of, report_unfit, take_list, text_of,
+};
 use crate::files::git::{self, Checkout};
+use crate::files::is_cleanable;
 use crate::files::remarks::{Remarks, enumerate};
 use crate::files::staging::stage_only;
 use crate::files::tree::Tree;
@@ -42,6 +52,11 @@ const PACKAGES: &[&str] = &[
 const NOTES_CHARS_MAX: usize = 2000;
 /// Number of bytes at the start of a picture by which its format is recognised.
 const FORMAT_BYTES: u64 = 64 << 10;
+/// Maximum size of a licence file that is compared with the published one.
+const COMPARED_BYTES_MAX: u64 = 16 << 20;
+const README_PICTURES_MAX: usize = 2;
+/// The label by which the next release tells the README's pictures from those that the author chose.
+const README_LABEL: &str = "Bild aus der README";
 
 /// A file or a folder that is to be shared.
 #[derive(Debug)]
@@ -56,17 +71,19 @@ pub struct Share {
     tree: Option<Tree>,
 }
 
-/// What the author says about it.
-#[derive(Debug)]
-pub struct Description {
-    pub title: String,
-    /// A value of the vocabulary `asset-type`.
-    pub asset_type: String,
-    /// The id of its main task.
-    pub task: String,
-    /// An SPDX expression, or `None` if no rights are granted.
-    pub licence: Option<String>,
-    pub version: Option<String>,
+/// What the name and the files say about a [`Share`].
+#[derive(Debug, Default)]
+pub struct Evidence {
+    /// The fields that its `publiccode.yml` states.
+    pub stated: Table,
+    /// The suggested answers.
+    pub guessed: Table,
+    /// The title inside a document.
+    pub heading: Option<String>,
+    /// A summary that is not German, as a help for writing one.
+    pub foreign_summary: Option<String>,
+    /// The name by which an earlier release is found. It need not be fit for a title.
+    name: String,
 }
 
 impl Share {
@@ -141,8 +158,7 @@ impl Share {
         }
         let checkout = Checkout::open(home, folder)?;
         Ok(checkout.is_some_and(|checkout| {
-            checkout.file_at(&checkout.commit, name).is_some()
-                || home.as_user(folder, || git::is_top(folder))
+            checkout.file(name).is_some() || home.as_user(folder, || git::is_top(folder))
         }))
     }
 
@@ -157,6 +173,13 @@ impl Share {
     fn files(&self) -> impl Iterator<Item = &str> {
         let files = self.tree.iter().flat_map(Tree::files);
         files.map(|file| file.path().as_str())
+    }
+
+    /// Returns the path of the README. A link to it has no text of its own.
+    fn readme(&self) -> Option<&str> {
+        let files = self.tree.iter().flat_map(Tree::files);
+        let texts = files.filter(|file| !matches!(file.mode(), FileMode::Link(_)));
+        readme::pick(texts.map(|file| file.path().as_str()))
     }
 
     fn visible_files(&self) -> impl Iterator<Item = &str> {
@@ -215,110 +238,202 @@ impl Share {
             .min_by_key(|name| (name.len(), *name))
     }
 
-    /// Returns the licence that all licence files name. If they differ, only the author knows
-    /// whether they are alternatives or cover different parts.
-    fn licence(&self) -> Option<String> {
-        let is_licence = |name: &str| {
-            ["licen", "copying", "lizenz"]
-                .iter()
-                .any(|start| name.starts_with(start))
+    /// Returns the names and texts of the licence files: the folder's own, or else its repository's.
+    fn licence_texts(&self) -> Vec<(String, String)> {
+        let own: Vec<_> = self
+            .files()
+            .filter(|path| is_licence(path))
+            .map(|name| (name.to_owned(), self.read(name).unwrap_or_default()))
+            .collect();
+        match &self.checkout {
+            Some(checkout) if own.is_empty() => checkout.texts_at_top(is_licence),
+            _ => own,
+        }
+    }
+
+    pub fn has_licence_text(&self) -> bool {
+        !self.licence_texts().is_empty()
+    }
+
+    /// Whether the files that `is_wanted` are the same here as among the `published` ones.
+    fn has_same(&self, published: &[File], is_wanted: fn(&str) -> bool) -> bool {
+        let digest = |path| {
+            let bytes = self.tree.as_ref()?.read(path, COMPARED_BYTES_MAX)?;
+            Some(Digest::of(&bytes).to_string())
         };
-        let mut named = self
-            .top_files(is_licence)
-            .map(|name| evidence::licence(&self.read(name)?));
-        let first = named.next()??;
-        named
-            .all(|other| other.as_ref() == Some(&first))
-            .then_some(first)
+        let ours: BTreeMap<_, _> = self
+            .files()
+            .filter(|path| is_wanted(path))
+            .map(|path| (path, digest(path)))
+            .collect();
+        let theirs: BTreeMap<_, _> = published
+            .iter()
+            .map(|file| (file.path.as_untrusted(), Some(file.sha256.clone())))
+            .filter(|(path, _)| is_wanted(path))
+            .collect();
+        ours == theirs
+    }
+
+    /// Whether the next release of software can do without the question for its licence. That is then
+    /// the `stated` one, or else the one from `before`.
+    ///
+    /// `published` are the files of the last release, if their list could be had.
+    pub fn settles_licence(
+        &self,
+        stated: Option<&str>,
+        before: Option<&str>,
+        published: Option<&[File]>,
+    ) -> bool {
+        let is_unchanged = |is_wanted: fn(&str) -> bool| {
+            published.is_some_and(|files| self.has_same(files, is_wanted))
+        };
+        if stated.is_some() && stated != before {
+            // If the file has not changed, its licence is not new: the author has overruled it.
+            return !is_unchanged(is_publiccode);
+        }
+        // Without any file that names the licence, a change would go unnoticed.
+        let is_backed = before.is_none() || stated.is_some() || self.files().any(is_licence);
+        is_backed && is_unchanged(is_licence)
     }
 
     fn read(&self, name: &str) -> Option<String> {
         let bytes = self.tree.as_ref()?.read(name, DRAFT_BYTES_MAX as u64)?;
-        decode(&bytes).ok()
+        Some(decode(&bytes).unwrap_or_else(|_| git::decode_leniently(&bytes)))
     }
 
-    /// Converts a version of the folder's `publiccode.yml`.
-    fn convert(&self, name: &str, bytes: &[u8]) -> Result<Publiccode, Failure> {
-        let format_of = |path: &str| {
-            let start = self.tree.as_ref()?.read(path, FORMAT_BYTES)?;
-            Some(FileFormat::from_bytes(start))
-        };
-        let mut read = Publiccode::read_with(name, bytes, &format_of)?;
-        let fields = &mut read.fields;
-        // A county's entry needs a German summary. The English one is a start for that.
-        if let Some(summary) = fields.get_mut("summary")
-            && summary.get("de").is_none()
-            && let Some(english) = summary.get("en")
-        {
-            *summary = english.clone();
-        }
-        // An empty list removes the pictures that an earlier version of the file had.
-        fields.entry("files").or_insert(Value::Array(Vec::new()));
-        Ok(read)
+    fn format_of(&self, path: &str) -> Option<FileFormat> {
+        let start = self.tree.as_ref()?.read(path, FORMAT_BYTES)?;
+        Some(FileFormat::from_bytes(start))
     }
 
     fn has_file(&self, path: &str) -> bool {
         self.files().any(|file| file == path)
     }
 
-    /// Returns the fields that the name, the text, the tag, `publiccode.yml`, README and licence suggest.
-    pub fn suggest(&self, problems: &mut Vec<Problem>) -> Table {
-        if self.tree.is_none() && !self.looks_like_software() {
-            // Publishing reports why a file cannot be read.
-            let file = self
-                .home
-                .as_user(&self.path, || open_beneath(self.parent(), &self.name));
-            let reading = file
-                .ok()
-                .and_then(|file| kreisnetz_extract::read(&self.name, file).ok()?);
-            return document::suggest(&self.name, &reading.unwrap_or_default());
-        }
+    pub const fn is_checkout(&self) -> bool {
+        self.checkout.is_some()
+    }
 
-        let mut fields = Table::new();
-        if let Some(name) = self.top_file(is_publiccode) {
-            match self.convert(name, self.read(name).unwrap_or_default().as_bytes()) {
-                Ok(described) => {
-                    fields = described.fields;
-                    problems.extend(described.problems);
-                }
-                Err(_) => problems.push(Problem::with_args(
-                    ProblemLevel::Warning,
-                    name,
-                    "publiccode_unused",
-                    &[],
-                )),
-            }
-        }
-        let mut suggest = |key: &str, value: Option<String>| {
-            if let Some(value) = value {
-                fields.entry(key).or_insert(value.into());
-            }
-        };
+    fn is_top(&self) -> bool {
+        self.home.as_user(&self.path, || git::is_top(&self.path))
+    }
 
-        let mut stem = if self.tree.is_some() {
+    fn stem(&self) -> &str {
+        if self.tree.is_some() {
             &self.name
         } else {
             evidence::without_extension(&self.name)
-        };
-        if self.looks_like_software() {
-            let readme = self
-                .top_file(|name| name.starts_with("readme"))
-                .and_then(|name| self.read(name));
-            let (title, summary) = evidence::title_and_summary(&readme.unwrap_or_default());
-            let (name, version) = evidence::split_version(stem);
-            stem = name;
-            suggest("type", Some(AssetType::Software.value().to_owned()));
-            suggest("title", title);
-            suggest("summary", summary);
-            suggest("version", version.map(str::to_owned));
-            suggest("licence", self.licence());
         }
-        suggest("title", Some(evidence::title_of_name(stem)));
+    }
 
-        if let Some(checkout) = &self.checkout {
-            set_release(&mut fields, checkout);
+    /// Reads the document, or the `publiccode.yml`, README and licence of a folder.
+    pub fn evidence(&self, problems: &mut Vec<Problem>) -> Evidence {
+        let mut found = if self.looks_like_software() {
+            self.software_evidence(problems)
+        } else {
+            self.document_evidence()
+        };
+        // An entry cannot do without a title.
+        if !found.guessed.contains_key("title") {
+            report_unfit(&self.label, "title", &found.name, problems);
+            let asset_type = text_of(&found.guessed, "type").and_then(AssetType::from_value);
+            let title = asset_type.unwrap_or(AssetType::Document).label("de");
+            found.guessed.insert("title".into(), title.into());
         }
-        fields
+        found
+    }
+
+    fn document_evidence(&self) -> Evidence {
+        let mut found = Evidence {
+            name: evidence::title_of_name(self.stem()),
+            ..Evidence::default()
+        };
+        if self.tree.is_some() {
+            evidence::suggest(&mut found.guessed, "title", evidence::title(&found.name));
+            return found;
+        }
+
+        // Publishing reports why a file cannot be read.
+        let file = self
+            .home
+            .as_user(&self.path, || open_beneath(self.parent(), &self.name));
+        let reading = file
+            .ok()
+            .and_then(|file| kreisnetz_extract::read(&self.name, file).ok()?)
+            .unwrap_or_default();
+        found.guessed = document::suggest(&self.name, &reading);
+        found.heading = reading.title.as_deref().and_then(evidence::title);
+        found
+    }
+
+    fn software_evidence(&self, problems: &mut Vec<Problem>) -> Evidence {
+        let mut stated = self.read_publiccode(problems);
+        let readme = self.readme().and_then(|name| self.read(name));
+        let (heading, sentence) = evidence::title_and_summary(&readme.unwrap_or_default());
+        let (stem, _) = evidence::split_version(self.stem());
+        let name = text_of(&stated, "title")
+            .map(str::to_owned)
+            .or(heading)
+            .unwrap_or_else(|| evidence::title_of_name(stem));
+        // In a file without German, the name may be English too, and must not replace a German title.
+        if text_of(&stated, "summary").is_none()
+            && let Some(Value::Table(titles)) = stated.get_mut("title")
+        {
+            titles.remove("de");
+        }
+
+        let english = stated
+            .get("summary")
+            .and_then(|texts| texts.get("en")?.as_str());
+        let (summary, foreign_summary) = match sentence {
+            Some(sentence) if evidence::is_german(&sentence) => (Some(sentence), None),
+            other => (None, english.map(str::to_owned).or(other)),
+        };
+        let origin = self.checkout.as_ref().and_then(Checkout::origin);
+        let mut guessed = Table::new();
+        for (key, value) in [
+            ("type", Some(AssetType::Software.value().to_owned())),
+            ("title", evidence::title(&name)),
+            ("summary", summary),
+            ("licence", evidence::licence_of_files(&self.licence_texts())),
+            (
+                "repository",
+                origin.as_deref().and_then(evidence::web_address),
+            ),
+        ] {
+            evidence::suggest(&mut guessed, key, value);
+        }
+        Evidence {
+            stated,
+            guessed,
+            heading: None,
+            foreign_summary,
+            name,
+        }
+    }
+
+    fn read_publiccode(&self, problems: &mut Vec<Problem>) -> Table {
+        let Some(name) = self.top_file(is_publiccode) else {
+            return Table::new();
+        };
+        let text = self.read(name).unwrap_or_default();
+        let Ok(mut read) =
+            Publiccode::read_with(name, text.as_bytes(), &|path| self.format_of(path))
+        else {
+            problems.push(Problem::with_args(
+                ProblemLevel::Warning,
+                name,
+                "publiccode_unused",
+                &[],
+            ));
+            return Table::new();
+        };
+        problems.extend(read.problems);
+        // Authors forget to update version and date, and the file itself names no type of asset.
+        for key in ["version", "released", "type"] {
+            read.fields.remove(key);
+        }
+        read.fields
     }
 
     /// Returns the one of our `assets` that this is probably a new version of. A `title` that the author
@@ -326,7 +441,7 @@ impl Share {
     pub fn predecessor<'a>(
         &self,
         assets: &'a [DraftText],
-        suggested: &Table,
+        found: &Evidence,
         title: Option<&str>,
     ) -> Option<&'a DraftText> {
         let only = |is_match: &dyn Fn(&DraftText, &Table) -> bool| {
@@ -342,7 +457,7 @@ impl Share {
                 let had_name = asset.slug == Some(stem(name)) && stem(present) != stem(name);
                 let has_name = had_name || present.to_lowercase() == name.trim().to_lowercase();
                 // A concept does not replace the program of the same name.
-                let is_same_sort = is_software(fields) == is_software(suggested)
+                let is_same_sort = is_software(fields) == is_software(&found.guessed)
                     || self.is_main_file_of(fields)
                     || (title.is_some() && !has_extension(&self.name, DOCUMENTS));
                 has_name && is_same_sort
@@ -353,9 +468,17 @@ impl Share {
         }
 
         let checkout = self.checkout.as_ref();
-        let is_top = self.home.as_user(&self.path, || git::is_top(&self.path));
+        let is_top = self.is_top();
+        let repository =
+            text_of(&found.stated, "repository").or(text_of(&found.guessed, "repository"));
+        let has_repository =
+            |fields: &Table| repository.is_some() && text_of(fields, "repository") == repository;
         only(&|_, fields| self.is_main_file_of(fields) && !is_software(fields))
-            .or_else(|| named(text_of(suggested, "title")?))
+            .or_else(|| named(&found.name))
+            // A shallow clone lacks the commit of the last release.
+            .or_else(|| {
+                only(&|asset, fields| is_top && asset.commit.is_some() && has_repository(fields))
+            })
             // Many repositories keep the README of their template.
             .filter(|asset| {
                 !checkout
@@ -381,90 +504,153 @@ impl Share {
         files.any(|file| is_main(file) && path_of(file) == self.name)
     }
 
-    /// Returns the fields of the entry `earlier` for this release. What its author has edited stays.
-    pub fn continued(&self, earlier: &DraftText, suggested: &Table) -> Table {
-        let mut fields = fields_of(earlier);
-        let commit = self.checkout.as_ref().map(|checkout| &checkout.commit);
-        if commit.is_some() && commit == earlier.commit.as_ref() && !self.has_tag() {
-            return fields;
+    /// Returns the commit's tags that name a version of this folder, each with that version.
+    fn version_tags(&self, checkout: &Checkout) -> Vec<(String, String)> {
+        let origin = checkout.origin().unwrap_or_default();
+        let mut names = vec![self.name.as_str()];
+        // A clone may lie in a folder of any name.
+        if self.is_top() {
+            names.extend(origin.trim_end_matches(".git").rsplit(['/', ':']).next());
         }
+        let tags = checkout.tags().into_iter().filter_map(|tag| {
+            let version = names
+                .iter()
+                .find_map(|name| release::version_of_tag(&tag, name))?
+                .to_owned();
+            Some((tag, version))
+        });
+        tags.collect()
+    }
 
-        if let Some(version) = text_of(suggested, "version")
-            && set_version(&mut fields, version)
+    /// Returns the versions that the commit or the name gives. Among several, the author has to choose.
+    pub fn versions(&self, earlier: Option<&DraftText>) -> Vec<String> {
+        let Some(checkout) = &self.checkout else {
+            return match evidence::split_version(self.stem()) {
+                (_, Some(version)) if self.looks_like_software() && is_fit("version", version) => {
+                    vec![version.to_owned()]
+                }
+                _ => Vec::new(),
+            };
+        };
+
+        let mut versions = Vec::new();
+        for (_, version) in self.version_tags(checkout) {
+            if !versions.contains(&version) {
+                versions.push(version);
+            }
+        }
+        // A commit that is published again keeps the name that its author gave it.
+        if let Some(earlier) = earlier
+            && earlier.commit.as_ref() == Some(&checkout.commit)
+            && let Some(published) = text_of(&fields_of(earlier), "version")
+            && (versions.is_empty() || versions.iter().any(|version| version == published))
         {
-            for key in ["release_notes", "released"] {
-                if let Some(value) = suggested.get(key) {
-                    fields.insert(key.into(), value.clone());
+            return vec![published.to_owned()];
+        }
+        if versions.is_empty() {
+            versions.push(format!("git-{:.8}", checkout.commit));
+        }
+        versions
+    }
+
+    /// Sets the `version` with its date and its notes.
+    pub fn set_release(&self, fields: &mut Table, version: &str, problems: &mut Vec<Problem>) {
+        // The author may have corrected the notes of the published version.
+        if text_of(fields, "version") != Some(version) {
+            fields.insert("version".into(), version.into());
+            fields.remove("released");
+            fields.remove("release_notes");
+            if let Some(notes) = self.notes(version, problems) {
+                fields.insert("release_notes".into(), notes.into());
+            }
+        }
+        if let Some(date) = self.checkout.as_ref().and_then(Checkout::date) {
+            fields.insert("released".into(), date.to_string().into());
+        }
+    }
+
+    /// Returns the notes for `version` from a changelog, or else from its tag.
+    fn notes(&self, version: &str, problems: &mut Vec<Problem>) -> Option<String> {
+        let mut sources = Vec::new();
+        for name in self.top_files(release::is_changelog) {
+            let notes = self
+                .read(name)
+                .and_then(|text| release::notes(&text, version));
+            sources.push((name.to_owned(), notes));
+        }
+        if let Some(checkout) = &self.checkout {
+            for (tag, named) in self.version_tags(checkout) {
+                if named == version || tag == version {
+                    let message = checkout.tag_message(&tag);
+                    sources.push((tag, message));
                 }
             }
         }
-        for (key, value) in self.changes_of_publiccode(earlier).unwrap_or_default() {
-            match (key.as_str(), value) {
-                ("version" | "released", _) => {}
-                ("files", Value::Array(pictures)) => {
-                    let mut files = take_list(&mut fields, "files");
-                    files.retain(|file| !path_of(file).starts_with(PICTURE_COPIES));
-                    files.extend(pictures);
-                    fields.insert(key, files.into());
-                }
-                (_, value) => drop(fields.insert(key, value)),
+
+        for (source, notes) in sources {
+            let notes = text::clean_paragraphs(&notes.unwrap_or_default());
+            let notes = text::shorten(&notes, NOTES_CHARS_MAX);
+            if is_fit("release_notes", &notes) {
+                return Some(notes);
+            }
+            if !notes.is_empty() {
+                report_unfit(&source, "release_notes", &notes, problems);
             }
         }
-        fields
+        None
     }
 
-    fn has_tag(&self) -> bool {
-        self.checkout
-            .as_ref()
-            .and_then(Checkout::describe)
-            .is_some()
-    }
-
-    /// Returns the fields that `publiccode.yml` has changed since the commit of `earlier`, if git has that.
-    fn changes_of_publiccode(&self, earlier: &DraftText) -> Option<Table> {
-        let name = self.top_file(is_publiccode)?;
-        let old = self
-            .checkout
-            .as_ref()?
-            .file_at(earlier.commit.as_ref()?, name)?;
-        let old = self.convert(name, &old).ok()?.fields;
-        let mut new = self.convert(name, self.read(name)?.as_bytes()).ok()?.fields;
-        new.retain(|key, value| old.get(key) != Some(value));
-        Some(new)
-    }
-
-    /// Returns the draft with `fields` and `description` that replaces `earlier`.
+    /// Returns the draft with `fields` and these files that replaces `earlier`.
+    ///
+    /// # Errors
+    ///
+    /// `import_invalid` if software has several main files, and this is none of them.
     pub fn draft(
         &self,
         mut fields: Table,
-        description: &Description,
         earlier: Option<&DraftText>,
-    ) -> DraftText {
+    ) -> Result<DraftText, Failure> {
         fields.insert("kind".into(), Kind::Asset.name().into());
-        fields.insert("type".into(), description.asset_type.as_str().into());
-        // The present title may have a translation.
-        if text_of(&fields, "title") != Some(&description.title) {
-            fields.insert("title".into(), description.title.as_str().into());
+        self.set_main_file(&mut fields)?;
+        if self.tree.is_some() && is_software(&fields) {
+            self.set_pictures(&mut fields);
         }
-        match &description.licence {
-            Some(licence) => fields.insert("licence".into(), licence.as_str().into()),
-            None => fields.remove("licence"),
-        };
-        if let Some(version) = &description.version {
-            set_version(&mut fields, version);
-        }
-        set_main_task(&mut fields, &description.task);
-        self.set_main_file(&mut fields);
 
         let earlier = earlier.cloned().unwrap_or_default();
-        DraftText {
+        Ok(DraftText {
             path: self.label.clone(),
             slug: earlier.slug,
             based_on: earlier.based_on,
             text: fields.to_string(),
             is_generated: true,
             ..DraftText::default()
+        })
+    }
+
+    /// Lists the README's first pictures, unless the author has chosen some.
+    fn set_pictures(&self, fields: &mut Table) {
+        let has = |file: &Value, key, text| file.get(key).and_then(Value::as_str) == Some(text);
+        let mut files = take_list(fields, "files");
+        files.retain(|file| !has(file, "label", README_LABEL));
+        let has_chosen = files
+            .iter()
+            .any(|file| has(file, "role", "screenshot") || has(file, "role", "logo"));
+
+        if !has_chosen && let Some(name) = self.readme() {
+            let paths = evidence::pictures(name, &self.read(name).unwrap_or_default());
+            let shown = paths
+                .into_iter()
+                .filter(|path| self.format_of(path).is_some_and(is_cleanable));
+            for path in shown.take(README_PICTURES_MAX) {
+                let role = if path.to_lowercase().contains("logo") {
+                    "logo"
+                } else {
+                    "screenshot"
+                };
+                files.push(toml! { path = path role = role label = README_LABEL }.into());
+            }
         }
+        fields.insert("files".into(), files.into());
     }
 
     /// Returns the folder from which the entry's paths count, and the path of this in it.
@@ -477,13 +663,23 @@ impl Share {
     }
 
     /// Lists this in `fields`, in place of the earlier main file.
-    fn set_main_file(&self, fields: &mut Table) {
+    fn set_main_file(&self, fields: &mut Table) -> Result<(), Failure> {
         let (_, path) = self.listing(fields);
         let mut files = take_list(fields, "files");
         if !files.iter().any(|file| path_of(file) == path) {
-            // Of several documents, nothing tells which one is outdated.
-            if is_software(fields) || files.iter().filter(|file| is_main(file)).count() == 1 {
+            // Of several main files, nothing tells which one is outdated. Documents can all stay, but a
+            // package must neither vanish nor pass for the new version.
+            let main: Vec<&str> = files
+                .iter()
+                .filter(|file| is_main(file))
+                .map(path_of)
+                .collect();
+            if main.len() <= 1 {
                 files.retain(|file| !is_main(file));
+            } else if is_software(fields) {
+                return Err(Failure::new(ErrorCode::ImportInvalid)
+                    .detail("packages")
+                    .with("names", main.join(", ")));
             }
             files.insert(0, toml! { path = path role = "main" }.into());
         }
@@ -496,6 +692,7 @@ impl Share {
             });
         }
         fields.insert("files".into(), files.into());
+        Ok(())
     }
 
     /// Copies the files for `draft` to the folder `target`. Returns problems that name those left out.
@@ -509,47 +706,15 @@ impl Share {
     }
 }
 
-/// Takes the version and its notes from the tag. Without any version, the commit names the release.
-fn set_release(fields: &mut Table, checkout: &Checkout) {
-    let Some(tag) = checkout.describe() else {
-        fields
-            .entry("version")
-            .or_insert(format!("git-{:.8}", checkout.commit).into());
-        return;
-    };
-    set_version(fields, evidence::version_of_tag(&tag));
-    let notes = text::normalise(&checkout.tag_message(&tag).unwrap_or_default());
-    if !notes.is_empty() {
-        fields.insert(
-            "release_notes".into(),
-            text::shorten(&notes, NOTES_CHARS_MAX).into(),
-        );
+/// Whether `path` is a licence file at the top, or in the folder that the REUSE standard has for them.
+fn is_licence(path: &str) -> bool {
+    let path = path.to_lowercase();
+    match path.split_once('/') {
+        Some((folder, _)) => folder == "licenses",
+        None => ["licen", "copying", "lizenz"]
+            .iter()
+            .any(|word| path.contains(word)),
     }
-}
-
-/// Sets `version`, and on a change removes `release_notes` and `released`. Returns whether it is new.
-fn set_version(fields: &mut Table, version: &str) -> bool {
-    if text_of(fields, "version") == Some(version) {
-        return false;
-    }
-    fields.insert("version".into(), version.into());
-    fields.remove("release_notes");
-    fields.remove("released");
-    true
-}
-
-pub fn fields_of(draft: &DraftText) -> Table {
-    draft.text.parse().unwrap_or_default()
-}
-
-/// Returns a field's text: the German one of several, or the first of a list.
-pub fn text_of<'a>(fields: &'a Table, key: &str) -> Option<&'a str> {
-    let value = fields.get(key)?;
-    value.get("de").or(value.get(0)).unwrap_or(value).as_str()
-}
-
-pub fn is_software(fields: &Table) -> bool {
-    text_of(fields, "type") == Some(AssetType::Software.value())
 }
 
 fn is_publiccode(name: &str) -> bool {
@@ -559,33 +724,4 @@ fn is_publiccode(name: &str) -> bool {
 fn has_extension(path: &str, extensions: &[&str]) -> bool {
     path.rsplit_once('.')
         .is_some_and(|(_, extension)| extensions.contains(&extension.to_lowercase().as_str()))
-}
-
-fn path_of(file: &Value) -> &str {
-    file.get("path").and_then(Value::as_str).unwrap_or_default()
-}
-
-fn is_main(file: &Value) -> bool {
-    file.get("role")
-        .and_then(Value::as_str)
-        .is_some_and(|role| MAIN_ROLES.contains(&role))
-}
-
-/// Replaces the first task in `fields` with `task`, unless that is already listed.
-fn set_main_task(fields: &mut Table, task: &str) {
-    let mut tasks = take_list(fields, "tasks");
-    let task = Value::from(task);
-    if tasks.is_empty() {
-        tasks.push(task);
-    } else if !tasks.contains(&task) {
-        tasks[0] = task;
-    }
-    fields.insert("tasks".into(), tasks.into());
-}
-
-fn take_list(fields: &mut Table, key: &str) -> Vec<Value> {
-    match fields.remove(key) {
-        Some(Value::Array(items)) => items,
-        _ => Vec::new(),
-    }
 }

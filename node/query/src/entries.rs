@@ -7,6 +7,7 @@ pub(crate) mod difference;
 pub(crate) mod gate;
 pub(crate) mod json;
 pub(crate) mod pictures;
+mod readme;
 pub(crate) mod recalls;
 pub(crate) mod releases;
 pub(crate) mod show;

@@ -18,12 +18,15 @@ mod solutions;
 mod sources;
 
 pub use entries::gate::{PermittedAsset, Requester};
-pub use entries::pictures::{GALLERY_FILE, Gallery, Picture, PictureRole, PictureSource};
+pub use entries::pictures::{
+    GALLERY_FILE, Gallery, MANIFEST_FILE, Picture, PictureRole, PictureSource, README_FILE,
+};
 pub use exports::public::{Offer, PublicView, PublicViews};
 pub use monitoring::status::{StatusContext, foreign_heads};
 pub use network::admission::vouch_items;
 pub use news::inbox::READ_IDS_KEY;
 pub use resolve::naming_failure;
+pub use solutions::start_page::StartData;
 pub use solutions::tasks::suggest_task;
 pub use sources::context::{Context, Query};
 pub use sources::home_view::HomeView;

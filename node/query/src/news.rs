@@ -3,4 +3,5 @@
 pub(crate) mod inbox;
 pub(crate) mod notices;
 pub(crate) mod overview;
+pub(crate) mod questions;
 pub(crate) mod warnings;

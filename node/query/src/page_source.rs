@@ -3,13 +3,13 @@
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResult, CompareData, CompareRequest, Entry, OverviewData, OverviewRequest, PublisherData,
-    PublisherRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest,
+    ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, OverviewData,
+    OverviewRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest,
     UntrustedText,
 };
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
 
-use crate::{Context, Gallery, Query, QueryView};
+use crate::{Context, Gallery, Query, QueryView, StartData};
 
 /// The data source for rendering one page. It reads from a single snapshot and returns the same
 /// errors as the control API.
@@ -29,20 +29,13 @@ pub trait PageSource {
     fn add_details(&self, items: &mut [InboxItem], language: Language) -> Result<(), Failure>;
     /// Equivalent to `kreisnetz compare`.
     fn compare(&self, request: &CompareRequest) -> ApiResult<CompareData>;
-    /// Equivalent to `kreisnetz show COUNTY --versions`.
-    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData>;
+    /// Equivalent to `kreisnetz show COUNTY`.
+    fn county(&self, request: &CountyRequest) -> ApiResult<CountyData>;
     /// Equivalent to `kreisnetz status`.
     fn status(&self, request: &StatusRequest) -> ApiResult<StatusData>;
 
-    /// Returns up to `limit` open requests, newest first and one per county.
-    fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure>;
-    /// Returns up to `limit` solutions that a member uses or plans to use.
-    fn uses(
-        &self,
-        publisher: &str,
-        limit: usize,
-        language: Language,
-    ) -> Result<kreisnetz_api::Uses, Failure>;
+    /// Returns what the start page shows.
+    fn start(&self, language: Language) -> Result<StartData, Failure>;
     /// Returns the stored pictures of an entry. `publisher` is a publisher id.
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery;
     /// Returns the URL of another publisher's public page. Only the public page needs it.
@@ -111,7 +104,7 @@ impl PageSource for Context<'_> {
         request.run(self)
     }
 
-    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData> {
+    fn county(&self, request: &CountyRequest) -> ApiResult<CountyData> {
         request.run(self)
     }
 
@@ -119,18 +112,8 @@ impl PageSource for Context<'_> {
         request.run(self)
     }
 
-    fn open_requests(&self, limit: usize, language: Language) -> Result<Vec<Entry>, Failure> {
-        self.catalogs.open_requests(limit, language.tag())
-    }
-
-    fn uses(
-        &self,
-        publisher: &str,
-        limit: usize,
-        language: Language,
-    ) -> Result<kreisnetz_api::Uses, Failure> {
-        self.catalogs
-            .describe_uses(publisher, limit, language.tag())
+    fn start(&self, language: Language) -> Result<StartData, Failure> {
+        self.catalogs.start(language.tag())
     }
 
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery {

@@ -15,7 +15,12 @@ use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
-use kreisnetz_api::{ApiResponse, ApiResult, SearchData, SearchHit, SearchRequest, UntrustedText};
+use kreisnetz_api::{
+    ApiResponse, ApiResult, CountyRequest, Offers, Programme, SearchData, SearchHit, SearchRequest,
+    UntrustedText,
+};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema::{self, Listing};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
@@ -24,8 +29,10 @@ use kreisnetz_search::original_spelling;
 
 use self::order::{Order, Ranked, Ranker};
 use self::selection::Selector;
+use crate::resolve::ResolvedEntry;
 use crate::search::filters::{Filters, PUBLISHER, bounded};
 use crate::search::index::WordMatches;
+use crate::solutions::availability;
 use crate::solutions::tasks::suggest_task;
 use crate::{Context, QueryView};
 
@@ -153,6 +160,42 @@ impl QueryView {
         Ok(selector.select(candidates).hits.len() as u64)
     }
 
+    /// Lists what the publisher `id` has made, offers or asks.
+    pub(crate) fn offers(
+        &self,
+        id: PublisherId,
+        request: &CountyRequest,
+    ) -> Result<Offers, Failure> {
+        let limit = bounded("--limit", request.limit.unwrap_or(DEFAULT_LIMIT), HITS_MAX)?;
+        let offset = bounded("--offset", request.offset, OFFSET_MAX)?;
+
+        let today = self.today();
+        let recalled = self.recalled_rows()?;
+        let candidates = self.listed(&recalled, |row| {
+            *row.publisher() == id
+                && row.mirror.is_none()
+                && row
+                    .kind
+                    .is_none_or(|kind| schema::of(kind).listing >= Listing::Publisher)
+                && row.expires.is_none_or(|last| last >= today)
+        });
+        let reusable = candidates
+            .iter()
+            .filter(|one| availability::is_on_offer(one.row));
+
+        let ranked = Ranker::new(self, Order::Relevance, false).rank(&candidates);
+        let page: Vec<_> = ranked.into_iter().skip(offset).take(limit).collect();
+        let style = Style {
+            lang: request.lang.as_deref(),
+            ..Style::default()
+        };
+        Ok(Offers {
+            total: candidates.len() as u64,
+            reusable: reusable.count() as u64,
+            items: self.hits(&page, request.offset + 1, style)?,
+        })
+    }
+
     /// Describes the first `limit` solutions of `rows`, in the order of a list.
     pub(crate) fn best_of<'a>(
         &'a self,
@@ -211,15 +254,42 @@ impl QueryView {
             }
             hits.push(SearchHit {
                 in_document,
-                usage: self.usage(&found, style.lang.unwrap_or("en"))?,
-                entry: self.item(&found, style.lang),
-                rank,
                 score: one.score(),
                 snippet: snippet.as_ref().map(|snippet| snippet.text.as_str().into()),
                 marks: snippet.map(|snippet| snippet.matches).unwrap_or_default(),
+                ..self.list_row(&found, rank, style.lang.unwrap_or("en"))?
             });
         }
         Ok(hits)
+    }
+
+    /// Describes `found` for a list without words.
+    pub(crate) fn list_row(
+        &self,
+        found: &ResolvedEntry<'_>,
+        rank: u64,
+        lang: &str,
+    ) -> Result<SearchHit, Failure> {
+        let mut programme = None;
+        if found.entry.kind() == Some(Kind::Programme)
+            && let Some(body) = found.entry.body()
+        {
+            let results = self.related(&self.solutions().of_entry(&found.subject()), lang)?;
+            programme = Some(Programme {
+                body: self.body(body),
+                results: results.len() as u64,
+            });
+        }
+        Ok(SearchHit {
+            entry: self.item(found, Some(lang)),
+            usage: self.usage(found, lang)?,
+            programme,
+            rank,
+            score: 0.0,
+            snippet: None,
+            marks: Vec::new(),
+            in_document: Vec::new(),
+        })
     }
 }
 

@@ -328,6 +328,10 @@ pub(super) fn render(
         out += &preview::render(published, has_values, screen);
     }
 
+    // With `--yes`, no preview has said so.
+    if has_values && data.licence.is_none() {
+        out += &facts(screen, licence_fact(data, screen).as_slice());
+    }
     out.push_str(&undo(screen, published.undo.as_deref()));
 
     if data.to.is_none() && data.total_bytes > 0 && !data.earlier.is_empty() {
@@ -374,9 +378,7 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
         let text = screen.language.text("adopt-offered-what", &msg_args);
         rows.push(Fact::new(screen, "adopt-offered", text));
     }
-    if let Some(licence) = &data.licence {
-        rows.push(Fact::new(screen, "adopt-licence", licence.as_untrusted()));
-    }
+    rows.extend(licence_fact(data, screen));
     if let Some(needs) = &data.needs {
         rows.push(Fact::new(screen, "adopt-needs", needs.as_untrusted()));
     }
@@ -389,6 +391,16 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
     }
 
     text + &facts(screen, &rows)
+}
+
+/// Names the licence, or says that the files have none.
+fn licence_fact(data: &AdoptData, screen: &Screen) -> Option<Fact> {
+    let text = match &data.licence {
+        Some(licence) => terminal::line(licence.as_untrusted()),
+        None if data.total_bytes > 0 => screen.language.say("licence-unstated"),
+        None => return None,
+    };
+    Some(Fact::new(screen, "adopt-licence", text))
 }
 
 fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {

@@ -12,6 +12,7 @@ use crate::connect::open;
 use crate::render::layout::{message_line, next_hint};
 use crate::render::screen::{Layout, Screen};
 use crate::render::table::{Cell, Column, Table};
+use crate::row_numbers::Numbered;
 use crate::session::Session;
 
 #[derive(clap::Parser, Debug)]
@@ -31,7 +32,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: AdoptionsArgs) -> Resul
     let response = open(session).await?.call(&request).await?;
 
     let items = &response.data.items;
-    session.remember_rows("adoptions", items.iter().map(|item| item.reference.clone()));
+    session.remember_rows(
+        Numbered::References,
+        "adoptions",
+        items.iter().map(|item| item.reference.clone()),
+    );
     session.print(&response, render)?;
     Ok(0)
 }

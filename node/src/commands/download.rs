@@ -1,19 +1,25 @@
 //! `download`: saves the verified files of an entry without adopting it.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args, size};
-use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest};
+use kreisnetz_api::{
+    AdoptionItem, AdoptionsRequest, AnswerSource, ApiResponse, FetchData, FetchRequest, ShowData,
+    ShowRequest,
+};
 use kreisnetz_entries::text::slugify;
-use kreisnetz_home::Home;
+use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_wording::text::{join_nonempty, line};
 
-use crate::asset_files::{export, fetch, is_verified, warnings};
+use crate::asset_files::{export, fetch, is_verified, readme, warnings};
+use crate::client::Client;
 use crate::handover::connect_synced;
-use crate::render::layout::{marked_line, message_line, next_hint};
+use crate::render::layout::{command, marked_line, message_line};
+use crate::render::page::Page;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
-use crate::{page_url, row_numbers};
+use crate::{page_url, row_numbers, update};
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "download", aliases = ["herunterladen", "get"])]
@@ -54,11 +60,56 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
 
     let mut response = ApiResponse::new(fetched, session.output.now, AnswerSource::Node);
     response.warnings = warnings(&response.data);
-    let may_adopt = response.warnings.is_empty() && !Home::new(session.home()).is_reader();
-    session.print(&response, |_, screen| {
-        render(&response.data, may_adopt, screen)
-    })?;
+    let data = &response.data;
+    let page = if data.dry_run {
+        render_plan(data, session.screen).into()
+    } else {
+        let context = Context::load(session, &node, data).await;
+        render(data, &context, session.screen)
+    };
+    session.print_page("download", &response, page)?;
     Ok(0)
+}
+
+/// What the catalogs say about a saved release. The files are there, so no lookup is an error.
+struct Context {
+    shown: Option<ShowData>,
+    ours: Option<AdoptionItem>,
+    /// Whether the release is the one on offer, and this home can report its use.
+    may_adopt: bool,
+}
+
+impl Context {
+    async fn load(session: &Session<'_>, node: &Client, saved: &FetchData) -> Self {
+        let adoptions = node.call(&AdoptionsRequest::default()).await;
+        let mut adoptions = adoptions
+            .into_iter()
+            .flat_map(|response| response.data.items);
+        let ours =
+            adoptions.find(|item| item.reference == saved.reference && item.stage != Stage::Ended);
+
+        let mut request = ShowRequest {
+            reference: saved.reference.clone(),
+            diff: ours.is_some(),
+            lang: session.lang(),
+        };
+        let mut shown = node.call(&request).await;
+        // The adopted version may be unknown.
+        if shown.is_err() && request.diff {
+            request.diff = false;
+            shown = node.call(&request).await;
+        }
+        let shown = shown.ok().map(|response| response.data);
+
+        let entry = shown.as_ref().map(|shown| &shown.entry);
+        let is_offered =
+            entry.is_some_and(|entry| entry.is_offered() && entry.version == saved.version);
+        Self {
+            shown,
+            ours,
+            may_adopt: is_offered && warnings(saved).is_empty() && !session.output.is_reader,
+        }
+    }
 }
 
 /// Returns `SLUG-VERSION`, without the characters of a version that a path or a shell would interpret.
@@ -84,35 +135,79 @@ fn slug_in(reference: &str) -> String {
     slug.unwrap_or_else(|| "download".to_owned())
 }
 
-fn render(data: &FetchData, may_adopt: bool, screen: &Screen) -> String {
-    let mut msg_args = args![
+fn file_args(data: &FetchData, screen: &Screen) -> Args {
+    args![
         "count" => data.files.len(),
         "size" => size(screen.language, data.total_bytes),
         "to" => data.to.as_deref().unwrap_or_default(),
-    ];
-    if data.dry_run {
-        let holders: Vec<_> = data
-            .holders
-            .iter()
-            .map(|holder| holder.slug.as_str())
-            .collect();
-        msg_args.set("missing", size(screen.language, data.fetched_bytes));
-        msg_args.set("holders", holders.join(", "));
-        let key = if data.fetched_bytes == 0 {
-            "adopt-would-held"
-        } else {
-            "adopt-would-fetch"
-        };
-        return message_line(screen, key, &msg_args)
-            + &message_line(screen, "nothing-written", &Args::default());
+        "ref" => &data.reference,
+    ]
+}
+
+fn render_plan(data: &FetchData, screen: &Screen) -> String {
+    let holders = data.holders.iter().map(|holder| holder.slug.clone());
+    let mut values = file_args(data, screen);
+    values.set("missing", size(screen.language, data.fetched_bytes));
+    values.set("holders", join_nonempty(holders, ", "));
+    let key = if data.fetched_bytes == 0 {
+        "adopt-would-held"
+    } else {
+        "adopt-would-fetch"
+    };
+    message_line(screen, key, &values) + &message_line(screen, "nothing-written", &Args::default())
+}
+
+fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
+    let mut values = file_args(data, screen);
+    if !is_verified(data) {
+        return marked_line(screen, Mark::Warning, "adopt-saved", &values).into();
     }
 
-    if !is_verified(data) {
-        return marked_line(screen, Mark::Warning, "adopt-saved", &msg_args);
+    let shown = context.shown.as_ref();
+    let (county, slug) = data.reference.split_once('/').unwrap_or_default();
+    let (title, signer) = match shown {
+        Some(shown) => (line(&shown.entry.title), line(&shown.entry.publisher.name)),
+        None => (slug.to_owned(), county.to_owned()),
+    };
+    let version = data.version.as_ref().map(line);
+    values.set("title", join_nonempty([Some(title), version], " "));
+    values.set("name", signer);
+    let mut text = marked_line(screen, Mark::Success, "download-done", &values);
+
+    if let Some(file) = first_to_read(data, shown) {
+        let path = Path::new(data.to.as_deref().unwrap_or_default()).join(file);
+        let path = args!["path" => path.display().to_string()];
+        text += &format!("  {}", command(screen, "download-start", &path));
     }
-    let done = marked_line(screen, Mark::Success, "download-done", &msg_args);
-    if !may_adopt {
-        return done;
+
+    let is_update = context.may_adopt && context.ours.as_ref().is_some_and(|ours| ours.newer);
+    if is_update && let Some(update) = shown.and_then(|shown| shown.update.as_ref()) {
+        text += &update::render_notes(update, screen);
     }
-    done + &next_hint(screen, "download-next", &args!["ref" => &data.reference])
+    let mut unresolved = shown.iter().flat_map(|shown| &shown.unresolved);
+    if unresolved.any(|item| item.reference == data.reference) {
+        text += &marked_line(screen, Mark::Warning, "download-install", &values);
+        text += &format!("  {}", command(screen, "download-resolve", &values));
+    }
+
+    let next = match context.ours {
+        Some(_) if is_update => screen.language.text("download-next-update", &values),
+        None if context.may_adopt => screen.language.text("download-next", &values),
+        _ => String::new(),
+    };
+    Page::from(text).with_footer(String::new(), next)
+}
+
+/// Returns the path of the README, or else that of the only file or the first documentation.
+fn first_to_read<'a>(data: &'a FetchData, shown: Option<&'a ShowData>) -> Option<&'a str> {
+    if let Some(file) = readme(&data.files) {
+        return Some(file.path.as_untrusted());
+    }
+    if let [only] = data.files.as_slice() {
+        return Some(only.path.as_untrusted());
+    }
+    // The entry may describe a later release than the saved one.
+    let listed = shown?.first_file.as_ref()?.as_untrusted();
+    let mut saved = data.files.iter().map(|file| file.path.as_untrusted());
+    saved.find(|path| Path::new(path).starts_with(listed))
 }

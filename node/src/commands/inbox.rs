@@ -1,22 +1,20 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
-use std::collections::BTreeSet;
-
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, Language, args, utc_day};
+use kreisnetz_api::i18n::{Language, args, utc_day};
 use kreisnetz_api::{
-    ApiResponse, InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText,
-    terminal,
+    InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText, terminal,
 };
 use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_wording::text::join_nonempty;
+use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{labels, notices, recalls};
 
 use crate::connect::{node_or_embedded, open};
 use crate::render::command_names::translate;
-use crate::render::layout::{command, hanging, message_line};
+use crate::render::layout::{command, hanging};
+use crate::render::page::{Page, Row};
 use crate::render::screen::{Layout, Mark, Screen};
-use crate::render::table::{Cell, Column, Table};
+use crate::row_numbers::Numbered;
 use crate::session::Session;
 
 #[derive(clap::Parser, Debug)]
@@ -42,6 +40,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
     let response = match args.action {
         None => open(session).await?.call(&InboxRequest { lang }).await?,
         Some(InboxAction::Read { id }) => {
+            let id = session.resolve_row(Numbered::Messages, &id)?.reference;
             let request = ReadRequest { id, lang, dry_run };
             node_or_embedded(session).await?.call(&request).await?
         }
@@ -52,146 +51,142 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
         }
     };
 
-    let items = &response.data.items;
-    session.remember_rows("inbox", items.iter().map(|item| item.reference.clone()));
-    session.print(&response, render)?;
+    let ids = response.data.items.iter().map(|item| item.id.clone());
+    session.remember_rows(Numbered::Messages, "inbox", ids);
+    session.print_page("inbox", &response, render(&response.data, session.screen))?;
     Ok(0)
 }
 
-/// Renders one row per message, and a suggested next command.
-pub fn render(response: &ApiResponse<InboxData>, screen: &Screen) -> String {
-    let data = &response.data;
-    let columns = vec![
-        Column::reference(screen, "column-id"),
-        Column::text(screen, "column-what"),
-        Column::reference(screen, "column-entry"),
-        Column::text(screen, "column-detail").hide_on_terminal(),
-        Column::text(screen, "column-when"),
-        Column::text(screen, "column-title").hide_on_terminal(),
-    ];
-    let mut table = Table::new(screen, columns);
-    for item in &data.items {
-        let title = item
-            .title
-            .as_ref()
-            .map(|title| title.as_untrusted().to_owned());
-        let below = join_nonempty([title, Some(detail(item, screen))], " · ");
-        table.row_with_details(row(item, screen), &below, &[]);
-    }
-
-    let mut out = table.render();
+/// Renders one row for each message.
+pub fn render(data: &InboxData, screen: &Screen) -> Page {
+    let language = screen.language;
+    let items = &data.items;
+    let rows = items.iter().map(|item| Row {
+        steps: steps(item, items, screen),
+        ..row(item, language)
+    });
+    let page = Page::new(screen, String::new(), rows.collect());
+    // Cron sends a mail for any output, also on stderr.
     if screen.layout() == Layout::Pipe {
-        return out;
+        return page.or_records(screen, items.iter().map(record));
     }
-    let Some(first) = data.items.first() else {
-        return message_line(screen, "inbox-none", &args!["read" => data.read]);
+
+    let Some(first) = items.first() else {
+        let nothing = language.text("inbox-none", &args!["read" => data.read]);
+        return nothing.into();
     };
-
-    if screen.layout() == Layout::Accessible {
-        out.push('\n');
+    let count = language.text("inbox-count", &args!["unread" => data.unread]);
+    let is_question = matches!(first.what, InboxKind::Request | InboxKind::Questions);
+    if is_question || first.next.starts_with("kreisnetz show ") {
+        page.with_details_footer(screen, count)
+    } else if first.unresolved.is_some() {
+        // Reading ends no warning, and the row has the steps.
+        page.with_footer(count, String::new())
+    } else {
+        let id = if screen.is_terminal { "1" } else { &first.id };
+        page.with_footer(count, language.text("inbox-read", &args!["id" => id]))
     }
-    out.push_str(&render_notices(&data.items, screen));
-    out.push_str(&message_line(
-        screen,
-        "inbox-count",
-        &args!["unread" => data.unread],
-    ));
-
-    // The notice has the steps, and reading ends no warning.
-    if first.unresolved.is_some() {
-        return out;
-    }
-    let next = translate(screen.language, &first.next);
-    out.push_str(&command(screen, "inbox-next", &args!["command" => next]));
-    out + &command(screen, "inbox-read", &args!["id" => &first.id])
 }
 
-/// Renders the messages that are too long for the table.
+/// Renders the notices about an adopted entry, for `adoptions`.
 pub(super) fn render_notices(items: &[InboxItem], screen: &Screen) -> String {
-    let language = screen.language;
-    let marked = |text: &str| hanging(screen, &screen.mark(Mark::Warning), 2, text, None);
-
     let mut out = String::new();
     for item in items {
-        if let Some(text) = notice_text(item, language) {
-            out += &marked(&text);
+        if let Some(text) = notices::text(screen.language, item) {
+            out += &hanging(screen, &screen.mark(Mark::Warning), 2, &text, None);
+            out += &textwrap::indent(&steps(item, items, screen), "  ");
         }
-        if item.what == InboxKind::HandedOver {
-            let next = args!["command" => translate(language, &item.next)];
-            out += &format!("  {}", command(screen, "inbox-follow", &next));
-        }
-    }
-    let unresolved = items.iter().filter(|item| item.unresolved.is_some());
-    let references: BTreeSet<_> = unresolved.map(|item| &item.reference).collect();
-    for reference in references {
-        out += &command(screen, "recall-steps", &args!["ref" => reference]);
-    }
-    for text in items
-        .iter()
-        .filter_map(|item| notices::held_back(language, item))
-    {
-        out += &marked(&text);
     }
     out
 }
 
-fn notice_text(item: &InboxItem, language: Language) -> Option<String> {
+/// Returns what to do about `item`, which is one of `items`, unless that is just to look at it.
+fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
+    if item.unresolved.is_some() {
+        // The same steps end all warnings about an entry.
+        let mut warnings = items.iter().filter(|other| other.unresolved.is_some());
+        let first = warnings.find(|other| other.reference == item.reference);
+        if first.is_some_and(|first| first.id != item.id) {
+            return String::new();
+        }
+        return command(screen, "recall-steps", &args!["ref" => &item.reference]);
+    }
+
+    let key = match item.what {
+        InboxKind::HandedOver => "inbox-follow",
+        InboxKind::Request | InboxKind::Adoption | InboxKind::Withdrawn => return String::new(),
+        InboxKind::Questions if item.questions.len() == 1 => return String::new(),
+        _ if item.next == format!("kreisnetz show {}", item.reference) => return String::new(),
+        _ => "inbox-next",
+    };
+    command(
+        screen,
+        key,
+        &args!["command" => translate(screen.language, &item.next)],
+    )
+}
+
+fn row(item: &InboxItem, language: Language) -> Row {
+    let name = item.title.as_ref().map(line);
+    let mut title = name.unwrap_or_else(|| item.reference.clone());
+    let text = match recalls::in_row(language, item) {
+        Some((versions, text)) => {
+            title = format!("{title} {versions}");
+            text
+        }
+        None => text(item, language),
+    };
+    let mut texts = vec![text];
+    texts.extend(notices::held_back(language, item));
+
+    let mut details = Vec::new();
+    if item.title.is_some() {
+        details.push(item.reference.clone());
+    }
+    // These have no timestamp.
+    let is_undated = item.what.is_about_charter()
+        || matches!(item.what, InboxKind::Blocked | InboxKind::VouchRequest);
+    if !is_undated {
+        details.push(utc_day(language, item.at));
+    }
+
+    Row {
+        reference: item.reference.clone(),
+        needs_action: item.what.needs_decision(),
+        title,
+        sort: language.say(&format!("inbox-what-{}", item.what.name())),
+        texts,
+        details,
+        ..Row::default()
+    }
+}
+
+fn text(item: &InboxItem, language: Language) -> String {
+    if let Some(problem) = item.problems.first() {
+        return join_nonempty([problem.key.clone(), Some(problem.text(language))], ": ");
+    }
+    let about = item.about_title.as_ref().map(line).or(item.about.clone());
+    let about = about.unwrap_or_default();
+
     match item.what {
         InboxKind::VouchRequest => {
             let applicant = args![
                 "name" => item.publisher.as_ref().map(labels::publisher).unwrap_or_default(),
                 "digits" => item.reason.as_deref().unwrap_or_default(),
             ];
-            Some(language.text("inbox-vouch-request", &applicant))
+            language.text("inbox-vouch-request", &applicant)
         }
-        InboxKind::NewVersion => recalls::release_notes(language, item),
-        _ => notices::text(language, item),
+        InboxKind::Request | InboxKind::Answer => item.text.as_ref().map(line).unwrap_or_default(),
+        InboxKind::NewVersion => {
+            let notes = item.release_notes.as_ref().map(line);
+            join_nonempty([Some(change_detail(item, language)), notes], ": ")
+        }
+        InboxKind::Offer | InboxKind::Report | InboxKind::Variant => {
+            language.text("inbox-about-own", &args!["title" => about])
+        }
+        InboxKind::Adoption | InboxKind::Revised => notices::summary(language, item, &about),
+        _ => notices::text(language, item).unwrap_or_else(|| change_detail(item, language)),
     }
-}
-
-fn row(item: &InboxItem, screen: &Screen) -> Vec<Cell> {
-    let language = screen.language;
-    let what = language.text(
-        &format!("inbox-what-{}", item.what.name()),
-        &Args::default(),
-    );
-    let when = match item.what {
-        // These have no timestamp.
-        InboxKind::Blocked
-        | InboxKind::Charter
-        | InboxKind::RivalCharter
-        | InboxKind::VouchRequest => String::new(),
-        // Some have only a day.
-        _ => utc_day(language, item.at),
-    };
-    vec![
-        Cell::literal(&item.id),
-        Cell::new(what, item.what.name()),
-        Cell::literal(&item.reference),
-        Cell::new(detail(item, screen), plain_detail(item)),
-        Cell::new(when, item.at.to_string()),
-        Cell::literal(item.title.as_ref().map_or("", |title| title.as_untrusted())),
-    ]
-}
-
-fn detail(item: &InboxItem, screen: &Screen) -> String {
-    let language = screen.language;
-    let has_notice =
-        item.what == InboxKind::VouchRequest || notices::text(language, item).is_some();
-    if has_notice {
-        return String::new();
-    }
-    if let (InboxKind::Answer | InboxKind::Request, Some(own)) = (item.what, &item.about) {
-        return language.text("inbox-about-own", &args!["ref" => own]);
-    }
-    if let Some(problem) = item.problems.first() {
-        return format!(
-            "{}: {}",
-            problem.key.as_deref().unwrap_or_default(),
-            problem.text(language)
-        );
-    }
-    change_detail(item, language)
 }
 
 /// Describes the new version, or else what has become of the old one.
@@ -221,6 +216,18 @@ fn change_detail(item: &InboxItem, language: Language) -> String {
     }
 }
 
+/// Returns the columns of a message in a pipe.
+fn record(item: &InboxItem) -> Vec<String> {
+    vec![
+        item.id.clone(),
+        item.what.name().to_owned(),
+        item.reference.clone(),
+        plain_detail(item),
+        item.at.to_string(),
+        item.title.as_ref().map(line).unwrap_or_default(),
+    ]
+}
+
 fn plain_detail(item: &InboxItem) -> String {
     let versions = [&item.version_before, &item.version_after]
         .map(|version| version.as_ref().map(|version| version.as_untrusted()));
@@ -228,8 +235,13 @@ fn plain_detail(item: &InboxItem) -> String {
         .into_iter()
         .chain([item.stage.map(Stage::value), item.reason.as_deref()]);
     let mailboxes = item.other_users.iter().map(UntrustedText::as_untrusted);
+    let recall = item
+        .recall
+        .iter()
+        .filter_map(|recall| recall.reason.as_ref());
     words
         .flatten()
+        .chain(recall.map(UntrustedText::as_untrusted))
         .chain(mailboxes)
         .collect::<Vec<_>>()
         .join(" ")

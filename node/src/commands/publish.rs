@@ -2,6 +2,7 @@
 //!
 //! Signed entries are public, so every writing command shows its changes and asks first.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use kreisnetz_api::endpoint::Endpoint;
@@ -132,6 +133,8 @@ pub(super) async fn sign(
     {
         return Err(Failure::new(ErrorCode::DraftInvalid).with_problems(input.problems.clone()));
     }
+
+    consent::ask_incomplete(session, input)?;
 
     let shown = if session.needs_confirmation() {
         let planned = match plan(session, node, input).await {
@@ -301,17 +304,24 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
         out.push_str(&marked_line(screen, Mark::Success, "publish-held", &held));
     }
 
+    let mut by_holders: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
     for change in &data.changes {
-        let slug = change.reference.rsplit('/').next().unwrap_or_default();
         if let Some(count) = change.files_held_by {
-            let language = screen.language;
-            let held = language.text(
-                "publish-files-held",
-                &args!["count" => count, "slug" => slug],
-            );
-            let more = language.text("show-command", &args!["ref" => &change.reference]);
-            out.push_str(&hanging(screen, "", 0, &held, Some(&more)));
+            by_holders.entry(count).or_default().push(&change.reference);
         }
+    }
+    for (count, references) in by_holders {
+        let language = screen.language;
+        let slugs: Vec<&str> = references
+            .iter()
+            .filter_map(|reference| reference.rsplit('/').next())
+            .collect();
+        let held = language.text(
+            "publish-files-held",
+            &args!["count" => count, "slug" => slugs.join(", ")],
+        );
+        let more = language.text("show-command", &args!["ref" => references[0]]);
+        out.push_str(&hanging(screen, "", 0, &held, Some(&more)));
     }
     out
 }

@@ -1,30 +1,17 @@
 //! `search`: searches the local catalog and those of all members.
 
-mod facets;
-
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{
-    ApiResponse, Entry, Freshness, SearchData, SearchHit, SearchRequest, UntrustedText,
-    quoted_words, terminal,
-};
-use kreisnetz_wording::costs;
+use kreisnetz_api::i18n::args;
+use kreisnetz_api::{Entry, Freshness, SearchData, SearchRequest, UntrustedText, quoted_words};
+use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{join_nonempty, line};
-use kreisnetz_wording::{adopters, labels, notices, solution};
 
 use crate::args::{parse_number, value_name};
 use crate::connect::open;
-use crate::output::OutputFormat;
-use crate::render::layout::{command, hanging, message_line, next_hint};
+use crate::render::entry_row;
+use crate::render::page::{Page, Window};
 use crate::render::screen::{Layout, Screen};
-use crate::render::table::{Cell, Column, Table, truncate};
 use crate::session::Session;
-
-/// Minimum terminal height for showing facets below the hits.
-const FACET_HEIGHT_MIN: usize = 36;
-
-/// Minimum number of hits listed, regardless of terminal height.
-const HITS_MIN: usize = 3;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "search", aliases = ["suche", "suchen", "finden", "find"])]
@@ -62,7 +49,7 @@ pub(crate) struct Query {
     pub(super) all: bool,
     #[arg(long, ignore_case = true)]
     pub(super) sort: Option<Sort>,
-    #[arg(long, value_name = "20", value_parser = clap::value_parser!(u64).range(1..=1000))]
+    #[arg(long, value_name = "10", value_parser = clap::value_parser!(u64).range(1..=1000))]
     pub(super) limit: Option<u64>,
     #[arg(long, value_name = "0", value_parser = parse_number)]
     pub(super) offset: Option<u64>,
@@ -89,32 +76,33 @@ pub(super) enum Sort {
     Similar,
 }
 
-pub(super) async fn run(
-    session: &mut Session<'_>,
-    SearchArgs { query: args }: SearchArgs,
-) -> Result<u8, Failure> {
-    // An explicit `--limit` overrides the terminal height.
-    let mut screen = *session.screen;
-    if args.limit.is_some() {
-        screen.height = None;
-    }
+pub(super) async fn run(session: &mut Session<'_>, args: SearchArgs) -> Result<u8, Failure> {
+    let list = format!("search {}", args.query.words.join(" "));
+    print(session, &list, args.query).await
+}
 
-    let request = request(session, args);
+/// Prints the entries that `query` selects. `list` is the command that asked for them.
+pub(super) async fn print(
+    session: &mut Session<'_>,
+    list: &str,
+    mut query: Query,
+) -> Result<u8, Failure> {
+    query.limit = session.window(query.offset, query.limit).limit;
+    let request = request(session, query);
+    let has_words = !request.q.trim().is_empty();
+
     let backend = open(session).await?;
-    if !request.q.trim().is_empty() {
+    if has_words {
         backend.update_index(&mut session.output).await?;
     }
     let response = backend.call(&request).await?;
-    let list = format!("search {}", response.data.query);
-    let hits = response.data.items.iter().chain(&response.data.related);
-    session.remember_rows(list.trim_end(), hits.map(|hit| hit.entry.reference.clone()));
 
-    session.print(&response, |response, _| render(response, &screen))?;
-    let notes = pipe_notes(&response.data, &screen);
-    if session.output.format == OutputFormat::Text && !notes.is_empty() {
-        session.output.note(notes.trim_end());
-    }
-    if response.data.total == 0 {
+    session.print_page(
+        list,
+        &response,
+        render(&request, &response.data, session.screen),
+    )?;
+    if !has_words || response.data.total == 0 {
         super::first_step::note(session).await;
     }
     Ok(0)
@@ -142,109 +130,64 @@ pub(super) fn request(session: &Session<'_>, args: Query) -> SearchRequest {
     }
 }
 
-/// Renders the task, the hits that fit on the terminal, related entries, a summary and the next steps.
-pub fn render(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
-    let data = &response.data;
-    match screen.layout() {
-        Layout::Pipe => table(&data.items, screen),
-        _ if data.items.is_empty() => render_empty(data, screen),
-        Layout::Accessible => {
-            table(&data.items, screen)
-                + &render_related(data, screen).concat()
-                + "\n"
-                + &footer(data, data.items.len(), screen)
+/// Renders the hits. Weak ones appear only with `--all`, or if there are no others.
+pub fn render(request: &SearchRequest, data: &SearchData, screen: &Screen) -> Page {
+    let language = screen.language;
+    let hits = data.items.iter();
+    let mut rows: Vec<_> = hits.map(|hit| entry_row::of_hit(language, hit)).collect();
+    if request.all || data.total == 0 {
+        for hit in &data.related {
+            let mut row = entry_row::of_hit(language, hit);
+            row.details.push(language.say("row-weak"));
+            rows.push(row);
         }
-        Layout::Terminal => render_fitting(data, screen),
     }
-}
+    let page = Page::new(screen, String::new(), rows);
 
-/// Renders as many results as fit on the terminal.
-fn render_fitting(data: &SearchData, screen: &Screen) -> String {
-    let mut results: Vec<String> = (1..)
-        .zip(&data.items)
-        .map(|(number, hit)| render_hit(number, hit, screen))
-        .collect();
-    results.extend(render_related(data, screen));
-    let page = |shown: usize| {
-        results[..shown].concat() + "\n" + &footer(data, shown.min(data.items.len()), screen)
-    };
-    (HITS_MIN..=results.len())
-        .rev()
-        .map(page)
-        .find(|text| screen.fits(text))
-        .unwrap_or_else(|| page(results.len().min(HITS_MIN)))
-}
-
-/// Points to the page of the task that the search names.
-fn render_task(data: &SearchData, screen: &Screen) -> String {
-    let Some(task) = &data.task else {
-        return String::new();
-    };
-    let heading = screen.language.text(
-        "task-named",
-        &args!["task" => labels::task(screen.language, task)],
-    );
-    hanging(
-        screen,
-        "",
-        0,
-        &heading,
-        Some(&format!("kreisnetz show {task}")),
-    )
-}
-
-/// Renders the weak results, numbered after the hits. The first one begins with the line.
-fn render_related(data: &SearchData, screen: &Screen) -> Vec<String> {
-    let mut related: Vec<String> = (data.items.len() + 1..)
-        .zip(&data.related)
-        .map(|(number, hit)| render_hit(number, hit, screen))
-        .collect();
-    if let Some(first) = related.first_mut() {
-        first.insert_str(0, &message_line(screen, "search-related", &Args::default()));
+    let mut count = count(request, data, screen);
+    // A script must not take weak results for hits, so they go to stderr.
+    if screen.layout() == Layout::Pipe && data.total == 0 {
+        count.insert_str(0, &page.text);
     }
-    related
-}
+    let page = page.or_records(screen, data.items.iter().map(|hit| record(&hit.entry)));
 
-/// Returns the notes to print on stderr when the results are piped.
-pub fn pipe_notes(data: &SearchData, screen: &Screen) -> String {
-    match screen.layout() {
-        Layout::Pipe if data.items.is_empty() => render_empty(data, screen),
-        Layout::Pipe => {
-            render_task(data, screen)
-                + &more_hits_note(data, data.items.len(), screen)
-                + &hidden_note(data, screen)
-        }
-        Layout::Terminal | Layout::Accessible => String::new(),
-    }
-}
-
-/// Renders a result without hits: what is related, and how to ask the other counties.
-fn render_empty(data: &SearchData, screen: &Screen) -> String {
-    let mut text = if data.total == 0 && !data.related.is_empty() {
-        let words = args!["words" => terminal::line(&data.query)];
-        message_line(screen, "search-only-weak", &words)
-            + &render_related(data, screen).concat()
-            + &hidden_note(data, screen)
+    if data.total == 0 {
+        let words = shell_safe(&data.query);
+        let title = if words.is_empty() { "…" } else { &words };
+        page.with_footer(
+            count,
+            language.text("next-request", &args!["words" => title]),
+        )
+    } else if data.query.is_empty() && data.filters.is_empty() {
+        page.with_footer(count, language.say("next-topics"))
     } else {
-        summary(data, screen)
-    };
-    if data.total > 0 {
-        return text + &message_line(screen, "search-past-end", &Args::default());
+        page.with_details_footer(screen, count)
     }
-
-    text += &render_task(data, screen);
-    if !data.filters.is_empty() || data.hidden_expired > 0 {
-        text += &message_line(screen, "search-next-none", &Args::default());
-    }
-    text + &how_to_ask(data, screen)
 }
 
-fn how_to_ask(data: &SearchData, screen: &Screen) -> String {
-    let words = shell_safe(&data.query);
-    if words.is_empty() {
-        return String::new();
+fn count(request: &SearchRequest, data: &SearchData, screen: &Screen) -> String {
+    let language = screen.language;
+    let mut sentences = Vec::new();
+    if !data.corrections.is_empty() {
+        let words = data.corrections.iter().map(UntrustedText::as_untrusted);
+        let words = args!["words" => quoted_words(language, words)];
+        sentences.push(language.text("search-corrected", &words));
     }
-    command(screen, "search-next-request", &args!["words" => &words])
+
+    let window = Window {
+        offset: request.offset,
+        limit: request.limit,
+    };
+    sentences.push(match data.total {
+        0 if !data.related.is_empty() => language.say("search-only-weak"),
+        0 if !data.filters.is_empty() => language.say("search-none-filtered"),
+        0 => language.say("search-none"),
+        total => window.count(screen, data.items.len(), total),
+    });
+    if data.total == 0 && data.hidden_expired > 0 {
+        sentences.push(language.text("search-hidden", &args!["count" => data.hidden_expired]));
+    }
+    sentences.join(" ")
 }
 
 /// Removes shell metacharacters from `text`.
@@ -257,184 +200,28 @@ pub(super) fn shell_safe(text: &str) -> String {
     )
 }
 
-pub(super) fn render_hit(number: usize, hit: &SearchHit, screen: &Screen) -> String {
-    let entry = &hit.entry;
-    let language = screen.language;
-
-    let mut facts = vec![
-        terminal::line(&entry.reference),
-        labels::sort(language, entry),
-        solution::extent(language, entry),
-    ];
-    if entry.publisher.disputed {
-        facts.push(language.say("admission-disputed"));
-    }
-    facts.extend(notices::badges(language, hit));
-    facts.push(costs::brief(language, hit));
-
-    let width = screen.width.saturating_sub(4);
-    let lines = [
-        entry
-            .summary
-            .as_ref()
-            .map(|summary| truncate(&line(summary), width))
-            .unwrap_or_default(),
-        solution::in_document(language, hit),
-        solution::vendor(language, entry),
-        join_nonempty(facts, " · "),
-        labels::mirror(language, entry),
-    ];
-
-    let mut text = format!(
-        "{number:<3} {}\n",
-        screen.bold(&truncate(&line(&entry.title), width))
-    );
-    for line in lines.iter().filter(|line| !line.is_empty()) {
-        text += &hanging(screen, "    ", 4, line, None);
-    }
-    text
-}
-
-/// Renders the footer of the results. `listed` is the number of hits shown.
-fn footer(data: &SearchData, listed: usize, screen: &Screen) -> String {
-    let first = &data.items[0];
-    let mut text = summary(data, screen);
-    if screen
-        .height
-        .is_none_or(|height| height >= FACET_HEIGHT_MIN)
-    {
-        text.push_str(&facets::render(data, screen));
-    }
-    text.push_str(&more_hits_note(data, listed, screen));
-
-    let entry = if screen.layout() == Layout::Terminal {
-        "1"
-    } else {
-        &first.entry.reference
-    };
-    text + &render_task(data, screen)
-        + &how_to_ask(data, screen)
-        + &next_hint(screen, "search-next", &args!["ref" => entry])
-}
-
-/// Returns a note if more hits follow. `listed` is the number of hits shown.
-fn more_hits_note(data: &SearchData, listed: usize, screen: &Screen) -> String {
-    let skipped = data
-        .items
-        .first()
-        .map_or(0, |first| first.rank.saturating_sub(1));
-    let shown = skipped + listed as u64;
-    if shown >= data.total {
-        return String::new();
-    }
-    let args = args!["shown" => listed, "total" => data.total, "offset" => shown.to_string()];
-    message_line(screen, "search-more", &args)
-}
-
-fn hidden_note(data: &SearchData, screen: &Screen) -> String {
-    match data.hidden_expired {
-        0 => String::new(),
-        count => message_line(screen, "search-hidden-only", &args!["count" => count]),
-    }
-}
-
-/// Renders the hits as a table, for piped output and screen readers.
-pub(super) fn table(hits: &[SearchHit], screen: &Screen) -> String {
-    let columns = vec![
-        Column::reference(screen, "column-entry"),
-        Column::text(screen, "column-kind"),
-        Column::text(screen, "heading-use"),
-        Column::text(screen, "column-updated"),
-        Column::text(screen, "column-standing"),
-        Column::text(screen, "column-title"),
-        Column::text(screen, "heading-costs").accessible_only(),
-        Column::text(screen, "mirror-column").accessible_only(),
-    ];
-    let mut table = Table::new(screen, columns);
-    for hit in hits {
-        table.row(row(hit, screen));
-    }
-    table.render()
-}
-
-fn row(hit: &SearchHit, screen: &Screen) -> Vec<Cell> {
-    let entry = &hit.entry;
-    let language = screen.language;
-    let in_use = entry.adopters.in_use;
+/// Returns the columns of an entry in a pipe.
+fn record(entry: &Entry) -> Vec<String> {
     vec![
-        Cell::literal(&entry.reference),
-        Cell::new(labels::kind(language, &entry.kind), &entry.kind),
-        Cell::new(
-            adopters::usage_summary(language, entry.adopters, &[]),
-            in_use.to_string(),
-        ),
-        Cell::new(
-            labels::age(language, entry, screen.now),
-            entry.updated.to_string(),
-        ),
-        standing_cell(entry, screen),
-        Cell::literal(entry.title.as_untrusted()),
-        Cell::literal(costs::brief(language, hit)),
-        Cell::literal(labels::mirror(language, entry)),
+        entry.reference.clone(),
+        entry.kind.clone(),
+        entry.adopters.in_use.to_string(),
+        entry.updated.to_string(),
+        standing(entry).to_owned(),
+        line(&entry.title),
     ]
 }
 
-/// Shows what speaks against an entry, or else its publisher's membership status.
-fn standing_cell(entry: &Entry, screen: &Screen) -> Cell {
-    let language = screen.language;
-    let publisher = &entry.publisher;
-    let text = if entry.recalled {
-        labels::freshness(language, entry)
-    } else if publisher.disputed {
-        language.say("admission-disputed")
-    } else if entry.freshness == Freshness::Current {
-        labels::admission(language, publisher.admission)
-    } else {
-        labels::freshness(language, entry)
-    };
-
-    let value = match entry.freshness {
+/// Returns what speaks against an entry, or else its publisher's membership status.
+const fn standing(entry: &Entry) -> &'static str {
+    match entry.freshness {
         _ if entry.recalled => "recalled",
         Freshness::Withdrawn => "recalled",
-        _ if publisher.disputed => "disputed",
+        _ if entry.publisher.disputed => "disputed",
         Freshness::Expired => "expired",
         Freshness::Silent => "silent",
-        // A mirrored entry is not its publisher's work, so the publisher's membership status is not
-        // shown.
+        // A mirror is not its publisher's work, so the publisher's membership says nothing.
         _ if entry.mirror.is_some() => "mirrored",
-        _ => labels::admission_json_name(publisher.admission),
-    };
-    Cell::new(text, value)
-}
-
-fn summary(data: &SearchData, screen: &Screen) -> String {
-    let language = screen.language;
-    let words = quoted_words(
-        language,
-        data.words
-            .iter()
-            .chain(&data.corrections)
-            .map(UntrustedText::as_untrusted),
-    );
-    let args = args![
-        "hits" => data.total,
-        "catalogs" => data.catalogs,
-        "ms" => data.took_ms,
-        "words" => words,
-    ];
-    let key = if data.words.is_empty() {
-        "search-found"
-    } else {
-        "search-found-words"
-    };
-    let found = language.text(key, &args);
-
-    match data.hidden_expired {
-        0 => hanging(screen, "", 0, &found, None),
-        count => message_line(
-            screen,
-            "search-hidden",
-            &args!["found" => found, "count" => count],
-        ),
+        _ => labels::admission_json_name(entry.publisher.admission),
     }
 }

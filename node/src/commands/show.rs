@@ -1,55 +1,43 @@
 //! `show`: displays one entry, or a county with what it offers and uses.
 
+mod entry;
 mod file;
+mod readme;
 mod users;
+mod versions;
 
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size, utc_day};
+use kreisnetz_api::i18n::{Args, args, size};
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsRequest, ApiResponse, CharterRequest, FetchRequest, File,
     PublisherRequest, ShowData, ShowRequest, terminal,
 };
 use kreisnetz_entries::task;
-use kreisnetz_entries::vocabulary::Stage;
-use kreisnetz_wording::text::{join_nonempty, line, truncate_words};
-use kreisnetz_wording::{self as wording, costs, difference, entry};
-use unicode_width::UnicodeWidthStr;
+use kreisnetz_entries::vocabulary::{Stage, TOPIC};
+use kreisnetz_wording::{self as wording, difference};
 
+pub use self::entry::render;
+use self::entry::{heading, render_facts};
 use super::list::{self, View, county, publisher};
 use super::search::Query;
+use crate::args::parse_number;
 use crate::asset_files::fetch;
 use crate::connect::{Backend, node_or_embedded, open};
-use crate::page_url;
-use crate::render::layout::{Fact, facts, hanging, message_line, next_hints, paragraphs, sources};
-use crate::render::screen::{Layout, Mark, Screen};
-use crate::render::table::{Cell, Column, Table};
+use crate::render::layout::{hanging, message_line};
+use crate::render::page::{Page, Window};
+use crate::render::screen::Screen;
+use crate::row_numbers::parse_row_number;
 use crate::session::Session;
 use crate::shell::shell_quote;
-use crate::update;
+use crate::{page_url, update};
 
-/// Minimum terminal height that the overview assumes, in rows.
-const ROWS_MIN: usize = 24;
+/// Flags that print one part of an entry, which has no rows.
+const PARTS: [&str; 4] = ["files", "versions", "diff", "file"];
 
-/// Rows that the shell prompt takes below the overview.
-const PROMPT_ROWS: usize = 1;
-
-/// Maximum number of lines that the overview reserves for warnings.
-const NOTE_LINES_MAX: usize = 4;
-
-/// Minimum terminal width that the overview assumes.
-const COLUMNS_MIN: usize = 80;
-
-/// Maximum number of items per list in an entry's overview.
-const ITEMS_MAX: usize = 6;
-
-/// Bounds on the length, in characters, to which values are truncated. The overview uses the
-/// largest length that fits the screen.
-const FACT_CHARS: std::ops::RangeInclusive<usize> = 50..=600;
-
-/// Difference between the lengths that are tried, in characters.
-const FACT_CHARS_STEP: usize = 10;
+/// Warnings of a response that the view of an entry states itself.
+const WARNINGS_IN_VIEW: [&str; 2] = ["recalled", "mirrored"];
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "show", aliases = ["zeige", "zeigen", "anzeigen", "info", "view"])]
@@ -70,12 +58,26 @@ pub(super) struct ShowArgs {
     output: Option<PathBuf>,
     #[arg(long, requires = "file")]
     despite_recall: bool,
+    #[arg(long, conflicts_with_all = PARTS, conflicts_with_all = ["all", "limit", "offset"])]
+    readme: bool,
+    #[arg(long, value_name = "10", conflicts_with_all = PARTS, value_parser = clap::value_parser!(u64).range(1..=1000))]
+    limit: Option<u64>,
+    #[arg(long, value_name = "0", conflicts_with_all = PARTS, value_parser = parse_number)]
+    offset: Option<u64>,
 }
 
 impl ShowArgs {
     /// Whether a flag is set that only applies to an entry.
     const fn wants_entry(&self) -> bool {
-        self.files || self.diff
+        self.files || self.diff || self.readme
+    }
+
+    fn window(&self, session: &Session<'_>) -> Window {
+        let mut window = session.window(self.offset, self.limit);
+        if self.all {
+            window.limit = self.limit;
+        }
+        window
     }
 }
 
@@ -83,15 +85,28 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     if let Some(path) = args.file.clone() {
         return file::run(session, &args, &path).await;
     }
+
+    let is_row = parse_row_number(&args.reference).is_some();
+    let reference = session.reference(&args.reference)?;
     if !args.wants_entry()
-        && let Some(name) = explicit_county(&args.reference)
+        && let Some(name) = explicit_county(&args.reference).or(explicit_county(&reference))
     {
         let backend = open(session).await?;
         return show_county(session, &backend, name, &args).await;
     }
+    // The row of a topic or a task never means an entry of the same name.
+    if is_row && !args.wants_entry() {
+        if TOPIC.term(&reference).is_some() {
+            return show_list(session, &reference, &args).await;
+        }
+        if task::by_id(&reference).is_some() {
+            let backend = open(session).await?;
+            return list::tasks::show(session, &backend, &reference, args.window(session)).await;
+        }
+    }
 
     let request = ShowRequest {
-        reference: session.reference(&args.reference)?,
+        reference,
         diff: args.diff,
         lang: session.lang(),
     };
@@ -148,6 +163,9 @@ async fn show_entry(
         None
     };
     drop(backend);
+    if args.readme {
+        return readme::print(session, response).await;
+    }
 
     if let Some(update) = &mut response.data.update
         && update.earlier_files.is_some()
@@ -168,9 +186,17 @@ async fn show_entry(
         }
     }
 
-    session.print(&response, |_, screen| {
-        render_selected(&response, args, ours.as_ref(), screen)
-    })?;
+    let is_view = args.all || !(args.diff || args.files || args.versions);
+    if is_view && !session.global.json {
+        let warnings = &mut response.warnings;
+        warnings.retain(|warning| !WARNINGS_IN_VIEW.contains(&warning.slug.as_str()));
+    }
+    let page = render_selected(&response, args, ours.as_ref(), session);
+    session.print_page(
+        &format!("show {}", response.data.entry.reference),
+        &response,
+        page,
+    )?;
     Ok(exit)
 }
 
@@ -183,26 +209,26 @@ fn render_selected(
     response: &ApiResponse<ShowData>,
     args: &ShowArgs,
     ours: Option<&AdoptionItem>,
-    screen: &Screen,
-) -> String {
-    let mut text = if args.diff {
-        render_changes(response, screen)
-    } else if args.all {
-        render_full(response, screen)
-    } else if args.files {
-        render_files(&response.data, screen)
-    } else if args.versions {
-        heading(&response.data, screen)
+    session: &Session<'_>,
+) -> Page {
+    let data = &response.data;
+    let screen = session.screen;
+    let mut page = if args.diff {
+        render_changes(response, screen).into()
+    } else if args.files && !args.all {
+        render_files(data, screen).into()
+    } else if args.versions && !args.all {
+        heading(data, screen).into()
     } else {
-        render(response, screen)
+        render(data, args.all, args.window(session), screen)
     };
     if args.files {
-        text += &file_lines(&response.data, screen);
+        page.text += &file_lines(data, screen);
     }
     if args.versions {
-        text += &versions(&response.data, ours, screen);
+        page.text += &versions::render(data, ours, screen);
     }
-    text
+    page
 }
 
 /// Extracts the publisher name from `NAME/`, `self` or the URL of a publisher's page.
@@ -233,7 +259,14 @@ async fn show_county(
     if args.versions || matches!(admission, Admission::Pending | Admission::Blocked) {
         return session.print(&response, publisher::render).map(|()| 0);
     }
-    county::print(session, backend, response.data, args.all).await
+    county::print(
+        session,
+        backend,
+        response.data,
+        args.all,
+        args.window(session),
+    )
+    .await
 }
 
 /// Shows the publisher, task or list called `name`. This is the fallback when `name` does not resolve to
@@ -252,7 +285,8 @@ async fn show_other(
         .find(|reference| reference.ends_with(&end));
     let is_county = county::is_official(name);
     let is_task = task::by_label(name).is_some();
-    let is_view = failure.code() == ErrorCode::NotFound && View::by_name(name).is_some();
+    let is_list = View::by_name(name).is_some() || TOPIC.term(name).is_some();
+    let is_view = failure.code() == ErrorCode::NotFound && is_list;
 
     match county::find(&backend, name).await {
         Ok(found) => {
@@ -267,17 +301,24 @@ async fn show_other(
             show_county(session, &backend, name, args).await
         }
         Err(unknown) if is_county && entry.is_none() => Err(unknown),
-        Err(_) if is_task => list::tasks::show(session, &backend, name).await,
+        Err(_) if is_task => list::tasks::show(session, &backend, name, args.window(session)).await,
         Err(_) if is_view && entry.is_none() => {
             drop(backend);
-            let query = Query {
-                words: vec![name.to_owned()],
-                ..Query::default()
-            };
-            list::browse(session, query).await
+            show_list(session, name, args).await
         }
         Err(_) => Err(failure),
     }
+}
+
+async fn show_list(session: &mut Session<'_>, name: &str, args: &ShowArgs) -> Result<u8, Failure> {
+    let query = Query {
+        words: vec![name.to_owned()],
+        all: args.all,
+        limit: args.limit,
+        offset: args.offset,
+        ..Query::default()
+    };
+    list::browse(session, query).await
 }
 
 /// Fetches an asset's file list, but not its files.
@@ -294,143 +335,18 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
     Ok(fetch(session, &client, &request).await?.files)
 }
 
-/// Renders a one-screen overview of an entry.
-pub fn render(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
-    let data = &response.data;
-    let mut fixed: Vec<_> = entry::files(screen.language, data).into_iter().collect();
-    fixed.extend(entry::contacts(screen.language, data));
-
-    let page = |overview: &[wording::Fact], figures: &str, screen: &Screen| {
-        [
-            heading(data, screen),
-            introduction(data, screen),
-            render_facts(screen, &[overview, &fixed].concat()),
-            figures.to_owned(),
-            credits(data, screen),
-            next_steps(data, screen, true),
-        ]
-        .concat()
-    };
-
-    let measured = Screen {
-        width: screen.width.max(COLUMNS_MIN),
-        color: false,
-        ..*screen
-    };
-    let available = available_rows(response, &measured);
-    let fits = |overview: &[wording::Fact], figures: &str| {
-        screen.layout() != Layout::Terminal
-            || text_rows(&page(overview, figures, &measured), &measured) <= available
-    };
-
-    // The facts already name one or two plain amounts, so their table yields to a full screen.
-    let mut priced = costs::rows_of_entry(screen.language, data);
-    priced.retain(costs::Row::has_amount);
-    let is_plain = priced.iter().all(|row| row.note.is_empty());
-    let mut figures = users::cost_table(data, screen, ITEMS_MAX);
-    let shortest = entry::overview(screen.language, data, 1);
-    if is_plain && (priced.len() == 1 || (priced.len() == 2 && !fits(&shortest, &figures))) {
-        figures.clear();
-    }
-
-    let overview = fit_overview(data, screen, |overview| fits(overview, &figures));
-    page(&overview, &figures, screen)
-}
-
-/// Returns the number of rows that remain for the overview beside the warnings and the prompt.
-fn available_rows(response: &ApiResponse<ShowData>, screen: &Screen) -> usize {
-    // Warnings go to stderr, but take up space on the same screen.
-    let mut note_rows: usize = 0;
-    for warning in &response.warnings {
-        let text = args!["text" => warning.text(screen.language)];
-        note_rows += line_rows(&screen.language.text("note-line", &text), screen);
-    }
-
-    let height = screen.height.unwrap_or_default().max(ROWS_MIN);
-    height - PROMPT_ROWS - note_rows.min(NOTE_LINES_MAX)
-}
-
-fn text_rows(text: &str, screen: &Screen) -> usize {
-    text.lines().map(|line| line_rows(line, screen)).sum()
-}
-
-/// Returns the number of rows that the terminal needs for `line`.
-fn line_rows(line: &str, screen: &Screen) -> usize {
-    line.width().div_ceil(screen.width).max(1)
-}
-
-/// Returns an entry's overview, shortened until the `fits` predicate holds.
-fn fit_overview(
-    data: &ShowData,
-    screen: &Screen,
-    fits: impl Fn(&[wording::Fact]) -> bool,
-) -> Vec<wording::Fact> {
-    let overview = |items| entry::overview(screen.language, data, items);
-    if let Some(untruncated) = (1..=ITEMS_MAX)
-        .rev()
-        .map(overview)
-        .find(|facts| fits(facts))
-    {
-        return untruncated;
-    }
-
-    let mut facts = overview(1);
-    let is_solution = data.entry.is_adoptable();
-    // Truncating a solution's use or costs could cut off former users or the source of an amount.
-    let protected = ["heading-use", "heading-costs"].map(|key| screen.language.say(key));
-    for limit in FACT_CHARS.rev().step_by(FACT_CHARS_STEP) {
-        for fact in &mut facts {
-            let is_protected = is_solution && protected.contains(&fact.name);
-            if !is_protected {
-                fact.text = truncate_words(&fact.text, limit);
-            }
-        }
-        if fits(&facts) {
-            return facts;
-        }
-    }
-
-    // For solutions, prefer scrolling to dropping facts.
-    if !is_solution {
-        while !facts.is_empty() && !fits(&facts) {
-            facts.pop();
-        }
-    }
-    facts
-}
-
-pub fn render_full(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
-    let data = &response.data;
-    let language = screen.language;
-    let mut text = heading(data, screen) + &introduction(data, screen);
-    if let Some(description) = &data.description {
-        text.push_str(&format!(
-            "\n{}",
-            paragraphs(screen, description.as_untrusted())
-        ));
-    }
-    text.push_str(&format!(
-        "\n{}",
-        render_facts(screen, &entry::all_facts(language, data))
-    ));
-    if data.costs.has_price() {
-        text.push('\n');
-        text += &users::cost_table(data, screen, usize::MAX);
-    }
-    for adopter in data.all_adopters() {
-        text += &users::section(screen, adopter);
-    }
-    text + &credits(data, screen) + &next_steps(data, screen, false)
-}
-
 /// Renders the header of an entry's file list.
 pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
-    let Some(summary) = entry::files(screen.language, data) else {
+    let Some(summary) = wording::entry::files(screen.language, data) else {
         return text + &message_line(screen, "show-no-files", &Args::default());
     };
     let summary = wording::Fact {
-        text: format!("{}, {}", summary.text, entry::copies(screen.language, data)),
+        text: format!(
+            "{}, {}",
+            summary.text,
+            wording::entry::copies(screen.language, data)
+        ),
         ..summary
     };
     let text = text + &render_facts(screen, &[summary]);
@@ -459,131 +375,6 @@ pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> Stri
         .as_ref()
         .map(|update| update::render(update, screen));
     heading(data, screen) + &summary + &lines.concat() + &update.unwrap_or_default()
-}
-
-/// Renders the entry's name and its warnings.
-pub fn heading(data: &ShowData, screen: &Screen) -> String {
-    let summary = &data.entry;
-    let name = join_nonempty(
-        [
-            Some(terminal::line(&summary.reference)),
-            summary.version.as_ref().map(line),
-        ],
-        " ",
-    );
-    let mut title = line(&summary.title);
-    if summary.lang != screen.language.tag() {
-        title.push_str(&format!(" ({})", terminal::line(&summary.lang)));
-    }
-
-    let mut text = if screen.layout() == Layout::Accessible {
-        format!("{name}\n{title}\n")
-    } else if name.width() + 3 + title.width() <= screen.columns() {
-        format!("{}   {title}\n", screen.bold(&name))
-    } else {
-        format!("{}\n{}", screen.bold(&name), paragraphs(screen, &title))
-    };
-
-    for warning in entry::warnings(screen.language, data) {
-        text.push_str(&hanging(
-            screen,
-            &screen.mark(Mark::Warning),
-            2,
-            &warning,
-            None,
-        ));
-    }
-    text
-}
-
-fn introduction(data: &ShowData, screen: &Screen) -> String {
-    let lines = [
-        data.entry.summary.as_ref().map(line),
-        Some(entry::byline(screen.language, data)),
-    ];
-    paragraphs(screen, &join_nonempty(lines, "\n"))
-}
-
-/// Renders a list of labelled values.
-fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
-    let mut lines = Vec::new();
-    for group in items.chunk_by(|a, b| a.name == b.name && screen.layout() != Layout::Accessible) {
-        for (index, fact) in group.iter().enumerate() {
-            let line = Fact::with_label(if index == 0 { &fact.name } else { "" }, &fact.text);
-            lines.push(match &fact.see {
-                Some(reference) => line.with_hint(
-                    screen
-                        .language
-                        .text("show-command", &args!["ref" => shell_quote(reference)]),
-                ),
-                None => line,
-            });
-        }
-    }
-    facts(screen, &lines)
-}
-
-fn credits(data: &ShowData, screen: &Screen) -> String {
-    if data.similar_list.is_empty() {
-        String::new()
-    } else {
-        sources(screen)
-    }
-}
-
-fn next_steps(data: &ShowData, screen: &Screen, is_overview: bool) -> String {
-    let entry = &data.entry;
-    let is_offered = entry.is_offered();
-    let ours = data
-        .adopters_list
-        .iter()
-        .find(|adopter| adopter.publisher.admission == Admission::Own);
-    let subject = subject_of(data);
-    let rival = rival_of(data);
-
-    let mut keys = Vec::new();
-    if is_overview {
-        keys.push("next-all");
-    } else if has_files(data) {
-        keys.push("next-files");
-    }
-    if subject.is_some() {
-        keys.push("next-subject");
-    } else if rival.is_some() {
-        keys.push("next-compare");
-    }
-
-    if is_offered && ours.is_none() {
-        keys.push(if entry.is_joinable() {
-            "next-join"
-        } else {
-            "next-adopt"
-        });
-    }
-    if ours.is_some_and(|ours| ours.version != entry.version) {
-        keys.push("next-diff");
-    }
-
-    let other = subject.or(rival).unwrap_or_default();
-    let args = args!["ref" => shell_quote(&entry.reference), "other" => shell_quote(other)];
-    next_hints(screen, &keys, &args)
-}
-
-/// Returns the entry that a service or report refers to. The costs and files are found there.
-fn subject_of(data: &ShowData) -> Option<&str> {
-    ["successor", "uses", "about"].iter().find_map(|field| {
-        let value = data.body.get(*field)?;
-        value.get(0).unwrap_or(value).get("ref")?.as_str()
-    })
-}
-
-/// Returns another solution for the tasks of a solution.
-fn rival_of(data: &ShowData) -> Option<&str> {
-    if !data.entry.is_adoptable() {
-        return None;
-    }
-    let mut rivals = data.tasks_list.iter().flat_map(|task| &task.solutions);
-    rivals.next().map(|solution| solution.reference.as_str())
 }
 
 fn file_lines(data: &ShowData, screen: &Screen) -> String {
@@ -615,88 +406,6 @@ async fn own_adoption(backend: &Backend, reference: &str) -> Result<Option<Adopt
     Ok(items
         .into_iter()
         .find(|item| item.reference == reference && item.stage != Stage::Ended))
-}
-
-/// Renders a table with the entry's current version and the version that this county uses.
-fn versions(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Screen) -> String {
-    let screen = &screen.amid_text();
-    let language = screen.language;
-    let columns = vec![
-        Column::text(screen, "column-version"),
-        Column::number(screen, "column-seq"),
-        Column::text(screen, "column-updated"),
-        Column::text(screen, "column-state"),
-    ];
-
-    let in_use = ours.and_then(|item| item.version.as_ref());
-    let mut table = Table::new(screen, columns);
-    for version in &data.versions {
-        let name = version.version.as_ref();
-        let day = version.at.map(|at| utc_day(language, at));
-        let state = VersionState {
-            is_current: true,
-            is_ours: name.is_some() && name == in_use,
-            is_recalled: data.entry.recalled,
-        };
-        table.row(vec![
-            Cell::literal(name.map(line).unwrap_or_default()),
-            Cell::literal(version.seq.to_string()),
-            Cell::literal(day.unwrap_or_default()),
-            state.cell(screen),
-        ]);
-    }
-
-    let is_listed = data
-        .versions
-        .iter()
-        .any(|listed| listed.version.as_ref() == in_use);
-    if let Some(item) = ours
-        && let Some(name) = in_use
-        && !is_listed
-    {
-        let state = VersionState {
-            is_current: false,
-            is_ours: true,
-            is_recalled: item.provider_state.as_deref() == Some("recalled"),
-        };
-        table.row(vec![
-            Cell::literal(line(name)),
-            Cell::literal(""),
-            Cell::literal(""),
-            state.cell(screen),
-        ]);
-    }
-
-    let mut out = table.render();
-    for recall in &data.other_recalls {
-        out += &hanging(
-            screen,
-            "",
-            0,
-            &kreisnetz_wording::recalls::text(language, recall),
-            None,
-        );
-    }
-    out + &message_line(screen, "show-versions-note", &Args::default())
-}
-
-/// The marks of a row in the table of versions.
-struct VersionState {
-    is_current: bool,
-    is_ours: bool,
-    is_recalled: bool,
-}
-
-impl VersionState {
-    fn cell(&self, screen: &Screen) -> Cell {
-        let marks = [
-            (self.is_current, "show-version-current"),
-            (self.is_ours, "show-version-ours"),
-            (self.is_recalled, "freshness-recalled"),
-        ];
-        let texts = marks.map(|(is_set, key)| is_set.then(|| screen.language.say(key)));
-        Cell::literal(join_nonempty(texts, ", "))
-    }
 }
 
 fn detail_line(screen: &Screen, cells: &[&str]) -> String {

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod adopted;
+mod agreement;
 mod bundles;
 mod comparing;
 mod lists;
@@ -82,6 +83,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
             ..AdoptionCounts::default()
         },
         evaluations: 0,
+        released: None,
         availability: None,
         subtype: None,
         files: None,

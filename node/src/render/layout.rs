@@ -136,8 +136,18 @@ pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
 
 /// Sanitises untrusted paragraphs, then wraps and indents them.
 pub(crate) fn paragraphs(screen: &Screen, text: &str) -> String {
-    let prefix = " ".repeat(INDENT);
-    let clean = terminal::block(text);
+    indented(screen, text, INDENT)
+}
+
+/// Sanitises and wraps untrusted paragraphs. No line is indented, so none can pass for a fact.
+pub(crate) fn prose(screen: &Screen, text: &str) -> String {
+    indented(screen, text, 0)
+}
+
+fn indented(screen: &Screen, text: &str, indent: usize) -> String {
+    let prefix = " ".repeat(indent);
+    // An empty Braille pattern could indent foreign text until it looks like one of our facts.
+    let clean = terminal::block(text).replace('\u{2800}', " ");
     clean
         .trim_end()
         .lines()
@@ -145,7 +155,7 @@ pub(crate) fn paragraphs(screen: &Screen, text: &str) -> String {
             if line.is_empty() {
                 "\n".to_owned()
             } else {
-                hanging(screen, &prefix, INDENT, line, None)
+                hanging(screen, &prefix, indent, line.trim_start(), None)
             }
         })
         .collect()
@@ -157,16 +167,6 @@ pub(crate) fn next_hint(screen: &Screen, key: &str, args: &Args) -> String {
         Layout::Pipe => String::new(),
         Layout::Terminal | Layout::Accessible => command(screen, key, args),
     }
-}
-
-/// Renders one hint per line. Returns an empty string for piped output.
-pub(crate) fn next_hints(screen: &Screen, keys: &[&str], args: &Args) -> String {
-    if screen.layout() == Layout::Pipe || keys.is_empty() {
-        return String::new();
-    }
-    let prefix = screen.language.say("next-heading") + " ";
-    let commands: Vec<String> = keys.iter().map(|key| command(screen, key, args)).collect();
-    format!("{prefix}{}", commands.join(&" ".repeat(prefix.width())))
 }
 
 /// Renders the message `key` without wrapping, so that the command in it can be copied.

@@ -1,9 +1,13 @@
 //! Renders planned or signed changes, with every value that they make public.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::i18n::{args, size};
-use kreisnetz_api::{ApiResponse, Change, Operation, PlannedFile, Problem, PublishData, terminal};
+use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::{
+    ApiResponse, Change, Difference, Operation, PlannedFile, Problem, PublishData, terminal,
+};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::path::WHOLE_FOLDER;
 use kreisnetz_wording::{difference, labels};
 use unicode_width::UnicodeWidthStr;
 
@@ -20,6 +24,8 @@ const MIRRORS_SHOWN_MAX: usize = 20;
 const FOLDER_DEPTH: usize = 2;
 /// Width to which the cells of a column are padded at most.
 const PADDING_MAX: usize = 26;
+/// The arguments in which a problem names files.
+const NAMING_ARGS: [&str; 2] = ["names", "path"];
 
 /// Renders the plan that the user is asked to confirm, with its warnings.
 pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
@@ -43,6 +49,7 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
     text += &render_changes(changes, has_values, screen);
 
     if has_values {
+        text += &searchable(&data.changes, screen);
         text += &render_addresses(&data.changes, screen);
         if let Some(contact) = &data.profile_contact {
             let args = args!["contact" => labels::format_contact(contact)];
@@ -106,13 +113,20 @@ fn render_changes(
             labels::kind(screen.language, &change.kind),
         ]
     });
+    let shared = shared_values(&changes, screen);
     let mut text = String::new();
     for (change, headline) in changes.values().zip(aligned(headlines.collect(), screen)) {
         text += &headline;
         if has_values && !is_new_mirror(change) {
-            text += &(values(change, screen) + &render_files(change, screen));
-            text += &searchable(change, screen);
+            let mut own = values(change, screen);
+            own.retain(|line| !is_own_asset(change) || !shared.contains(line));
+            text += &own.concat();
+            text += &render_files(change, screen);
         }
+    }
+    if has_values && !shared.is_empty() {
+        text += &message_line(screen, "publish-shared", &Args::default());
+        text += &shared.concat();
     }
     if has_many_mirrors {
         let count = args!["count" => mirrors];
@@ -142,11 +156,65 @@ fn slug(change: &Change) -> &str {
     change.reference.rsplit('/').next().unwrap_or_default()
 }
 
-fn problems<'a>(problems: impl IntoIterator<Item = &'a Problem>, screen: &Screen) -> String {
-    problems
+fn is_own_asset(change: &Change) -> bool {
+    change.kind == Kind::Asset.name() && change.op != Operation::Withdraw && !is_new_mirror(change)
+}
+
+/// Renders each problem once, with all the files that have it.
+fn problems(problems: &[Problem], screen: &Screen) -> String {
+    let mut groups: Vec<(Problem, Vec<&Problem>)> = Vec::new();
+    for problem in problems {
+        let mut common = Problem {
+            file: String::new(),
+            message: String::new(),
+            ..problem.clone()
+        };
+        common
+            .args
+            .retain(|key, _| !NAMING_ARGS.contains(&key.as_str()));
+        // A line number belongs to one file.
+        let group = groups
+            .iter_mut()
+            .find(|(other, _)| *other == common && problem.line.is_none());
+        match group {
+            Some((_, members)) => members.push(problem),
+            None => groups.push((common, vec![problem])),
+        }
+    }
+
+    let lines = groups
         .into_iter()
-        .map(|problem| problem::line(problem, screen))
-        .collect()
+        .map(|(common, members)| match members[..] {
+            [only] => problem::line(only, screen),
+            _ => problem::line(&merged(common, &members, screen), screen),
+        });
+    lines.collect()
+}
+
+/// Adds the files of `members` to what they have in `common`.
+fn merged(mut common: Problem, members: &[&Problem], screen: &Screen) -> Problem {
+    let mut files: Vec<&str> = members.iter().map(|member| member.file.as_str()).collect();
+    files.dedup();
+    common.file = files.join(", ");
+
+    for key in NAMING_ARGS {
+        let names = members.iter().filter_map(|member| {
+            let name = member.args.get(key)?;
+            if files.len() == 1 || member.file.ends_with(name) {
+                Some(name.clone())
+            } else {
+                Some(format!("{name} [{}]", member.file))
+            }
+        });
+        let names: Vec<String> = names.collect();
+        if !names.is_empty() && files.len() > 1 {
+            common.file = screen
+                .language
+                .text("publish-entries", &args!["count" => files.len()]);
+        }
+        common.args.insert(key.to_owned(), names.join(", "));
+    }
+    common
 }
 
 fn new_words(change: &Change) -> Option<&str> {
@@ -154,11 +222,13 @@ fn new_words(change: &Change) -> Option<&str> {
     field.after.as_ref()?.as_str()
 }
 
-fn searchable(change: &Change, screen: &Screen) -> String {
-    let Some(words) = new_words(change) else {
+fn searchable(changes: &[Change], screen: &Screen) -> String {
+    let lists = changes.iter().filter_map(new_words);
+    let words: BTreeSet<&str> = lists.flat_map(|list| list.split(' ')).collect();
+    if words.is_empty() {
         return String::new();
-    };
-    let count = args!["value" => words.split(' ').count()];
+    }
+    let count = args!["value" => words.len()];
     message_line(screen, "document-searchable", &count)
         + &message_line(screen, "document-searchable-how", &count)
 }
@@ -175,9 +245,55 @@ pub(crate) fn words(data: &PublishData, screen: &Screen) -> String {
     text
 }
 
-/// Renders one line for each changed value.
-fn values(change: &Change, screen: &Screen) -> String {
-    let lines = change.fields.iter().filter_map(|field| {
+/// Returns the lines of [`values`] that all of several assets have.
+fn shared_values(changes: &BTreeMap<&str, &Change>, screen: &Screen) -> Vec<String> {
+    let assets = changes.values().filter(|change| is_own_asset(change));
+    let all: Vec<_> = assets.map(|change| values(change, screen)).collect();
+    let [first, _, ..] = &all[..] else {
+        return Vec::new();
+    };
+    let shared = first
+        .iter()
+        .filter(|line| all.iter().all(|lines| lines.contains(line)));
+    shared.cloned().collect()
+}
+
+/// Returns the changed fields in a form for people, and always an asset's version and licence.
+fn shown_fields(change: &Change, screen: &Screen) -> Vec<Difference> {
+    let mut fields = Vec::new();
+    for mut field in change.fields.iter().cloned() {
+        // The list of files below says more than their digest or their paths.
+        let is_path = field.field.starts_with("files[") && field.field.ends_with(".path");
+        if field.field == "release_digest" || (is_path && change.op == Operation::Add) {
+            continue;
+        }
+        for value in field.before.iter_mut().chain(&mut field.after) {
+            if is_path && *value == WHOLE_FOLDER {
+                *value = screen.language.say("publish-whole-folder").into();
+            }
+        }
+        fields.push(field);
+    }
+
+    for (name, value) in [("version", &change.version), ("licence", &change.licence)] {
+        if is_own_asset(change) && fields.iter().all(|field| field.field != name) {
+            let value = value
+                .clone()
+                .unwrap_or_else(|| screen.language.say("not-stated"));
+            fields.push(Difference {
+                field: name.to_owned(),
+                before: None,
+                after: Some(value.into()),
+            });
+        }
+    }
+    fields
+}
+
+/// Renders one line for each value.
+fn values(change: &Change, screen: &Screen) -> Vec<String> {
+    let fields = shown_fields(change, screen);
+    let lines = fields.iter().filter_map(|field| {
         match difference::labelled(&change.kind, field, screen.language) {
             Some((label, [None, Some(value)])) => Some(format!("{label}: {value}")),
             None if field.before.is_none() => None,
@@ -214,6 +330,16 @@ fn aligned(rows: Vec<Vec<String>>, screen: &Screen) -> Vec<String> {
 fn render_files(change: &Change, screen: &Screen) -> String {
     if change.files.is_empty() {
         return String::new();
+    }
+    if let [file] = &change.files[..] {
+        let args = args!["path" => terminal::line(&file.path), "size" => size(screen.language, file.size_bytes)];
+        return hanging(
+            screen,
+            "      ",
+            8,
+            &screen.language.text("publish-file", &args),
+            None,
+        );
     }
 
     let slug = slug(change);

@@ -6,7 +6,7 @@ mod wrapping;
 use kreisnetz_api::terminal;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
-use super::layout::{hanging, padded, wrapped};
+use super::layout::{hanging, padded};
 use super::screen::{Layout, Screen};
 
 /// Number of spaces between cells.
@@ -39,8 +39,6 @@ pub(crate) struct Table<'a> {
     screen: &'a Screen,
     columns: Vec<Column>,
     rows: Vec<Vec<Cell>>,
-    /// The title and details to show below each row.
-    below: Vec<(String, Vec<String>)>,
 }
 
 impl Column {
@@ -82,12 +80,6 @@ impl Column {
         self
     }
 
-    /// Shows the column only in the layout for screen readers.
-    pub(crate) const fn accessible_only(mut self) -> Self {
-        self.layouts = &[Layout::Accessible];
-        self
-    }
-
     /// Shows the column only in piped output.
     pub(crate) const fn pipe_only(mut self) -> Self {
         self.layouts = &[Layout::Pipe];
@@ -124,22 +116,12 @@ impl<'a> Table<'a> {
             screen,
             columns,
             rows: Vec::new(),
-            below: Vec::new(),
         }
     }
 
     /// Adds a row with one cell per column.
     pub(crate) fn row(&mut self, cells: Vec<Cell>) {
         self.rows.push(cells);
-    }
-
-    /// Adds a row. On a terminal, `title` and `details` are shown below it.
-    pub(crate) fn row_with_details(&mut self, cells: Vec<Cell>, title: &str, details: &[String]) {
-        self.rows.push(cells);
-        self.below.push((
-            terminal::line(title),
-            details.iter().map(|text| terminal::line(text)).collect(),
-        ));
     }
 
     /// Renders the table. Empty if it has no rows.
@@ -205,44 +187,25 @@ impl<'a> Table<'a> {
             .collect();
         let mut text = self.screen.bold(&join_cells(&visible, &headings, &widths)) + "\n";
 
-        let indent = widths.first().map_or(0, |width| width + GAP);
-        for (number, row) in self.rows.iter().enumerate() {
+        for row in &self.rows {
             let cells: Vec<&str> = self
                 .visible_cells(row)
                 .map(|(_, cell)| cell.text.as_str())
                 .collect();
             text.push_str(&join_cells(&visible, &cells, &widths));
             text.push('\n');
-            text.push_str(&self.render_below(number, indent));
-        }
-        text
-    }
-
-    /// Renders the title and the details of the row `number`, if it has any.
-    fn render_below(&self, number: usize, indent: usize) -> String {
-        let Some((title, details)) = self.below.get(number) else {
-            return String::new();
-        };
-        let available = self.screen.width.saturating_sub(indent);
-        let mut lines = vec![truncate(title, available)];
-        lines.extend(details.iter().flat_map(|text| wrapped(text, available)));
-
-        let mut text = String::new();
-        for line in lines.iter().filter(|line| !line.is_empty()) {
-            text.push_str(&format!("{}{line}\n", " ".repeat(indent)));
         }
         text
     }
 
     /// Renders each row as a separate block, for terminals too narrow for the columns.
     fn render_stacked(&self) -> String {
-        let rows = self.rows.iter().enumerate();
-        rows.map(|(number, row)| self.render_stacked_row(number, row))
-            .collect()
+        let rows = self.rows.iter();
+        rows.map(|row| self.render_stacked_row(row)).collect()
     }
 
-    /// Renders the row's name in bold, and below it its title, its details and its other cells.
-    fn render_stacked_row(&self, number: usize, row: &[Cell]) -> String {
+    /// Renders the row's name in bold, and below it its other cells.
+    fn render_stacked_row(&self, row: &[Cell]) -> String {
         let cells: Vec<_> = self
             .visible_cells(row)
             .filter(|(_, cell)| !cell.text.is_empty())
@@ -253,25 +216,24 @@ impl<'a> Table<'a> {
         let name_length = if is_numbered { 2 } else { 1 };
         let (name_cells, other_cells) = cells.split_at(cells.len().min(name_length));
 
-        let mut lines: Vec<&String> = Vec::new();
-        if let Some((title, details)) = self.below.get(number) {
-            lines.push(title);
-            lines.extend(details);
-        }
         let labelled: Vec<String> = other_cells
             .iter()
             .map(|(column, cell)| format!("{}: {}", column.heading, cell.text))
             .collect();
-        let last_line = labelled.join(", ");
-        lines.push(&last_line);
 
         let name: Vec<&str> = name_cells
             .iter()
             .map(|(_, cell)| cell.text.as_str())
             .collect();
         let mut text = self.screen.bold(&name.join(" ")) + "\n";
-        for line in lines.into_iter().filter(|line| !line.is_empty()) {
-            text += &hanging(self.screen, &" ".repeat(GAP), GAP, line, None);
+        if !labelled.is_empty() {
+            text += &hanging(
+                self.screen,
+                &" ".repeat(GAP),
+                GAP,
+                &labelled.join(", "),
+                None,
+            );
         }
         text
     }

@@ -1,19 +1,18 @@
 //! Entry contacts and county profiles.
 
-use kreisnetz_cli::commands::show;
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_testworld::entries::{county, kuubu};
 use kreisnetz_testworld::scenarios::contacts::association;
 use kreisnetz_testworld::world::{COESFELD, UELZEN, World};
 
-use crate::output::{shown, wide_screen};
+use crate::output::{full_view, shown, wide_screen};
 
 fn text(world: &World, reference: &str) -> String {
     let screen = Screen {
         now: "2026-11-23T13:00:00Z".parse().unwrap(),
         ..wide_screen(3)
     };
-    show::render_full(&shown(world, 3, reference), &screen)
+    full_view(&shown(world, 3, reference), &screen)
 }
 
 #[test]

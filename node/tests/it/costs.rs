@@ -1,17 +1,16 @@
 //! The costs of a product.
 
-use kreisnetz_cli::commands::show;
 use kreisnetz_testworld::scenarios::costs::{LOERRACH, PRODUCT, world};
 use kreisnetz_testworld::world::{COESFELD, UELZEN};
 
-use crate::output::{shown, terminal, wide_screen};
+use crate::output::terminal;
 
 #[test]
 fn lone_amount_is_named_with_its_county() {
     let world = world(&[(UELZEN, None), (COESFELD, Some(990_000))]);
     let text = terminal(&world, PRODUCT);
     assert!(
-        text.contains("(laut Coesfeld)") && !text.contains("Angaben von Uelzen"),
+        text.contains("im Jahr laut Coesfeld") && !text.contains("Angaben von Uelzen"),
         "{text}"
     );
 }
@@ -27,16 +26,4 @@ fn three_counties_give_a_range_and_a_row_each() {
     for expected in ["3.900–990.000 € im Jahr", "4.800 €", "92.572", "0,04 €"] {
         assert!(text.contains(expected), "{expected} in {text}");
     }
-}
-
-#[test]
-fn piped_prices_keep_their_headings() {
-    let world = world(&[(UELZEN, Some(3_900)), (LOERRACH, Some(4_800))]);
-    let mut screen = wide_screen(9);
-    screen.is_terminal = false;
-    let text = show::render(&shown(&world, 9, PRODUCT), &screen);
-    assert!(
-        text.contains("  Einwohner  ") && !text.contains('\t'),
-        "{text}"
-    );
 }

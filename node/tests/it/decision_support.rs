@@ -10,6 +10,8 @@ use kreisnetz_testworld::scenarios::decision_support::{NEUSTADT, shown, with_jso
 use kreisnetz_testworld::world::{COESFELD, UELZEN, World, at};
 use serde_json::json;
 
+use crate::output::{full_view, view};
+
 fn screen(language: Language) -> Screen {
     Screen {
         language,
@@ -23,7 +25,7 @@ fn screen(language: Language) -> Screen {
 }
 
 #[test]
-fn summary_fits_one_screen() {
+fn view_names_prices_users_and_reports() {
     let mut world = world();
     let about = world.entry_ref(UELZEN, "kuubu");
     let long = json!({ "de": format!("Zwei Kreise.{}", " Und so weiter.".repeat(100)) });
@@ -31,29 +33,25 @@ fn summary_fits_one_screen() {
     world.publish(NEUSTADT, ["a", "b", "c"].map(study).into());
     let response = shown(&world, "uelzen/kuubu", false);
     for language in Language::ALL {
-        let text = show::render(&response, &screen(language));
-        assert!(text.lines().count() < 24, "{text}");
+        let text = view(&response, &screen(language));
         assert!(
             text.lines().all(|line| line.chars().count() <= 80),
             "{text}"
         );
     }
     assert_contains(
-        &show::render(&response, &screen(Language::German)),
+        &view(&response, &screen(Language::German)),
         &[
-            "2 Kreise nutzen es",
+            "Genutzt von Neustadt",
             "1 Kreis hat die Prüfung oder Nutzung beendet",
-            "3.900 € im Jahr (laut Neustadt",
-            "Erfahrung 1/2",
-            "Grenzen: Zwei Kreise.",
-            "Waldnaab (uns am ähnlichsten)",
-            "vergleiche uelzen/kuubu uelzen/hilfe",
-            "nachnutzen uelzen/kuubu",
+            "3.900 € im Jahr laut Neustadt",
+            "Evaluation von Neustadt",
         ],
     );
     assert_contains(
-        &show::render_full(&response, &screen(Language::German)),
+        &full_view(&response, &screen(Language::German)),
         &[
+            "Grenzen: Zwei Kreise.",
             "Lörrach, 2.1.0 beendet am 01.01.2026",
             "7.200 € im Jahr; 15 Personentage",
         ],

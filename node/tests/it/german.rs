@@ -1,14 +1,14 @@
 //! German output shows labels, never the codes of the format.
 
 use kreisnetz_api::{AdoptionsRequest, CompareRequest, InboxRequest, ShowRequest};
-use kreisnetz_cli::commands::{adoptions, compare, inbox, search, show};
+use kreisnetz_cli::commands::{adoptions, compare, inbox, search};
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView, Query};
 use kreisnetz_testworld::codes::{self, assert_no_codes};
 use kreisnetz_testworld::{demo, world};
 
-use crate::output::wide_screen;
+use crate::output::{full_view, view, wide_screen};
 
 #[test]
 fn german_output_contains_no_internal_codes() {
@@ -26,7 +26,7 @@ fn german_output_contains_no_internal_codes() {
         ..wide_screen(demo::DAYS)
     };
     let news = InboxRequest { lang: lang.clone() }.run(&context).unwrap();
-    assert_no_codes("inbox", &inbox::render(&news, &screen));
+    assert_no_codes("inbox", &inbox::render(&news.data, &screen).text);
     let ours = AdoptionsRequest::default().run(&context).unwrap();
     assert_no_codes("adoptions", &adoptions::render(&ours, &screen));
     let request = kreisnetz_api::SearchRequest {
@@ -35,7 +35,10 @@ fn german_output_contains_no_internal_codes() {
         ..Default::default()
     };
     let hits = catalogs.search(&request).unwrap();
-    assert_no_codes("search", &search::render(&hits, &screen));
+    assert_no_codes(
+        "search",
+        &search::render(&request, &hits.data, &screen).text,
+    );
     let mut last_of_kind = std::collections::BTreeMap::new();
     for (hit, reference) in hits.data.items.iter().zip(world::references(&hits)) {
         let request = ShowRequest {
@@ -44,8 +47,8 @@ fn german_output_contains_no_internal_codes() {
             lang: lang.clone(),
         };
         let shown = request.run(&context).unwrap();
-        assert_no_codes(reference, &show::render(&shown, &screen));
-        assert_no_codes(reference, &show::render_full(&shown, &screen));
+        assert_no_codes(reference, &view(&shown, &screen));
+        assert_no_codes(reference, &full_view(&shown, &screen));
         if let Some(other) = last_of_kind.insert(&hit.entry.kind, reference) {
             let references = vec![other.to_owned(), reference.to_owned()];
             let request = CompareRequest {

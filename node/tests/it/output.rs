@@ -3,6 +3,7 @@
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ApiResponse, ShowData, ShowRequest};
 use kreisnetz_cli::commands::show;
+use kreisnetz_cli::render::page::Window;
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_testworld::world::{World, at};
 
@@ -31,5 +32,13 @@ pub(crate) fn shown(world: &World, days: u64, reference: &str) -> ApiResponse<Sh
 
 /// Returns the German output of `show --all`, with plain spaces.
 pub(crate) fn terminal(world: &World, reference: &str) -> String {
-    show::render_full(&shown(world, 9, reference), &wide_screen(9)).replace('\u{a0}', " ")
+    full_view(&shown(world, 9, reference), &wide_screen(9)).replace('\u{a0}', " ")
+}
+
+pub(crate) fn view(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
+    show::render(&response.data, false, Window::default(), screen).text
+}
+
+pub(crate) fn full_view(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
+    show::render(&response.data, true, Window::default(), screen).text
 }

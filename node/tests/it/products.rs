@@ -10,7 +10,7 @@ use crate::output::terminal;
 fn costs_of_a_product_exclude_its_modules() {
     let text = terminal(&with_modules(), "Kassenfix");
     assert!(
-        text.contains("70.000–90.000 € im Jahr (laut 2 Kreisen"),
+        text.contains("70.000–90.000 € im Jahr laut 2 Kreisen"),
         "{text}"
     );
 }

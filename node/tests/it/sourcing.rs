@@ -2,11 +2,10 @@
 
 use kreisnetz_api::ShowRequest;
 use kreisnetz_api::i18n::Language;
-use kreisnetz_cli::commands::show;
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_testworld::scenarios::sourcing::{DETAILS, PRODUCT, product_world};
 
-use crate::output::wide_screen;
+use crate::output::{full_view, wide_screen};
 
 #[test]
 fn shows_providers_offers_and_papers() {
@@ -22,7 +21,7 @@ fn shows_providers_offers_and_papers() {
         ..wide_screen(5)
     };
 
-    let text = show::render_full(&response, &screen).to_lowercase();
+    let text = full_view(&response, &screen).to_lowercase();
     for expected in DETAILS {
         assert!(text.contains(expected), "{expected} is missing in {text}");
     }

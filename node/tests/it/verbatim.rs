@@ -1,13 +1,12 @@
 //! Rendering never drops letters, digits or punctuation within a word.
 
 use kreisnetz_api::ShowRequest;
-use kreisnetz_cli::commands::show;
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_testworld::verbatim::{assert_shows, text, world};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::output::wide_screen;
+use crate::output::{full_view, wide_screen};
 
 proptest! {
     // Each case builds a store and an index, so it checks many texts.
@@ -21,7 +20,7 @@ proptest! {
         let screen = Screen { width: 40, ..wide_screen(3) };
         for (number, text) in texts.iter().enumerate() {
             let request = ShowRequest { reference: format!("uelzen/text-{number}"), ..ShowRequest::default() };
-            assert_shows("the terminal", &show::render_full(&catalogs.show(&request).unwrap(), &screen), text);
+            assert_shows("the terminal", &full_view(&catalogs.show(&request).unwrap(), &screen), text);
         }
     }
 }

@@ -143,7 +143,7 @@ async function publish () {
 
 async function offerSolution () {
   const screenshot = await anna.page.screenshot()
-  await anna.press('Beitragen', 'Eine Lösung anbieten')
+  await anna.press('Beitragen', 'Dokument oder Software anbieten')
   await anna.check('solution-blank')
   await anna.fill({ Titel: TITLE, Kurzbeschreibung: 'x'.repeat(151) })
   await anna.navigate(() => anna.page.getByLabel('Titel').press('Enter'))
@@ -267,7 +267,7 @@ async function stop (entry) {
 
 // Bernd may approve, but not what he has written himself.
 async function shareDocument () {
-  await bernd.press('Beitragen', 'Eine Lösung anbieten')
+  await bernd.press('Beitragen', 'Dokument oder Software anbieten')
   await bernd.page.getByLabel('Dateien auswählen').setInputFiles({ name: 'Gebührensatzung.pdf', mimeType: 'application/pdf', buffer: PDF })
   await bernd.press('Hochladen', 'Weiter zur Vorschau')
   await bernd.sees('Vier-Augen-Prinzip')

@@ -1,5 +1,6 @@
 //! The card by which a page shows something that can be reused.
 
+use kreisnetz_api::i18n::day;
 use kreisnetz_api::{CostSummary, Entry, ReportInfo, SearchHit, UntrustedText};
 use kreisnetz_entries::vocabulary::Availability;
 use kreisnetz_wording::text::{capitalize, format_list, join_nonempty, line};
@@ -116,11 +117,13 @@ impl Card {
             }
             _ => String::new(),
         };
+        let released = entry.released.map(|date| day(language, date));
         let facts = [
             ("web-card-use", usage),
             ("web-costs", price.unwrap_or_default()),
             ("cost-column-once", once),
             ("label-licence", licence.unwrap_or_default()),
+            ("web-card-released", released.unwrap_or_default()),
         ];
         let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());
 

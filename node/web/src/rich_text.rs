@@ -5,6 +5,9 @@
 //! Authors also write prose, whose meaning must not change. So marks inside a word stay as they are
 //! (`Schüler*innen`, `3*400`), and so does the number or sign before a line (`15. März`, `+ 20 %`).
 
+mod html;
+pub(crate) mod readme;
+
 use std::ops::Range;
 
 use kreisnetz_api::terminal;
@@ -63,6 +66,8 @@ pub(crate) enum Token {
     /// untrusted input.
     Markup(&'static str),
     Span(Span),
+    /// The target of links to a heading. It is a number, so that no author chooses an id on the page.
+    Anchor(usize),
 }
 
 pub(crate) struct Rendered {
@@ -75,7 +80,7 @@ pub(crate) struct Rendered {
 pub(crate) fn field(markdown: &str) -> Vec<Token> {
     let mut writer = Writer::default();
     writer.markdown(markdown, "Bild");
-    writer.tokens
+    writer.finish().tokens
 }
 
 /// Renders a file that is a page of its own. `picture` is the word that stands for an image.
@@ -110,6 +115,7 @@ struct Writer {
     has_outline: bool,
     /// The end of the source text that has been written.
     consumed: usize,
+    keeps_backslashes: bool,
     is_in_table_head: bool,
     is_cut: bool,
 }
@@ -125,20 +131,33 @@ struct Open {
     visible: Option<usize>,
 }
 
-impl Writer {
-    fn markdown(&mut self, source: &str, picture: &str) {
-        let columns = source.lines().map(|line| line.matches('|').count()).max();
-        let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
-        let mut options = Options::empty();
-        let has_table = ["|-", "| -", "|:", "| :"]
-            .iter()
-            .any(|rule| source.contains(rule));
-        options.set(Options::ENABLE_TABLES, has_table && cells <= CELLS_MAX);
+fn options(source: &str) -> Options {
+    let columns = source.lines().map(|line| line.matches('|').count()).max();
+    let cells = columns.unwrap_or_default() * source.matches(['\n', '\r']).count();
+    let mut options = Options::empty();
+    let has_table = ["|-", "| -", "|:", "| :"]
+        .iter()
+        .any(|rule| source.contains(rule));
+    options.set(Options::ENABLE_TABLES, has_table && cells <= CELLS_MAX);
+    options
+}
 
-        let mut events = Parser::new_ext(source, options).into_offset_iter();
+impl Writer {
+    /// Returns a writer for a section of a page, which has its `h2` already.
+    fn below_heading() -> Self {
+        Self {
+            has_outline: true,
+            sections: vec![0],
+            ..Self::default()
+        }
+    }
+
+    fn markdown(&mut self, source: &str, picture: &str) {
+        self.keeps_backslashes = has_windows_path(source);
+
+        let mut events = Parser::new_ext(source, options(source)).into_offset_iter();
         while let Some((event, range)) = events.next() {
-            if self.bytes > OUTPUT_BYTES_MAX {
-                self.is_cut = true;
+            if self.cut_if_full() {
                 break;
             }
             if is_literal(&event, source, &range) {
@@ -154,13 +173,18 @@ impl Writer {
             }
         }
         self.catch_up(source, source.len());
+    }
 
+    /// Returns whether the output has reached its limit.
+    fn cut_if_full(&mut self) -> bool {
+        self.is_cut |= self.bytes > OUTPUT_BYTES_MAX;
+        self.is_cut
+    }
+
+    fn finish(mut self) -> Rendered {
         while !self.open.is_empty() {
             self.end();
         }
-    }
-
-    fn finish(self) -> Rendered {
         Rendered {
             tokens: self.tokens,
             is_cut: self.is_cut,
@@ -183,7 +207,8 @@ impl Writer {
                     .last()
                     .is_some_and(|parent| parent.start == LABELLED_LIST);
                 self.separate(tag.to_end());
-                self.start(&tag, written, picture);
+                let is_bulleted = matches!(tag, Tag::List(_)) && has_bullets(written);
+                self.start(&tag, is_bulleted, picture);
                 let label = written.split_whitespace().next().unwrap_or_default();
                 let is_comparison = matches!(tag, Tag::BlockQuote(_))
                     && written
@@ -204,12 +229,11 @@ impl Writer {
             // `&copy;` may be part of an address.
             Event::Text(_) if written.starts_with('&') => self.text(written),
             Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => self.text(&text),
-            Event::Code(code) => {
-                self.push(Token::Markup("<code>"));
-                self.text(&code);
-                self.push(Token::Markup("</code>"));
-            }
+            Event::Code(code) => self.code(&code),
             Event::SoftBreak => self.text(" "),
+            Event::HardBreak if self.keeps_backslashes && written.starts_with('\\') => {
+                self.push(Token::Markup("\\<br>\n"));
+            }
             Event::HardBreak => self.push(Token::Markup("<br>\n")),
             Event::Rule => self.push(Token::Markup("<hr/>\n")),
             // The other events belong to extensions that are not enabled.
@@ -239,6 +263,8 @@ impl Writer {
             self.push(Token::Markup(if is_plain { " " } else { " <small>" }));
             self.text(skipped.trim().trim_start_matches('`'));
             self.push(Token::Markup(if is_plain { " " } else { "</small>\n" }));
+        } else if self.keeps_backslashes && skipped.ends_with('\\') {
+            self.text("\\");
         } else if skipped == "\\" && !is_outside_word(source[..offset].chars().rev()) {
             // Converters write `datei\_name`. Any other backslash may belong to a path.
             let is_escape = source[offset..].starts_with('_')
@@ -248,12 +274,12 @@ impl Writer {
         self.consumed = offset;
     }
 
-    fn start(&mut self, tag: &Tag<'_>, written: &str, picture: &str) {
+    fn start(&mut self, tag: &Tag<'_>, is_bulleted: bool, picture: &str) {
         let (start, end) = if let Some(substitute) = self.substitute_if_too_deep(tag) {
             substitute
         } else {
             self.enter(tag, picture);
-            self.markup(tag, written)
+            self.markup(tag, is_bulleted)
         };
         self.push(Token::Markup(start));
 
@@ -302,7 +328,7 @@ impl Writer {
     }
 
     /// Returns the start and end of an element that has just been entered.
-    fn markup(&self, tag: &Tag<'_>, written: &str) -> (&'static str, &'static str) {
+    fn markup(&self, tag: &Tag<'_>, is_bulleted: bool) -> (&'static str, &'static str) {
         match tag {
             Tag::Paragraph => ("<p>", "</p>"),
             Tag::Heading { .. } if !self.has_outline => ("<p><b>", "</b></p>"),
@@ -310,7 +336,7 @@ impl Writer {
             Tag::Heading { .. } => HEADINGS[self.sections.len().min(HEADINGS.len()) - 1],
             Tag::BlockQuote(_) => ("<blockquote>", "</blockquote>"),
             Tag::CodeBlock(_) | Tag::HtmlBlock => ("<pre>", "</pre>"),
-            Tag::List(_) if has_bullets(written) => ("<ul>", "</ul>"),
+            Tag::List(_) if is_bulleted => ("<ul>", "</ul>"),
             Tag::List(_) => (LABELLED_LIST, "</ul>"),
             Tag::Item => ("<li>", "</li>"),
             Tag::Table(_) => ("<table>", "</table>"),
@@ -356,6 +382,12 @@ impl Writer {
         self.push(Token::Markup(open.end));
     }
 
+    fn code(&mut self, code: &str) {
+        self.push(Token::Markup("<code>"));
+        self.text(code);
+        self.push(Token::Markup("</code>"));
+    }
+
     fn text(&mut self, text: &str) {
         if !terminal::is_blank(text) {
             self.visible += 1;
@@ -369,6 +401,7 @@ impl Writer {
     fn push(&mut self, token: Token) {
         self.bytes += match &token {
             Token::Markup(markup) => markup.len(),
+            Token::Anchor(_) => r#"<span id="heading-10000"></span>"#.len(),
             Token::Span(span) => escaped_len(&span.text) + escaped_len(&span.href),
         };
         if self.bytes > OUTPUT_BYTES_MAX && matches!(token, Token::Span(_)) {
@@ -413,6 +446,16 @@ fn is_literal(event: &Event<'_>, source: &str, range: &Range<usize>) -> bool {
         Event::Start(Tag::Link { .. }) => true,
         _ => false,
     }
+}
+
+/// Whether `source` has a backslash that is not meant as an escape. Its author then does not escape
+/// with the others either.
+fn has_windows_path(source: &str) -> bool {
+    source.match_indices('\\').any(|(index, _)| {
+        let after = &source[index + 1..];
+        let follows_drive = source[..index].ends_with(':') && !after.starts_with(['\r', '\n']);
+        follows_drive || after.starts_with(char::is_alphanumeric)
+    })
 }
 
 /// Whether the list `source` has mere bullets. A lone star is a footnote.

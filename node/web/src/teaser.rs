@@ -1,9 +1,8 @@
 //! Summary of an entry for lists.
 
 use kreisnetz_api::SearchHit;
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::text::line;
-use kreisnetz_wording::{costs, fields, labels, notices, solution};
+use kreisnetz_wording::{costs, labels, notices, solution};
 
 use crate::card::Tag;
 use crate::pictures::Logo;
@@ -21,6 +20,8 @@ pub(crate) struct Teaser {
     pub(crate) summary: String,
     /// Excerpt with the matched words; empty if it would repeat the summary.
     pub(crate) passage: Vec<Span>,
+    /// The terms of a funding programme.
+    pub(crate) terms: Vec<String>,
     pub(crate) facts: Vec<Span>,
     pub(crate) is_comparable: bool,
     pub(crate) is_picked: bool,
@@ -42,10 +43,8 @@ impl Teaser {
         let mut facts = vec![
             Span::plain(&solution::origin(language, entry)),
             Span::plain(&solution::extent(language, entry)),
+            Span::plain(&labels::released(language, entry).unwrap_or_default()),
         ];
-        if entry.kind == Kind::Programme.name() {
-            facts.extend(programme_facts(ui, &entry.reference));
-        }
         facts.extend(notices::badges(language, hit).map(strong));
         let price = costs::headline(language, &hit.usage.costs)
             .unwrap_or_else(|| costs::brief(language, hit));
@@ -62,31 +61,12 @@ impl Teaser {
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),
             passage: passage(ui, hit).unwrap_or_default(),
+            terms: solution::programme_terms(language, hit),
             facts,
             is_comparable: entry.is_adoptable() || ui.all("kind") == [entry.kind.as_str()],
             is_picked: ui.all("ref").contains(&entry.reference),
         }
     }
-}
-
-/// Returns what tells programmes apart: the funder, the amount and the number of results.
-fn programme_facts(ui: &Ui<'_>, reference: &str) -> Vec<Span> {
-    let Ok(response) = ui.show(reference) else {
-        return Vec::new();
-    };
-    let data = response.data;
-
-    let names = ["funder", "amount"];
-    let mut facts: Vec<Span> = fields::selected(ui.language, &data.entry.kind, &data.body, &names)
-        .iter()
-        .map(|fact| Span::plain(&format!("{}: {}", fact.name, fact.text)))
-        .collect();
-    if !data.related_list.is_empty() {
-        let count = ui.fill("web-figure-entries", data.related_list.len());
-        let funded = ui.say("web-figure-funded");
-        facts.push(Span::plain(&format!("{count} {funded}")));
-    }
-    facts
 }
 
 fn passage(ui: &Ui<'_>, hit: &SearchHit) -> Option<Vec<Span>> {

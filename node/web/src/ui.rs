@@ -313,6 +313,12 @@ impl<'a> Ui<'a> {
         self.source.show(&self.show_request(reference))
     }
 
+    pub(crate) fn show_if_stored(&self, reference: &str) -> Option<ShowData> {
+        // `show` on a missing entry would scan all catalogs for suggestions.
+        self.source.title(reference, self.language)?;
+        Some(self.show(reference).ok()?.data)
+    }
+
     pub(crate) fn show_request(&self, reference: &str) -> ShowRequest {
         ShowRequest {
             reference: reference.to_owned(),
@@ -321,7 +327,7 @@ impl<'a> Ui<'a> {
         }
     }
 
-    pub(crate) fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
+    fn profile(&self, publisher: &Publisher) -> Option<ShowData> {
         // Check for existence first: `show` on a missing entry would scan all catalogs for
         // suggestions.
         self.source

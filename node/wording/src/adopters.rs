@@ -98,6 +98,9 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
         ),
     ];
 
+    let share = costs::per_inhabitant(language, adopter);
+    let share = share.map(|amount| language.text("cost-share", &args!["amount" => amount]));
+    lines.push(join_nonempty([inhabitants(language, adopter), share], "; "));
     lines.extend(
         adopter
             .note

@@ -9,14 +9,6 @@ use kreisnetz_api::{
 use super::labels;
 use super::text::{join_nonempty, line};
 
-/// Message keys of the headings of [`Row::figures`].
-pub const FIGURE_HEADINGS: [&str; 4] = [
-    "compare-population",
-    "cost-column-year",
-    "cost-column-per-inhabitant",
-    "cost-column-once",
-];
-
 /// How often an amount is paid.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Period {
@@ -187,6 +179,59 @@ pub fn brief(language: Language, hit: &SearchHit) -> String {
     lines.into_iter().next().unwrap_or_default()
 }
 
+/// Words the first price for a row, such as "Stade pays €6,200 a year".
+pub fn in_row(
+    language: Language,
+    costs: &CostSummary,
+    publisher: &UntrustedText,
+) -> Option<String> {
+    match prices(costs).next() {
+        Some((period, price)) => Some(attributed(language, "cost-pays", period, price)),
+        None => in_view(language, costs, publisher).into_iter().next(),
+    }
+}
+
+/// Words the yearly and the one-off price, such as "€6,200 a year, says Stade". The amount of the
+/// `publisher` stands in where no user states one.
+pub fn in_view(language: Language, costs: &CostSummary, publisher: &UntrustedText) -> Vec<String> {
+    let expected = costs.publisher.clone().unwrap_or_default();
+    let periods = [
+        (Period::Year, &costs.year, expected.year_cents),
+        (Period::Once, &costs.once, expected.once_cents),
+    ];
+
+    let mut texts = Vec::new();
+    for (period, of_users, of_publisher) in periods {
+        if let Some(price) = of_users {
+            texts.push(attributed(language, "cost-says", period, price));
+        } else if let Some(cents) = of_publisher {
+            let key = if expected.is_estimate {
+                "cost-estimated-by"
+            } else {
+                "cost-says"
+            };
+            let amount = period.append_to(language, labels::euros(language, cents));
+            let values = args!["text" => amount, "name" => publisher, "count" => 1_u64];
+            texts.push(language.text(key, &values));
+        }
+    }
+    texts
+}
+
+/// Words what counties pay with the message `key`. Other prices name their source anyway.
+fn attributed(language: Language, key: &str, period: Period, stated: &Price) -> String {
+    let Some(paid) = stated.range() else {
+        return price(language, period, stated);
+    };
+    let amount = range(language, paid.lowest.cents, paid.highest.cents);
+    let values = args![
+        "text" => period.append_to(language, amount),
+        "name" => &paid.lowest.name,
+        "count" => paid.counties,
+    ];
+    language.text(key, &values)
+}
+
 /// Names those who stated an end of a range, but are not among the `shown` rows.
 pub fn ends_not_shown(language: Language, costs: &CostSummary, shown: &[Row<'_>]) -> Vec<String> {
     let mut sentences = Vec::new();
@@ -222,15 +267,6 @@ pub struct Row<'a> {
 }
 
 impl Row<'_> {
-    pub fn figures(&self) -> [&str; 4] {
-        [
-            &self.inhabitants,
-            &self.year,
-            &self.per_inhabitant,
-            &self.once,
-        ]
-    }
-
     pub const fn has_amount(&self) -> bool {
         !self.year.is_empty() || !self.once.is_empty()
     }
@@ -254,7 +290,7 @@ pub fn rows_of_entry(language: Language, data: &ShowData) -> Vec<Row<'_>> {
 /// amounts.
 pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
     let mut rows = Vec::new();
-    for user in users.iter().filter(|user| user.stage.is_in_use()) {
+    for user in users.iter().filter(|user| user.stage.is_acquired()) {
         let mut row = row(language, user);
         if let Some(speaker) = &user.priced_by
             && user.costs.has_amount()
@@ -287,7 +323,7 @@ pub(crate) fn cents_per_inhabitant(user: &Adopter) -> Option<u64> {
     kreisnetz_api::cents_per_inhabitant(user.costs.year_cents?, user.inhabitants?)
 }
 
-fn per_inhabitant(language: Language, user: &Adopter) -> Option<String> {
+pub(crate) fn per_inhabitant(language: Language, user: &Adopter) -> Option<String> {
     let cents = cents_per_inhabitant(user)?;
     // Whole euros keep their cents, so that a column aligns.
     let shown = cents.max(1);

@@ -223,17 +223,6 @@ fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> S
     )
 }
 
-/// Builds the "fields of use" line from the software's categories and scopes.
-pub(super) fn fields_of_use(language: Language, body: &Map<String, Value>) -> Option<Fact> {
-    let software = body.get("software")?;
-    let names = ["categories", "scopes"].into_iter().flat_map(|name| {
-        let words = software[name].as_array().into_iter().flatten();
-        words.map(move |word| value(language, name, &Shape::Line { max: 0 }, word))
-    });
-    let text = join_nonempty(names, ", ");
-    (!text.is_empty()).then(|| Fact::new(language, "heading-fields-of-use", text))
-}
-
 fn table(language: Language, name: &str, fields: &[Field], map: &Map<String, Value>) -> String {
     let part = |key: &str| {
         let field = fields.iter().find(|field| field.name == key)?;

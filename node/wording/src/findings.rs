@@ -2,10 +2,9 @@
 
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{ReportInfo, args};
-use kreisnetz_entries::vocabulary::RECOMMENDATION;
 
 use super::labels;
-use super::text::{join_nonempty, line, quoted, truncate_words};
+use super::text::{join_nonempty, line, truncate_words};
 
 /// Names the type and the author of a report, and the service that it is about.
 pub fn origin(language: Language, report: &ReportInfo) -> String {
@@ -23,18 +22,6 @@ pub fn origin(language: Language, report: &ReportInfo) -> String {
     let service =
         service.map(|title| language.text("finding-on-service", &args!["title" => title]));
     join_nonempty([Some(origin), service], ", ")
-}
-
-/// Summarises a report under the type that its author chose. Quotes up to `max` characters.
-pub fn finding(language: Language, report: &ReportInfo, max: usize) -> String {
-    let recommendation = report
-        .recommendation
-        .as_ref()
-        .map(|value| labels::inline(&RECOMMENDATION, language, value));
-    let source = [Some(origin(language, report)), recommendation];
-
-    let text = quoted(language, report.text.as_ref().unwrap_or(&report.title), max);
-    format!("{}: {text}", join_nonempty(source, ", "))
 }
 
 /// Describes the scope of a report: its limits, its participants or its period. The limits are

@@ -1,9 +1,9 @@
 //! Localised labels for vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, ago, args, day, integer, utc_day, with_fraction};
+use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
 use kreisnetz_api::{
-    Admission, ContactInfo, Day, Entry, Freshness, Link, Moment, Operation, Publisher,
-    PublisherKind, terminal,
+    Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, PublisherKind,
+    terminal,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -181,25 +181,28 @@ pub fn updated(language: Language, date: Day) -> String {
     language.text("origin-updated", &args!["day" => day(language, date)])
 }
 
-/// Formats the day of an entry's last change. Of a mirror, only the day of its listing is known.
+/// Formats the day of an entry's release or last change, or of a mirror's listing.
 pub fn date_of(language: Language, entry: &Entry) -> String {
     match entry.mirror {
         Some(_) => language.text(
             "origin-listed-on",
             &args!["day" => day(language, entry.updated.day())],
         ),
+        // Old code and old documents can be published today.
+        None if entry.kind == "asset" => released(language, entry).unwrap_or_else(|| {
+            language.text(
+                "view-listed",
+                &args!["day" => utc_day(language, entry.updated)],
+            )
+        }),
         None => updated(language, entry.updated.day()),
     }
 }
 
-/// Formats how long ago an entry changed, in days at least: often only the day is known.
-pub fn age(language: Language, entry: &Entry, now: Moment) -> String {
-    const DAY_SECONDS: i64 = 24 * 60 * 60;
-    match now.unix().div_euclid(DAY_SECONDS) - entry.updated.unix().div_euclid(DAY_SECONDS) {
-        ..=0 => language.say("ago-today"),
-        1 => language.say("ago-yesterday"),
-        _ => ago(language, entry.updated, now),
-    }
+/// Formats the day of an asset's release, if its publisher states it.
+pub fn released(language: Language, entry: &Entry) -> Option<String> {
+    let date = day(language, entry.released?);
+    Some(language.text("origin-released", &args!["day" => date]))
 }
 
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
@@ -256,10 +259,10 @@ pub fn format_contact(contact: &ContactInfo) -> String {
 pub fn sort(language: Language, entry: &Entry) -> String {
     use kreisnetz_entries::vocabulary::{ASSET_TYPE, REPORT_TYPE};
     match entry.subtype.as_deref() {
+        _ if entry.is_joinable() => language.say("label-joinable-service"),
         Some("answer") => language.say("label-answer"),
         Some(value) if entry.is_adoptable() => term(&ASSET_TYPE, language, value),
         Some(value) => term(&REPORT_TYPE, language, value),
-        None if entry.is_joinable() => language.say("label-joinable-service"),
         None => kind(language, &entry.kind),
     }
 }

@@ -22,5 +22,6 @@ pub mod sourcing;
 pub mod task;
 pub mod text;
 mod value;
+pub mod view;
 
 pub use fact::Fact;

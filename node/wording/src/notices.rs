@@ -32,9 +32,6 @@ pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
             "stage" => item.stage.map_or("", Stage::value),
             "title" => entry_name(language, item.title.as_ref(), &item.reference),
         ];
-        if item.what == InboxKind::Request && item.about.is_none() {
-            return language.text("web-news-question-to-all", &values);
-        }
         language.text(&format!("web-news-text-{}", item.what.name()), &values)
     })
 }
@@ -92,6 +89,9 @@ fn handover(language: Language, item: &InboxItem) -> Option<String> {
 /// Quotes the question or answer, if `item` has one.
 fn quotation(language: Language, item: &InboxItem) -> Option<String> {
     let text = item.text.as_ref()?;
+    if item.what == InboxKind::Questions {
+        return Some(line(text));
+    }
     let publisher = item.publisher.as_ref()?;
     let values =
         args!["name" => &publisher.name, "text" => quoted(language, text, QUOTE_CHARS_MAX)];

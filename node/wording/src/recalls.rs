@@ -74,6 +74,39 @@ pub(crate) fn warning(
     Some(sentences.join(" "))
 }
 
+/// Returns the affected versions and a short text for a row that already names the entry. `None`
+/// unless `item` is an open warning about known versions, whose recall is in force.
+pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> {
+    let unresolved = item.unresolved.as_ref().filter(|open| open.is_in_force)?;
+    let recall = item
+        .recall
+        .as_ref()
+        .filter(|recall| recall.all_clear.is_none())?;
+    let versions = unresolved.versions.iter();
+    let names: Option<Vec<_>> = versions.map(|name| name.as_ref().map(line)).collect();
+    let names = names?;
+
+    let is_used = unresolved.versions == [item.version_before.clone()];
+    let key = if is_used {
+        "recall-row-used"
+    } else {
+        "recall-row-saved"
+    };
+    let mut ours = vec![language.text(key, &args!["count" => names.len()])];
+    if let Some(version) = &unresolved.unaffected {
+        ours.push(language.text("recall-row-unaffected", &args!["version" => version]));
+    }
+
+    let reason = recall.reason.as_ref()?;
+    let is_sentence = reason.as_untrusted().trim_end().ends_with(['.', '!', '?']);
+    let stop = if is_sentence { "" } else { "." };
+    let reason = quoted(language, reason, REASON_CHARS_MAX);
+    Some((
+        names.join(", "),
+        format!("{reason}{stop} {}.", ours.join("; ")),
+    ))
+}
+
 /// Names the version of a release that is recorded here.
 pub fn version_name(language: Language, version: Option<&UntrustedText>) -> String {
     match version {

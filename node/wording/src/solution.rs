@@ -1,9 +1,11 @@
 //! Text on solutions and their tasks.
 
 use super::text::{format_list, join_nonempty, line};
-use super::{Fact, labels};
+use super::{Fact, fields, labels};
 use kreisnetz_api::i18n::{Language, args, day};
 use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, UntrustedText};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
 
 /// Maximum number of counties named in a sentence.
 const NAMES_MAX: usize = 3;
@@ -39,6 +41,26 @@ pub fn in_document(language: Language, hit: &SearchHit) -> String {
     }
     let words = join_nonempty(hit.in_document.iter().map(line), ", ");
     language.text("search-in-document", &args!["words" => words])
+}
+
+/// Returns the terms of a funding programme for its row in a list, each as "name: value".
+pub fn programme_terms(language: Language, hit: &SearchHit) -> Vec<String> {
+    let Some(programme) = &hit.programme else {
+        return Vec::new();
+    };
+    let names = schema::of(Kind::Programme).overview;
+    let facts = fields::selected(language, &hit.entry.kind, &programme.body, names);
+    let mut terms: Vec<String> = facts
+        .iter()
+        .map(|fact| format!("{}: {}", fact.name, fact.text))
+        .collect();
+    if programme.results > 0 {
+        terms.push(language.text(
+            "label-programme-results",
+            &args!["count" => programme.results],
+        ));
+    }
+    terms
 }
 
 /// Formats the vendor of a mirror, or else the name of the publisher.
@@ -106,29 +128,6 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
         facts.push(Fact::new(language, "heading-quoted-users", users));
     }
     facts
-}
-
-/// Returns one fact for each distinct text, with the names of its authors. The most common is first.
-pub(super) fn attributed<'a>(
-    language: Language,
-    heading: &str,
-    texts: impl Iterator<Item = (String, &'a UntrustedText)>,
-) -> Vec<Fact> {
-    let mut groups: Vec<(String, Vec<String>)> = Vec::new();
-    for (text, name) in texts {
-        match groups.iter_mut().find(|(other, _)| *other == text) {
-            Some((_, names)) => names.push(line(name)),
-            None => groups.push((text, vec![line(name)])),
-        }
-    }
-
-    groups.sort_by_key(|(_, names)| std::cmp::Reverse(names.len()));
-    let facts = groups.into_iter().map(|(text, mut names)| {
-        names.dedup();
-        let args = args!["text" => text, "name" => format_list(language, names, NAMES_MAX)];
-        Fact::new(language, heading, language.text("according-to", &args))
-    });
-    facts.collect()
 }
 
 /// Returns each task with up to `max` other solutions and those who plan it.

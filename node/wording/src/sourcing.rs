@@ -7,24 +7,21 @@ use kreisnetz_entries::vocabulary::{FILE_ROLE, SUPPORT_FORM};
 
 use super::text::{join_nonempty, line, quoted};
 use super::{Fact, labels};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Related, ShowData};
 
 /// Maximum length of a quoted answer.
 pub const ANSWER_CHARS_MAX: usize = 1_200;
 
-/// Lists up to `max` services, offers and documents for a solution under each heading.
-pub fn related_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
+/// Lists the services, offers and documents for a solution, grouped by heading.
+pub fn related_facts(language: Language, data: &ShowData) -> Vec<Fact> {
     let mut groups: BTreeMap<&str, Vec<Fact>> = BTreeMap::new();
     for item in &data.related_list {
         let heading = related_heading(&data.entry.kind, item);
         let fact = Fact::new(language, heading, related(language, item)).see(&item.reference);
         groups.entry(heading).or_default().push(fact);
     }
-    groups
-        .into_values()
-        .flat_map(|group| limited(language, group, max))
-        .collect()
+    groups.into_values().flatten().collect()
 }
 
 /// Returns the key of the heading under which an entry of `shown_kind` lists `item`.
@@ -37,21 +34,6 @@ pub fn related_heading(shown_kind: &str, item: &Related) -> &'static str {
         _ if item.is_software => "heading-variants",
         _ => "heading-papers",
     }
-}
-
-/// Returns up to `max` notes from current adopters, each cut to `chars_max` characters.
-pub fn notes(language: Language, data: &ShowData, max: usize, chars_max: usize) -> Vec<Fact> {
-    let notes = data.adopters_list.iter().filter_map(|adopter| {
-        Some((
-            quoted(language, adopter.note.as_ref()?, chars_max),
-            &adopter.publisher.name,
-        ))
-    });
-    limited(
-        language,
-        super::solution::attributed(language, "heading-notes", notes),
-        max,
-    )
 }
 
 /// Formats a related entry, such as "Betrieb von kuubu (Uelzen, gemeinsamer Betrieb, gegen Entgelt)".
@@ -95,18 +77,4 @@ pub fn related_details(language: Language, item: &Related) -> String {
     ];
 
     join_nonempty(details.into_iter().chain(roles), ", ")
-}
-
-/// Truncates `facts` to `max` items and notes how many were omitted.
-fn limited(language: Language, mut facts: Vec<Fact>, max: usize) -> Vec<Fact> {
-    let more = more(language, facts.len(), max);
-    facts.truncate(max);
-    if let (Some(last), Some(more)) = (facts.last_mut(), more) {
-        last.text = format!("{} {more}", last.text);
-    }
-    facts
-}
-
-fn more(language: Language, count: usize, max: usize) -> Option<String> {
-    (count > max).then(|| language.text("sourcing-more", &args!["count" => count - max]))
 }

@@ -38,24 +38,6 @@ pub fn origin(language: Language, solution: &TaskSolution) -> String {
     )
 }
 
-/// Formats the licence and the source of a mirror, such as "Lizenz MIT (Angaben aus …, ungeprüft)".
-pub fn mirror_source(language: Language, solution: &TaskSolution) -> Option<String> {
-    let mirror = solution.entry.mirror.as_ref()?;
-    let source = language.text("mirror-mark", &args!["source" => &mirror.source]);
-    let Some(licence) = &solution.entry.licence else {
-        return Some(source);
-    };
-
-    let name = labels::licence(language, licence.as_untrusted());
-    let stated = language.text("solution-licence", &args!["licence" => name]);
-    Some(format!("{stated} ({source})"))
-}
-
-/// Formats the price of a solution, or returns an empty string.
-pub fn price(language: Language, solution: &TaskSolution) -> String {
-    costs::summary(language, &solution.costs, &solution.entry.publisher.name).join("; ")
-}
-
 /// Returns sentences on the users that the tables of a solution leave out.
 pub fn omitted_users(language: Language, solution: &TaskSolution) -> String {
     let mut rows = costs::rows(language, &solution.users);

@@ -41,7 +41,7 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
         0,
     )?;
     wait_for_message(story, "recall", PROGRAM)?;
-    story.show_lines(READER, &["inbox"], 8)?;
+    story.show_lines(READER, &["inbox"], 7)?;
 
     let to = showcase::work_path(story, READER, "1.0.1")?;
     story.show_lines(

@@ -176,8 +176,12 @@ enum StoredPurpose {
 /// Reads the manifest of the file set `id` without opening the store in `folder`. Returns `None` if
 /// the set is not kept or its checksums are wrong.
 pub fn read_manifest(folder: &Path, id: &Digest) -> Result<Option<Manifest>, WriteError> {
-    let found = read(folder, id)?.filter(|(kept, _)| kept.valid != Some(false));
-    Ok(found.map(|(_, manifest)| manifest))
+    Ok(read_record(folder, id)?.map(|(_, manifest)| manifest))
+}
+
+/// Like [`read_manifest`], but also returns which of the files are held.
+pub fn read_record(folder: &Path, id: &Digest) -> Result<Option<(Kept, Manifest)>, WriteError> {
+    Ok(read(folder, id)?.filter(|(kept, _)| kept.valid != Some(false)))
 }
 
 pub(super) fn path(folder: &Path, id: &Digest) -> PathBuf {

@@ -26,7 +26,7 @@ use crate::{Blob, ManifestSummary, WriteError};
 pub struct Limits {
     /// Maximum bytes of all copies kept for others.
     pub total: u64,
-    /// Bytes to keep free on the disk.
+    /// Bytes to keep free on the disk. Only our own files may use them.
     pub free_min: u64,
 }
 
@@ -233,7 +233,7 @@ impl BlobStore {
 
     /// Fails with [`WriteError::DiskFull`] if writing `bytes` would touch the disk's reserve.
     pub fn require_free_space(&self, bytes: u64) -> Result<(), WriteError> {
-        match self.disk_shortage(bytes)? {
+        match self.disk_shortage(bytes, self.limits.free_min)? {
             0 => Ok(()),
             _ => Err(WriteError::DiskFull),
         }
@@ -338,12 +338,10 @@ impl BlobStore {
         Ok(files + partials)
     }
 
-    fn disk_shortage(&self, bytes: u64) -> Result<u64, WriteError> {
+    fn disk_shortage(&self, bytes: u64, reserve: u64) -> Result<u64, WriteError> {
         let disk = statvfs(&self.folder).map_err(|error| WriteError::at(&self.folder, error))?;
         let free = disk.f_bavail.saturating_mul(disk.f_frsize);
-        Ok(bytes
-            .saturating_add(self.limits.free_min)
-            .saturating_sub(free))
+        Ok(bytes.saturating_add(reserve).saturating_sub(free))
     }
 
     /// Returns the copies to evict so that `bytes` fit into the total and on the disk.
@@ -360,7 +358,12 @@ impl BlobStore {
         } else {
             0
         };
-        let over_disk = self.disk_shortage(bytes)?;
+        let reserve = if purpose == Purpose::Own {
+            0
+        } else {
+            self.limits.free_min
+        };
+        let over_disk = self.disk_shortage(bytes, reserve)?;
 
         match victims(records, purpose, over_total.max(over_disk), Kept::size) {
             Some(victims) => Ok(victims),

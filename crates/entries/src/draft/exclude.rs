@@ -65,6 +65,10 @@ const SECRET_EXTENSIONS: &[&str] = &[
     ".jks",
     ".keystore",
 ];
+/// What manuals write in place of a password.
+const PLACEHOLDERS: &[&str] = &[
+    "%s", "pass", "passwd", "password", "passwort", "kennwort", "pw", "pwd", "secret", "token",
+];
 /// Prefixes of well-known access tokens.
 const TOKEN_PREFIXES: &[&[u8]] = &[b"github_pat_", b"ghp_", b"glpat-", b"xoxb-"];
 /// Minimum length of an access token after its prefix. A shorter string is taken to be a mere
@@ -106,67 +110,78 @@ pub fn is_secret_name(name: &str) -> bool {
             .any(|extension| name.ends_with(extension))
 }
 
-/// Returns whether `bytes` contain a private key, an access token or an address with a password.
-pub fn contains_secret(bytes: &[u8]) -> bool {
+/// Returns the number of the first line with a private key, an access token or a password in an address.
+pub fn secret_line(bytes: &[u8]) -> Option<usize> {
     // Without its zero bytes, UTF-16 reads as ASCII. A byte order mark takes two bytes.
     if bytes
         .get(2..6)
         .is_some_and(|start| matches!(start, [0, 1..=255, 0, 1..=255] | [1..=255, 0, 1..=255, 0]))
     {
         let narrow: Vec<u8> = bytes.iter().copied().filter(|byte| *byte != 0).collect();
-        return contains_secret(&narrow);
+        return secret_line(&narrow);
     }
 
-    let has = |needle: &[u8]| memmem::find(bytes, needle).is_some();
-    let is_token = |prefix: &&[u8]| {
-        memmem::find_iter(bytes, prefix).any(|offset| {
-            let length = bytes[offset + prefix.len()..]
-                .iter()
-                .take_while(|byte| byte.is_ascii_alphanumeric() || **byte == b'_' || **byte == b'-')
-                .count();
-            length >= TOKEN_CHARS_MIN
-        })
-    };
-    let is_own_key = bytes.starts_with(b"# kreisnetz ") && has(b"Keep it secret");
-    is_own_key
-        || has_private_key(bytes)
-        || has_password_in_url(bytes)
-        || TOKEN_PREFIXES.iter().any(is_token)
+    if bytes.starts_with(b"# kreisnetz ") && memmem::find(bytes, b"Keep it secret").is_some() {
+        return Some(1);
+    }
+    let tokens = TOKEN_PREFIXES
+        .iter()
+        .map(|prefix| find(bytes, prefix, is_token));
+    let others = [
+        find(bytes, b"PRIVATE KEY-----", is_key),
+        find(bytes, b"PRIVATE KEY BLOCK-----", is_key),
+        find(bytes, b"://", is_login),
+    ];
+    let offset = tokens.chain(others).flatten().min()?;
+    Some(memchr::memchr_iter(b'\n', &bytes[..offset]).count() + 1)
 }
 
-/// Returns up to 256 bytes after each occurrence of `needle`.
-fn following<'a>(bytes: &'a [u8], needle: &'a [u8]) -> impl Iterator<Item = &'a [u8]> {
-    memmem::find_iter(bytes, needle).map(move |offset| {
+/// Returns the offset of the first `needle` for whose next 256 bytes `is_secret` holds.
+fn find(bytes: &[u8], needle: &[u8], is_secret: fn(&[u8]) -> bool) -> Option<usize> {
+    memmem::find_iter(bytes, needle).find(|offset| {
         let rest = &bytes[offset + needle.len()..];
-        &rest[..rest.len().min(256)]
+        is_secret(&rest[..rest.len().min(256)])
     })
 }
 
-/// Finds the armour of RFC 7468 or RFC 9580, unless code merely quotes its first line.
-fn has_private_key(bytes: &[u8]) -> bool {
+fn is_token(rest: &[u8]) -> bool {
+    let token = rest
+        .iter()
+        .take_while(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(byte));
+    token.count() >= TOKEN_CHARS_MIN
+}
+
+/// Whether a key follows the armour of RFC 7468 or RFC 9580. Code may merely quote the first line.
+fn is_key(body: &[u8]) -> bool {
     let is_base64 = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/".contains(byte);
-    let mut bodies =
-        following(bytes, b"PRIVATE KEY-----").chain(following(bytes, b"PRIVATE KEY BLOCK-----"));
-    bodies.any(|body| {
-        matches!(body, [] | [b'\r' | b'\n', ..])
-            || body
-                .split(|byte| !is_base64(byte))
-                .any(|run| run.len() >= KEY_CHARS_MIN)
-    })
+    matches!(body, [] | [b'\r' | b'\n', ..])
+        || body
+            .split(|byte| !is_base64(byte))
+            .any(|run| run.len() >= KEY_CHARS_MIN)
 }
 
-/// Finds `scheme://user:password@`, unless a variable or a placeholder stands for the password.
-fn has_password_in_url(bytes: &[u8]) -> bool {
-    following(bytes, b"://").any(|rest| {
-        let end = rest
-            .iter()
-            .position(|byte| !byte.is_ascii_graphic() || b"@/\"'`<>{}()[]\\,".contains(byte));
-        let Some(end) = end.filter(|end| rest[*end] == b'@') else {
-            return false;
-        };
-        let password = rest[..end].splitn(2, |byte| *byte == b':').nth(1);
-        !matches!(password, None | Some([] | [b'$' | b'*', ..] | b"%s"))
-    })
+/// Whether `rest` starts with `user:password@`, and no variable or placeholder stands for the password.
+fn is_login(rest: &[u8]) -> bool {
+    let end = rest
+        .iter()
+        .position(|byte| !byte.is_ascii_graphic() || b"@/\"'`<>{}()[]\\,".contains(byte));
+    let Some(end) = end.filter(|end| rest[*end] == b'@') else {
+        return false;
+    };
+    let login = String::from_utf8_lossy(&rest[..end]).to_lowercase();
+    login
+        .split_once(':')
+        .is_some_and(|(_, password)| !is_placeholder(password))
+}
+
+fn is_placeholder(password: &str) -> bool {
+    let word = ["your", "my", "mein", "dein", "ihr", "db"]
+        .iter()
+        .find_map(|owner| password.strip_prefix(owner))
+        .unwrap_or(password);
+    password.starts_with(['$', '*'])
+        || password.chars().all(|c| "x.".contains(c))
+        || PLACEHOLDERS.contains(&word.trim_start_matches(['_', '-']))
 }
 
 /// Returns whether `bytes` assign a value with a digit to a password key. Examples match too, so
@@ -245,6 +260,18 @@ mod tests {
     }
 
     #[test]
+    fn placeholders_pass_and_a_password_has_its_line() {
+        let line =
+            |password| secret_line(format!("Proxy:\nhttp://user:{password}@host.tld").as_bytes());
+        for placeholder in ["pass", "YOUR_PASSWORD", "xxxx", "$PW", ""] {
+            assert_eq!(line(placeholder), None, "{placeholder}");
+        }
+        for password in ["pass1", "Sommer", "my"] {
+            assert_eq!(line(password), Some(2), "{password}");
+        }
+    }
+
+    #[test]
     fn detects_secrets_by_name_and_content() {
         assert!(
             is_secret_name("id_ed25519")
@@ -254,12 +281,12 @@ mod tests {
                 && !is_secret_name("id_ed25519.pub")
         );
         assert!(
-            contains_secret(b"-----BEGIN OPENSSH PRIVATE KEY-----\n")
-                && contains_secret(b"token: glpat-abcdefghij0123456789")
+            secret_line(b"-----BEGIN OPENSSH PRIVATE KEY-----\n").is_some()
+                && secret_line(b"token: glpat-abcdefghij0123456789").is_some()
         );
         assert!(
-            !contains_secret(b"A token begins with ghp_ and is secret.")
-                && !contains_secret(b"-----BEGIN CERTIFICATE-----")
+            secret_line(b"A token begins with ghp_ and is secret.").is_none()
+                && secret_line(b"-----BEGIN CERTIFICATE-----").is_none()
         );
     }
 }

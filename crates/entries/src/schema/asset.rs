@@ -27,7 +27,7 @@ pub(super) const ASSET: Schema = Schema {
         Facet::field("type"),
         Facet::field("privacy"),
     ],
-    overview: &["about", "period", "release_notes", "successor"],
+    overview: &["period"],
     body: &[
         Field::required(
             "type",

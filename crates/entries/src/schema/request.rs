@@ -10,7 +10,6 @@ pub(super) const REQUEST: Schema = Schema {
     en: Label::new("request", "Requests"),
     writers: WITH_AGS,
     expiry: Some("deadline"),
-    overview: &["deadline"],
     body: &[
         Field::optional("state", Shape::Term(&REQUEST_STATE), "Status", "state"),
         Field::optional("deadline", Shape::Date, "Antworten bis", "deadline"),

@@ -13,7 +13,6 @@ pub(super) const SERVICE: Schema = Schema {
     listing: Listing::Start,
     facets: &[Facet::field("audience")],
     shown_elsewhere: &["joinable", "costs"],
-    overview: &["conditions", "url", "audience", "uses"],
     body: &[
         Field::optional("state", Shape::Term(&SOLUTION_STATE), "Status", "state"),
         Field::optional("url", Shape::Url, "Adresse", "address"),

@@ -65,7 +65,7 @@ term_enum! {
 
 impl Stage {
     /// Whether the county has the solution, and so knows its provider and its price.
-    pub const fn is_in_use(self) -> bool {
+    pub const fn is_acquired(self) -> bool {
         matches!(self, Self::Introduction | Self::Operation)
     }
 }

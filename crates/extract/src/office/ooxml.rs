@@ -1,34 +1,39 @@
 //! Word, PowerPoint and Excel (ECMA-376, part 1).
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{replace, take};
 
 use roxmltree::Node;
 
-use super::{HidingStyles, Package, attribute, child, descendants, has_letters};
+use super::{Package, Styles, attribute, child, descendants, has_letters};
 use crate::{Hidden, Obstacle, Text};
+
+/// The outline level of text that is no heading, counted from 1 (section 17.3.1.20).
+const BODY_LEVEL: usize = 10;
 
 pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
     let mut reader = Reader::default();
     package.each("word/styles.", |root| reader.add_styles(root))?;
     for part in ["document", "footnotes", "endnotes"] {
-        package.each(&format!("word/{part}"), |root| reader.walk(root))?;
+        for name in package.parts(&format!("word/{part}")) {
+            reader.read(package, name)?;
+        }
     }
     // Word keeps headers that no page shows, so they give warnings but no words.
-    let body = reader.text.body.len();
-    let headings = reader.text.headings.len();
+    let body = take(&mut reader.text);
     package.each("word/header", |root| reader.walk(root))?;
     package.each("word/footer", |root| reader.walk(root))?;
-    reader.text.body.truncate(body);
-    reader.text.headings.truncate(headings);
+    let margins = replace(&mut reader.text, body);
+    reader.text.reading.hidden.extend(margins.reading.hidden);
 
     package.each("docProps/app", |root| {
         let pages = child(root, &["Pages"]).and_then(|pages| pages.text()?.parse().ok());
         reader.text.set_stated_pages(pages);
     })?;
-    package.each("ppt/slides/", |root| {
+    for slide in package.parts("ppt/slides/") {
         *reader.text.reading.pages.get_or_insert(0) += 1;
-        reader.walk(root);
-    })?;
+        reader.read(package, slide)?;
+    }
 
     let mut text = reader.text;
     text.is_spreadsheet = package.has("xl/workbook");
@@ -43,6 +48,11 @@ pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
     })?;
 
     let hidden = &mut text.reading.hidden;
+    for sheet in package.parts("xl/worksheets/") {
+        if package.hides_values(sheet)? {
+            hidden.insert(Hidden::Cells);
+        }
+    }
     for part in ["word/comments.", "ppt/comments/", "xl/comments"] {
         package.each(part, |root| {
             hidden.extend(root.first_element_child().map(|_| Hidden::Comments))
@@ -70,22 +80,41 @@ pub(super) fn parse(package: &Package<'_>) -> Result<Text, Obstacle> {
 #[derive(Default)]
 struct Reader {
     text: Text,
-    hiding: HidingStyles,
+    styles: Styles,
     /// The outline level of each style of headings.
     levels: BTreeMap<String, usize>,
     /// The notes that visible text refers to, such as `footnote2`.
     notes: BTreeSet<String>,
+    /// The relationship ids of the visible diagrams and charts in the current part.
+    graphics: Vec<String>,
 }
 
 impl Reader {
+    /// Reads a part, and then its SmartArt and charts, whose text is in parts of their own.
+    fn read(&mut self, package: &Package<'_>, part: &str) -> Result<(), Obstacle> {
+        package.with(part, |root| self.walk(root))?;
+        for id in take(&mut self.graphics) {
+            let graphic = related_part(package, part, &id).ok_or(Obstacle::Damaged);
+            let read = graphic.and_then(|name| package.with(name, |root| self.walk(root)));
+            if read.is_err() {
+                self.text.reading.obstacle = Some(Obstacle::Parts);
+            }
+        }
+        Ok(())
+    }
+
     fn add_styles(&mut self, root: Node<'_, '_>) {
         for style in descendants(root, "style") {
             let id = attribute(style, "styleId").unwrap_or_default();
-            self.hiding
+            self.styles
                 .add(id, value(style, &["basedOn"]), vanishes(style));
             // Built-in styles have English names in every language.
             let name = value(style, &["name"]).unwrap_or_default().to_lowercase();
             if let Some(Ok(level)) = name.strip_prefix("heading ").map(str::parse) {
+                self.levels.insert(id.to_owned(), level);
+            } else if name == "title" {
+                self.levels.insert(id.to_owned(), 0);
+            } else if let Some(level) = outline_level(style) {
                 self.levels.insert(id.to_owned(), level);
             }
         }
@@ -115,6 +144,12 @@ impl Reader {
             // It repeats its sibling for older programs.
             "Fallback" => return,
             "t" => self.text.body += node.text().unwrap_or_default(),
+            "relIds" => self
+                .graphics
+                .extend(attribute(node, "dm").map(str::to_owned)),
+            "chart" => self
+                .graphics
+                .extend(attribute(node, "id").map(str::to_owned)),
             "tab" => self.text.body.push(' '),
             "br" | "cr" | "p" => self.text.body.push('\n'),
             "noBreakHyphen" => self.text.body.push('-'),
@@ -129,11 +164,17 @@ impl Reader {
             self.walk(child);
         }
         if name == "p" {
-            let level = value(node, &["pPr", "pStyle"]).and_then(|style| self.levels.get(style));
-            self.text.end_paragraph(start, level.copied());
+            self.text.end_paragraph(start, self.heading_level(node));
         } else if matches!(placeholder(node), Some("title" | "ctrTitle")) {
             self.text.end_paragraph(start, Some(1));
         }
+    }
+
+    fn heading_level(&self, paragraph: Node<'_, '_>) -> Option<usize> {
+        let mut styles = self.styles.lineage(value(paragraph, &["pPr", "pStyle"]));
+        let of_style = styles.find_map(|style| self.levels.get(style).copied());
+        let level = outline_level(paragraph).or(of_style)?;
+        (level < BODY_LEVEL).then_some(level)
     }
 
     /// Returns why nothing in `node` is visible, if so.
@@ -142,10 +183,10 @@ impl Reader {
             "del" | "moveFrom" => Some(Hidden::Changes),
             "tr" if child(node, &["trPr", "del"]).is_some() => Some(Hidden::Changes),
             "tc" if child(node, &["tcPr", "cellDel"]).is_some() => Some(Hidden::Changes),
-            "r" if vanishes(node) || self.hiding.contains(value(node, &["rPr", "rStyle"])) => {
+            "r" if vanishes(node) || self.styles.hides(value(node, &["rPr", "rStyle"])) => {
                 Some(Hidden::Text)
             }
-            "p" if self.hiding.contains(value(node, &["pPr", "pStyle"])) => Some(Hidden::Text),
+            "p" if self.styles.hides(value(node, &["pPr", "pStyle"])) => Some(Hidden::Text),
             "sld" if attribute(node, "show").is_some_and(is_off) => Some(Hidden::Slides),
             "sp" | "grpSp" | "graphicFrame" | "drawing" => {
                 let first = node.first_element_child()?;
@@ -155,6 +196,24 @@ impl Reader {
             _ => None,
         }
     }
+}
+
+/// Returns the name of the part that `part` refers to by `id` (ECMA-376, part 2, section 9.3).
+fn related_part<'a>(package: &'a Package<'_>, part: &str, id: &str) -> Option<&'a str> {
+    let (folder, file) = part.rsplit_once('/')?;
+    let found = package.with(&format!("{folder}/_rels/{file}.rels"), |root| {
+        let relationship = root
+            .children()
+            .find(|node| attribute(*node, "Id") == Some(id))?;
+        let target = attribute(relationship, "Target")?.trim_start_matches(['.', '/']);
+        package.names.iter().find(|name| name.ends_with(target))
+    });
+    found.ok()?.map(String::as_str)
+}
+
+fn outline_level(node: Node<'_, '_>) -> Option<usize> {
+    let level: u8 = value(node, &["pPr", "outlineLvl"])?.parse().ok()?;
+    Some(usize::from(level) + 1)
 }
 
 fn value<'a>(node: Node<'a, '_>, path: &[&str]) -> Option<&'a str> {

@@ -1,28 +1,36 @@
 //! Finds the ends of words and lines on a page (ISO 32000-1, section 9.4).
 //!
-//! `lopdf` decodes the text. Its own extraction ignores positions, and so divides a word wherever the
+//! The extraction of `lopdf` ignores positions, and so divides a word wherever the
 //! font changes, such as at each umlaut.
 
 use std::collections::BTreeMap;
 
 use lopdf::content::{Content, Operation};
-use lopdf::{Dictionary, Document, Encoding, Object, ObjectId};
+use lopdf::{Dictionary, Document, Object, ObjectId, Stream};
+
+use super::characters::{Characters, code_of};
+use super::page::Page;
+use crate::contains;
 
 /// The gap that ends a word, and the step that ends a line, in font sizes.
 const WORD_GAP: f32 = 0.15;
 const LINE_STEP: f32 = 0.6;
 /// The width of a glyph whose font states none, in thousandths of the font size.
 const USUAL_WIDTH: f32 = 500.0;
-/// Maximum unpacked size of the instructions for one page.
-const PAGE_BYTES_MAX: usize = 4 << 20;
 const FORM_DEPTH_MAX: usize = 4;
+/// A line with a steeper slope is a stamp or a watermark.
+const SLOPE_MAX: f32 = 0.2;
+/// Stands for a glyph whose character is not known.
+const UNKNOWN: &str = "\u{fffd}";
 
-/// Returns the text of a page, optionally without that of its layers (section 8.11.3).
+/// Returns the text of a page, optionally without that of its layers (section 8.11.3), and how
+/// many bytes of the `budget` its instructions took.
 pub(super) fn of_page(
     document: &Document,
     page: ObjectId,
     skips_layers: bool,
-) -> lopdf::Result<String> {
+    budget: usize,
+) -> (Page, usize) {
     let (own, inherited) = document.get_page_resources(page).unwrap_or_default();
     let inherited = inherited
         .into_iter()
@@ -32,17 +40,14 @@ pub(super) fn of_page(
     let mut reader = Reader {
         document,
         skips_layers,
-        text: String::new(),
+        budget,
+        page: Page::default(),
         end: [0.0; 2],
         open_marks: Vec::new(),
     };
-    reader.read(
-        &document.get_page_content_with_limit(page, PAGE_BYTES_MAX)?,
-        &resources,
-        State::default(),
-        0,
-    );
-    Ok(reader.text + "\n")
+    let content = document.get_page_content_with_limit(page, budget);
+    reader.read(content, &resources, State::default(), 0);
+    (reader.page, budget - reader.budget)
 }
 
 /// An affine transformation (section 8.3.4).
@@ -66,6 +71,15 @@ impl Matrix {
             e * g + f * i + k,
             e * h + f * j + l,
         ])
+    }
+
+    fn of_form(form: &Stream) -> Option<Self> {
+        let items = form.dict.get(b"Matrix").ok()?.as_array().ok()?;
+        let numbers: Vec<f32> = items
+            .iter()
+            .filter_map(|item| item.as_float().ok())
+            .collect();
+        numbers.try_into().ok().map(Self)
     }
 
     fn moved(self, x: f32, y: f32) -> Self {
@@ -121,6 +135,16 @@ impl State {
         self.glyph = at;
     }
 
+    /// Returns the size of the type on the page, or zero for a diagonal line, which is never a title.
+    fn printed_size(&self) -> f32 {
+        let Matrix([a, b, c, d, ..]) = self.glyph.then(self.page);
+        let slope = (b / a).abs().min((a / b).abs());
+        if slope > SLOPE_MAX {
+            return 0.0;
+        }
+        self.size.abs() * c.hypot(d)
+    }
+
     fn advance(&mut self, distance: f32) {
         self.glyph = self.glyph.moved(distance * (1.0 + self.stretch), 0.0);
     }
@@ -129,7 +153,9 @@ impl State {
 struct Reader<'a> {
     document: &'a Document,
     skips_layers: bool,
-    text: String,
+    /// How many more bytes of instructions may be unpacked.
+    budget: usize,
+    page: Page,
     /// Where the last text ended on the page.
     end: [f32; 2],
     /// For each open sequence of marked content, whether it is skipped.
@@ -139,11 +165,22 @@ struct Reader<'a> {
 impl<'a> Reader<'a> {
     fn read(
         &mut self,
-        content: &[u8],
+        content: lopdf::Result<Vec<u8>>,
         resources: &[&'a Dictionary],
         mut state: State,
         depth: usize,
     ) {
+        let Ok(content) = content else {
+            self.budget = 0;
+            self.page.has_gaps = true;
+            return;
+        };
+        self.budget = self.budget.saturating_sub(content.len());
+        // Parsing a drawing takes much longer than seeing that it has no text.
+        if !contains(&content, b"BT") && !contains(&content, b"Do") {
+            return;
+        }
+
         let document = self.document;
         let resource = |kind: &[u8], name: &[u8]| {
             resources.iter().find_map(|all| {
@@ -157,10 +194,12 @@ impl<'a> Reader<'a> {
         let mut fonts = BTreeMap::new();
         let mut saved = Vec::new();
 
-        for operation in Content::decode(content)
-            .iter()
-            .flat_map(|content| &content.operations)
-        {
+        // Collected, the operations would take a hundred times the memory of their source.
+        for operation in Content::decode_iter(&content) {
+            let Ok(operation) = &operation else {
+                self.page.has_gaps = true;
+                break;
+            };
             state.apply(operation);
             match operation.operator.as_str() {
                 "q" => saved.push(state.clone()),
@@ -174,21 +213,23 @@ impl<'a> Reader<'a> {
                     let font = fonts.entry(state.font.clone()).or_insert_with_key(|name| {
                         Font::new(document, resource(b"Font", name)?.as_dict().ok()?)
                     });
-                    if let Some((font, shown)) = font.as_ref().zip(operation.operands.last()) {
-                        self.show(shown, font, &mut state);
+                    match font.as_ref().zip(operation.operands.last()) {
+                        Some((font, shown)) => self.show(shown, font, &mut state),
+                        None => self.page.has_gaps = true,
                     }
                 }
                 "Do" if depth < FORM_DEPTH_MAX => {
                     if let Some(Object::Stream(form)) = resource(b"XObject", first_name(operation))
                         && form.dict.has(b"BBox")
                         && !(self.skips_layers && form.dict.has(b"OC"))
-                        && let Ok(content) = form.get_plain_content()
                     {
+                        let mut inner = state.clone();
+                        inner.page = Matrix::of_form(form).unwrap_or_default().then(state.page);
                         let own = document.get_dict_in_dict(&form.dict, b"Resources").ok();
                         self.read(
-                            &content,
+                            form.get_plain_content_with_limit(self.budget),
                             &[own.as_slice(), resources].concat(),
-                            state.clone(),
+                            inner,
                             depth + 1,
                         );
                     }
@@ -198,14 +239,15 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn show(&mut self, shown: &Object, font: &Font<'_>, state: &mut State) {
+    fn show(&mut self, shown: &Object, font: &Font, state: &mut State) {
         match shown {
             Object::Array(items) => items.iter().for_each(|item| self.show(item, font, state)),
             Object::String(bytes, _) => {
                 self.separate(state);
-                // One string that cannot be decoded does not cost the rest of its page.
-                self.text += &font.encoding.bytes_to_string(bytes).unwrap_or_default();
+                let size = state.printed_size();
                 for code in bytes.chunks(font.code_bytes) {
+                    let text = font.characters.get(code_of(code));
+                    self.page.push(text.as_deref().unwrap_or(UNKNOWN), size);
                     let extra = if code == b" " {
                         state.word_spacing
                     } else {
@@ -228,9 +270,9 @@ impl<'a> Reader<'a> {
         let along = (dx * a + dy * b) / unit;
         let across = (dy * a - dx * b) / unit;
         if across.abs() > LINE_STEP {
-            self.text.push('\n');
+            self.page.push("\n", 0.0);
         } else if !(-1.0..WORD_GAP).contains(&along) {
-            self.text.push(' ');
+            self.page.push(" ", 0.0);
         }
     }
 }
@@ -248,8 +290,8 @@ fn first_name(operation: &Operation) -> &[u8] {
         .unwrap_or_default()
 }
 
-struct Font<'a> {
-    encoding: Encoding<'a>,
+struct Font {
+    characters: Characters,
     code_bytes: usize,
     /// By the first code of each range, its last code and its width.
     widths: BTreeMap<i64, (i64, f32)>,
@@ -258,9 +300,9 @@ struct Font<'a> {
     unit: f32,
 }
 
-impl<'a> Font<'a> {
+impl Font {
     /// Reads the widths of a simple font (section 9.6.2.1) or a composite one (9.7.4.3).
-    fn new(document: &'a Document, font: &'a Dictionary) -> Option<Self> {
+    fn new<'a>(document: &'a Document, font: &'a Dictionary) -> Option<Self> {
         let get = |from: &'a Dictionary, key: &[u8]| from.get_deref(key, document).ok();
         let items = |array: Option<&'a Object>| -> Vec<&'a Object> {
             let items = array
@@ -301,7 +343,7 @@ impl<'a> Font<'a> {
             }
         }
         Some(Self {
-            encoding: font.get_font_encoding(document).ok()?,
+            characters: Characters::of(document, font),
             code_bytes: if composite.is_some() { 2 } else { 1 },
             widths,
             default_width,
@@ -310,9 +352,7 @@ impl<'a> Font<'a> {
     }
 
     fn width(&self, code: &[u8]) -> f32 {
-        let code = code
-            .iter()
-            .fold(0, |code, byte| code * 256 + i64::from(*byte));
+        let code = i64::from(code_of(code));
         let range = self
             .widths
             .range(..=code)

@@ -17,7 +17,6 @@ compare-like_mine = Uns ähnliche Nutzer
 compare-mirrored_from = Quelle
 compare-once = Einmalig
 compare-period = Laufzeit
-compare-population = Einwohner
 compare-programmes = Programme
 compare-projects = Vorhaben
 compare-publisher = Kreis

@@ -26,6 +26,10 @@ cost-figure-estimate = geschätzt von { $name }
 cost-figure-zero = Keine gesonderten Kosten
 cost-free = kostenlos (freie Lizenz)
 cost-most-similar = ähnlichster Kreis: { $name } mit { $amount }
+cost-pays = { $count ->
+        [one] { $name } zahlt { $text }
+       *[other] { $count } Kreise zahlen { $text }
+    }
 cost-period =
     { $period ->
         [year] { $amount } im Jahr
@@ -33,8 +37,11 @@ cost-period =
        *[implied] { $amount }
     }
 cost-range = { $lowest }–{ $highest }{"\u00A0"}€
-cost-see-asset = für den Dienst nicht beziffert; siehe die Lösung dazu
-cost-unknown = im Netz nicht beziffert
+cost-says = { $count ->
+        [one] { $text } laut { $name }
+       *[other] { $text } laut { $count } Kreisen
+    }
+cost-share = { $amount } je Einwohner im Jahr
 cost-zero =
     { $period ->
         [year] keine gesonderten laufenden Kosten

@@ -215,9 +215,9 @@ help-command-inbox =
 
     Zu Ihren Nachnutzungen: Rückrufe, neue Versionen und das Ende der Wartung.
     Zu Ihren Einträgen: Nachnutzer, Evaluationen und Rückmeldungen.
-    Ein Rückruf bleibt stehen, solange er Ihre Nachnutzung betrifft.
+    Bei ! ist etwas zu tun. Eine Warnung bleibt stehen, bis Sie sie erledigen.
 
-      inbox read ID        diese als gelesen markieren
+      inbox read ID        diese als gelesen markieren; als ID genügt die Nummer
       inbox clear          alle als gelesen markieren
 help-command-init =
     kreisnetz init: legt Identität, Schlüssel und config.toml an
@@ -253,7 +253,7 @@ help-command-leave =
       --sheet DATEI        das Wiederherstellungsblatt, für jedes einmal; sonst
                            wird der Schlüssel abgefragt
 help-command-list =
-    kreisnetz liste [WAS]: in den Katalogen stöbern; ohne WAS eine Übersicht
+    kreisnetz liste [WAS]: in den Katalogen stöbern; ohne WAS alle Einträge
 
       themen               die Handlungsfelder mit der Zahl ihrer Einträge
       kreise               alle Mitglieder
@@ -262,7 +262,7 @@ help-command-list =
       andere [KREIS]       was ähnliche Kreise haben, Ihrer aber nicht
       neueste              zuletzt angelegte oder geänderte Einträge
       meistgenutzt         Einträge, die die meisten Kreise nutzen
-      alle                 alle Einträge
+      dokumente            Leitfäden, Vorlagen, Verträge und andere Dokumente
       FELD, ART            die Einträge dazu, etwa Verkehr, Dienste, Strategien
       KREIS                was er anbietet und nutzt
 
@@ -372,9 +372,9 @@ help-command-search =
                            funding, lang, year, audience … (alle: --json)
       --has files,cost,evaluation
       --since 1y           geändert seit: 1y, "3 Monate" oder 01.03.2026
-      --all                auch Einträge, deren Frist abgelaufen ist
+      --all                auch weniger passende und abgelaufene Einträge
       --sort relevance|fresh|adopters|similar   similar: in ähnlichen Kreisen
-      --limit 20           Höchstzahl der Treffer; --offset N überspringt N
+      --limit 10           Höchstzahl der Treffer; --offset N überspringt N
 
     Mehrere Werte trennen Sie mit Kommas. Eine Suche ohne Treffer endet mit Code 0.
 
@@ -383,14 +383,16 @@ help-command-search =
 help-command-show =
     kreisnetz zeige EINTRAG: ein Eintrag, etwa uelzen/heidehelfer
 
-    Auf einem Bildschirm: wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
+    Zeigt, was er ist, wer ihn nutzt, welche Kosten und Erfahrungen gemeldet
     sind und wen Sie fragen können. Bei allen lesenden Befehlen genügt ein
-    eindeutiger Name ohne Kreis. EINTRAG kann auch eine Aufgabe oder
+    eindeutiger Name ohne Kreis. EINTRAG kann auch eine Nummer, eine Aufgabe oder
     die Adresse einer Seite sein. Zu einem Kreis (Kurzname, AGS, Name, Kennung
     oder self) sehen Sie seine Identität und was er anbietet und nutzt.
 
-      --all                alles, auch Stufe, Version, Verlauf und Kosten je
-                           Kreis; nach dem Zurückziehen nur die Nutzer
+      --all                auch übrige Felder, Angaben je Kreis, Schlüssel und
+                           Prüfziffern; nach dem Zurückziehen nur die Nutzer
+      --readme             seine README abrufen und anzeigen
+      --limit 10           Höchstzahl der Zeilen; --offset N überspringt N
       --files              seine Dateien mit SHA-256
       --versions           seine Versionen; bei einem Kreis die Katalogstände
       --diff               was sich seit der nachgenutzten Version geändert hat

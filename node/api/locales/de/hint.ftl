@@ -94,6 +94,7 @@ hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein a
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
 hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
 hint-import_invalid-backup_newer = die neuere Version installieren oder eine frühere Sicherung wählen
+hint-import_invalid-bare = erstellen Sie mit git clone ein Arbeitsverzeichnis und veröffentlichen Sie dieses
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
     eigene Software beschreiben: kreisnetz neu Dienst
@@ -122,6 +123,7 @@ hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
 hint-import_invalid-other_backup = wählen Sie eine eigene: kreisnetz backup list
+hint-import_invalid-packages = tragen Sie die neuen Dateien und ihre Version im Eintrag ein, oder entfernen Sie zuerst, was Sie nicht mehr anbieten: kreisnetz edit KURZNAME
 hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
 hint-import_invalid-tree = veröffentlichen Sie ein Archiv davon, erstellt mit tar oder mit: git archive -o NAME-1.0.tar.gz HEAD
@@ -135,16 +137,17 @@ hint-key_missing-renew = das Credential erneuern: sudo systemd-creds encrypt --n
 hint-key_missing-sheets = --sheet DATEI für jedes Blatt einmal angeben
 
 hint-missing_input = geben Sie den Wert mit seiner Option an
+hint-missing_input-answers = ergänzen Sie sie oder führen Sie den Befehl im Terminal aus. Wurde ein vorhandener Eintrag nicht erkannt, nennen Sie ihn mit --replace KURZNAME
 hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER
 hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
 hint-missing_input-editor = lassen Sie --yes weg, speichern die Ausgabe als NAME.toml, füllen sie aus und veröffentlichen sie
 hint-missing_input-flag = geben Sie { $flag } an
+hint-missing_input-incomplete = veröffentlichen Sie ein Archiv eines frischen, vollständigen Klons (tar --exclude-vcs), oder bestätigen Sie im Terminal
 hint-missing_input-init =
     zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
     in einem Terminal fragt init diese Angaben ab
-hint-missing_input-licence = eine Lizenz wird nie ungefragt erteilt; ergänzen Sie etwa --licence CC-BY-4.0 oder --licence keine
 hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste andere uelzen
 hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
 hint-missing_input-network =
@@ -217,6 +220,7 @@ hint-not_found-no_addresses =
 hint-not_found-no_backup = jetzt sichern: kreisnetz backup create
 hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
 hint-not_found-no_files = Links und Kontakt: kreisnetz zeige { $ref }
+hint-not_found-no_readme = Dateien auflisten: kreisnetz zeige { $ref } --files
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
 hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
 hint-not_found-own_asset = kreisnetz list mine
@@ -362,6 +366,7 @@ hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
 hint-usage-hide_own = kreisnetz zurückziehen { $slug } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
+hint-usage-invalid_answer = geben Sie eine andere ein
 hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen
 hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Satzung ab: kreisnetz help charter
 hint-usage-licence = nennen Sie eine SPDX-Kennung wie CC-BY-4.0 oder DL-DE-BY-2.0, oder „keine“

@@ -1,9 +1,5 @@
-inbox-about-own = zu { $ref }
-inbox-count =
-    { $unread ->
-        [one] 1 Nachricht ist ungelesen
-       *[other] { $unread } Nachrichten sind ungelesen
-    }
+inbox-about-own = Betrifft „{ $title }“.
+inbox-count = { $unread } ungelesen.
 inbox-follow = Umstellen: { $command }
 inbox-held-back =
     { $count ->
@@ -17,7 +13,11 @@ inbox-none =
         [one] {" "}1 Nachricht wurde gelesen.
        *[other] {" "}{ $read } Nachrichten wurden gelesen.
     }
-inbox-read = Gelesen: kreisnetz posteingang gelesen { $id }
+inbox-questions = { $count ->
+        [one] 1 offene Frage
+       *[other] { $count } offene Fragen
+    }
+inbox-read = Als gelesen markieren: kreisnetz posteingang gelesen { $id }
 inbox-vouch-request = Eine Identität mit dem Namen { $name } bittet um Ihre Bürgschaft. Den Namen kann jeder angeben: Rufen Sie die Nummer von der amtlichen Internetseite an und vergleichen Sie die Prüfziffern { $digits }
 inbox-what-adoption = Nachnutzung
 inbox-what-all_clear = Entwarnung
@@ -34,7 +34,8 @@ inbox-what-new_version = neue Version
 inbox-what-offer = Hilfsangebot
 inbox-what-publisher_returned = Herausgeber nach langer Pause aktiv
 inbox-what-publisher_silent = Herausgeber inaktiv
-inbox-what-recall = RÜCKRUF
+inbox-what-questions = aus anderen Kreisen
+inbox-what-recall = Rückruf
 inbox-what-recall_other = Rückruf anderer Versionen
 inbox-what-refused = nicht auffindbar
 inbox-what-report = Bericht

@@ -21,6 +21,10 @@ label-operating_model = Betrieb
 label-paid = Entgelt
 label-participants = Teilnahme
 label-privacy = Datenschutz
+label-programme-results = { $count ->
+        [one] 1 Eintrag
+       *[other] { $count } Einträge
+    } aus diesem Programm
 label-programmes = Programme
 label-provider = Angeboten von
 label-publisher = Kennung

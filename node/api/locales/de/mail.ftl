@@ -26,6 +26,7 @@ mail-heading =
         [revised] { $county } hat einen Eintrag überarbeitet
         [answer] { $county } hat geantwortet
         [request] { $county } hat eine Frage
+        [questions] Andere Kreise haben Fragen
         [offer] { $county } bietet Hilfe an
         [variant] { $county } hat eine Lösung weiterentwickelt
         [report] { $county } hat einen Bericht veröffentlicht

@@ -49,7 +49,6 @@ ago-months =
        *[other] vor { $count } Monaten
     }
 ago-seconds = vor { $count } s
-ago-today = heute
 ago-weeks =
     { $count ->
         [one] vor { $count } Woche
@@ -61,12 +60,6 @@ ago-years =
        *[other] vor { $count } Jahren
     }
 
-ago-yesterday = gestern
-ask-adopter = { $name } (nutzt es): { $office }
-ask-closest = { $name } (uns am ähnlichsten): { $office }
-ask-maker = der Hersteller, über { $url }
-ask-office = { $office }
-ask-publisher = { $name }: { $office }
 
 badge-unfinished = noch nicht fertig
 
@@ -160,7 +153,8 @@ course-running = in { $stage } seit { $day }
 course-since = { $stage } seit { $day }
 
 document-description = Beschreibung, oder - für keine [wie oben]:
-document-licence = Was dürfen andere damit tun?
+document-licence = Was dürfen andere damit tun? Wählen Sie, oder nennen Sie das SPDX-Kürzel einer Lizenz.
+document-licence-again = Die Lizenzangaben in den Dateien wurden geändert, fehlen oder ließen sich nicht vergleichen. Bisherige Lizenz: { $before }
 document-new = Einige Fragen zu { $name }. Die Eingabetaste übernimmt den Vorschlag.
 document-pages =
     { $count ->
@@ -170,21 +164,30 @@ document-pages =
 document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können auch dessen Kurznamen eingeben.
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
+document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{ $default }]:
 document-searchable = Der Text wird überall durchsuchbar, auch schwarz überdeckte Stellen. Bei langen Texten werden nur die häufigsten Wörter erfasst. Zahl der Suchwörter: { $value }.
 document-searchable-how = --dry-run zeigt sie; --searchable=nein verzichtet darauf (im Entwurf: searchable = false).
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
+document-summary-foreign = In den Dateien steht dazu: { $text }
+document-summary-open = Kurzbeschreibung: Worum geht es, in einem deutschen Satz? Eingabetaste für keine:
+document-summary-software = Kurzbeschreibung: Was leistet die Software, in einem deutschen Satz?
 document-task = Zu welcher Aufgabe gehört sie? Mit einem Stichwort finden Sie weitere.
 document-title = Titel [{ $default }]:
+document-titles = Wie lautet der Titel? Sie können auch einen anderen eingeben.
 document-type = Worum handelt es sich?
 document-version = Version [{ $default }]:
+document-versions = Dieser Commit hat mehrere Tags. Um welche Version handelt es sich?
 document-words = Die Suchwörter von { $slug }:
-download-done =
-    { $count ->
+
+download-done = { $title } in { $to } gespeichert: { $count ->
         [one] 1 Datei
        *[other] { $count } Dateien
-    }, { $size }: geprüft und in { $to } gespeichert
-download-next = Wenn Sie die Lösung einsetzen, melden Sie es bitte: kreisnetz nachnutzen { $ref }
-
+    }, { $size }, signiert von { $name }
+download-install = Bitte spielen Sie diese Version ein und entfernen Sie die betroffene.
+download-next = Bitte melden Sie eine Nutzung: kreisnetz nachnutzen { $ref }
+download-next-update = Nach der Umstellung: kreisnetz nachnutzen { $ref } --update
+download-resolve = Danach die Warnung beenden: kreisnetz erledigen { $ref } --gone
+download-start = Beginnen Sie mit { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 Katalog
@@ -381,28 +384,28 @@ mark-error = Fehler
 mark-note = Hinweis
 mark-warning = Warnung
 
-mirror-column = Herkunft
 mirror-mark = Angaben aus { $source }, ungeprüft
 mirror-variant = in der Fassung von { $name }
 money = { $amount }{"\u00A0"}€
 
-next-adopt = kreisnetz nachnutzen { $ref }
-next-all = kreisnetz zeige { $ref } --all
-next-compare = kreisnetz vergleiche { $ref } { $other }
-next-diff = kreisnetz zeige { $ref } --diff
-next-files = kreisnetz zeige { $ref } --files
-next-heading = Weiter:
-next-join = mitnutzen: kreisnetz nachnutzen { $ref }
-next-subject = kreisnetz zeige { $other }
+next-answer = Antworten: kreisnetz neu --answer { $ref }
+next-details = Näheres: kreisnetz zeige { $ref }
+next-download = Speichern: kreisnetz herunterladen { $ref }
+next-join = Interesse melden: kreisnetz nachnutzen { $ref }
+next-publisher = Mehr von dort: kreisnetz zeige { $ref }
+next-request = Andere fragen: kreisnetz neu Frage --title "{ $words }"
+next-request-task = Andere fragen: kreisnetz neu Frage --task { $id } --title "…"
+next-similar = Ähnliches: kreisnetz zeige { $ref }
 
+next-topics = Nach Themen: kreisnetz liste themen
 no = nein
 not-stated = keine Angabe
 nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
 
 origin-by = { $kind } von { $name }
 origin-default = eingebaut
-origin-listed = { $kind }, eingetragen von { $name }
 origin-listed-on = aufgenommen am { $day }
+origin-released = erschienen am { $day }
 origin-updated = aktualisiert am { $day }
 
 other-users = Weitere Nachnutzer: { $mailboxes }
@@ -410,11 +413,6 @@ other-users-none = Postfächer weiterer Nachnutzer sind nicht bekannt.
 
 others-choose = Für einen Kreis Ihrer Wahl vergleichen
 others-column = Eingetragen von
-others-count =
-    { $value ->
-        [one] Zu einer Aufgabe haben vergleichbare Kreise etwas eingetragen, wir bisher nicht
-       *[other] Zu { $value } Aufgaben haben vergleichbare Kreise etwas eingetragen, wir bisher nicht
-    }
 others-lead = Zu diesen Aufgaben haben die genannten Kreise etwas eingetragen, { $county } bisher nicht.
 others-none = Zu jeder Aufgabe, zu der sie etwas eingetragen haben, ist auch für { $county } etwas eingetragen.
 others-title = Was andere Kreise haben
@@ -477,6 +475,29 @@ resolve-open = { $ref }: Für { $version } ist die Warnung noch offen
 resolve-recorded = Bei künftigen Rückrufen werden Sie gewarnt: { $ref }, { $version }.
 resolve-stated = Ihre veröffentlichte Nachnutzung nennt noch { $version }. Berichtigen: kreisnetz nachnutzen { $ref } --update
 resolve-would = Erledigt würde { $ref }, { $version }.
+row-answer = { $files ->
+        [0] Antwort
+        [one] Antwort mit 1 Datei
+       *[other] Antwort mit { $files } Dateien
+    }
+row-by = von { $name }
+row-county = Kreis
+row-entries = { $count ->
+        [one] 1 Eintrag
+       *[other] { $count } Einträge
+    }
+row-joinable = Dienst zur Mitnutzung
+row-link-only = { $type }, nur Link
+row-municipality = Gemeinde
+row-partner = Partner
+row-task = Aufgabe
+row-topic = Handlungsfeld
+row-unverified = ungeprüft
+row-used-by = { $count ->
+        [one] 1 Kreis nutzt es
+       *[other] { $count } Kreise nutzen es
+    }
+row-weak = passt nur bedingt
 service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }
 
 sign-error = Fehler
@@ -489,13 +510,11 @@ site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordne
 
 site-omitted = Wegen eines ausgeblendeten Eintrags fehlen im signierten Bündel der Website dessen Katalog und die Kataloge, die auf dessen Bürgschaften beruhen: { $names }. Ihre Seiten bleiben erhalten; wer sich nur mit der Website verbindet, erhält sie nicht.
 solution-issuer = Herausgeber: { $vendor }
-solution-licence = Lizenz { $licence }
 solution-used-by = genutzt von { $names }
 solution-used-there = dort genutzt
 solution-vendor = Hersteller: { $vendor }
 
 sourcing-free = kostenfrei
-sourcing-more = und { $count } weitere
 sourcing-paid = gegen Entgelt
 sourcing-provider = Dienstleister: { $name }
 
@@ -558,6 +577,35 @@ version-change = { $before } → { $after }
 version-plain = kreisnetz { $version } ({ $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), Format { $format }, Landkreise Stand { $counties }, { $licence }
 
+view-answers = { $count ->
+        [0] Noch keine Antwort.
+        [one] 1 Antwort.
+       *[other] { $count } Antworten.
+    }
+view-copied = von { $name } aus { $source } übernommen, ungeprüft
+view-deadline = Frist
+view-link = Link
+view-listed = aufgenommen am { $day }
+view-listed-by = eingetragen von { $name }
+view-member-allowed = nur hier zugelassen
+view-member-founding = Mitglied laut Satzung
+view-member-vouched = Mitglied durch Bürgschaften
+view-more = { $count } weitere (--all)
+view-needs = Benötigt
+view-not-admitted = { $name } ist nicht in das Netz aufgenommen. Den Namen kann jeder angeben.
+view-plans = Plant
+view-price = Preis
+view-readme = README lesen: kreisnetz zeige { $ref } --readme
+view-related = Siehe auch
+view-reports = { $count ->
+        [one] 1 Bericht.
+       *[other] { $count } Berichte.
+    }
+view-successor = Nachfolger
+view-terms = Bedingungen
+view-upkeep = Wartung
+view-used-by = Genutzt von
+view-uses = Nutzt
 withdraw-go-on = Ein Vermerk mit Grund bleibt für alle sichtbar; Kopien bei anderen bleiben bestehen. Signieren? [j/N]
 withdrawal-blocked = gesperrt
 yes = ja

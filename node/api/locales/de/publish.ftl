@@ -7,11 +7,9 @@ publish-addresses =
 publish-change = geändert
 publish-done = Katalog von { $name } veröffentlicht, Nr. { $after } (bisher { $before }):
 publish-done-first = Katalog von { $name } erstmals veröffentlicht, Nr. { $after }:
-publish-files =
-    { $count ->
-        [one] Mit { $slug } wird 1 Datei veröffentlicht:
-       *[other] Mit { $slug } werden { $count } Dateien veröffentlicht:
-    }
+publish-entries = { $count } Einträge
+publish-file = Öffentliche Datei: { $path }, { $size }
+publish-files = Mit { $slug } werden { $count } Dateien veröffentlicht:
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 Datei
@@ -30,6 +28,7 @@ publish-held =
         [one] 1 anderen Knoten
        *[other] { $count } anderen Knoten
     } vorhanden: { $names }
+publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/N]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
 publish-next-alone = Weiter: kreisnetz web · kreisnetz exportieren site ORDNER · kreisnetz einladen
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
@@ -39,7 +38,9 @@ publish-older-go-on = Die neuere Version ersetzen? [j/N]
 publish-profile-contact = Öffentlicher Kontakt (aus Ihrem Profil): { $contact }
 publish-secrets = Diese Dateien enthalten möglicherweise Kennwörter, Schlüssel oder Zugangstoken:
 publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich werden? [j/N]
+publish-shared = Für jede dieser Lösungen gilt:
 publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen konzept.pdf. Einen Eintrag schreiben: kreisnetz neu ART
+publish-whole-folder = der ganze Ordner
 publish-withdraw = zurückgezogen
 publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):
 publish-would-first = Vorschau: erste Veröffentlichung des Katalogs von { $name }, Nr. { $after }:

@@ -8,13 +8,11 @@ publisher-disputed = Zwei Mitglieder beanspruchen diesen AGS. Welches davon echt
 publisher-heads = Stände
 publisher-heads-more = { $count } ältere zeigt --json
 publisher-id = Kennung
-publisher-left = Ausgetreten am
 publisher-missing = Es fehlt
 publisher-path = Aufnahme
 publisher-reader =
     Dieser Rechner hat einen Lesezugang zum Netz „{ $network }“ und keine eigene Identität.
     Mit dem eigenen Kreis teilnehmen: kreisnetz init
 publisher-rival = Gleicher AGS
-publisher-silent = Inaktiv seit
 publisher-vouched = aufgenommen, weil Mitglieder für ihn bürgen
 publisher-voucher = Bürge

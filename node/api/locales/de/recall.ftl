@@ -10,6 +10,12 @@ recall-no-reason = Ein Grund ist nicht angegeben; bitte fragen Sie dort nach.
 recall-of-base = Dieser Eintrag unseres Kreises baut auf { $entry } auf.
 recall-other = Der Rückruf nennt keine der bei Ihnen vermerkten Versionen. Bitte prüfen Sie, ob Sie weitere einsetzen.
 recall-reversed = Das gilt inzwischen nicht mehr; bitte erfragen Sie den Grund.
+recall-row-saved = { $count ->
+        [one] Sie haben diese Version gespeichert
+       *[other] Diese Versionen liegen bei Ihnen vor
+    }
+recall-row-unaffected = { $version } ist nicht betroffen
+recall-row-used = Sie nutzen diese Version
 recall-steps =
     1. Sobald die Korrektur vorliegt: kreisnetz herunterladen { $ref }
     2. Diese einspielen und die betroffene Version entfernen.

@@ -26,7 +26,6 @@ show-files-known =
 show-files-not-listed = Die Dateiliste liegt hier nicht vor. Ein laufender Knoten ruft sie ab, wenn er einen Knoten mit einer Kopie erreicht.
 show-key = Schlüssel
 show-key-value = { $key }…, beglaubigt von der Identität mit den Prüfziffern { $digits }
-show-link = Verweis
 show-member = Mitglied
 show-member-value =
     { $basis ->
@@ -44,6 +43,6 @@ show-signed = Signiert
 show-silent = Herausgeber inaktiv seit { $day }: Seitdem hat er seinen Katalog nicht mehr signiert. Die Angaben können überholt sein.
 show-version-current = aktuell
 show-version-ours = bei Ihnen im Einsatz
-show-versions-note = Weitere frühere Versionen verzeichnet der Katalog nicht.
+show-versions-note = Der Eintrag führt keine früheren Versionen auf.
 show-vouchers = Bürgen
 show-withdrawn = vom Herausgeber zurückgezogen

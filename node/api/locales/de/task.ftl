@@ -1,20 +1,14 @@
 task-advised-against = { $value } rät ab
 task-closest = Der Größe nach am nächsten
 task-closest-text = { $name } hat { $inhabitants } Einwohner und zahlt für { $product } { $amount } im Jahr, das sind { $share } je Einwohner.
-task-column-counties = Kreise
 task-everything = Alle Einträge zu dieser Aufgabe
 task-inhabitants = { $count } Einwohner
 task-made-by = aus { $name }
-task-more-users =
-    { $count ->
+task-more-users = { $count ->
         [one] Eine weitere Verwaltung nutzt es für diese oder eine andere Aufgabe.
        *[other] { $count } weitere Verwaltungen nutzen es für diese oder eine andere Aufgabe.
     }
-task-named = Aufgabe: { $task }
 task-named-none = ohne Angabe einer Aufgabe
-task-next-all = kreisnetz liste { $id }
-task-next-ask = kreisnetz neu Frage --task { $id } --title "…"
-task-next-list = kreisnetz liste aufgaben --all
 task-offers = Hilfsangebote
 task-plans = Wer es plant
 task-plot = Preis im Jahr nach Größe des Kreises
@@ -46,4 +40,3 @@ task-steps = Wie es weitergeht
 task-unused = Bisher hat kein Kreis eingetragen, was er dafür einsetzt.
 task-unused-products = Produkte ohne gemeldeten Einsatz
 task-used = Dafür setzen Kreise ein
-task-without-task = Im Einsatz ohne Angabe einer Aufgabe:

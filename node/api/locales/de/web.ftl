@@ -27,6 +27,7 @@ web-by = Herausgeber:
 web-by-topic = Nach Handlungsfeld
 web-card-from = Von { $value }
 web-card-mirror = Aus einer öffentlichen Liste, ungeprüft
+web-card-released = Erschienen
 web-card-use = Im Einsatz
 web-changes = Änderungen
 web-check-digits = Prüfziffern
@@ -60,10 +61,11 @@ web-county-from-others = Eingesetzte Software
 web-county-key = Amtlicher Schlüssel
 web-county-no-field = Ohne Angabe einer Aufgabe
 web-county-offers = Weitere Einträge aus { $value }
+web-county-planned = Was { $value } nutzen möchte
 web-county-shares = Was { $value } teilt
 web-county-similar = Ähnliche Kreise
 web-county-similar-caption = Nach Einwohnern, Dichte und Land; die ähnlichsten zuerst.
-web-county-uses = Was { $value } nutzt oder nutzen möchte
+web-county-uses = Was { $value } nutzt
 web-county-uses-lead = Nach Handlungsfeld und nach eigener Angabe. Die Liste kann unvollständig sein.
 web-county-vouchers = mit Bürgschaft von { $value }
 
@@ -144,6 +146,7 @@ web-figure-entries = { $value ->
 web-figure-funded = aus diesem Programm
 web-figure-judged = aus der Praxis
 web-figure-once = einmalig · { $value }
+web-figure-planned = geplant oder in Einführung
 web-figure-prices = { $value } Preise
 web-figure-products = { $value ->
         [one] 1 Produkt
@@ -178,7 +181,7 @@ web-figure-use =
        *[other] haben
     } die Lösung in Betrieb
 
-web-figure-used = genutzt oder geplant
+web-figure-used = im Einsatz
 web-figure-yearly = im Jahr · { $value }
 web-figure-yearly-product = je Produkt im Jahr · { $value }
 web-findings = Was die Kreise herausgefunden haben
@@ -266,7 +269,7 @@ web-info-text-accessibility =
     # Barrieren melden
     Bitte teilen Sie uns mit, was Sie nicht nutzen können. Erhalten Sie keine zufriedenstellende Antwort, können Sie sich an die Schwerbehindertenvertretung oder an die Schlichtungsstelle des Landes wenden.
 web-info-text-contribute =
-    Um hier selbst eine Unterlage bereitzustellen, eine Nutzung zu melden oder eine Frage zu stellen, benötigen Sie einen Zugang zum Bearbeiten.
+    Um hier selbst ein Dokument bereitzustellen, eine Nutzung zu melden oder eine Frage zu stellen, benötigen Sie einen Zugang zum Bearbeiten.
     # Wenn Sie die Einträge betreuen
     Bitten Sie Ihre IT um den Zugang. Sie erzeugt einen Link für Sie oder richtet Ihnen eine Anmeldung ein (Handbuch, „Bearbeiten im Browser“).
     # Wenn Sie nur etwas vorschlagen möchten
@@ -370,6 +373,7 @@ web-messages =
        *[other] Nachrichten
     }
 web-narrow = Eingrenzen
+web-narrow-further = Weitere Filter
 web-need-all = Alle Fragen
 web-need-open = Offene Fragen
 web-needs = Voraussetzungen
@@ -395,6 +399,7 @@ web-news-label-new_version = Neue Version
 web-news-label-offer = Hilfsangebot
 web-news-label-publisher_returned = Herausgeber nach langer Pause aktiv
 web-news-label-publisher_silent = Herausgeber inaktiv
+web-news-label-questions = Aus anderen Kreisen
 web-news-label-recall = Rückruf
 web-news-label-recall_other = Rückruf anderer Versionen
 web-news-label-refused = Fehlerhaft
@@ -408,7 +413,6 @@ web-news-lead = Neuigkeiten zu den Nachnutzungen, Lösungen und Fragen unseres K
 web-news-none = Zurzeit ist nichts zu entscheiden.
 web-news-other = Zur Kenntnis
 web-news-privacy = Es wird nicht gespeichert, wer welche Nachricht gelesen hat. Nachrichten werden 90 Tage lang angezeigt, offene Entscheidungen bis zu ihrer Erledigung.
-web-news-question-to-all = { $name } fragt alle Kreise: { $title }
 web-news-text-adoption =
     { $stage ->
         [interest] { $name } interessiert sich für „{ $about }“.
@@ -438,8 +442,8 @@ web-nothing-chosen = Für diese Auswahl gibt es keine Treffer
 web-nothing-draft = Frage stellen
 web-nothing-fits = Nichts Passendes dabei?
 web-nothing-funded = Zu diesem Programm hat noch kein Kreis ein Ergebnis eingetragen.
-web-nothing-request = Ihre Frage ist öffentlich. Kreise, die für die Aufgabe etwas einsetzen oder planen, werden benachrichtigt.
 
+web-nothing-request = Ihre Frage ist öffentlich. Die anderen Kreise werden benachrichtigt.
 web-omitted = Weitere, hier nicht aufgeführt: { $value }
 web-on-map = Auf der Karte
 web-once = { $value } einmalig
@@ -469,7 +473,6 @@ web-previous = Vorherige Seite
 web-price-of-joining = Kosten der Mitnutzung: { $value }
 web-price-on-request = Kosten auf Anfrage
 web-print-how = Mit Strg+P drucken Sie diese Seite oder speichern sie als PDF.
-web-programmes-compare = Förderprogramme nebeneinander anzeigen
 web-proven-by =
     Von mindestens { $value ->
         [one] einem Kreis
@@ -566,6 +569,7 @@ web-shelf-joinable = Dienste zum Mitnutzen
 web-shelf-model-region = Aus den Modellregionen
 web-shelf-offer = Hilfsangebote und Antworten
 web-shelf-participation = Beteiligung
+web-shelf-platform = Gemeinsame Plattform
 web-shelf-programme = Förderprogramme und ihre Ergebnisse
 web-shelf-strategy = Strategien
 web-shelf-training-material = Kurse und Lernmaterial

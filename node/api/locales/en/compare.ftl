@@ -17,7 +17,6 @@ compare-like_mine = Users like us
 compare-mirrored_from = Source
 compare-once = Once
 compare-period = Period
-compare-population = Population
 compare-programmes = Programmes
 compare-projects = Projects
 compare-publisher = County

@@ -26,6 +26,10 @@ cost-figure-estimate = estimated by { $name }
 cost-figure-zero = No separate cost
 cost-free = free of charge (free licence)
 cost-most-similar = most similar county: { $name } with { $amount }
+cost-pays = { $count ->
+        [one] { $name } pays { $text }
+       *[other] { $count } counties pay { $text }
+    }
 cost-period =
     { $period ->
         [year] { $amount } a year
@@ -33,8 +37,11 @@ cost-period =
        *[implied] { $amount }
     }
 cost-range = €{ $lowest }–{ $highest }
-cost-see-asset = not stated for the service; see the asset that it runs on
-cost-unknown = not stated in the network
+cost-says = { $count ->
+        [one] { $text }, says { $name }
+       *[other] { $text }, say { $count } counties
+    }
+cost-share = { $amount } a year for each
 cost-zero =
     { $period ->
         [year] no separate yearly charge

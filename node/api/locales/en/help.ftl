@@ -210,9 +210,9 @@ help-command-inbox =
 
     For entries you adopted: recalls, new versions and the end of support.
     For your own entries: adopters, evaluations and feedback. A
-    recall stays until you update, end the adoption or get the all-clear.
+    message with ! needs action. A warning stays until you resolve it.
 
-      inbox read ID        mark a message as read
+      inbox read ID        mark a message as read; ID can be its row number
       inbox clear          mark all messages as read
 help-command-init =
     kreisnetz init: create an identity, keys and config.toml
@@ -246,7 +246,7 @@ help-command-leave =
 
       --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
 help-command-list =
-    kreisnetz list [WHAT]: browse the catalogs; without WHAT, an overview
+    kreisnetz list [WHAT]: browse the catalogs; without WHAT, all entries
 
       topics               topics, with their number of entries
       counties             all members
@@ -255,7 +255,7 @@ help-command-list =
       others [COUNTY]      what similar counties list, and yours does not
       newest               entries that were added or changed last
       most-used            entries that most counties use
-      all                  all entries
+      documents            guides, templates, contracts and other documents
       TOPIC, KIND          its entries, such as mobility, services or guides
       COUNTY               what it offers and uses
 
@@ -363,9 +363,9 @@ help-command-search =
                            funding, lang, year, audience … (--json lists all)
       --has files,cost,evaluation
       --since 1y           changed within this period
-      --all                include expired offers, requests and calls
+      --all                include weak hits and expired entries
       --sort relevance|fresh|adopters|similar   similar: used by similar counties
-      --limit 20           maximum number of hits; --offset N skips the first N
+      --limit 10           maximum number of hits; --offset N skips the first N
 
     Filters accept comma-separated values.
 
@@ -374,14 +374,16 @@ help-command-search =
 help-command-show =
     kreisnetz show REF: show an entry, such as uelzen/heidehelfer
 
-    Lists its users, reported costs, evaluation results and a contact.
+    Says what it is, who uses it, at what price, and whom to ask.
 
     A name with one match needs no county, in all commands that only read. REF
-    can also be a task or the URL of a page. A county (slug, AGS,
+    can also be a row number, a task or the URL of a page. A county (slug, AGS,
     name, ID or self) shows who it is, and what it offers and uses.
 
-      --all                show everything, including each user's stage, version,
-                           history and costs; of a withdrawn entry, its users
+      --all                add the other fields, each user's details, keys and
+                           check digits; of a withdrawn entry, its users
+      --readme             fetch and print its README
+      --limit 10           maximum number of rows; --offset N skips the first N
       --files              list its files with their SHA-256
       --versions           list its versions, or those of a county's catalog
       --diff               show changes since the version your county adopted

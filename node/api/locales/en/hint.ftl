@@ -94,6 +94,7 @@ hint-import_invalid-absent_entries = take another backup or bundle with --from, 
 hint-import_invalid-application = copy the whole command from the e-mail, with both quotation marks
 hint-import_invalid-backup = kreisnetz backup create DIR makes one
 hint-import_invalid-backup_newer = install the newer kreisnetz, or choose an earlier backup
+hint-import_invalid-bare = make a checkout with git clone, and publish that
 hint-import_invalid-bundle =
     kreisnetz export bundle -o FILE makes one, at another county
     to describe your own software: kreisnetz new service
@@ -122,6 +123,7 @@ hint-import_invalid-no_sheet = name the file that kreisnetz init wrote, or leave
 hint-import_invalid-not_a_file = pipes, devices and folders are not read; save the content as a file
 hint-import_invalid-not_text = save the file as UTF-8
 hint-import_invalid-other_backup = choose one of your own: kreisnetz backup list
+hint-import_invalid-packages = list the new files and their version in the entry, or first remove those that you no longer offer: kreisnetz edit SLUG
 hint-import_invalid-proposal = restore the file from a backup, or delete it
 hint-import_invalid-sheet_data = leave out --sheet, type the key in, and give --network FILE
 hint-import_invalid-tree = publish it as an archive, made with tar or with: git archive -o NAME-1.0.tar.gz HEAD
@@ -135,16 +137,17 @@ hint-key_missing-renew = renew the credential: sudo systemd-creds encrypt --name
 hint-key_missing-sheets = give --sheet FILE once for each sheet
 
 hint-missing_input = give the value with its flag
+hint-missing_input-answers = add them, or run the command in a terminal. If a published entry was not recognised, name it with --replace SLUG
 hint-missing_input-backup_dir = name a folder, or set a default: kreisnetz config set backup.dir DIR
 hint-missing_input-charter = get charter.cbor from any member and give --network FILE, or give the file of the sheet with --sheet FILE
 hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = compare the check digits { $digits } with a trustee by telephone, then give --yes
 hint-missing_input-editor = leave out --yes, save the output as NAME.toml, fill it in and publish it
 hint-missing_input-flag = give { $flag }
+hint-missing_input-incomplete = publish an archive of a fresh, complete clone (tar --exclude-vcs), or confirm in a terminal
 hint-missing_input-init =
     for example: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/sheet.html
     in a terminal, init asks for these values
-hint-missing_input-licence = no licence is granted without asking; add --licence CC-BY-4.0, for example, or --licence none
 hint-missing_input-like = name the county, for example: kreisnetz list others uelzen
 hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
 hint-missing_input-network =
@@ -217,6 +220,7 @@ hint-not_found-no_addresses =
 hint-not_found-no_backup = make one: kreisnetz backup create
 hint-not_found-no_catalog = it may not have joined yet, or its catalog is on the way: kreisnetz peers
 hint-not_found-no_files = its links and contacts: kreisnetz show { $ref }
+hint-not_found-no_readme = list its files: kreisnetz show { $ref } --files
 hint-not_found-not_in_file = take a backup of your own, or ask a member for a bundle: kreisnetz export bundle -o FILE
 hint-not_found-old_catalog = If that identity is still a member, wait until kreisnetz status reports no lag. Otherwise import a bundle or a backup that has its catalog.
 hint-not_found-own_asset = kreisnetz list mine
@@ -362,6 +366,7 @@ hint-usage-estimate = give both --cost-once and --cost-year, with --estimate if 
 hint-usage-found_connected = to join it, leave out --found; to found another one, use a new home: --home DIR
 hint-usage-hide_own = kreisnetz withdraw { $slug } --reason legal
 hint-usage-host = give HOST, HOST:PORT (443, or 1024 and above), or https://HOST/kreisnetz with a public name; nodes use no other path
+hint-usage-invalid_answer = type another one
 hint-usage-invitation = copy all of it, from "kreisnetz:" to the 64 characters after the last comma; put it in quotes if it spans several lines
 hint-usage-leave_trustee = hand over first, by a change of the charter: kreisnetz help charter
 hint-usage-licence = give an SPDX identifier such as CC-BY-4.0 or DL-DE-BY-2.0, or "none"

@@ -1,9 +1,5 @@
-inbox-about-own = for { $ref }
-inbox-count =
-    { $unread ->
-        [one] 1 message is unread
-       *[other] { $unread } messages are unread
-    }
+inbox-about-own = Concerns “{ $title }”.
+inbox-count = { $unread } unread.
 inbox-follow = To follow: { $command }
 inbox-held-back =
     { $count ->
@@ -17,7 +13,11 @@ inbox-none =
         [one] {" "}1 message was read.
        *[other] {" "}{ $read } messages were read.
     }
-inbox-read = Read: kreisnetz inbox read { $id }
+inbox-questions = { $count ->
+        [one] 1 open question
+       *[other] { $count } open questions
+    }
+inbox-read = Mark as read: kreisnetz inbox read { $id }
 inbox-vouch-request = An identity with the name { $name } asks for your vouch. Anybody can claim a name: call the number on its official website and compare the check digits { $digits }
 inbox-what-adoption = adoption
 inbox-what-all_clear = all-clear
@@ -34,7 +34,8 @@ inbox-what-new_version = new version
 inbox-what-offer = offer of help
 inbox-what-publisher_returned = publisher back after a long silence
 inbox-what-publisher_silent = publisher silent
-inbox-what-recall = RECALLED
+inbox-what-questions = from other counties
+inbox-what-recall = recall
 inbox-what-recall_other = other versions recalled
 inbox-what-refused = not searched
 inbox-what-report = report

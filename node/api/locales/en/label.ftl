@@ -21,6 +21,10 @@ label-operating_model = Operation
 label-paid = Paid
 label-participants = Attendance
 label-privacy = Privacy
+label-programme-results = { $count ->
+        [one] 1 entry
+       *[other] { $count } entries
+    } from this programme
 label-programmes = Programmes
 label-provider = Provided by
 label-publisher = Id

@@ -26,6 +26,7 @@ mail-heading =
         [revised] { $county } has revised an entry
         [answer] { $county } has answered
         [request] { $county } has a question
+        [questions] Other counties have questions
         [offer] { $county } offers help
         [variant] { $county } has published a variant of a solution
         [report] { $county } has published a report

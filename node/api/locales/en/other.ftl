@@ -49,7 +49,6 @@ ago-months =
        *[other] { $count } months ago
     }
 ago-seconds = { $count } s ago
-ago-today = today
 ago-weeks =
     { $count ->
         [one] { $count } week ago
@@ -61,12 +60,6 @@ ago-years =
        *[other] { $count } years ago
     }
 
-ago-yesterday = yesterday
-ask-adopter = { $name } (user): { $office }
-ask-closest = { $name } (adopter most like us): { $office }
-ask-maker = its maker, through { $url }
-ask-office = { $office }
-ask-publisher = { $name }: { $office }
 
 badge-unfinished = unfinished
 
@@ -141,7 +134,8 @@ course-running = in { $stage } since { $day }
 course-since = { $stage } since { $day }
 
 document-description = Description, or - for none [as above]:
-document-licence = What may others do with it?
+document-licence = What may others do with it? Choose, or type the SPDX name of a licence.
+document-licence-again = The files that name the licence have changed, are missing, or could not be compared. The licence so far: { $before }
 document-new = A few questions about { $name }. Enter accepts each suggestion.
 document-pages =
     { $count ->
@@ -151,21 +145,30 @@ document-pages =
 document-replace = Is this a new version of one of your entries? You can also type its slug.
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
+document-repository = Public address of the repository, or - for none [{ $default }]:
 document-searchable = The text becomes searchable everywhere, also text under a black box. Of a long text, only the most frequent words are taken. Distinct words: { $value }.
 document-searchable-how = --dry-run shows them; --searchable=no declines (in a draft: searchable = false).
-document-summary = Summary, or - for none [{ $default }]:
+document-summary = Summary in German, or - for none [{ $default }]:
+document-summary-foreign = It describes itself as: { $text }
+document-summary-open = Summary: what is it about, in one German sentence? Enter for none:
+document-summary-software = Summary: what does it do, in one German sentence?
 document-task = Which task is it for? Type a German keyword to find others.
 document-title = Title [{ $default }]:
+document-titles = What is its title? You can also type another one.
 document-type = What is it?
 document-version = Version [{ $default }]:
+document-versions = This commit has several tags. Which version is it?
 document-words = The words of { $slug }:
-download-done =
-    { $count ->
+
+download-done = Saved { $title } to { $to }: { $count ->
         [one] 1 file
        *[other] { $count } files
-    }, { $size }: verified and saved in { $to }
-download-next = If you use it, let others know: kreisnetz adopt { $ref }
-
+    }, { $size }, signed by { $name }
+download-install = Install it and remove the affected version.
+download-next = If you use it, tell the others: kreisnetz adopt { $ref }
+download-next-update = Once you use this version: kreisnetz adopt { $ref } --update
+download-resolve = Then end the warning: kreisnetz resolve { $ref } --gone
+download-start = Start with { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 catalog
@@ -363,28 +366,28 @@ mark-error = error
 mark-note = note
 mark-warning = warning
 
-mirror-column = Origin
 mirror-mark = copied from { $source }, unverified
 mirror-variant = as published by { $name }
 money = €{ $amount }
 
-next-adopt = kreisnetz adopt { $ref }
-next-all = kreisnetz show { $ref } --all
-next-compare = kreisnetz compare { $ref } { $other }
-next-diff = kreisnetz show { $ref } --diff
-next-files = kreisnetz show { $ref } --files
-next-heading = Next:
-next-join = to join: kreisnetz adopt { $ref }
-next-subject = kreisnetz show { $other }
+next-answer = Add yours: kreisnetz new --answer { $ref }
+next-details = Details: kreisnetz show { $ref }
+next-download = Save it: kreisnetz download { $ref }
+next-join = Report your interest: kreisnetz adopt { $ref }
+next-publisher = More from there: kreisnetz show { $ref }
+next-request = Ask the others: kreisnetz new request --title "{ $words }"
+next-request-task = Ask the others: kreisnetz new request --task { $id } --title "…"
+next-similar = More like it: kreisnetz show { $ref }
 
+next-topics = By topic: kreisnetz list topics
 no = no
 not-stated = not stated
 nothing-written = Nothing was written. To do it, run the command without --dry-run.
 
 origin-by = { $kind } by { $name }
 origin-default = built in
-origin-listed = { $kind }, listed by { $name }
 origin-listed-on = listed on { $day }
+origin-released = released { $day }
 origin-updated = as of { $day }
 
 other-users = Other users: { $mailboxes }
@@ -392,11 +395,6 @@ other-users-none = No mailbox of another user is known.
 
 others-choose = Compare for a county of your choice
 others-column = Listed by
-others-count =
-    { $value ->
-        [one] Similar counties list something for one task for which we do not
-       *[other] Similar counties list something for { $value } tasks for which we do not
-    }
 others-lead = They list something for the following tasks; { $county } lists nothing.
 others-none = { $county } lists something for every task for which they do.
 others-title = What others have
@@ -459,6 +457,26 @@ resolve-open = { $ref }: the warning about { $version } is still open
 resolve-recorded = You will be warned of later recalls of { $ref }, { $version }.
 resolve-stated = Your published adoption still names { $version }. To correct it: kreisnetz adopt { $ref } --update
 resolve-would = Would resolve { $ref }, { $version }.
+row-answer = { $files ->
+        [0] answer
+        [one] answer with 1 file
+       *[other] answer with { $files } files
+    }
+row-by = by { $name }
+row-county = county
+row-entries = { $count ->
+        [one] 1 entry
+       *[other] { $count } entries
+    }
+row-joinable = service to join
+row-link-only = { $type }, link only
+row-municipality = municipality
+row-partner = partner
+row-task = task
+row-topic = topic
+row-unverified = unverified
+row-used-by = used by { $count }
+row-weak = weak match
 service-status = { $state }: { $county }, connected nodes: { $peers }, entries: { $entries }
 
 sign-error = error
@@ -471,13 +489,11 @@ site-next = Open index.html in that folder, or copy the folder to any web server
 
 site-omitted = Because you have hidden an entry, the site's signed bundle omits its catalog, and those that need its vouches: { $names }. Their pages stay, but nobody who connects to the site alone gets them.
 solution-issuer = Issued by: { $vendor }
-solution-licence = licence { $licence }
 solution-used-by = used by { $names }
 solution-used-there = used there
 solution-vendor = Vendor: { $vendor }
 
 sourcing-free = free of charge
-sourcing-more = and { $count } more
 sourcing-paid = paid
 sourcing-provider = provider: { $name }
 
@@ -540,6 +556,35 @@ version-change = { $before } → { $after }
 version-plain = kreisnetz { $version } ({ $target }), format { $format }, counties as of { $counties }, { $licence }
 version-revision = kreisnetz { $version } ({ $revision }, { $target }), format { $format }, counties as of { $counties }, { $licence }
 
+view-answers = { $count ->
+        [0] No answer yet.
+        [one] 1 answer.
+       *[other] { $count } answers.
+    }
+view-copied = copied by { $name } from { $source }, unverified
+view-deadline = Deadline
+view-link = Link
+view-listed = listed { $day }
+view-listed-by = listed by { $name }
+view-member-allowed = admitted only here
+view-member-founding = member by charter
+view-member-vouched = member by vouches
+view-more = { $count } more (--all)
+view-needs = Needs
+view-not-admitted = { $name } is not admitted to the network. Anybody can claim a name.
+view-plans = Plans
+view-price = Price
+view-readme = Read its README: kreisnetz show { $ref } --readme
+view-related = Related
+view-reports = { $count ->
+        [one] 1 report.
+       *[other] { $count } reports.
+    }
+view-successor = successor
+view-terms = Terms
+view-upkeep = Upkeep
+view-used-by = Used by
+view-uses = Uses
 withdraw-go-on = The withdrawal will be public, and others keep their copies. Sign it? [y/N]
 withdrawal-blocked = blocked
 yes = yes

@@ -7,11 +7,9 @@ publish-addresses =
 publish-change = changed
 publish-done = Published the catalog of { $name }, no. { $after } (before { $before }):
 publish-done-first = Published the catalog of { $name }, no. { $after } (the first):
-publish-files =
-    { $count ->
-        [one] With { $slug } comes 1 file, which everybody can read:
-       *[other] With { $slug } come { $count } files, which everybody can read:
-    }
+publish-entries = { $count } entries
+publish-file = Public file: { $path }, { $size }
+publish-files = With { $slug } come { $count } files, which everybody can read:
 publish-files-folder =
     { $folder }  { $count ->
         [one] 1 file
@@ -30,6 +28,7 @@ publish-held =
         [one] 1 other node
        *[other] { $count } other nodes
     }: { $names }
+publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/N]
 publish-mirrors = { $count } entries from public lists, each with its source
 publish-next-alone = Next: kreisnetz web · kreisnetz export site FOLDER · kreisnetz invite
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
@@ -39,7 +38,9 @@ publish-older-go-on = Replace the newer version? [y/N]
 publish-profile-contact = Public contact (from your profile): { $contact }
 publish-secrets = These files look as if they hold passwords, keys or access tokens:
 publish-secrets-go-on = Have you checked each one, and may all of them become public? [y/N]
+publish-shared = For each of these assets:
 publish-what = Name what to publish, such as: kreisnetz publish konzept.pdf. To write an entry: kreisnetz new KIND
+publish-whole-folder = the whole folder
 publish-withdraw = withdrawn
 publish-would = Would publish the catalog of { $name }, no. { $after } (now { $before }):
 publish-would-first = Would publish the catalog of { $name }, no. { $after } (the first):

@@ -8,13 +8,11 @@ publisher-disputed = Two members claim this AGS, and the program cannot tell whi
 publisher-heads = Heads
 publisher-heads-more = { $count } older: --json
 publisher-id = Id
-publisher-left = Left on
 publisher-missing = Missing
 publisher-path = Admitted
 publisher-reader =
     This machine is a reader of the network "{ $network }" and has no identity.
     To take part with your county: kreisnetz init
 publisher-rival = Rival
-publisher-silent = Silent since
 publisher-vouched = admitted because members vouch for it
 publisher-voucher = Voucher

@@ -10,6 +10,12 @@ recall-no-reason = No reason is given; please ask there.
 recall-of-base = This entry of ours builds on { $entry }.
 recall-other = It names no version that is recorded here. Please check that you use no other one.
 recall-reversed = That no longer applies; please find out why.
+recall-row-saved = { $count ->
+        [one] You have saved this version
+       *[other] You have these versions
+    }
+recall-row-unaffected = { $version } is not affected
+recall-row-used = You use this version
 recall-steps =
     1. Once there is a fix: kreisnetz download { $ref }
     2. Install it and remove the affected version.

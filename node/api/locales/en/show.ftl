@@ -26,7 +26,6 @@ show-files-known =
 show-files-not-listed = The list of files is not available here. A running node fetches it once it reaches a node that has a copy.
 show-key = Signing key
 show-key-value = { $key }…, authorised by the identity with the check digits { $digits }
-show-link = Link
 show-member = Member
 show-member-value =
     { $basis ->
@@ -44,6 +43,6 @@ show-signed = Signed
 show-silent = publisher silent since { $day }: no sign of life has arrived since. The entry may be out of date.
 show-version-current = current
 show-version-ours = in use here
-show-versions-note = The catalog does not record other earlier versions.
+show-versions-note = The entry lists no earlier versions.
 show-vouchers = Vouched for by
 show-withdrawn = withdrawn by its publisher

@@ -1,20 +1,14 @@
 task-advised-against = { $value } advises against it
 task-closest = Closest in size
 task-closest-text = { $name } has { $inhabitants } inhabitants and pays { $amount } a year for { $product }, which is { $share } per inhabitant.
-task-column-counties = Counties
 task-everything = All entries for this task
 task-inhabitants = { $count } inhabitants
 task-made-by = from { $name }
-task-more-users =
-    { $count ->
+task-more-users = { $count ->
         [one] One more administration uses it, for this or another task.
        *[other] { $count } more administrations use it, for this or another task.
     }
-task-named = Task: { $task }
 task-named-none = names no task
-task-next-all = kreisnetz list { $id }
-task-next-ask = kreisnetz new request --task { $id } --title "…"
-task-next-list = kreisnetz list tasks --all
 task-offers = Offers of help
 task-plans = Who plans it
 task-plot = Yearly price by size of county
@@ -46,4 +40,3 @@ task-steps = What next
 task-unused = No county has listed what it uses for this yet.
 task-unused-products = Products that no member reports using
 task-used = What counties use for it
-task-without-task = In use, with no task stated:

@@ -27,6 +27,7 @@ web-by = Published by
 web-by-topic = By field of work
 web-card-from = From { $value }
 web-card-mirror = From a public list, unchecked
+web-card-released = Released
 web-card-use = In use
 web-changes = What has changed
 web-check-digits = Check digits
@@ -60,10 +61,11 @@ web-county-from-others = Software in use
 web-county-key = Official key
 web-county-no-field = No task named
 web-county-offers = More entries from { $value }
+web-county-planned = What { $value } plans to use
 web-county-shares = What { $value } shares
 web-county-similar = Similar counties
 web-county-similar-caption = By population, density and Land; the most similar first.
-web-county-uses = What { $value } uses or plans to use
+web-county-uses = What { $value } uses
 web-county-uses-lead = By field of work, as reported. The list may be incomplete.
 web-county-vouchers = vouched for by { $value }
 
@@ -144,6 +146,7 @@ web-figure-entries = { $value ->
 web-figure-funded = from this programme
 web-figure-judged = from practice
 web-figure-once = once · { $value }
+web-figure-planned = planned or being introduced
 web-figure-prices = { $value } prices
 web-figure-products = { $value ->
         [one] 1 product
@@ -178,7 +181,7 @@ web-figure-use =
        *[other] have
     } it in operation
 
-web-figure-used = used or planned
+web-figure-used = in use
 web-figure-yearly = a year · { $value }
 web-figure-yearly-product = a year per product · { $value }
 web-findings = What counties have found
@@ -374,6 +377,7 @@ web-messages =
        *[other] messages
     }
 web-narrow = Narrow down
+web-narrow-further = More filters
 web-need-all = All questions
 web-need-open = Open questions
 web-needs = What a county needs for it
@@ -399,6 +403,7 @@ web-news-label-new_version = New version
 web-news-label-offer = Offer of help
 web-news-label-publisher_returned = Publisher back after a long silence
 web-news-label-publisher_silent = Publisher silent
+web-news-label-questions = From other counties
 web-news-label-recall = Recall
 web-news-label-recall_other = Other versions recalled
 web-news-label-refused = Faulty
@@ -412,7 +417,6 @@ web-news-lead = What has happened to the things that our county uses, offers or 
 web-news-none = There is nothing to decide at present.
 web-news-other = Good to know
 web-news-privacy = This page does not remember who has read what. Messages stay for 90 days, open decisions until they are made.
-web-news-question-to-all = { $name } asks all counties: { $title }
 web-news-text-adoption =
     { $stage ->
         [interest] { $name } is interested in “{ $about }”.
@@ -442,8 +446,8 @@ web-nothing-chosen = There are no hits for this selection
 web-nothing-draft = Draft a request
 web-nothing-fits = Nothing suitable?
 web-nothing-funded = No county has listed a result of this programme yet.
-web-nothing-request = Your question is public, and the counties that use or plan something for the task are told.
 
+web-nothing-request = Your question is public, and the other counties are told.
 web-omitted = More that are not listed here: { $value }
 web-on-map = On the map
 web-once = { $value } once
@@ -473,7 +477,6 @@ web-previous = Previous page
 web-price-of-joining = Cost of joining: { $value }
 web-price-on-request = Ask for the costs
 web-print-how = Press Ctrl+P to print this page or to save it as a PDF.
-web-programmes-compare = Show the funding programmes side by side
 web-proven-by =
     Used by at least { $value ->
         [one] one county
@@ -570,6 +573,7 @@ web-shelf-joinable = Services to join
 web-shelf-model-region = From the model regions
 web-shelf-offer = Offers of help and answers
 web-shelf-participation = Participation
+web-shelf-platform = Common platform
 web-shelf-programme = Funding programmes and their results
 web-shelf-strategy = Strategies
 web-shelf-training-material = Courses and training material

@@ -41,7 +41,10 @@ impl CompareData {
         use Kind::{Asset, County, Service};
         let kind = self.items.first()?.kind.parse().ok()?;
         let kind = match (kind, key) {
-            (Asset | Service, "maintained_until" | "period" | "privacy" | "accessibility") => Asset,
+            (
+                Asset | Service,
+                "released" | "maintained_until" | "period" | "privacy" | "accessibility",
+            ) => Asset,
             (Asset | Service | County, _) => return None,
             (kind, _) => kind,
         };

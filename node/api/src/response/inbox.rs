@@ -1,6 +1,7 @@
 //! `kreisnetz.inbox/1`: messages that concern this county.
 
 use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_identity::Digest;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -22,7 +23,7 @@ pub struct InboxData {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct InboxItem {
     /// Id of the message, as accepted by `inbox read`. The id changes when there is a new event on
-    /// the same subject.
+    /// the same subject, except for `questions`.
     pub id: String,
     pub what: InboxKind,
     /// `county/slug` of the entry that triggered the message.
@@ -54,6 +55,9 @@ pub struct InboxItem {
     pub unresolved: Option<crate::Unresolved>,
     /// The text of a question or an answer, in Markdown.
     pub text: Option<UntrustedText>,
+    /// `county/slug` of the questions that share this message, up to 20 of each county.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub questions: Vec<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub charter: Option<CharterNotice>,
     /// The entry that an adopted one was handed over to.
@@ -149,7 +153,10 @@ pub enum InboxKind {
     Answer,
     /// A request for a task for which this county uses or plans something.
     Request,
-    /// An offer for such a task, or about an entry that this county uses.
+    /// All other open questions of the last 30 days. `title` counts them, `text` names the first few,
+    /// and `ref` is the first. There is no `publisher`.
+    Questions,
+    /// An offer for a task of this county, or about an entry that this county uses.
     Offer,
     /// Another publisher adopted a local entry or updated its adoption.
     Adoption,
@@ -200,6 +207,7 @@ impl InboxKind {
             Self::Adoption => "adoption",
             Self::Answer => "answer",
             Self::Request => "request",
+            Self::Questions => "questions",
             Self::Offer => "offer",
             Self::Variant => "variant",
             Self::Report => "report",
@@ -212,6 +220,20 @@ impl Document for InboxData {
 }
 
 impl InboxItem {
+    /// Returns the ids under which the message is remembered as read or as mailed.
+    ///
+    /// Each of the `questions` has its own. So their message is news again when one is added, but not
+    /// when one is closed or grows old.
+    pub fn event_ids(&self) -> Vec<String> {
+        if self.questions.is_empty() {
+            return vec![self.id.clone()];
+        }
+        self.questions
+            .iter()
+            .map(|reference| Digest::of(reference.as_bytes()).to_string())
+            .collect()
+    }
+
     /// Returns the number of the charter version that this message is about.
     pub fn charter_version(&self) -> Option<u64> {
         if !self.what.is_about_charter() {

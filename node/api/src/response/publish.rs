@@ -68,6 +68,12 @@ pub struct Change {
     pub digest: Option<String>,
     /// Every value that is added, changed or removed.
     pub fields: Vec<crate::Difference>,
+    /// The licence of the new entry, even if it is unchanged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub licence: Option<String>,
+    /// The version of the new entry, even if it is unchanged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub version: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<PlannedFile>,
     /// Number of other counties that already have the files. Omitted in a dry run or if there are

@@ -38,6 +38,9 @@ pub struct Unresolved {
     pub versions: Vec<Option<UntrustedText>>,
     /// Whether the recall, erasure or block that raised the warning is still known to apply.
     pub is_in_force: bool,
+    /// The version on offer, if it is neither recalled nor the subject of a warning.
+    #[serde(default)]
+    pub unaffected: Option<UntrustedText>,
 }
 
 /// The version by which `resolve` selects an unknown release.

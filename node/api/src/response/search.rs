@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::Document;
 use crate::i18n::{Language, args};
@@ -33,7 +33,7 @@ pub struct SearchData {
     pub facets: BTreeMap<String, Vec<FacetValue>>,
     /// Id of the task that the words name, even if nothing is listed for it. It raises the score.
     pub task: Option<String>,
-    /// The requested page of hits. Those with all the words outside their files come first.
+    /// The requested page of hits. Those with all the words come first.
     pub items: Vec<SearchHit>,
     /// Up to five weak results, on the last page. They are not counted.
     pub related: Vec<SearchHit>,
@@ -65,6 +65,18 @@ pub struct SearchHit {
     pub in_document: Vec<UntrustedText>,
     #[serde(flatten)]
     pub usage: Usage,
+    /// Only set for a funding programme.
+    #[serde(default)]
+    pub programme: Option<Programme>,
+}
+
+/// What tells one funding programme from another.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Programme {
+    /// Its fields, keyed as in the schema.
+    pub body: Map<String, Value>,
+    /// Number of entries that it lists as its results.
+    pub results: u64,
 }
 
 /// Formats `words` as a comma-separated list with the language's quotation marks.

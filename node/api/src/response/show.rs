@@ -18,6 +18,9 @@ pub struct ShowData {
     pub entry: Entry,
     /// The description, in Markdown.
     pub description: Option<UntrustedText>,
+    /// The README of software that has no description, if this node holds it.
+    #[serde(default)]
+    pub readme: Option<Readme>,
     /// Kind-specific fields, keyed as in the schema.
     pub body: Map<String, Value>,
     /// The entry's contact, falling back to the one in the publisher's profile.
@@ -27,6 +30,9 @@ pub struct ShowData {
     /// The files of an asset.
     #[serde(rename = "files_list")]
     pub files: Vec<File>,
+    /// The path that the entry lists as its first documentation, or the only one that it lists.
+    #[serde(default)]
+    pub first_file: Option<UntrustedText>,
     /// Number of members that store the files; `null` if not checked in the last 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties and municipalities that use the entry, counties first.
@@ -86,7 +92,7 @@ impl ShowData {
             .iter()
             .filter(|adopter| adopter.publisher.admission != Admission::Own)
             .filter(|adopter| Some(&adopter.publisher) != self.entry.author())
-            .filter(|adopter| adopter.stage.is_in_use())
+            .filter(|adopter| adopter.stage.is_acquired())
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))
     }
 
@@ -116,6 +122,14 @@ impl ShowData {
         first.sort_by_key(significance);
         (first, further)
     }
+}
+
+/// The file that introduces a piece of software. It is not part of the catalog.
+#[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
+pub struct Readme {
+    /// Relative path in the asset. Its extension says whether the text is Markdown.
+    pub path: UntrustedText,
+    pub text: UntrustedText,
 }
 
 /// Summary of who uses an entry and what it costs, as shown in entry lists.
@@ -244,7 +258,7 @@ pub struct SimilarCounty {
     pub distance: f64,
     /// Components of `distance`.
     pub parts: DistanceComponents,
-    /// References (`county/slug`) to the entries that the county has adopted.
+    /// References (`county/slug`) to the entries that the county has in operation.
     pub adopted: Vec<String>,
     /// Size of the similar county relative to the shown county.
     pub size: Option<CountySize>,

@@ -1,7 +1,5 @@
-//! Other solutions, as they are listed beside an entry or under a county.
+//! Other solutions, as they are listed beside an entry.
 
-use kreisnetz_entries::task::Task;
-use kreisnetz_entries::vocabulary::Stage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -31,25 +29,4 @@ pub struct TaskInfo {
     pub solutions: Vec<KnownSolution>,
     /// Names of the other counties whose strategy plans the task.
     pub planned_by: Vec<UntrustedText>,
-}
-
-/// What a publisher uses or plans to use, for its page.
-#[derive(Clone, Debug)]
-pub struct Uses {
-    /// Includes those that `items` leaves out.
-    pub total: usize,
-    pub items: Vec<UsedSolution>,
-}
-
-#[derive(Clone, Debug)]
-pub struct UsedSolution {
-    pub reference: String,
-    pub title: UntrustedText,
-    pub task: Option<&'static Task>,
-    pub stage: Stage,
-    /// If the solution has no entry, `reference` and `title` are those of the adoption.
-    pub has_entry: bool,
-    pub is_reusable: bool,
-    /// Whether the reader's county, if it is another one, uses it too.
-    pub is_also_ours: bool,
 }

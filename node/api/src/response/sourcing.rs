@@ -33,4 +33,7 @@ pub struct Related {
     pub paid: Option<bool>,
     /// The text of an answer, in Markdown.
     pub text: Option<UntrustedText>,
+    /// Number of its files.
+    #[serde(default)]
+    pub files: u64,
 }

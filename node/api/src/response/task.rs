@@ -43,7 +43,7 @@ pub struct TaskSection {
     pub what: TaskSectionKind,
     /// Number of entries, including those that are not listed.
     pub total: u64,
-    /// The solutions that counties introduce or operate. Those of similar counties come first.
+    /// The solutions that a county has in operation. Those of similar counties come first.
     pub used: Vec<TaskSolution>,
     /// The other entries.
     pub items: Vec<SearchHit>,
@@ -117,8 +117,6 @@ pub struct TaskCount {
     pub is_listed: bool,
     /// Whether any entry names the task, also a mirror or a question.
     pub has_entries: bool,
-    /// Whether anything can be reused or joined for the task.
-    pub has_reusable: bool,
 }
 
 impl TaskData {

@@ -12,9 +12,15 @@ use std::io::{self, BufRead, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
+use jiff::Timestamp;
+use jiff::civil::Date;
+use jiff::fmt::strtime;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_home::Home;
 use unicode_normalization::UnicodeNormalization;
+
+/// Maximum size of a licence text or a `.gitattributes` that is read.
+pub(crate) const TEXT_BYTES_MAX: u64 = 256 << 10;
 
 /// A folder that git tracks, at the commit that is checked out.
 #[derive(Clone, Debug)]
@@ -39,6 +45,26 @@ pub(crate) fn is_top(folder: &Path) -> bool {
     git.is_file() || git.join("objects").is_dir() || git.join("commondir").is_file()
 }
 
+/// Whether `folder` holds a history itself, as a bare repository and a `.git` do.
+fn is_bare(folder: &Path) -> bool {
+    let has = |name| folder.join(name).exists();
+    has("HEAD") && has("objects") && (has("refs") || has("packed-refs"))
+}
+
+pub(crate) fn is_repository(folder: &Path) -> bool {
+    is_top(folder) || is_bare(folder)
+}
+
+/// Reads UTF-8, and takes other bytes for Latin-1. Git stores a text as it was typed.
+pub(crate) fn decode_leniently(bytes: &[u8]) -> String {
+    let mut text = String::new();
+    for chunk in bytes.utf8_chunks() {
+        text += chunk.valid();
+        text.extend(chunk.invalid().iter().copied().map(char::from));
+    }
+    text
+}
+
 impl Checkout {
     /// Returns `None` unless the commit has files in `folder`.
     ///
@@ -46,6 +72,19 @@ impl Checkout {
     ///
     /// Fails if git cannot read the repository. Taking it for a plain folder would publish what git ignores.
     pub(crate) fn open(home: &Home, folder: &Path) -> Result<Option<Self>, Failure> {
+        // A working tree may lie inside a bare repository, so the nearest one decides.
+        let is_history = home.as_user(folder, || {
+            let absolute = folder.canonicalize().unwrap_or_default();
+            absolute
+                .ancestors()
+                .find(|step| is_repository(step))
+                .is_some_and(|nearest| !is_top(nearest))
+        });
+        if is_history {
+            return Err(Failure::new(ErrorCode::ImportInvalid)
+                .detail("bare")
+                .with("file", folder.display()));
+        }
         let Some((mut checkout, depth)) = Self::find(home, folder) else {
             return Ok(None);
         };
@@ -106,6 +145,24 @@ impl Checkout {
 
     /// Lists the files, links and submodules, relative to the folder.
     pub(crate) fn objects(&self) -> Result<Vec<Object>, Failure> {
+        self.list("-r")
+    }
+
+    /// Returns the names and texts of the wanted files at the top of the repository.
+    pub(crate) fn texts_at_top(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<(String, String)> {
+        let mut texts = Vec::new();
+        for object in self.list("--full-tree").unwrap_or_default() {
+            let name = decode_leniently(&object.path);
+            let is_small_file = object.mode.starts_with("100") && object.size <= TEXT_BYTES_MAX;
+            if is_small_file && is_wanted(&name) {
+                let text = self.text(&["cat-file", "blob", &object.id]);
+                texts.push((name, text.unwrap_or_default()));
+            }
+        }
+        texts
+    }
+
+    fn list(&self, scope: &str) -> Result<Vec<Object>, Failure> {
         let parse = |line: &[u8]| {
             let tab = line.iter().position(|byte| *byte == b'\t')?;
             let fields: Vec<&str> = str::from_utf8(&line[..tab])
@@ -122,7 +179,7 @@ impl Checkout {
                 size: size.parse().unwrap_or(0),
             })
         };
-        let listing = self.run(&["ls-tree", "-r", "-z", "--long", &self.commit])?;
+        let listing = self.run(&["ls-tree", scope, "-z", "--long", &self.commit])?;
         let lines = listing
             .split(|byte| *byte == 0)
             .filter(|line| !line.is_empty());
@@ -160,36 +217,37 @@ impl Checkout {
         Ok(listing.split_terminator('\0').map(str::to_owned).collect())
     }
 
-    /// Returns the commit's tag, or else a name such as `v1.2-3-g1a2b3c4`. Tags without a digit, such as
-    /// `latest`, name no version.
-    pub(crate) fn describe(&self) -> Option<String> {
-        // Of several, the highest wins. In a repository of several programs, those that name this folder do.
-        let tags = self
-            .text(&[
-                "-c",
-                "versionsort.suffix=-",
-                "for-each-ref",
-                "--format=%(refname:lstrip=2)",
-                "--sort=-version:refname",
-                "--points-at",
-                &self.commit,
-                "refs/tags",
-            ])
-            .ok()?;
-        let prefix = self.text(&["rev-parse", "--show-prefix"]).ok()?;
-        let folder = prefix
-            .trim_end_matches('/')
-            .rsplit('/')
-            .next()
-            .unwrap_or_default();
-        let versions = tags
+    /// Returns the commit's tags, the highest version first.
+    pub(crate) fn tags(&self) -> Vec<String> {
+        let tags = self.text(&[
+            "-c",
+            "versionsort.suffix=-",
+            "for-each-ref",
+            "--format=%(refname:lstrip=2)",
+            "--sort=-version:refname",
+            "--points-at",
+            &self.commit,
+            "refs/tags",
+        ]);
+        tags.unwrap_or_default()
             .lines()
-            .filter(|tag| tag.contains(|c: char| c.is_ascii_digit()));
-        if let Some(tag) = versions.min_by_key(|tag| !tag.contains(folder)) {
-            return Some(tag.to_owned());
-        }
-        self.text(&["describe", "--tags", "--match=*[0-9]*", &self.commit])
-            .ok()
+            .map(str::to_owned)
+            .collect()
+    }
+
+    /// Returns the day of the commit, in its committer's time zone.
+    pub(crate) fn date(&self) -> Option<Date> {
+        let object = self.text(&["cat-file", "commit", &self.commit]).ok()?;
+        let committer = object.lines().find(|line| line.starts_with("committer "))?;
+        let mut words = committer.rsplit(' ');
+        let offset = strtime::parse("%z", words.next()?).ok()?.offset()?;
+        let time = Timestamp::from_second(words.next()?.parse().ok()?).ok()?;
+        Some(offset.to_datetime(time).date())
+    }
+
+    /// Returns the address that this was cloned from. It may contain credentials.
+    pub(crate) fn origin(&self) -> Option<String> {
+        self.text(&["config", "--get", "remote.origin.url"]).ok()
     }
 
     /// Returns the message of an annotated tag, without its signature.
@@ -218,10 +276,15 @@ impl Checkout {
                 .is_ok_and(|answer| answer == "false")
     }
 
-    /// Returns a small file of the folder as it was in `commit`.
-    pub(crate) fn file_at(&self, commit: &str, path: &str) -> Option<Vec<u8>> {
-        self.run(&["cat-file", "--", "blob", &format!("{commit}:./{path}")])
-            .ok()
+    /// Returns a small file of the folder as it is committed.
+    pub(crate) fn file(&self, path: &str) -> Option<Vec<u8>> {
+        self.run(&[
+            "cat-file",
+            "--",
+            "blob",
+            &format!("{}:./{path}", self.commit),
+        ])
+        .ok()
     }
 
     /// Passes the content of each blob to `receive`, with the value that came with its id.
@@ -255,9 +318,7 @@ impl Checkout {
     }
 
     fn text(&self, arguments: &[&str]) -> Result<String, Failure> {
-        Ok(String::from_utf8_lossy(&self.run(arguments)?)
-            .trim()
-            .to_owned())
+        Ok(decode_leniently(&self.run(arguments)?).trim().to_owned())
     }
 
     fn run(&self, arguments: &[&str]) -> Result<Vec<u8>, Failure> {

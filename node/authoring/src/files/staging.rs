@@ -12,7 +12,7 @@ use kreisnetz_entries::path::{PICTURE_COPIES, WHOLE_FOLDER};
 use kreisnetz_home::{Home, read_file};
 use toml_edit::DocumentMut;
 
-use super::git::{Checkout, is_top};
+use super::git::{Checkout, is_repository};
 use super::remarks::Remarks;
 use super::tree::Tree;
 use super::{INSPECTED_BYTES_MAX, copy, located, pictures};
@@ -217,9 +217,10 @@ impl<'a> Staging<'a> {
             let mut inner = Path::new(&name)
                 .ancestors()
                 .take_while(|step| step.starts_with(file.path.as_str()));
-            if let Some(top) =
-                inner.find(|step| self.home.as_user(folder, || is_top(&folder.join(step))))
-            {
+            if let Some(top) = inner.find(|step| {
+                self.home
+                    .as_user(folder, || is_repository(&folder.join(step)))
+            }) {
                 self.remarks.warn("files_repository", top.to_string_lossy());
                 continue;
             }

@@ -17,11 +17,20 @@ use kreisnetz_home::{Home, io_failure, open_file, read_prefix};
 use unicode_normalization::UnicodeNormalization;
 
 use super::copy;
-use super::git::{Checkout, is_top};
+use super::git::{Checkout, TEXT_BYTES_MAX, is_repository};
 use super::remarks::Remarks;
 
 /// The prefix of a Git LFS pointer file.
 const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
+
+/// The attributes by which a checkout or `git archive` differs from the commit.
+const REWRITING_ATTRIBUTES: [&str; 5] = [
+    "eol=crlf",
+    "export-ignore",
+    "export-subst",
+    "ident",
+    "working-tree-encoding",
+];
 
 /// The files of a folder, listed but not yet read.
 #[derive(Debug)]
@@ -141,7 +150,7 @@ impl Tree {
                 }
                 "120000" => link(
                     checkout
-                        .file_at(&checkout.commit, &path.to_string_lossy())
+                        .file(&path.to_string_lossy())
                         .unwrap_or_default()
                         .as_slice(),
                 ),
@@ -165,7 +174,7 @@ impl Tree {
         let folder = self.folder.join(at);
         let failed = |error| io_failure(&folder, &error);
         // The author has not named this repository, and its working tree contains ignored files.
-        if home.as_user(&folder, || is_top(&folder)) {
+        if home.as_user(&folder, || is_repository(&folder)) {
             remarks.warn("files_repository", at.to_string_lossy());
             return Ok(());
         }
@@ -267,6 +276,7 @@ impl Tree {
         };
         checkout.read_blobs(&blobs, |path, content| copy(content, &target.join(path)))?;
 
+        self.name_attributes(checkout, remarks);
         let sparse = checkout.sparse_paths()?;
         for file in self.files() {
             let name = self.name_of(file);
@@ -279,6 +289,32 @@ impl Tree {
             }
         }
         Ok(())
+    }
+
+    /// Names the attributes that the author may expect to apply.
+    fn name_attributes(&self, checkout: &Checkout, remarks: &mut Remarks) {
+        let is_attributes = |path: &str| Path::new(path).ends_with(".gitattributes");
+        // Those at the top also cover a subfolder that is published alone.
+        let at_top = checkout.texts_at_top(is_attributes);
+        let mut texts: Vec<String> = at_top.into_iter().map(|(_, text)| text).collect();
+        for path in self.files().map(|file| file.path().as_str()) {
+            if is_attributes(path)
+                && let Some(bytes) = self.read(path, TEXT_BYTES_MAX)
+            {
+                texts.push(String::from_utf8_lossy(&bytes).into_owned());
+            }
+        }
+
+        let lines = texts.iter().flat_map(|text| text.lines());
+        let rules = lines.filter(|line| !line.trim_start().starts_with('#'));
+        for attribute in rules.flat_map(|rule| rule.split_whitespace().skip(1)) {
+            if REWRITING_ATTRIBUTES
+                .iter()
+                .any(|name| attribute.starts_with(name))
+            {
+                remarks.warn("files_attributes", attribute);
+            }
+        }
     }
 
     /// Whether the working tree has `file` as it was committed and `staged`. Asking git would run the

@@ -218,6 +218,8 @@ fn remark(remarks: &mut Remarks, name: &str, reading: &Reading) {
             Hidden::Notes => "document_notes",
             Hidden::Text => "document_hidden_text",
             Hidden::Slides => "document_slides",
+            Hidden::Cells => "document_cells",
+            Hidden::Fields => "document_fields",
             Hidden::Attachments => "document_attachments",
             Hidden::Macros => "document_macros",
         };
@@ -236,7 +238,7 @@ fn remark(remarks: &mut Remarks, name: &str, reading: &Reading) {
             Obstacle::Damaged => "document_damaged",
             Obstacle::Format => "document_format",
             Obstacle::Limit => "document_limit",
-            Obstacle::Pages => "document_pages",
+            Obstacle::Parts => "document_pages",
         };
         remarks.warn(slug, name);
     }

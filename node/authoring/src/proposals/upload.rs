@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_blobs::BlobStore;
+use kreisnetz_blobs::{BlobStore, Purpose};
 use kreisnetz_entries::path::{PATH_PART_BYTES_MAX, SafePath};
 use kreisnetz_entries::text;
 use kreisnetz_home::entropy::token;
@@ -133,7 +133,7 @@ impl ReceivedFile {
             return Err(request_too_large());
         }
         if self.quota.stored + incoming > TOTAL_BYTES_MAX
-            || self.quota.blobs.require_free_space(length).is_err()
+            || self.quota.blobs.check_room(Purpose::Own, length).is_err()
         {
             return Err(storage_full());
         }

@@ -70,15 +70,12 @@ pub(crate) fn suggest(name: &str, reading: &Reading) -> Table {
     if let Some(task) = suggest_task(&title).or_else(|| suggest_task(&reading.opening)) {
         fields.insert("tasks".into(), vec![task.id()].into());
     }
-    fields.insert("title".into(), title.into());
+    evidence::suggest(&mut fields, "title", evidence::title(&title));
     fields.insert("type".into(), asset_type.value().into());
-    if !reading.opening.is_empty() {
-        fields.insert("summary".into(), reading.opening.as_str().into());
-    }
     // A single heading is the title.
     if reading.headings.len() > 1 {
         let description = format!("Aus dem Inhalt:\n\n- {}", reading.headings.join("\n- "));
-        fields.insert("description".into(), description.into());
+        evidence::suggest(&mut fields, "description", Some(description));
     }
     fields
 }

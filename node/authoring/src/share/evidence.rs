@@ -1,7 +1,10 @@
-//! Reads suggestions from a name, a tag, a README and a licence text. The author sees each of them.
+//! Reads suggestions from a name, a remote, a README and a licence text. The author sees each of them.
 
 use kreisnetz_entries::text;
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
+use toml::Table;
+
+use super::fields::is_fit;
 
 /// The limits of `title` and `summary`.
 const TITLE_CHARS_MAX: usize = 100;
@@ -9,8 +12,13 @@ const SUMMARY_CHARS_MAX: usize = 150;
 /// A shorter paragraph is a row of links or a slogan.
 const SUMMARY_WORDS_MIN: usize = 4;
 
+/// Frequent words that only one of the two languages has.
+const GERMAN_WORDS: &str = "der die das den dem des ein eine einer einen und oder für mit von zu zum zur \
+    im bei auf aus ist sind wird werden sich nicht";
+const ENGLISH_WORDS: &str = "the a and or for with of to on from is are this that it you your";
+
 /// Phrases that identify a licence, in lower case and without punctuation.
-const LICENCES: [(&str, &str); 13] = [
+const LICENCES: [(&str, &str); 14] = [
     ("european union public licence v 1 2", "EUPL-1.2"),
     ("lizenz für die europäische union v 1 2", "EUPL-1.2"),
     ("european union public licence v 1 1", "EUPL-1.1"),
@@ -29,6 +37,7 @@ const LICENCES: [(&str, &str); 13] = [
     ("gnu general public license version 3", "GPL-3.0-only"),
     ("gnu general public license version 2", "GPL-2.0-only"),
     ("apache license version 2 0", "Apache-2.0"),
+    ("cc0 1 0 universal", "CC0-1.0"),
     ("mozilla public license version 2 0", "MPL-2.0"),
     (
         "permission is hereby granted free of charge to any person obtaining a copy of this software",
@@ -38,8 +47,112 @@ const LICENCES: [(&str, &str); 13] = [
     ("bsd 2 clause license", "BSD-2-Clause"),
 ];
 
+/// Sets the field `key`, unless `value` is invalid or names a person.
+pub(super) fn suggest(fields: &mut Table, key: &str, value: Option<String>) {
+    if let Some(value) = value.filter(|value| is_fit(key, value)) {
+        fields.insert(key.into(), value.into());
+    }
+}
+
+/// Returns `text` as a title, if it can be one.
+pub(super) fn title(text: &str) -> Option<String> {
+    line(text, TITLE_CHARS_MAX).filter(|title| is_fit("title", title))
+}
+
+pub(super) fn is_german(sentence: &str) -> bool {
+    let sentence = sentence.to_lowercase();
+    let count = |known: &str| {
+        let words = sentence.split(|c: char| !c.is_alphabetic());
+        words
+            .filter(|word| known.split(' ').any(|other| other == *word))
+            .count()
+    };
+    count(GERMAN_WORDS) > count(ENGLISH_WORDS)
+}
+
+/// Returns the web address of a git remote, without credentials.
+pub(super) fn web_address(remote: &str) -> Option<String> {
+    let (scheme, rest) = remote.split_once("://").unwrap_or(("", remote));
+    let rest = rest.rsplit('@').next()?.split(['?', '#']).next()?;
+    let rest = rest.trim_end_matches('/').trim_end_matches(".git");
+    let (host, path) = match scheme {
+        "http" | "https" => return Some(format!("{scheme}://{rest}")),
+        "ssh" | "git" => rest.split_once('/')?,
+        "" => rest.split_once(':')?,
+        _ => return None,
+    };
+    // The port is that of SSH.
+    let host = host.split(':').next()?;
+    Some(format!("https://{host}/{path}"))
+}
+
+/// Returns the paths that the README at `name` shows as pictures, in Markdown or HTML. They need not exist.
+pub(super) fn pictures(name: &str, readme: &str) -> Vec<String> {
+    let mut addresses = Vec::new();
+    for event in Parser::new(readme) {
+        match event {
+            Event::Start(Tag::Image { dest_url, .. }) => addresses.push(dest_url.into_string()),
+            Event::Html(html) | Event::InlineHtml(html) => {
+                let values = html.split("src=").skip(1);
+                let quoted = values.filter_map(|value| value.split(['"', '\'']).nth(1));
+                addresses.extend(quoted.map(str::to_owned));
+            }
+            _ => {}
+        }
+    }
+
+    let mut paths = Vec::new();
+    for path in addresses
+        .iter()
+        .filter_map(|address| resolve(name, address))
+    {
+        if !paths.contains(&path) {
+            paths.push(path);
+        }
+    }
+    paths
+}
+
+/// Returns the path to which `address` leads from the file `name`, unless it leaves the folder.
+fn resolve(name: &str, address: &str) -> Option<String> {
+    let address = address.split(['?', '#']).next()?.replace("%20", " ");
+    let mut parts = Vec::new();
+    if !address.starts_with('/') {
+        parts.extend(name.split('/'));
+        parts.pop();
+    }
+    for part in address.split('/') {
+        match part {
+            "" | "." => {}
+            ".." => {
+                parts.pop()?;
+            }
+            _ => parts.push(part),
+        }
+    }
+    Some(parts.join("/"))
+}
+
+/// Returns the licence that `files`, as names and texts, seem to grant.
+pub(super) fn licence_of_files(files: &[(String, String)]) -> Option<String> {
+    let named: Option<Vec<String>> = files.iter().map(|(_, text)| licence(text)).collect();
+    let mut named = named?;
+    named.sort();
+    named.dedup();
+    // By convention, `LICENSE-MIT` beside `LICENSE-APACHE` offers a choice. Beside a plain `LICENSE`,
+    // another file more likely covers a part.
+    let is_choice = files
+        .iter()
+        .all(|(name, _)| name.to_lowercase().starts_with("license-"));
+    if is_choice || named.len() == 1 {
+        Some(named.join(" OR "))
+    } else {
+        None
+    }
+}
+
 /// Returns the licence that `text` names first. Many name compatible ones further down.
-pub(super) fn licence(text: &str) -> Option<String> {
+fn licence(text: &str) -> Option<String> {
     let words: Vec<&str> = text
         .split(|c: char| !c.is_alphanumeric())
         .filter(|word| !word.is_empty())
@@ -49,7 +162,12 @@ pub(super) fn licence(text: &str) -> Option<String> {
     let found = LICENCES
         .iter()
         .filter_map(|(phrase, id)| Some((opening.find(phrase)?, id)));
-    found.min().map(|(_, id)| (*id).to_owned())
+    let (at, id) = found.min()?;
+    // After such words, a licence is often that of a bundled library.
+    let is_reserved = ["rechte vorbehalten", "rights reserved"]
+        .iter()
+        .any(|words| opening[..at].contains(words));
+    (!is_reserved).then(|| (*id).to_owned())
 }
 
 /// Returns the heading that a README opens with, and the first sentence of its introduction.
@@ -69,7 +187,7 @@ pub(super) fn title_and_summary(readme: &str) -> (Option<String>, Option<String>
             Event::End(TagEnd::Image) => is_in_image = false,
             Event::Text(text) | Event::Code(text) if !is_in_image => block += &text,
             Event::SoftBreak | Event::HardBreak => block.push(' '),
-            Event::End(TagEnd::Heading(_)) => title = line(&block, TITLE_CHARS_MAX),
+            Event::End(TagEnd::Heading(_)) => title = self::title(&block),
             Event::End(TagEnd::Paragraph) if is_prose(&block) => {
                 let is_short = block.chars().count() <= SUMMARY_CHARS_MAX;
                 let first = block.split_inclusive(". ").next().unwrap_or(&block);
@@ -91,8 +209,7 @@ fn is_prose(paragraph: &str) -> bool {
 }
 
 fn line(text: &str, max: usize) -> Option<String> {
-    let words: Vec<&str> = text.split_whitespace().collect();
-    let line = words.join(" ").replace(text::is_forbidden, "");
+    let line = text::clean_line(text);
     (!line.is_empty()).then(|| text::shorten(&line, max))
 }
 
@@ -116,17 +233,6 @@ pub(super) fn split_version(stem: &str) -> (&str, Option<&str>) {
         }
     }
     (stem, None)
-}
-
-/// Returns the `1.2` of `v1.2`, `release/1.2`, `app@1.2` or `app-1.2`.
-pub(super) fn version_of_tag(tag: &str) -> &str {
-    let name = tag.rsplit(['/', '@', '#']).next().unwrap_or(tag);
-    let bare = name.trim_start_matches(['v', 'V']).trim_start_matches('.');
-    if bare.starts_with(|c: char| c.is_ascii_digit()) {
-        return bare;
-    }
-    let (_, version) = split_version(name);
-    version.unwrap_or(name)
 }
 
 /// Derives a title such as "Konzept Rufbus" from `konzept_Rufbus`.
@@ -162,14 +268,14 @@ mod tests {
     }
 
     #[test]
-    fn tags_lose_their_prefix() {
-        for tag in [
-            "v1.2-rc.1",
-            "release/1.2-rc.1",
-            "app@1.2-rc.1",
-            "my-app-v1.2-rc.1",
+    fn remote_loses_its_credentials() {
+        for remote in [
+            "https://ci:a@b/c@git.example/it/app.git?token=1",
+            "git@git.example:it/app.git",
+            "ssh://erika@git.example:2222/it/app",
         ] {
-            assert_eq!(version_of_tag(tag), "1.2-rc.1");
+            assert_eq!(web_address(remote).unwrap(), "https://git.example/it/app");
         }
+        assert_eq!(web_address("/home/erika/app"), None);
     }
 }

@@ -1,6 +1,7 @@
-//! Keeps re-encoded copies of the logos and screenshots of all entries.
+//! Keeps re-encoded copies of the logos and screenshots of all entries, and the README of software
+//! that has no description.
 //!
-//! Only the picture files are fetched, and the originals are not stored. Page requests never start a
+//! Only these files are fetched, and original pictures are not stored. Page requests never start a
 //! fetch, so they do not wait, and neither holders nor visitors learn which entries the staff read.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,11 +17,12 @@ use kreisnetz_blobs::{Blob, read_complete};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_entries::manifest::{IMAGE_BYTES_MAX, ManifestFile};
 use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::readme;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{FOLDER_MODE, PLAIN_MODE, create_folder, io_failure, replace};
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_protocol::{Offence, Reason};
-use kreisnetz_query::{GALLERY_FILE, PictureSource, QueryView};
+use kreisnetz_query::{GALLERY_FILE, MANIFEST_FILE, PictureSource, QueryView, README_FILE};
 use kreisnetz_query::{Gallery, Picture};
 use kreisnetz_replica::files::write_failure;
 use kreisnetz_replica::storage::throttle;
@@ -476,8 +478,8 @@ impl Assets {
         QueryView::from_node(&self.store_view, self.clock.now())
     }
 
-    /// Fetches and converts the pictures of an entry. Adds their size before conversion to
-    /// `received`.
+    /// Fetches and converts the pictures of an entry, and fetches its README. Adds their size before
+    /// conversion to `received`.
     async fn convert_pictures(
         &self,
         source: &PictureSource,
@@ -512,6 +514,19 @@ impl Assets {
                     None => converted.skip(file),
                 }
             }
+        }
+
+        if source.shows_readme
+            && let Some(file) = readme::shown(&manifest)
+        {
+            *received += file.size();
+            let bytes = self
+                .small_file(source.files.id(), file, &mut holders)
+                .await?;
+            converted
+                .files
+                .push((MANIFEST_FILE.to_owned(), manifest.encode()));
+            converted.files.push((README_FILE.to_owned(), bytes));
         }
         Ok(converted)
     }
@@ -607,6 +622,7 @@ mod tests {
                     },
                 },
                 paths: Vec::new(),
+                shows_readme: false,
             };
             Queue {
                 sources: vec![source(0), source(1)],

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::time::SystemTime;
 
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Check, InboxItem, encode_path, terminal};
+use kreisnetz_api::{Check, InboxItem, InboxKind, encode_path, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::person::is_email;
 use kreisnetz_home::config::Config;
@@ -116,6 +116,9 @@ impl Composer {
         let details = self.item_details(item);
         let next = if item.what.is_about_charter() {
             item.next.clone()
+        } else if item.what == InboxKind::Questions {
+            let list = self.link("/entries?kind=request&sort=fresh");
+            list.unwrap_or_else(|| item.next.clone())
         } else {
             self.entry_link(&item.reference)
         };
@@ -138,7 +141,10 @@ impl Composer {
 
         let mut details = Vec::new();
         if let Some(title) = &item.title {
-            let title = quoted(language, title, SUMMARY_CHARS);
+            let title = match item.what {
+                InboxKind::Questions => line(title),
+                _ => quoted(language, title, SUMMARY_CHARS),
+            };
             if !summary.contains(&title) {
                 details.push(title);
             }

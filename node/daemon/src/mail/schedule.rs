@@ -202,9 +202,11 @@ impl Schedule {
 
     /// Queues a summary mail unless it would be empty. `items` must be sorted by urgency.
     pub(super) fn digest(&mut self, composer: &Composer, items: &[InboxItem]) {
+        let is_digested =
+            |item: &InboxItem| item.event_ids().iter().all(|id| self.digested.contains(id));
         let new = items
             .iter()
-            .filter(|item| !is_urgent(item) && !self.digested.contains(&item.id));
+            .filter(|item| !is_urgent(item) && !is_digested(item));
         let (listed, omitted) = fair_share(new);
         let mut sections: Vec<_> = listed.into_iter().map(|item| composer.item(item)).collect();
         if omitted > 0 {
@@ -244,7 +246,7 @@ fn voice(item: &InboxItem) -> &str {
 
 fn ids<'a>(items: impl Iterator<Item = &'a InboxItem>) -> BTreeSet<String> {
     items
-        .flat_map(|item| [item.id.clone(), event(item)])
+        .flat_map(|item| item.event_ids().into_iter().chain([event(item)]))
         .collect()
 }
 

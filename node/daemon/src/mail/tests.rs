@@ -92,6 +92,27 @@ fn first_email_omits_old_all_clear_notices() {
 }
 
 #[test]
+fn digest_repeats_the_open_questions_only_with_a_new_one() {
+    let mut schedule = started();
+    let mut digest = |day: u64, questions: &[&str]| {
+        let row = InboxItem {
+            publisher: None,
+            text: Some("Who knows evil.example?".into()),
+            questions: questions.iter().map(ToString::to_string).collect(),
+            ..item("questions", "a", 1)
+        };
+        schedule.digest(&at(day * DAY), &[row]);
+        drain(&mut schedule).concat()
+    };
+
+    let mail = digest(1, &["a/one", "b/two"]);
+    assert_eq!(mail.matches("Other counties have questions").count(), 1);
+    assert!(mail.contains("| Who knows evil[.]example?"), "{mail}");
+    assert_eq!(digest(2, &["b/two"]), "");
+    assert_ne!(digest(3, &["b/two", "c/three"]), "");
+}
+
+#[test]
 fn warning_is_mailed_once_even_if_its_message_was() {
     let mut schedule = started();
     for what in ["withdrawn", "recall_other"] {

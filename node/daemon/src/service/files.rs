@@ -9,6 +9,7 @@ use kreisnetz_api::{
     ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
     ManifestRequest, ResolveData, ResolveRequest,
 };
+use kreisnetz_entries::readme;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_query::{PermittedAsset, Requester};
 use tokio::sync::watch;
@@ -69,6 +70,8 @@ impl Node {
         let asset = self
             .asset(request.reference, request.entry, requester)
             .await?;
+        // Somebody who has only read the README has nothing to remove after a recall.
+        let is_saved = !request.dry_run && readme::pick(request.path.as_deref()).is_none();
         let selection = FileSelection::from_path(request.path);
         let fetching = self
             .assets
@@ -77,7 +80,7 @@ impl Node {
 
         // The command saves the files next. Anonymous users of the pages must not be able to fill
         // the record, or to cause warnings that only the administrator can end.
-        if requester != Requester::Anybody && !request.dry_run && asset.files.is_some() {
+        if requester != Requester::Anybody && is_saved && asset.files.is_some() {
             let mut holding = asset.holding.clone();
             holding.has_files = true;
             self.storage

@@ -76,7 +76,7 @@ settings! {
         steward: bool = true, Bool, Restart;
         /// Upload limit per second, such as "2MiB".
         upload_rate: Rate = "none", Text(RATE), Restart;
-        /// Disk space to keep free.
+        /// Disk space that the files of others leave free.
         free_min: Size = "1GiB", Text(SIZE), Restart;
     }
 

@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::path::SafePath;
+use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_replica::derived::Subject;
@@ -17,6 +18,10 @@ use crate::QueryView;
 
 /// Name of the file that contains a [`Gallery`] as JSON.
 pub const GALLERY_FILE: &str = "gallery.json";
+/// Name of the unchanged copy of a README.
+pub const README_FILE: &str = "readme";
+/// Name of the manifest that comes with a README, for its links and the list below it.
+pub const MANIFEST_FILE: &str = "manifest.cbor";
 const GALLERY_BYTES_MAX: u64 = 64 * 1024;
 
 /// The stored pictures of an entry.
@@ -55,11 +60,17 @@ pub struct PictureSource {
     pub files: AssetFiles,
     /// The role and path of each picture file or folder, in the author's order.
     pub paths: Vec<(PictureRole, SafePath)>,
+    /// Whether this is software without a description, whose README is kept with the pictures.
+    pub shows_readme: bool,
 }
 
 impl QueryView {
     pub fn pictures_folder(&self) -> PathBuf {
         self.blobs.join("pictures")
+    }
+
+    pub(super) fn picture_folder(&self, source: &PictureSource) -> PathBuf {
+        self.pictures_folder().join(source.key.to_string())
     }
 
     /// Returns the pictures that a member's entries declare. This reads all of the member's assets and services
@@ -80,7 +91,10 @@ impl QueryView {
     }
 
     /// Returns the pictures that an entry declares, if the entry may be shown.
-    fn picture_source(&self, subject: &Subject) -> Result<Option<PictureSource>, Failure> {
+    pub(super) fn picture_source(
+        &self,
+        subject: &Subject,
+    ) -> Result<Option<PictureSource>, Failure> {
         let found = self.live_entry(subject)?;
         let found = found.filter(|found| found.status.is_readable() && !self.is_recalled(found));
         let Some(found) = found else {
@@ -107,15 +121,28 @@ impl QueryView {
             }
         }
 
-        let key = Digest::of(key.as_bytes());
-        Ok((!paths.is_empty()).then_some(PictureSource { key, files, paths }))
+        let asset_type = found.entry.asset().and_then(|asset| asset.asset_type());
+        let shows_readme =
+            asset_type == Some(AssetType::Software) && found.entry.description().is_none();
+        if shows_readme {
+            key += "\nreadme";
+        } else if paths.is_empty() {
+            return Ok(None);
+        }
+
+        Ok(Some(PictureSource {
+            key: Digest::of(key.as_bytes()),
+            files,
+            paths,
+            shows_readme,
+        }))
     }
 
     /// Returns an entry's picture folder and its list of pictures.
     fn stored_gallery(&self, publisher: &str, slug: &str) -> Option<(PathBuf, Gallery)> {
         let subject = (publisher.parse().ok()?, slug.parse().ok()?);
         let source = self.picture_source(&subject).ok()??;
-        let folder = self.pictures_folder().join(source.key.to_string());
+        let folder = self.picture_folder(&source);
         let stored = kreisnetz_home::read_file(&folder.join(GALLERY_FILE), GALLERY_BYTES_MAX).ok();
         let gallery = stored.and_then(|json| serde_json::from_slice(&json).ok());
         let pending = || Gallery {

@@ -11,9 +11,11 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::Stage;
 
 use crate::QueryView;
+use crate::entries::gate::Requester;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
 use crate::solutions::similar::relative_size;
+use crate::sources::running_node::describe_file;
 use crate::{Context, Query};
 use kreisnetz_replica::derived::KnownPublisher;
 
@@ -39,7 +41,7 @@ impl QueryView {
         Ok(response)
     }
 
-    fn show_data(
+    pub(crate) fn show_data(
         &self,
         found: &ResolvedEntry<'_>,
         request: &ShowRequest,
@@ -52,6 +54,8 @@ impl QueryView {
         let mut data = ShowData {
             entry,
             description: best_text(found.entry.description(), &lang),
+            // Who may read it depends on the caller.
+            readme: None,
             body: found
                 .entry
                 .body()
@@ -62,6 +66,7 @@ impl QueryView {
             // The manifest is fetched separately. Without the manifest, only the file count and
             // total size are known.
             files: Vec::new(),
+            first_file: first_file(found),
             copies: self.copies(found),
             adopters_list: Vec::new(),
             ended_list: Vec::new(),
@@ -140,12 +145,18 @@ impl Query for ShowRequest {
 }
 
 impl Context<'_> {
-    /// Adds the file list and download progress, if a node is running.
+    /// Adds the README and, if a node is running, the file list and download progress.
     pub(crate) fn with_files(&self, mut response: ApiResponse<ShowData>) -> ApiResult<ShowData> {
         let data = &mut response.data;
         let Some(counts) = data.entry.files else {
             return Ok(response);
         };
+        let permitted = self
+            .catalogs
+            .open_asset(&data.entry.reference, None, Requester::Anybody);
+        if let Ok(asset) = &permitted {
+            data.readme = self.catalogs.readme(asset);
+        }
         let Some(node) = self.node else {
             return Ok(response);
         };
@@ -164,6 +175,14 @@ impl Context<'_> {
                     _ => Ok(response),
                 };
             }
+        }
+
+        if data.files.is_empty()
+            && let Ok(asset) = &permitted
+            && let Some(manifest) = self.catalogs.prefetched_manifest(&asset.subject)
+        {
+            let files = manifest.files().iter();
+            data.files = files.map(|file| describe_file(file, 0)).collect();
         }
 
         let held_bytes = data.files.iter().map(|file| file.held_bytes).sum();
@@ -188,6 +207,18 @@ fn links(found: &ResolvedEntry<'_>, lang: &str) -> Vec<Link> {
         })
     };
     found.entry.links().filter_map(link).collect()
+}
+
+fn first_file(found: &ResolvedEntry<'_>) -> Option<UntrustedText> {
+    let listed: Vec<_> = found.entry.files().collect();
+    let file = match listed.as_slice() {
+        // The source is a folder, whose name says nothing.
+        [only] if only.role() != Some("source") => only,
+        all => all
+            .iter()
+            .find(|file| file.role() == Some("documentation"))?,
+    };
+    file.path().map(Into::into)
 }
 
 /// Returns a list that contains only the entry's current version.

@@ -10,9 +10,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CompareData, CompareRequest, Document, File, OverviewData,
-    OverviewRequest, PublisherData, PublisherRequest, SearchData, SearchRequest, ShowData,
-    ShowRequest, StatusData, StatusRequest, UntrustedText, moment_of,
+    ApiResponse, ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, Document, File,
+    OverviewData, OverviewRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData,
+    StatusRequest, UntrustedText, moment_of,
 };
 use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
@@ -29,7 +29,7 @@ use kreisnetz_replica::files::AssetFiles;
 use crate::entries::gate::{PermittedAsset, Requester};
 use crate::page_source::{PageSource, PublicSource};
 use crate::sources::running_node::describe_file;
-use crate::{Gallery, QueryView};
+use crate::{Gallery, QueryView, StartData};
 
 /// The warnings that are safe to show on the public page. Other warnings could reveal details about
 /// this node.
@@ -282,6 +282,11 @@ impl PageSource for PublicView {
         require_listed(&data.entry.kind)?;
         data.copies = None;
         data.files = self.files(&request.reference).unwrap_or_default();
+        if !data.files.is_empty()
+            && let Ok(asset) = self.asset(&request.reference)
+        {
+            data.readme = self.view.readme(&asset);
+        }
         Ok(response)
     }
 
@@ -307,29 +312,16 @@ impl PageSource for PublicView {
         Ok(response)
     }
 
-    fn publisher(&self, request: &PublisherRequest) -> ApiResult<PublisherData> {
-        redact(self.view.describe_publisher(request))
+    fn county(&self, request: &CountyRequest) -> ApiResult<CountyData> {
+        redact(self.view.county(request))
     }
 
     fn status(&self, _: &StatusRequest) -> ApiResult<StatusData> {
         Err(ErrorCode::NotFound.into())
     }
 
-    fn uses(
-        &self,
-        publisher: &str,
-        limit: usize,
-        language: Language,
-    ) -> Result<kreisnetz_api::Uses, Failure> {
-        self.view.describe_uses(publisher, limit, language.tag())
-    }
-
-    fn open_requests(
-        &self,
-        limit: usize,
-        language: Language,
-    ) -> Result<Vec<kreisnetz_api::Entry>, Failure> {
-        self.view.open_requests(limit, language.tag())
+    fn start(&self, language: Language) -> Result<StartData, Failure> {
+        self.view.start(language.tag())
     }
 
     fn gallery(&self, publisher: &str, slug: &str) -> Gallery {

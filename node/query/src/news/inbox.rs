@@ -73,20 +73,19 @@ impl QueryView {
     pub fn read_ids_after(&self, id: &str) -> Result<Vec<String>, Failure> {
         let mut items = self.all_messages("en")?;
         let read = self.stored_read_ids()?;
-        for mut request in self.requests(self.pending().data.items) {
-            request.read = read.contains(&request.id);
-            items.push(request);
-        }
+        items.extend(self.requests(self.pending().data.items));
 
         if id != ALL && !items.iter().any(|item| item.id == id) {
             return Err(Failure::new(ErrorCode::NotFound).with("message", id));
         }
-        let is_read = |item: &&InboxItem| item.read || id == ALL || item.id == id;
-        Ok(items
-            .iter()
-            .filter(is_read)
-            .map(|item| item.id.clone())
-            .collect())
+
+        let mut ids = Vec::new();
+        for item in &items {
+            let is_marked = id == ALL || item.id == id;
+            let events = item.event_ids().into_iter();
+            ids.extend(events.filter(|event| is_marked || read.contains(event)));
+        }
+        Ok(ids)
     }
 
     /// Returns the ids of the read messages, together with `more`.
@@ -145,7 +144,7 @@ impl QueryView {
 
         let read = self.stored_read_ids()?;
         for item in &mut items {
-            item.read = read.contains(&item.id);
+            item.read = item.event_ids().iter().all(|id| read.contains(id));
         }
         Ok(items)
     }
@@ -160,7 +159,8 @@ impl QueryView {
             item.about_title = about.as_ref().map(|found| self.title(found, lang));
             if item.what.is_about_charter() {
                 item.charter = self.charter_notice(item);
-            } else if let Ok(found) = self.find_entry(&item.reference)
+            } else if item.what != InboxKind::Questions
+                && let Ok(found) = self.find_entry(&item.reference)
                 && found.subject().0 != self.membership.own
             {
                 item.contact = self.contact(&found, lang)?;
@@ -251,6 +251,7 @@ impl QueryView {
         }
 
         items.extend(self.task_messages(&tasks, lang)?);
+        items.extend(self.questions_message(&tasks, lang)?);
         Ok(())
     }
 
@@ -444,7 +445,10 @@ impl QueryView {
             about: Some(about.to_owned()),
             title: Some(title(&found.entry, lang)),
             text: match what {
-                InboxKind::Answer | InboxKind::Request => {
+                InboxKind::Request => {
+                    best_text(found.entry.summary().or(found.entry.description()), lang)
+                }
+                InboxKind::Answer => {
                     best_text(found.entry.description().or(found.entry.summary()), lang)
                 }
                 _ => None,
@@ -481,6 +485,7 @@ impl QueryView {
             recall: None,
             unresolved: None,
             text: None,
+            questions: Vec::new(),
             charter: None,
             successor: None,
             stage: None,

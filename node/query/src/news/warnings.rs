@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, moment_of};
+use kreisnetz_api::{
+    HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of,
+};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::derived::{Holding, Objection, Subject};
 
@@ -63,6 +65,7 @@ impl QueryView {
                 let item = find_or_add(items, message);
 
                 let unresolved = item.unresolved.get_or_insert_default();
+                unresolved.unaffected = self.unaffected_version(&current)?;
                 unresolved.is_in_force |= in_force.contains(cause);
                 if !unresolved.versions.contains(&version) {
                     unresolved.versions.push(version.clone());
@@ -70,6 +73,21 @@ impl QueryView {
             }
         }
         Ok(())
+    }
+
+    /// Returns the version of `subject` that is on offer, if nothing speaks against it.
+    fn unaffected_version(&self, subject: &Subject) -> Result<Option<UntrustedText>, Failure> {
+        let Some(live) = self.live_entry(subject)? else {
+            return Ok(None);
+        };
+        let offered = live.entry.release();
+        let held = self.derived.holdings.of_entry(subject, &self.derived);
+        let mut warned = held.iter().filter(|holding| holding.warning.is_some());
+        let is_warned = warned.any(|holding| holding.release().name() == offered.name());
+        if is_warned || !self.catalogs().objections(subject, &offered)?.is_empty() {
+            return Ok(None);
+        }
+        Ok(offered.name().map(Into::into))
     }
 
     fn cause_message(

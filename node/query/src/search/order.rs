@@ -1,11 +1,10 @@
-//! Ranks hits by relevance, boosted by use, evaluation and recency. A search begins with those that
-//! have all the words outside their files, and a list with what can be reused or joined.
+//! Ranks hits by their [`Group`], and then by relevance, boosted by use, evaluation and recency.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_entries::vocabulary::{Availability, Stage, State};
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{PublisherId, Timestamp, Voice};
 use kreisnetz_replica::derived::{KnownPublisher, Row, SolutionId};
 use kreisnetz_search::Tier;
@@ -66,6 +65,22 @@ impl Order {
     }
 }
 
+/// The parts of a result, from last to first. Neither its score nor a county's share of the page takes
+/// a hit out of its part.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+enum Group {
+    /// In a search, this has only some of the words, or only the task that they suggest.
+    Other,
+    /// What a list begins with.
+    OnOffer,
+    EveryWord {
+        is_members_work: bool,
+        /// Whether it has the words outside its files.
+        is_described: bool,
+    },
+    Named,
+}
+
 /// Sort key of a hit. Greater is better.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 struct SortKey {
@@ -73,9 +88,7 @@ struct SortKey {
     similarity: u64,
     /// The value of the requested sort field, or 0 when sorting by relevance.
     sort_value: u64,
-    is_named: bool,
-    /// Whether a search or a list begins with this sort of hit.
-    leads: bool,
+    group: Group,
     score: u64,
     /// Orders the mirrors that nothing else tells apart.
     named_users: usize,
@@ -140,17 +153,18 @@ impl<'a> Ranker<'a> {
             (Reverse(one.key), &slugs[publisher], slug)
         });
 
-        // No county's share lifts another hit above those that lead.
-        let first_other = ranked
-            .iter()
-            .rposition(|one| one.key.leads)
-            .map_or(0, |last| last + 1);
-        let others = ranked.split_off(first_other);
+        let mut groups: Vec<Vec<Ranked<'a>>> = Vec::new();
+        for one in ranked {
+            match groups.last_mut() {
+                Some(group) if group[0].key.group == one.key.group => group.push(one),
+                _ => groups.push(vec![one]),
+            }
+        }
         let authors = |one: &Ranked<'_>| {
             let is_by_relevance = one.key.similarity == 0 && one.key.sort_value == 0;
             is_by_relevance.then(|| one.authors.clone())
         };
-        [ranked, others]
+        groups
             .into_iter()
             .flat_map(|hits| share::deal(hits, authors))
             .collect()
@@ -178,17 +192,19 @@ impl<'a> Ranker<'a> {
             boost *= f64::from(UNFINISHED_FACTOR);
         }
         let tier = candidate.found.tier;
-        let is_shared = row.state != Some(State::Discontinued)
-            && availability::of_row(row).is_some_and(Availability::is_shared);
+        let group = match tier {
+            Tier::Named => Group::Named,
+            Tier::Hit | Tier::Mentioned if self.has_words && !has_ended => Group::EveryWord {
+                is_members_work: row.mirror.is_none(),
+                is_described: tier == Tier::Hit,
+            },
+            _ if !self.has_words && availability::is_on_offer(row) => Group::OnOffer,
+            _ => Group::Other,
+        };
         let key = SortKey {
             similarity: (similarity * SIMILARITY_STEPS) as u64,
             sort_value,
-            is_named: tier == Tier::Named,
-            leads: if self.has_words {
-                tier >= Tier::Hit && !has_ended
-            } else {
-                is_shared
-            },
+            group,
             named_users: row.mirror.as_ref().map_or(0, |mirror| mirror.named_users),
             score: (f64::from(candidate.found.score) * boost * SCORE_STEPS).round() as u64,
         };

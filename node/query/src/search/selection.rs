@@ -275,7 +275,7 @@ impl<'a> Selector<'a> {
     fn has_costs(&self, candidate: &Candidate<'_>) -> bool {
         let mut counties = candidate.counties().iter();
         candidate.row.has_costs
-            || counties.any(|one| one.stage().is_in_use() && one.amounts() != Amounts::default())
+            || counties.any(|one| one.stage().is_acquired() && one.amounts() != Amounts::default())
     }
 
     fn count_facets(&self, candidates: &[Candidate<'_>]) -> BTreeMap<String, Vec<FacetValue>> {

@@ -9,12 +9,14 @@ pub(crate) fn of_row(row: &Row) -> Option<Availability> {
     // Nobody needs a licence to follow a link to these.
     let is_linked = matches!(
         row.asset_type,
-        Some(AssetType::Service | AssetType::Guide | AssetType::Template | AssetType::Project)
+        Some(AssetType::Guide | AssetType::Template | AssetType::Project)
     );
+    let is_shared_service = row.is_joinable || row.asset_type == Some(AssetType::Service);
     match row.kind? {
-        Kind::Service if row.is_joinable && row.state != Some(State::Discontinued) => {
-            Some(Availability::Joinable)
+        _ if is_shared_service && row.state == Some(State::Discontinued) => {
+            Some(Availability::Local)
         }
+        _ if is_shared_service => Some(Availability::Joinable),
         Kind::Service => Some(Availability::Local),
         Kind::Asset if row.is_proprietary => Some(Availability::Product),
         Kind::Asset if row.mirror.is_none() || row.has_open_licence || is_linked => {
@@ -23,6 +25,11 @@ pub(crate) fn of_row(row: &Row) -> Option<Availability> {
         Kind::Asset => Some(Availability::Product),
         _ => None,
     }
+}
+
+/// Whether `row` can be reused or joined, and is not discontinued. A list begins with these.
+pub(crate) fn is_on_offer(row: &Row) -> bool {
+    row.state != Some(State::Discontinued) && of_row(row).is_some_and(Availability::is_shared)
 }
 
 /// Returns the software with which `row` stands, if it is a running service that others cannot join.

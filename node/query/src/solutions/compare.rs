@@ -241,6 +241,7 @@ impl QueryView {
             ("licence", item.licence.as_ref().map(text)),
             field("privacy"),
             field("accessibility"),
+            field("released"),
             field("maintained_until"),
             ("contact", email.map(text)),
             ("updated", Some(Time(item.updated))),

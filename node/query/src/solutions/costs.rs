@@ -71,7 +71,7 @@ pub(crate) fn price(
 pub(crate) fn one_for_each_voice<'a>(users: &[Use<'a>]) -> Vec<Use<'a>> {
     let mut users = users.to_vec();
     users.retain(|user| {
-        user.stage().is_in_use()
+        user.stage().is_acquired()
             && (user.amounts().yearly.is_some() || user.amounts().once.is_some())
     });
     users.sort_by_key(|user| {

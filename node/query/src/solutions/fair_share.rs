@@ -8,6 +8,8 @@ use kreisnetz_identity::Class;
 use kreisnetz_identity::Voice;
 use kreisnetz_replica::derived::{KnownPublisher, Row};
 
+use crate::QueryView;
+
 /// Maximum number of reports per county for one solution.
 const REFERRERS_MAX: usize = 5;
 /// Maximum number of informational inbox messages per county.
@@ -32,6 +34,30 @@ impl Shares {
         let count = self.counts.entry(voice).or_default();
         *count += 1;
         *count <= self.limit
+    }
+}
+
+impl QueryView {
+    pub(crate) fn voice_of(&self, row: &Row) -> Option<Voice> {
+        self.derived
+            .publisher(row.publisher())
+            .map(KnownPublisher::voice)
+    }
+
+    /// Returns the first row of every county, then the second, and so on.
+    pub(crate) fn in_turns<'a>(
+        &self,
+        rows: Vec<&'a Row>,
+    ) -> impl Iterator<Item = &'a Row> + use<'a> {
+        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
+        let mut turns = Vec::new();
+        for row in rows {
+            let count = counts.entry(self.voice_of(row)).or_default();
+            turns.push((*count, row));
+            *count += 1;
+        }
+        turns.sort_by_key(|(turn, _)| *turn);
+        turns.into_iter().map(|(_, row)| row)
     }
 }
 

@@ -38,7 +38,7 @@ pub(crate) fn best_text(text: Option<LangMap<'_>>, lang: &str) -> Option<Untrust
 }
 
 /// Maps a language tag to the language used for generated text.
-fn text_language(language: &str) -> Language {
+pub(crate) fn text_language(language: &str) -> Language {
     if language.starts_with("de") {
         Language::German
     } else {
@@ -145,6 +145,10 @@ impl QueryView {
                 vendor: product.vendor.map(Into::into),
             }),
             updated: moment_of(updated),
+            released: entry
+                .asset()
+                .and_then(|asset| asset.released())
+                .map(Into::into),
             licence: entry
                 .asset()
                 .and_then(|asset| asset.licence())

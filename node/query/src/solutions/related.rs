@@ -105,6 +105,7 @@ impl QueryView {
                 .and_then(|body| body.get("paid"))
                 .and_then(Tree::as_bool),
             text: None,
+            files: entry.manifest().map_or(0, |manifest| manifest.files()),
         }
     }
 

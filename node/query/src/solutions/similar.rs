@@ -66,6 +66,7 @@ impl QueryView {
         let uses = self.uses_of(known.identity.publisher());
         let mut adopted: Vec<String> = uses
             .iter()
+            .filter(|used| used.is_in_use())
             // A use without an entry appears only on its own county's page.
             .filter(|used| used.shown.adoption.is_none())
             .map(|used| self.reference_of(used.shown))

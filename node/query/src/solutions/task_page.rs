@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{
-    Adopter, ApiResult, PriceRange, SearchHit, TaskCount, TaskData, TaskRequest, TaskSection,
-    TaskSectionKind, TaskSolution, TasksData, TasksRequest, UntrustedText,
+    Adopter, ApiResult, PriceRange, TaskCount, TaskData, TaskRequest, TaskSection, TaskSectionKind,
+    TaskSolution, TasksData, TasksRequest, UntrustedText,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::kind::Kind;
@@ -63,7 +63,7 @@ const CLOSEST_MAX: usize = 3;
 /// The counties that list something for a task, by the id of the task.
 type CountiesByTask = BTreeMap<&'static str, Vec<Ags>>;
 
-/// A solution that is in use for a task.
+/// A solution that counties introduce or operate for a task.
 struct UsedSolution<'a> {
     solution: Solution<'a>,
     /// The entry by which it is shown.
@@ -92,7 +92,7 @@ impl<'a> UsedSolution<'a> {
         county: Option<&'static County>,
     ) -> Option<Self> {
         let mut uses = solution.uses();
-        uses.retain(|one| one.stage().is_in_use());
+        uses.retain(|one| one.stage().is_acquired());
 
         // A user that names no task has the solution for what its entry says.
         let is_made_for_task = row.has_task(task);
@@ -121,6 +121,12 @@ impl<'a> UsedSolution<'a> {
             counties: voices.len(),
             similar,
         })
+    }
+
+    /// Those who still introduce a solution are listed with its users, but do not put it in use.
+    fn is_in_use(&self) -> bool {
+        let mut all = self.users.iter().chain(&self.without_task);
+        all.any(|one| one.stage() == Stage::Operation)
     }
 }
 
@@ -273,21 +279,25 @@ impl QueryView {
     ) -> BTreeMap<TaskSectionKind, Contents<'_>> {
         // Interest has no row here, so its section must exist in any case.
         let mut sections = BTreeMap::from([(TaskSectionKind::Plans, Contents::default())]);
-        let mut in_use = BTreeSet::new();
+        let mut placed = BTreeSet::new();
         for used in self.used_solutions(task, county) {
-            in_use.insert(&used.row.subject);
-            sections
-                .entry(section_of_solution(used.row, true))
-                .or_default()
-                .used
-                .push(used);
+            placed.insert(&used.row.subject);
+            let is_in_use = used.is_in_use();
+            let contents = sections
+                .entry(section_of_solution(used.row, is_in_use))
+                .or_default();
+            if is_in_use {
+                contents.used.push(used);
+            } else {
+                contents.rows.push(used.row);
+            }
         }
 
         let solutions = self.solutions();
         for row in solutions.rows_with(&Key::Task(task.id())) {
             let is_current = row.expires.is_none_or(|last| last >= self.today());
             if is_current
-                && !in_use.contains(&row.subject)
+                && !placed.contains(&row.subject)
                 && let Some(what) = section_of_row(solutions, row)
             {
                 sections.entry(what).or_default().rows.push(row);
@@ -437,15 +447,8 @@ impl QueryView {
             if section.items.len() < max
                 && let Some(found) = self.valid_entry(&row.subject)?
             {
-                section.items.push(SearchHit {
-                    entry: self.item(&found, Some(lang)),
-                    usage: self.usage(&found, lang)?,
-                    rank: section.items.len() as u64 + 1,
-                    score: 0.0,
-                    snippet: None,
-                    in_document: Vec::new(),
-                    marks: Vec::new(),
-                });
+                let rank = section.items.len() as u64 + 1;
+                section.items.push(self.list_row(&found, rank, lang)?);
             }
         }
         Ok(())
@@ -480,13 +483,6 @@ impl QueryView {
                     .rows_with(&Key::Task(task.id()))
                     .next()
                     .is_some(),
-                has_reusable: self
-                    .solutions()
-                    .rows_with(&Key::Task(task.id()))
-                    .any(|row| {
-                        !is_plan(row)
-                            && availability::of_row(row).is_some_and(Availability::is_shared)
-                    }),
                 peers: among_peers.map(name).collect(),
                 is_listed: county.is_some_and(|county| counties.contains(&county.ags())),
             }

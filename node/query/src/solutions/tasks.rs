@@ -6,10 +6,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{InboxItem, InboxKind, KnownSolution, SearchRequest, TaskInfo, UntrustedText};
+use kreisnetz_api::{InboxItem, InboxKind, KnownSolution, TaskInfo, UntrustedText};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::vocabulary::{AssetType, State};
+use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
 use kreisnetz_replica::derived::{Key, KnownPublisher, Row, Solution};
 use kreisnetz_search::Classifier;
 
@@ -19,8 +19,6 @@ use crate::solutions::fair_share::Shares;
 use crate::solutions::mirrors::mirror;
 use crate::solutions::usage::operator_names;
 
-/// Number of requests that `open_requests` examines.
-const REQUESTS_MAX: u64 = 40;
 /// Maximum number of other solutions that are listed for a task.
 const ALTERNATIVES_MAX: usize = 12;
 /// Maximum number of these with at most one user, for each county that publishes them.
@@ -126,7 +124,7 @@ impl QueryView {
     }
 
     /// Returns messages about the others' requests and offers for `tasks`, which are those for which
-    /// this county uses or plans something. A request with only general tasks concerns everybody.
+    /// this county uses or plans something.
     pub(crate) fn task_messages(
         &self,
         tasks: &BTreeMap<&'static str, String>,
@@ -141,20 +139,6 @@ impl QueryView {
                 for found in self.open_for(task, |row| row.kind == Some(kind))? {
                     items.push(self.entry_message(what, &found, ours, lang));
                 }
-            }
-        }
-
-        for task in task::all().iter().filter(|task| task.is_general()) {
-            let is_for_all = |row: &Row| {
-                row.kind == Some(Kind::Request)
-                    && row.tasks.first() == Some(&task)
-                    && row.tasks.iter().all(|task| task.is_general())
-            };
-            for found in self.open_for(task.id(), is_for_all)? {
-                items.push(InboxItem {
-                    about: None,
-                    ..self.entry_message(InboxKind::Request, &found, "", lang)
-                });
             }
         }
         Ok(items)
@@ -188,35 +172,6 @@ impl QueryView {
             .flat_map(|about| about.descriptions())
             .any(|about| about.kind == Some(Kind::Request))
     }
-
-    /// Returns up to `limit` open requests, newest first and at most one for each county.
-    pub(crate) fn open_requests(
-        &self,
-        limit: usize,
-        lang: &str,
-    ) -> Result<Vec<kreisnetz_api::Entry>, Failure> {
-        let request = SearchRequest {
-            kind: vec![Kind::Request.to_string()],
-            facet: vec!["state=open".to_owned()],
-            sort: Some("fresh".to_owned()),
-            limit: Some(REQUESTS_MAX),
-            counted_facets: Some(&[]),
-            lang: Some(lang.to_owned()),
-            ..SearchRequest::default()
-        };
-
-        let hits = self
-            .search(&request)?
-            .data
-            .items
-            .into_iter()
-            .map(|hit| hit.entry);
-        let mut counties = BTreeSet::new();
-        Ok(hits
-            .filter(|entry| counties.insert(entry.publisher.voice().to_owned()))
-            .take(limit)
-            .collect())
-    }
 }
 
 /// Whether `row` is a strategy. Its tasks are what its county plans.
@@ -232,10 +187,10 @@ pub(crate) fn is_own_work(row: &Row) -> bool {
         && row.state != Some(State::Discontinued)
 }
 
-/// Whether `row` is an adoption of something that is being introduced or in operation.
+/// Whether `row` is an adoption of something that is in operation.
 pub(crate) fn is_in_use(row: &Row) -> bool {
     let adoption = row.adoption.as_ref();
-    adoption.is_some_and(|adoption| adoption.stage.is_in_use())
+    adoption.is_some_and(|adoption| adoption.stage == Stage::Operation)
 }
 
 /// Suggests a task by the words of a German text.

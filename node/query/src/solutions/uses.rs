@@ -12,10 +12,19 @@ use kreisnetz_replica::derived::{Row, Solution, Use};
 use crate::QueryView;
 use crate::solutions::availability;
 
+/// Maximum number of uses that are described.
+const DESCRIBED_MAX: usize = 200;
+
 pub(crate) struct PublisherUse<'a> {
     pub(crate) statement: Use<'a>,
     /// The entry of the solution. If it has none, or no longer, the adoption itself.
     pub(crate) shown: &'a Row,
+}
+
+impl PublisherUse<'_> {
+    pub(crate) fn is_in_use(&self) -> bool {
+        self.statement.stage() == Stage::Operation
+    }
 }
 
 impl QueryView {
@@ -49,51 +58,46 @@ impl QueryView {
             }
         }
 
-        uses.sort_by_key(|used| {
-            (
-                &used.shown.subject,
-                used.statement.stage() != Stage::Operation,
-            )
-        });
+        uses.sort_by_key(|used| (&used.shown.subject, !used.is_in_use()));
         uses.dedup_by_key(|used| &used.shown.subject);
         uses
     }
 
-    /// Counts the [uses](Self::uses_of) of `publisher`, and describes up to `limit` of them.
+    /// Counts the `uses` of the publisher `id`, and describes the first of them.
     pub(crate) fn describe_uses(
         &self,
-        publisher: &str,
-        limit: usize,
+        id: PublisherId,
+        uses: &[PublisherUse<'_>],
         lang: &str,
     ) -> Result<Uses, Failure> {
-        let id = self.publisher(publisher)?.identity.publisher();
         let mut ours = BTreeSet::new();
         if id != self.membership.own {
             for used in self.uses_of(self.membership.own) {
-                if used.statement.stage().is_in_use() {
+                if used.is_in_use() {
                     ours.insert(&used.shown.subject);
                 }
             }
         }
 
-        let uses = self.uses_of(id);
         let mut described = Vec::new();
-        for PublisherUse { statement, shown } in uses.iter().take(limit) {
+        for PublisherUse { statement, shown } in uses.iter().take(DESCRIBED_MAX) {
             let Some(found) = self.live_entry(&shown.subject)? else {
                 continue;
             };
+            let task = statement.row.tasks.first().or(shown.tasks.first());
             described.push(UsedSolution {
                 reference: found.reference(),
                 title: self.title(&found, lang),
-                task: statement.row.tasks.first().or(shown.tasks.first()).copied(),
+                task: task.map(|task| task.id().to_owned()),
                 stage: statement.stage(),
                 has_entry: !found.is_adoption(),
                 is_reusable: availability::of_row(shown).is_some_and(Availability::is_shared),
                 is_also_ours: ours.contains(&shown.subject),
             });
         }
+        described.sort_by(|a, b| a.reference.cmp(&b.reference));
         Ok(Uses {
-            total: uses.len(),
+            total: uses.len() as u64,
             items: described,
         })
     }

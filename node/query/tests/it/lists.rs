@@ -4,10 +4,14 @@ use kreisnetz_api::{SearchData, SearchHit, SearchRequest};
 use kreisnetz_catalog::Change;
 use kreisnetz_query::QueryView;
 use kreisnetz_testworld::demo;
-use kreisnetz_testworld::entries::{adoption, product, product_use, put, service_on};
+use kreisnetz_testworld::entries::{
+    adoption, dataset, product, product_use, put, service_on, tree, with_field,
+};
 use kreisnetz_testworld::status::status;
 use kreisnetz_testworld::world::{BEVENSEN, COESFELD, DAY, LUECHOW, START, UELZEN, World};
 use serde_json::json;
+
+use crate::output::page_in;
 
 fn world() -> World {
     World::new(LUECHOW, &[UELZEN, COESFELD, LUECHOW, BEVENSEN])
@@ -234,4 +238,118 @@ fn ended_use_of_an_erased_entry_ranks_last() {
         references(&found.items),
         ["uelzen/leitfaden", "coesfeld/nachnutzung-quxol"]
     );
+}
+
+#[test]
+fn word_in_a_document_beats_mirrors_and_the_guessed_task() {
+    let mut world = world();
+    let files = tree(&json!([{ "path": "rufbus.csv", "role": "main" }]));
+    world.publish(
+        UELZEN,
+        vec![
+            with_field(dataset("datei"), "files", files),
+            template("aufgabe", "Dienstplan", "rufbus"),
+            product("Rufbus", "Nord", "rufbus"),
+        ],
+    );
+    world.publish(
+        COESFELD,
+        vec![
+            template("titel", "Aushang zum Rufbus im Winter", "sonstiges"),
+            product_use("a", "Rufbus", "Nord", None),
+        ],
+    );
+
+    let found = find(&world.view(9), "Rufbus", |_| {});
+    assert_eq!(
+        references(&found.items),
+        [
+            "coesfeld/titel",
+            "uelzen/datei",
+            "uelzen/verzeichnis-rufbus",
+            "uelzen/aufgabe"
+        ]
+    );
+}
+
+#[test]
+fn linked_shared_service_is_one_to_join() {
+    let mut world = world();
+    let linked = with_field(
+        product("Portal", "Land", "sozialhilfe"),
+        "type",
+        "service".into(),
+    );
+    world.publish(UELZEN, vec![linked]);
+
+    let found = find(&world.view(9), "", |request| {
+        request.facet = vec!["availability=joinable".to_owned()];
+    });
+    assert_eq!(references(&found.items), ["uelzen/verzeichnis-portal"]);
+}
+
+#[test]
+fn every_programme_has_a_row_with_its_terms() {
+    let mut world = world();
+    let programme = |number: u32| {
+        let root = json!({
+            "kind": "programme", "title": { "de": format!("Programm {number}") }, "summary": { "de": "Fördert Dienste." },
+            "body": { "funder": "Bund", "duties": { "de": format!("Bericht {number}") } },
+        });
+        put(&format!("p{number}"), &root)
+    };
+    world.publish(UELZEN, (1..=7).map(programme).collect());
+
+    let page = page_in("de", &world, 9, "/entries?kind=programme");
+    for number in 1..=7 {
+        assert!(
+            page.contains(&format!("Pflichten: Bericht {number}")),
+            "{page}"
+        );
+    }
+}
+
+#[test]
+fn product_is_in_use_only_once_it_is_in_operation() {
+    let mut world = world();
+    world.publish(UELZEN, vec![product("Fahrfix", "Nord", "rufbus")]);
+    for (stage, is_in_use) in [("introduction", false), ("operation", true)] {
+        let adoption = product_use("a", "Fahrfix", "Nord", None);
+        world.publish(COESFELD, vec![with_field(adoption, "stage", stage.into())]);
+
+        for address in ["/tasks/rufbus", "/publishers/coesfeld"] {
+            let page = page_in("de", &world, 9, address).replace("Laut Quelle im Einsatz", "");
+            assert!(page.contains("Fahrfix"), "{page}");
+            assert_eq!(page.contains("im Einsatz"), is_in_use, "{page}");
+        }
+    }
+}
+
+#[test]
+fn example_words_lead_to_something_reusable() {
+    let mut world = world();
+    world.publish(
+        UELZEN,
+        vec![
+            template("plan", "Dienstplan", "rufbus"),
+            product("Sozialfix", "Nord", "sozialhilfe"),
+            product_use("a", "Sozialfix", "Nord", None),
+        ],
+    );
+
+    let page = page_in("de", &world, 9, "/");
+    assert!(page.contains(">Rufbus</a>"), "{page}");
+    assert!(!page.contains("sozialhilfe"), "{page}");
+}
+
+#[test]
+fn tile_above_the_cards_leads_to_the_platform() {
+    let world = demo::world();
+    let address = "/entries?q=gemeinsame+Plattform";
+    let page = page_in("de", &world, demo::DAYS, "/");
+    let (above, _) = page.split_once(r#"class="cards""#).unwrap();
+    assert!(above.contains(address), "{above}");
+
+    let found = find(&world.view(demo::DAYS), "gemeinsame Plattform", |_| {});
+    assert_eq!(references(&found.items)[0], "coesfeld/dienstedeck");
 }

@@ -201,7 +201,7 @@ fn all_outputs_count_the_uses_of_a_county_alike() {
     );
     let page = page_in("de", &world, 9, "/publishers/coesfeld");
     assert!(
-        page.contains("5 Lösungen</b> genutzt oder geplant"),
+        page.contains("4 Lösungen</b> im Einsatz") && page.contains("1 Lösung</b> geplant"),
         "{page}"
     );
 }

@@ -66,7 +66,10 @@ fn question_reaches_those_who_use_something_for_its_task() {
     );
     assert_eq!(
         unread(&world, 9),
-        [(InboxKind::Request, "uelzen/frage".into())]
+        [
+            (InboxKind::Request, "uelzen/frage".into()),
+            (InboxKind::Questions, "uelzen/andere".into())
+        ]
     );
     assert_eq!(unread(&world, 200), [], "the question has expired");
     assert_eq!(
@@ -81,7 +84,10 @@ fn question_reaches_those_who_use_something_for_its_task() {
             Tree::from("closed"),
         )],
     );
-    assert_eq!(unread(&world, 9), []);
+    assert_eq!(
+        unread(&world, 9),
+        [(InboxKind::Questions, "uelzen/andere".into())]
+    );
 }
 
 #[test]
@@ -142,12 +148,73 @@ fn related_entries_follow_one_line() {
 }
 
 #[test]
-fn general_question_reaches_everybody() {
+fn other_recent_questions_share_one_message() {
     let mut world = world();
-    world.publish(COESFELD, vec![calendar_use()]);
+    world.publish(COESFELD, vec![request("eigene", "rufbus")]);
     world.publish(UELZEN, vec![request("frage", "sonstiges")]);
+    world.publish(LUECHOW, vec![request("frage", "rufbus")]);
+
+    let mut inbox = world.view(9).inbox(&InboxRequest::default()).unwrap().data;
+    assert_eq!(inbox.unread, 1);
+    inbox.items[0].questions.sort();
     assert_eq!(
-        unread(&world, 9),
-        [(InboxKind::Request, "uelzen/frage".into())]
+        inbox.items[0].questions,
+        ["luechow-dannenberg/frage", "uelzen/frage"]
     );
+    let page = page_in("de", &world, 9, "/new");
+    assert!(page.contains("2 offene Fragen"), "{page}");
+    assert!(page.contains(&format!("{CALENDAR} (Uelzen)")), "{page}");
+
+    assert_eq!(unread(&world, 29).len(), 1);
+    assert_eq!(unread(&world, 32), []);
+}
+
+#[test]
+fn read_questions_return_only_with_a_new_one() {
+    let mut world = world();
+    world.publish(UELZEN, vec![request("a", "rufbus"), request("b", "rufbus")]);
+    let inbox = world.view(9).inbox(&InboxRequest::default()).unwrap().data;
+    let read = world.view(9).read_ids_after(&inbox.items[0].id).unwrap();
+    world.mark_read(&read);
+
+    world.withdraw(UELZEN, "a", "obsolete");
+    assert_eq!(unread(&world, 9), []);
+    world.publish(LUECHOW, vec![request("c", "rufbus")]);
+    assert_eq!(unread(&world, 9).len(), 1);
+}
+
+#[test]
+fn flood_of_questions_leaves_room_in_the_shared_message() {
+    let mut world = world();
+    world.publish(LUECHOW, vec![request("frage", "rufbus")]);
+    let flood = (0..40).map(|n| request(&format!("f{n}"), "rufbus"));
+    world.publish(UELZEN, flood.collect());
+
+    let page = page_in("de", &world, 9, "/new");
+    assert!(page.contains("(Lüchow-Dannenberg)"), "{page}");
+}
+
+#[test]
+fn file_is_shown_with_its_answer() {
+    let mut world = world();
+    world.publish(COESFELD, vec![request("frage", "abfallkalender")]);
+    let answer = with_about(offer("antwort"), &[&world.entry_ref(COESFELD, "frage")]);
+    let files = tree(&json!([{ "path": "teile.csv", "role": "main" }]));
+    let manifest = [
+        ("digest", Tree::Bytes(vec![7; 32])),
+        ("bytes", Tree::Uint(1000)),
+        ("files", Tree::Uint(1)),
+    ];
+    let answer = with_field(answer, "files", files);
+    let answer = with_field(
+        answer,
+        "manifest",
+        Tree::Map(manifest.into_iter().collect()),
+    );
+    world.publish(UELZEN, vec![answer]);
+
+    assert_eq!(show(&world, "coesfeld/frage").related_list[0].files, 1);
+    let page = page_in("de", &world, 9, "/entries/coesfeld/frage");
+    assert!(page.contains("/entries/uelzen/antwort/files"), "{page}");
+    assert!(page.contains("teile.csv"), "{page}");
 }

@@ -201,6 +201,7 @@ fn county_that_still_introduces_a_product_is_marked() {
     let mut world = with_mirrors();
     let introduced = with_field(used("Terminus"), "stage", "introduction".into());
     world.publish(CELLE, vec![for_task(introduced, "rufbus")]);
+    world.publish(UELZEN, vec![for_task(used("Terminus"), "rufbus")]);
 
     let text = crate::output::page_in("de", &world, 9, "/tasks/rufbus");
     assert!(text.contains("Einführung"), "{text}");

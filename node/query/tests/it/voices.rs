@@ -5,7 +5,7 @@ use kreisnetz_api::{CompareRequest, InboxKind, InboxRequest, ShowData, ShowReque
 use kreisnetz_catalog::Change;
 use kreisnetz_entries::tree::Tree;
 use kreisnetz_testworld::entries::with_envelope;
-use kreisnetz_wording::{comparison, entry};
+use kreisnetz_wording::comparison;
 use serde_json::json;
 
 use kreisnetz_testworld::entries::{
@@ -99,8 +99,8 @@ fn much_smaller_county_is_not_considered_similar() {
         world.publish(UELZEN, vec![kuubu("1")]);
         world.publish(ags, vec![county(200_000)]);
         report(&mut world, ags, 3_900);
-        let contact = &entry::contacts(Language::German, &shown(&world))[0].text;
-        assert_eq!(contact.contains("ähnlich"), is_similar, "{contact}");
+        let user = &shown(&world).adopters_list[0];
+        assert_eq!(user.distance.is_some(), is_similar, "{user:?}");
     }
 }
 

@@ -199,6 +199,10 @@ fn mirrored_key(row: &Row) -> Option<&Arc<ProductKey>> {
 pub(super) struct RowList<'a>(&'a [Arc<Row>]);
 
 impl<'a> RowList<'a> {
+    pub(super) const fn len(self) -> usize {
+        self.0.len()
+    }
+
     pub(super) fn iter(self) -> impl Iterator<Item = &'a Row> {
         self.0.iter().map(Arc::as_ref).inspect(|_| touch(1))
     }

@@ -78,6 +78,8 @@ pub enum Key {
     Task(&'static str),
     /// A funding programme.
     Funding(Subject),
+    /// Any question. Every page looks for the open ones.
+    Question,
 }
 
 impl Row {
@@ -192,7 +194,8 @@ impl Row {
     pub(super) fn keys(&self) -> impl Iterator<Item = Key> {
         let tasks = self.tasks.iter().map(|task| Key::Task(task.id()));
         let funding = self.funding.iter().cloned().map(Key::Funding);
-        tasks.chain(funding)
+        let question = (self.kind == Some(Kind::Request)).then_some(Key::Question);
+        tasks.chain(funding).chain(question)
     }
 }
 

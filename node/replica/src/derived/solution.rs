@@ -241,6 +241,11 @@ impl<'a> Solution<'a> {
             .collect()
     }
 
+    /// Counts the rows that refer to the solution without reading them, and so whoever wrote them.
+    pub fn mentions(&self) -> usize {
+        self.rows.len()
+    }
+
     /// Returns the wanted rows that adopt the solution, run on it or are about it.
     fn statements(
         &self,
@@ -342,9 +347,9 @@ impl<'a> Use<'a> {
     pub fn one_per_publisher(uses: &[Self]) -> Vec<Self> {
         let preference = |one: &&Self| {
             (
-                !one.stage().is_in_use(),
-                one.amounts() == Amounts::default(),
+                !one.stage().is_acquired(),
                 one.stage() != Stage::Operation,
+                one.amounts() == Amounts::default(),
                 one.adoption().is_none(),
                 one.recency(),
             )

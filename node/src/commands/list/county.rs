@@ -3,37 +3,21 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::search_limits::HITS_MAX;
-use kreisnetz_api::{Document, PublisherData, PublisherKind, PublisherRequest, SearchHit};
+use kreisnetz_api::{Admission, CountyData, CountyRequest, PublisherData, PublisherRequest};
 use kreisnetz_entries::county::{self, CountyError};
-use serde::Serialize;
+use kreisnetz_wording::labels;
+use kreisnetz_wording::text::join_nonempty;
 
-use super::{Query, Sort, derived, offers, publisher, remember, render_hits, search};
+use super::publisher;
 use crate::connect::Backend;
-use crate::render::layout::{message_line, next_hints};
-use crate::render::screen::{Layout, Screen};
+use crate::render::entry_row;
+use crate::render::layout::{Fact, facts, prose};
+use crate::render::page::{Page, Window};
+use crate::render::screen::Screen;
 use crate::session::Session;
 
-/// Default number of entries in each section.
-const ROWS: u64 = 20;
-
-#[derive(Serialize)]
-struct County {
-    #[serde(flatten)]
-    identity: PublisherData,
-    offers: Section,
-    uses: Section,
-}
-
-impl Document for County {
-    const SCHEMA: &'static str = "kreisnetz.county/1";
-}
-
-#[derive(Serialize)]
-struct Section {
-    /// Total number of entries, including those not shown.
-    total: u64,
-    items: Vec<SearchHit>,
-}
+/// Maximum number of used solutions that are named without `--all`.
+const USES_MAX: usize = 10;
 
 pub(crate) async fn find(backend: &Backend, name: &str) -> Result<PublisherData, Failure> {
     let county = name.to_owned();
@@ -50,74 +34,66 @@ pub(crate) async fn print(
     backend: &Backend,
     found: PublisherData,
     all: bool,
+    window: Window,
 ) -> Result<u8, Failure> {
-    let slug = &found.publisher.slug;
-    let is_complete = all || !session.output.is_terminal || session.global.json;
-    let by_use = Query {
-        sort: Some(Sort::Adopters),
-        limit: Some(if is_complete { HITS_MAX as u64 } else { ROWS }),
-        ..Query::default()
+    let request = CountyRequest {
+        county: found.publisher.id,
+        limit: window.limit.or(Some(HITS_MAX as u64)),
+        offset: window.offset,
+        lang: session.lang(),
     };
-    let offered = offers(Query {
-        publisher: vec![slug.clone()],
-        ..by_use.clone()
-    });
-    let used = Query {
-        adopted_by: Some(slug.clone()),
-        ..by_use
-    };
-
-    let mut offered = backend.call(&search::request(session, offered)).await?;
-    let used = backend.call(&search::request(session, used)).await?.data;
-    remember(
-        session,
-        &format!("show {slug}"),
-        offered.data.items.iter().chain(&used.items),
-    );
-
-    let data = County {
-        identity: found,
-        offers: Section {
-            total: offered.data.total,
-            items: std::mem::take(&mut offered.data.items),
-        },
-        uses: Section {
-            total: used.total,
-            items: used.items,
-        },
-    };
-    session.print(&derived(data, offered), |response, screen| {
-        render(&response.data, screen)
-    })?;
+    let response = backend.call(&request).await?;
+    let page = render(&response.data, all, window, session.screen);
+    session.print_page(&format!("show {}", found.publisher.slug), &response, page)?;
     Ok(0)
 }
 
-fn render(data: &County, screen: &Screen) -> String {
-    let mut text = publisher::identity(&data.identity, screen);
-    let publisher = &data.identity.publisher;
-    let language = screen.language;
+pub(crate) fn render(data: &CountyData, all: bool, window: Window, screen: &Screen) -> Page {
+    let mut text = publisher::heading(&data.identity, data.inhabitants, screen);
+    if let Some(profile) = &data.profile {
+        let texts = profile.entry.summary.iter().chain(&profile.description);
+        text += &join_nonempty(texts.map(|part| prose(screen, part.as_untrusted())), "\n");
+    }
+    text += &facts(screen, &list_facts(data, all, screen));
 
-    let mut first_row = 1;
-    let mut next = Vec::new();
-    for (key, section) in [("list-offers", &data.offers), ("list-uses", &data.uses)] {
-        let heading = language.text(key, &args!["count" => section.total]);
-        text += &format!("\n{}\n", screen.bold(&heading));
-        text += &render_hits(&section.items, first_row, &screen.amid_text());
-        first_row += section.items.len();
-        if section.items.len() as u64 == ROWS && section.total > ROWS {
-            text += "…\n";
-            next = vec!["list-next-all"];
-        } else if (section.items.len() as u64) < section.total {
-            let counts = args!["shown" => section.items.len(), "total" => section.total];
-            text += &message_line(screen, "list-shown-county", &counts);
+    let hits = &data.offers.items;
+    let rows = hits
+        .iter()
+        .map(|hit| entry_row::of_hit(screen.language, hit));
+    let count = window.count(screen, hits.len(), data.offers.total);
+    Page::new(screen, text, rows.collect()).with_details_footer(screen, count)
+}
+
+fn list_facts(data: &CountyData, all: bool, screen: &Screen) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    let limit = if all { usize::MAX } else { USES_MAX };
+    for (key, uses) in [("view-uses", &data.uses), ("view-plans", &data.planned)] {
+        let listed = uses.items.iter().take(limit);
+        let mut names: Vec<_> = listed.map(|used| used.reference.clone()).collect();
+        let omitted = uses.total.saturating_sub(names.len() as u64);
+        if omitted > 0 {
+            let more = if all { "list-more" } else { "view-more" };
+            names.push(screen.language.text(more, &args!["count" => omitted]));
+        }
+        if !names.is_empty() {
+            facts.push(Fact::new(screen, key, names.join(", ")));
         }
     }
-    if publisher.kind != PublisherKind::Partner {
-        next.push("list-next-profile");
+
+    if let Some(profile) = &data.profile
+        && let Some(contact) = &profile.contact
+    {
+        facts.push(Fact::new(
+            screen,
+            "heading-contact",
+            labels::format_contact(contact),
+        ));
     }
 
-    match screen.layout() {
-        Layout::Pipe => text,
-        _ => text + "\n" + &next_hints(screen, &next, &args!["name" => &publisher.slug]),
+    // Check digits are read out on the telephone: our own, and those that are in doubt.
+    let county = &data.identity.publisher;
+    if all || county.admission == Admission::Own || county.disputed {
+        facts.extend(publisher::identity(&data.identity, screen));
     }
+    facts
 }

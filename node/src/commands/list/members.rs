@@ -1,20 +1,20 @@
 //! `list counties` and `list neighbours`.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{Language, args};
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_api::{
     Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher, PublisherKind,
 };
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_wording::labels;
+use kreisnetz_wording::text::line;
 use serde::Serialize;
 
-use super::{Query, count, derived, select_rows};
+use super::{Query, count, derived, has_filters};
 use crate::connect::open;
-use crate::render::layout::{message_line, next_hints};
-use crate::render::screen::{Layout, Screen};
-use crate::render::table::{Cell, Column, Table};
+use crate::render::layout::message_line;
+use crate::render::page::{Page, Row};
 use crate::session::Session;
 
 /// Default number of neighbouring counties to list.
@@ -42,16 +42,8 @@ struct Member {
 }
 
 pub(super) async fn all(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> {
-    let (mut response, _) = members(session, &query, "counties").await?;
-    response.data.items = select_rows(response.data.items, &query);
-    session.print(&response, |response, screen| {
-        let mut text = render(&response.data.items, screen);
-        if screen.layout() != Layout::Pipe {
-            text += &message_line(screen, "list-counties-note", &args![]);
-        }
-        text
-    })?;
-    Ok(0)
+    let (response, _) = members(session, &query, "counties").await?;
+    print(session, "list counties", String::new(), response, &query)
 }
 
 /// Lists the member counties nearest to the county `name`, which defaults to our own.
@@ -78,20 +70,11 @@ pub(super) async fn neighbours(
     items.retain(|member| member.distance_km.is_some());
     items.sort_by_key(|member| member.distance_km);
     query.limit.get_or_insert(NEIGHBOURS);
-    response.data.items = select_rows(items, &query);
+    response.data.items = items;
 
-    session.print(&response, |response, screen| {
-        let heading = match screen.layout() {
-            Layout::Pipe => String::new(),
-            _ => message_line(
-                screen,
-                "list-neighbours",
-                &args!["county" => centre.full_name()],
-            ),
-        };
-        heading + &render(&response.data.items, screen)
-    })?;
-    Ok(0)
+    let centre = args!["county" => centre.full_name()];
+    let heading = message_line(session.screen, "list-neighbours", &centre);
+    print(session, "list neighbours", heading, response, &query)
 }
 
 /// Returns the members that match `query`, and our own county.
@@ -125,17 +108,6 @@ async fn members(
     Ok((derived(Members { items }, found), own))
 }
 
-/// Returns whether `query` does more than select rows.
-fn has_filters(query: &Query) -> bool {
-    let unfiltered = Query {
-        limit: query.limit,
-        offset: query.offset,
-        all: query.all,
-        ..Query::default()
-    };
-    *query != unfiltered
-}
-
 /// Looks up the number of a publisher's entries in the facet `counts`. Returns `None` if unknown.
 fn entry_count(counts: &[FacetValue], publisher: &Publisher) -> Option<u64> {
     let slug = publisher.stable_slug();
@@ -166,41 +138,56 @@ fn unknown_county(name: &str, error: CountyError) -> Failure {
     }
 }
 
-fn render(members: &[Member], screen: &Screen) -> String {
-    let Some(first) = members.first() else {
-        return match screen.layout() {
-            Layout::Pipe => String::new(),
-            _ => message_line(screen, "list-no-members", &Args::default()),
-        };
+fn print(
+    session: &mut Session<'_>,
+    list: &str,
+    heading: String,
+    mut response: ApiResponse<Members>,
+    query: &Query,
+) -> Result<u8, Failure> {
+    let screen = session.screen;
+    let total = response.data.items.len() as u64;
+    let window = session.window(query.offset, query.limit);
+    response.data.items = window.select(response.data.items);
+
+    let members = &response.data.items;
+    let count = match total {
+        0 => screen.language.say("list-no-members"),
+        _ => window.count(screen, members.len(), total),
     };
+    let rows = members.iter().map(|member| row(screen.language, member));
+    let page = Page::new(screen, heading, rows.collect())
+        .or_records(screen, members.iter().map(record))
+        .with_details_footer(screen, count);
+    session.print_page(list, &response, page)?;
+    Ok(0)
+}
 
-    let mut columns = vec![
-        Column::reference(screen, "column-publisher"),
-        Column::number(screen, "column-entries"),
-        Column::text(screen, "list-column-name"),
-        Column::text(screen, "list-column-land"),
+fn row(language: Language, member: &Member) -> Row {
+    let publisher = &member.publisher;
+    let mut details = vec![publisher.slug.clone()];
+    details.extend(publisher.land.as_deref().map(labels::land));
+    details.extend(member.distance_km.map(|km| format!("{km} km")));
+
+    Row {
+        // Without the slash, an entry of the same name would win.
+        reference: format!("{}/", publisher.slug),
+        title: line(&publisher.name),
+        sort: super::publisher::sort(language, publisher),
+        details,
+        ..Row::default()
+    }
+}
+
+fn record(member: &Member) -> Vec<String> {
+    let publisher = &member.publisher;
+    let entries = member.entries.map(|count| count.to_string());
+    let mut cells = vec![
+        publisher.slug.clone(),
+        entries.unwrap_or_default(),
+        line(&publisher.name),
+        publisher.land.clone().unwrap_or_default(),
     ];
-    if first.distance_km.is_some() {
-        columns.push(Column::number(screen, "list-column-distance"));
-    }
-
-    let mut table = Table::new(screen, columns);
-    for member in members {
-        let publisher = &member.publisher;
-        let land = publisher.land.as_deref().unwrap_or_default();
-        let entries = member.entries.map(|count| count.to_string());
-        let mut cells = vec![
-            Cell::literal(&publisher.slug),
-            Cell::literal(entries.unwrap_or_default()),
-            Cell::literal(publisher.name.as_untrusted()),
-            Cell::new(labels::land(land), land),
-        ];
-        if let Some(km) = member.distance_km {
-            cells.push(Cell::literal(km.to_string()));
-        }
-        table.row(cells);
-    }
-
-    let name = args!["name" => &first.publisher.slug];
-    table.render() + &next_hints(screen, &["list-next-show"], &name)
+    cells.extend(member.distance_km.map(|km| km.to_string()));
+    cells
 }

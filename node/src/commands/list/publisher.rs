@@ -1,12 +1,17 @@
 //! A publisher's identity, heads and conflicts, as `show COUNTY` prints them.
 
-use kreisnetz_api::i18n::{Args, args, utc_day};
-use kreisnetz_api::{AdmissionRule, ApiResponse, HeadInfo, HeadLink, PublisherData};
+use kreisnetz_api::i18n::{Args, Language, args, integer, utc_day};
+use kreisnetz_api::{
+    Admission, AdmissionRule, ApiResponse, HeadInfo, HeadLink, Publisher, PublisherData,
+    PublisherKind,
+};
 use kreisnetz_wording::heads;
 use kreisnetz_wording::labels;
+use kreisnetz_wording::text::join_nonempty;
 
 use crate::commands::pending;
 use crate::render::layout::{Fact, facts, marked_line};
+use crate::render::page;
 use crate::render::screen::{Layout, Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 
@@ -15,19 +20,64 @@ const HEADS_SHOWN_MAX: usize = 10;
 
 /// Renders a publisher's identity, membership and heads.
 pub(crate) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> String {
-    let heads = render_heads(&response.data, screen);
-    identity(&response.data, screen) + &section(screen, "publisher-heads", &heads)
+    let data = &response.data;
+    heading(data, None, screen)
+        + &facts(screen, &identity(data, screen))
+        + &section(screen, "publisher-heads", &render_heads(data, screen))
 }
 
-pub(super) fn identity(data: &PublisherData, screen: &Screen) -> String {
-    let name = labels::publisher(&data.publisher);
-    let admission = labels::admission(screen.language, data.publisher.admission);
-    let mut out = match screen.layout() {
-        Layout::Accessible => format!("{name}\n{admission}\n"),
-        Layout::Terminal | Layout::Pipe => format!("{}   {admission}\n", screen.bold(&name)),
-    };
+pub(super) fn sort(language: Language, publisher: &Publisher) -> String {
+    language.say(match publisher.kind {
+        PublisherKind::County => "row-county",
+        PublisherKind::Municipality => "row-municipality",
+        PublisherKind::Partner => "row-partner",
+    })
+}
 
-    out.push_str(&facts(screen, &all_facts(data, screen)));
+/// Renders the publisher's name, what it is, and the warnings about it.
+pub(super) fn heading(data: &PublisherData, inhabitants: Option<u64>, screen: &Screen) -> String {
+    let language = screen.language;
+    let publisher = &data.publisher;
+    let sort = join_nonempty(
+        [Some(sort(language, publisher)), publisher.ags.clone()],
+        " ",
+    );
+    let mut details = vec![publisher.slug.clone(), sort];
+    if let Some(count) = inhabitants {
+        details.push(language.text(
+            "task-inhabitants",
+            &args!["count" => integer(language, count)],
+        ));
+    }
+    details.push(language.say(match data.path.rule {
+        _ if publisher.admission == Admission::Blocked => "admission-blocked",
+        AdmissionRule::Founding => "view-member-founding",
+        AdmissionRule::Vouched => "view-member-vouched",
+        AdmissionRule::Allowed => "view-member-allowed",
+        AdmissionRule::None => "admission-pending",
+    }));
+    // The name comes from the official list, because a profile could claim any title.
+    page::heading(screen, &labels::full_name(publisher), details) + &warnings(data, screen)
+}
+
+fn warnings(data: &PublisherData, screen: &Screen) -> String {
+    let mut out = String::new();
+    if matches!(
+        data.publisher.admission,
+        Admission::Pending | Admission::Blocked
+    ) {
+        let name = args!["name" => &data.publisher.name];
+        out += &marked_line(screen, Mark::Warning, "view-not-admitted", &name);
+    }
+    if let Some(since) = data.silent_since {
+        let key = if data.has_left {
+            "freshness-left"
+        } else {
+            "freshness-silent"
+        };
+        let day = args!["day" => utc_day(screen.language, since)];
+        out += &marked_line(screen, Mark::Warning, key, &day);
+    }
     if data.publisher.disputed {
         let no_args = Args::default();
         out.push_str(&marked_line(
@@ -50,22 +100,12 @@ fn section(screen: &Screen, key: &str, table: &str) -> String {
     }
 }
 
-fn all_facts(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
+pub(super) fn identity(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     let mut facts = vec![
         Fact::new(screen, "publisher-id", &data.publisher.id),
         Fact::new(screen, "publisher-digits", &data.check_digits),
         Fact::new(screen, "publisher-path", membership_reason(data, screen)),
     ];
-
-    if let Some(since) = data.silent_since {
-        let day = utc_day(screen.language, since);
-        let key = if data.has_left {
-            "publisher-left"
-        } else {
-            "publisher-silent"
-        };
-        facts.push(Fact::new(screen, key, day));
-    }
 
     for note in &data.path.lacks {
         let requirement = pending::describe_requirement(note, screen);

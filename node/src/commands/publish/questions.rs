@@ -1,20 +1,28 @@
 //! The questions that `publish` asks about a file or a folder.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::{AssetDraftsRequest, DraftText, Problem, choice, terminal};
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{
+    AssetDraftsRequest, DraftText, FetchProgress, FetchRequest, File, Problem, ProblemLevel,
+    choice, terminal,
+};
 use kreisnetz_authoring::share::document::{DEFAULT_LICENCE, TYPES, type_named_in};
-use kreisnetz_authoring::share::{Description, Share, fields_of, is_software, text_of};
-use kreisnetz_entries::schema::licence;
+use kreisnetz_authoring::share::fields::{
+    apply_stated, fields_of, is_software, objections, set_main_task, set_text, text_of,
+};
+use kreisnetz_authoring::share::{Evidence, Share};
+use kreisnetz_entries::schema::{Level, licence};
 use kreisnetz_entries::task::{self, Task};
-use kreisnetz_entries::text::slugify;
+use kreisnetz_entries::text::{normalise, slugify};
 use kreisnetz_entries::vocabulary::{ASSET_TYPE, AssetType};
 use kreisnetz_query::suggest_task;
+use tokio::sync::watch;
 use toml::Table;
 
 use crate::args::parse_bool;
 use crate::client::Client;
-use crate::prompts::{Choice, missing};
+use crate::progress::waiting;
+use crate::prompts::Choice;
 use crate::session::Session;
 
 /// The licences that are offered, each with the key of its explanation. The first is the default.
@@ -80,9 +88,8 @@ impl Answers {
     }
 }
 
-/// Asks for what `answers` lacks, and returns the draft for `share`.
-///
-/// Without a terminal the defaults apply, except that no licence is granted without evidence.
+/// Asks for what neither `answers`, a `publiccode.yml` nor the last release says, and returns the
+/// draft for `share`.
 pub(super) async fn describe(
     session: &mut Session<'_>,
     client: &Client,
@@ -90,11 +97,7 @@ pub(super) async fn describe(
     answers: &Answers,
     problems: &mut Vec<Problem>,
 ) -> Result<DraftText, Failure> {
-    let mut suggested = share.suggest(problems);
-    if answers.searchable == Some(false) && !is_software(&suggested) {
-        suggested.remove("summary");
-        suggested.remove("description");
-    }
+    let mut found = share.evidence(problems);
     let given_type = match &answers.asset_type {
         Some(name) => Some(choice::term("--type", name, &ASSET_TYPE)?),
         None => {
@@ -103,7 +106,7 @@ pub(super) async fn describe(
         }
     };
     if let Some(asset_type) = given_type {
-        suggested.insert("type".into(), asset_type.into());
+        found.guessed.insert("type".into(), asset_type.into());
     }
 
     if session.is_interactive() {
@@ -116,117 +119,352 @@ pub(super) async fn describe(
     let earlier = match &answers.replace {
         Some(slug) => Some(by_slug(&assets, slug)?),
         None => {
-            let likely = share.predecessor(&assets, &suggested, answers.title.as_deref());
-            ask_replaced(session, &assets, likely, is_software(&suggested))?
+            let likely = share.predecessor(&assets, &found, answers.title.as_deref());
+            ask_replaced(session, &assets, likely, is_software(&found.guessed))?
         }
     };
-    // The answers for an earlier version are the defaults.
-    let mut fields = match earlier {
-        Some(earlier) => share.continued(earlier, &suggested),
-        None => suggested,
-    };
 
-    let present = text_of(&fields, "title").unwrap_or_default();
-    let title = match &answers.title {
-        // The flag has only found the entry, whose title may have been edited since.
-        Some(_) if earlier.is_some() && answers.replace.is_none() => present.to_owned(),
-        Some(title) => title.clone(),
-        None => ask_line(session, "document-title", present)?,
+    let mut interview = Interview {
+        share,
+        answers,
+        earlier,
+        found,
+        fields: earlier.map(fields_of).unwrap_or_default(),
+        missing: Vec::new(),
     };
-    if earlier.is_none() && title != present && !is_software(&fields) {
-        follow_title(&mut fields, &title);
+    interview.take_statements(given_type)?;
+    if earlier.is_none() {
+        interview.ask_title(session)?;
+        interview.ask_summary(session)?;
+        interview.ask_description(session)?;
+        interview.ask_type_and_task(session)?;
+        interview.ask_repository(session)?;
     }
-    ask_summary(session, &mut fields, answers.summary.as_deref())?;
-    if earlier.is_none() && !is_software(&fields) {
-        ask_description(session, &mut fields)?;
+    interview.settle_licence(session, client, problems).await?;
+    interview.settle_version(session, problems)?;
+    interview.finish()
+}
+
+/// Collects the fields for one file or folder.
+struct Interview<'a> {
+    share: &'a Share,
+    answers: &'a Answers,
+    earlier: Option<&'a DraftText>,
+    found: Evidence,
+    fields: Table,
+    /// The questions that a script has left open.
+    missing: Vec<Problem>,
+}
+
+impl Interview<'_> {
+    /// Takes what the author has said in advance. A flag overrules `publiccode.yml`.
+    fn take_statements(&mut self, given_type: Option<&str>) -> Result<(), Failure> {
+        let answers = self.answers;
+        let fields = &mut self.fields;
+        if answers.title.is_some() {
+            self.found.stated.remove("title");
+        }
+        // The translation of an earlier text would be outdated.
+        if answers.summary.is_some() && answers.summary.as_deref() != text_of(fields, "summary") {
+            fields.remove("summary");
+        }
+        apply_stated(fields, &self.found.stated);
+
+        // Without `--replace`, the flag has only found the entry, whose title may have been edited since.
+        if let Some(title) = &answers.title
+            && (self.earlier.is_none() || answers.replace.is_some())
+            && text_of(fields, "title") != Some(title)
+        {
+            fields.insert("title".into(), title.as_str().into());
+        }
+        match answers.summary.as_deref() {
+            Some("" | NO_TEXT) => drop(fields.remove("summary")),
+            Some(summary) => set_text(fields, "summary", "de", summary),
+            None => {}
+        }
+        if let Some(asset_type) = given_type {
+            fields.insert("type".into(), asset_type.into());
+        }
+        if let Some(name) = &answers.task {
+            set_main_task(fields, choice::task("--task", name)?.id());
+        }
+        if let Some(is_searchable) = answers.searchable {
+            fields.insert("searchable".into(), is_searchable.into());
+        }
+        Ok(())
     }
-    if let Some(is_searchable) = answers.searchable {
-        fields.insert("searchable".into(), is_searchable.into());
+
+    fn guess(&self, key: &str) -> Option<&str> {
+        text_of(&self.found.guessed, key)
     }
 
-    let asset_type = match given_type {
-        Some(asset_type) => asset_type.to_owned(),
-        None => ask_type(session, &title, text_of(&fields, "type"))?,
-    };
-    let task = match &answers.task {
-        Some(name) => choice::task("--task", name)?.id().to_owned(),
-        None => ask_task(session, &title, text_of(&fields, "tasks"))?,
-    };
+    fn has(&self, key: &str) -> bool {
+        text_of(&self.fields, key).is_some()
+    }
 
-    let for_documents = LICENCES.map(|(value, _)| value);
-    let offered = if asset_type == AssetType::Software.value() {
-        &SOFTWARE_LICENCES[..]
-    } else {
-        &for_documents
-    };
-    let licence = match (&answers.licence, text_of(&fields, "licence")) {
-        (Some(name), _) => parse_licence(name)?,
-        (None, Some(known)) => ask_licence(session, known, offered)?,
-        (None, None) if earlier.is_some() => ask_licence(session, NO_LICENCE, offered)?,
-        (None, None) if session.is_interactive() => ask_licence(session, offered[0], offered)?,
-        (None, None) => return Err(missing("--licence").hint("licence")),
-    };
-    let version = match (&answers.version, text_of(&fields, "version")) {
-        (None, Some(known)) => Some(ask_line(session, "document-version", known)?),
-        (given, _) => given.clone(),
-    };
+    fn report_missing(&mut self, slug: &str, args: &[(&str, &str)]) {
+        let problem = Problem::with_args(ProblemLevel::Error, self.share.name(), slug, args);
+        self.missing.push(problem);
+    }
 
-    let description = Description {
-        title,
-        asset_type,
-        task,
-        licence: (licence != NO_LICENCE).then_some(licence),
-        version,
+    fn ask_title(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        if self.has("title") {
+            return Ok(());
+        }
+        let name = self.guess("title").unwrap_or_default();
+        let title = match self.found.heading.as_deref() {
+            Some(heading) if heading != name => {
+                choose_text(session, "document-titles", "title", &[name, heading])?
+            }
+            _ => ask_line(session, "document-title", "title", name)?,
+        };
+        set_text(&mut self.fields, "title", "de", &title);
+        Ok(())
+    }
+
+    fn ask_summary(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        if self.has("summary") || self.answers.summary.is_some() {
+            return Ok(());
+        }
+        if !session.is_interactive() {
+            if is_software(&self.found.guessed) {
+                self.report_missing("summary_unstated", &[]);
+            }
+            return Ok(());
+        }
+
+        if let Some(text) = &self.found.foreign_summary {
+            session.explain(
+                "document-summary-foreign",
+                &args!["text" => terminal::line(text)],
+            );
+        }
+        let summary = match self.guess("summary") {
+            Some(guess) => ask_line(session, "document-summary", "summary", guess)?,
+            // The name of a program rarely says what it does, so Enter does not skip this.
+            None if is_software(&self.found.guessed) => {
+                let language = session.screen.language;
+                session.flag_or_prompt(
+                    None,
+                    "--summary",
+                    "document-summary-software",
+                    |answer| check_answer("summary", answer, language),
+                )?
+            }
+            None => ask_line(session, "document-summary-open", "summary", NO_TEXT)?,
+        };
+        if summary != NO_TEXT {
+            set_text(&mut self.fields, "summary", "de", &summary);
+        }
+        Ok(())
+    }
+
+    /// Shows the description that the headings suggest, and lets the author replace it.
+    fn ask_description(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        if let Some(guess) = self.guess("description")
+            && session.is_interactive()
+            && self.answers.searchable != Some(false)
+        {
+            session.show(&format!("{}\n", terminal::block(guess)));
+            let description = ask_line(session, "document-description", "description", guess)?;
+            if description != NO_TEXT {
+                self.fields.insert("description".into(), description.into());
+            }
+        }
+        Ok(())
+    }
+
+    fn ask_type_and_task(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let title = text_of(&self.fields, "title")
+            .unwrap_or_default()
+            .to_owned();
+        if self.guess("title") != Some(&title) && !is_software(&self.found.guessed) {
+            follow_title(&mut self.found.guessed, &title);
+        }
+        if !self.has("type") {
+            let asset_type = ask_type(session, &title, self.guess("type"))?;
+            self.fields.insert("type".into(), asset_type.into());
+        }
+        if !self.has("tasks") {
+            let summary = text_of(&self.fields, "summary").unwrap_or_default();
+            let task = ask_task(session, &title, summary, self.guess("tasks"))?;
+            set_main_task(&mut self.fields, &task);
+        }
+        Ok(())
+    }
+
+    /// A remote may be internal, so a script never publishes its address.
+    fn ask_repository(&mut self, session: &mut Session<'_>) -> Result<(), Failure> {
+        let is_source = self.share.is_checkout() && is_software(&self.fields);
+        if is_source && session.is_interactive() && !self.has("repository") {
+            let guess = self.guess("repository").unwrap_or(NO_TEXT);
+            let address = ask_line(session, "document-repository", "repository", guess)?;
+            if address != NO_TEXT {
+                self.fields.insert("repository".into(), address.into());
+            }
+        }
+        Ok(())
+    }
+
+    async fn settle_licence(
+        &mut self,
+        session: &mut Session<'_>,
+        client: &Client,
+        problems: &mut Vec<Problem>,
+    ) -> Result<(), Failure> {
+        let licence = if let Some(name) = &self.answers.licence {
+            parse_licence(name)?
+        } else if let Some(known) = self.known_licence(session, client).await {
+            known.to_owned()
+        } else if session.is_interactive() {
+            self.ask_licence(session)?
+        } else {
+            self.missing.push(self.open_licence());
+            return Ok(());
+        };
+
+        if let Some(stated) = text_of(&self.found.stated, "licence")
+            && stated != licence
+        {
+            let args = [("actual", stated)];
+            problems.push(Problem::with_args(
+                ProblemLevel::Warning,
+                self.share.name(),
+                "licence_overruled",
+                &args,
+            ));
+        }
+        if licence == NO_LICENCE {
+            self.fields.remove("licence");
+        } else {
+            self.fields.insert("licence".into(), licence.into());
+        }
+        Ok(())
+    }
+
+    /// Returns the licence if the author has named it, and nothing casts doubt on it.
+    async fn known_licence(&self, session: &mut Session<'_>, client: &Client) -> Option<&str> {
+        let stated = text_of(&self.found.stated, "licence");
+        let Some(earlier) = self.earlier else {
+            return stated;
+        };
+        let before = text_of(&self.fields, "licence");
+        if is_software(&self.fields) {
+            let published = waiting(
+                &mut session.output,
+                "check",
+                published_files(client, earlier),
+            )
+            .await;
+            if !self
+                .share
+                .settles_licence(stated, before, published.as_deref())
+            {
+                return None;
+            }
+        }
+        Some(stated.or(before).unwrap_or(NO_LICENCE))
+    }
+
+    /// Says why the author has to name the licence.
+    fn open_licence(&self) -> Problem {
+        let slug = if self.earlier.is_some() {
+            "licence_unconfirmed"
+        } else {
+            "licence_unstated"
+        };
+        let before = text_of(&self.fields, "licence").unwrap_or(NO_TEXT);
+        Problem::with_args(
+            ProblemLevel::Error,
+            self.share.name(),
+            slug,
+            &[("before", before)],
+        )
+    }
+
+    fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
+        let before = text_of(&self.fields, "licence");
+        let mut offered = Vec::new();
+        match self.guess("licence") {
+            Some(guess) => offered.push(guess),
+            // A text that is not recognised may forbid everything, so Enter must grant nothing.
+            None if self.share.has_licence_text() => offered.push(NO_LICENCE),
+            None => {}
+        }
+        if self.earlier.is_some() {
+            session.explain(
+                "document-licence-again",
+                &args!["before" => before.unwrap_or(NO_TEXT)],
+            );
+            offered.push(before.unwrap_or(NO_LICENCE));
+        }
+        if is_software(&self.fields) {
+            offered.extend(SOFTWARE_LICENCES);
+        } else {
+            offered.extend(LICENCES.map(|(value, _)| value));
+        }
+        choose_licence(session, &offered)
+    }
+
+    fn settle_version(
+        &mut self,
+        session: &mut Session<'_>,
+        problems: &mut Vec<Problem>,
+    ) -> Result<(), Failure> {
+        let candidates = match &self.answers.version {
+            Some(version) => vec![version.clone()],
+            None => self.share.versions(self.earlier),
+        };
+        let version = match (&candidates[..], text_of(&self.fields, "version")) {
+            ([], None) => return Ok(()),
+            ([], Some(before)) => ask_line(session, "document-version", "version", before)?,
+            ([only], _) => only.clone(),
+            _ if session.is_interactive() => {
+                choose_text(session, "document-versions", "version", &candidates)?
+            }
+            _ => {
+                self.report_missing("version_unstated", &[("names", &candidates.join(", "))]);
+                return Ok(());
+            }
+        };
+        self.share.set_release(&mut self.fields, &version, problems);
+        Ok(())
+    }
+
+    fn finish(mut self) -> Result<DraftText, Failure> {
+        if !self.missing.is_empty() {
+            return Err(Failure::new(ErrorCode::MissingInput)
+                .detail("answers")
+                .with_problems(self.missing));
+        }
+        // An English summary can only accompany a German one.
+        if !self.has("summary") {
+            self.fields.remove("summary");
+        }
+        self.share.draft(self.fields, self.earlier)
+    }
+}
+
+/// Returns the files of our entry `earlier`. A job in CI has to fetch their list from another node.
+async fn published_files(client: &Client, earlier: &DraftText) -> Option<Vec<File>> {
+    let request = FetchRequest {
+        reference: format!("self/{}", earlier.slug.as_ref()?),
+        // The next release is often the fix for a recalled one.
+        despite_recall: true,
+        dry_run: true,
+        ..FetchRequest::default()
     };
-    Ok(share.draft(fields, &description, earlier))
+    let progress = watch::Sender::new(FetchProgress::default());
+    Some(client.fetch(&request, &progress).await.ok()?.files)
 }
 
 /// A title that the author has typed says more than the name of the file.
-fn follow_title(fields: &mut Table, title: &str) {
+fn follow_title(guessed: &mut Table, title: &str) {
     if type_named_in(title).is_some() {
-        fields.remove("type");
+        guessed.remove("type");
     }
     if !tasks_for(title).is_empty() {
-        fields.remove("tasks");
-    }
-}
-
-fn ask_summary(
-    session: &mut Session<'_>,
-    fields: &mut Table,
-    given: Option<&str>,
-) -> Result<(), Failure> {
-    let present = text_of(fields, "summary").unwrap_or(NO_TEXT);
-    let summary = match given {
-        Some(summary) => summary.to_owned(),
-        None => ask_line(session, "document-summary", present)?,
-    };
-    // The present one may have a translation.
-    if summary != present {
-        set_text(fields, "summary", summary);
-    }
-    Ok(())
-}
-
-/// Shows the description that the headings suggest, and lets the author replace it.
-fn ask_description(session: &mut Session<'_>, fields: &mut Table) -> Result<(), Failure> {
-    if let Some(suggested) = text_of(fields, "description")
-        && session.is_interactive()
-    {
-        session.show(&format!("{}\n", terminal::block(suggested)));
-        let answer = session.prompt("document-description")?;
-        if !answer.is_empty() {
-            set_text(fields, "description", answer);
-        }
-    }
-    Ok(())
-}
-
-fn set_text(fields: &mut Table, key: &str, text: String) {
-    if text.is_empty() || text == NO_TEXT {
-        fields.remove(key);
-    } else {
-        fields.insert(key.into(), text.into());
+        guessed.remove("tasks");
     }
 }
 
@@ -273,27 +511,63 @@ fn ask_replaced<'a>(
     Ok(by_slug(assets, &slug).ok())
 }
 
-fn ask_line(session: &mut Session<'_>, key: &str, default: &str) -> Result<String, Failure> {
-    if !session.is_interactive() {
-        return Ok(default.to_owned());
+/// Asks until the answer is valid for `field`, so that one mistake does not cost all the answers.
+fn ask_line(
+    session: &mut Session<'_>,
+    key: &str,
+    field: &str,
+    default: &str,
+) -> Result<String, Failure> {
+    while session.is_interactive() {
+        let answer = session.prompt_with(key, &args!["default" => terminal::line(default)])?;
+        if answer.is_empty() {
+            break;
+        }
+        match check_answer(field, &answer, session.screen.language) {
+            Ok(()) => return Ok(answer),
+            Err(failure) => session.output.explain_failure(&failure),
+        }
     }
-    let answer = session.prompt_with(key, &args!["default" => terminal::line(default)])?;
-    Ok(if answer.is_empty() {
-        default.to_owned()
-    } else {
-        answer
+    Ok(default.to_owned())
+}
+
+/// Offers some texts for `field`, and accepts another one too.
+fn choose_text(
+    session: &mut Session<'_>,
+    key: &str,
+    field: &str,
+    offered: &[impl AsRef<str>],
+) -> Result<String, Failure> {
+    let language = session.screen.language;
+    let choices = offered
+        .iter()
+        .map(|text| Choice::new(text.as_ref(), text.as_ref()));
+    session.choose(key, choices.collect(), |typed| {
+        check_answer(field, typed, language)?;
+        Ok(vec![Choice::new(typed, typed)])
     })
+}
+
+fn check_answer(field: &str, answer: &str, language: Language) -> Result<(), Failure> {
+    let issues = objections(field, &normalise(answer));
+    match issues.iter().find(|issue| issue.level() == Level::Error) {
+        Some(issue) if answer != NO_TEXT => {
+            let why = Problem::from_violation(field, issue).text(language);
+            Err(Failure::new(ErrorCode::Usage)
+                .detail("invalid_answer")
+                .with("why", why))
+        }
+        _ => Ok(()),
+    }
 }
 
 fn ask_type(
     session: &mut Session<'_>,
     title: &str,
-    published: Option<&str>,
+    guess: Option<&str>,
 ) -> Result<String, Failure> {
     let suggested = type_named_in(title).unwrap_or(AssetType::Document);
-    let default = published
-        .and_then(AssetType::from_value)
-        .unwrap_or(suggested);
+    let default = guess.and_then(AssetType::from_value).unwrap_or(suggested);
 
     let language = session.screen.language.tag();
     let offered = TYPES.iter().map(|(asset_type, _)| *asset_type);
@@ -311,13 +585,20 @@ fn ask_type(
 fn ask_task(
     session: &mut Session<'_>,
     title: &str,
-    published: Option<&str>,
+    summary: &str,
+    guess: Option<&str>,
 ) -> Result<String, Failure> {
+    // Nobody would check the guess, and a wrong task shows the entry to the wrong people.
+    if !session.is_interactive() {
+        return Ok(OTHER_TASK.to_owned());
+    }
+
     let language = session.screen.language.tag();
     let choice = |id: &str| Choice::new(id, task::label(id, language));
 
-    let mut choices: Vec<Choice> = published.into_iter().map(choice).collect();
+    let mut choices: Vec<Choice> = guess.into_iter().map(choice).collect();
     choices.extend(tasks_for(title).iter().map(|task| choice(task.id())));
+    choices.extend(suggest_task(summary).map(|task| choice(task.id())));
     choices.push(choice(OTHER_TASK));
 
     session.choose("document-task", choices, |words| {
@@ -360,19 +641,14 @@ fn tasks_for(text: &str) -> Vec<&'static Task> {
     tasks
 }
 
-fn ask_licence(
-    session: &mut Session<'_>,
-    default: &str,
-    offered: &[&str],
-) -> Result<String, Failure> {
+fn choose_licence(session: &mut Session<'_>, offered: &[&str]) -> Result<String, Failure> {
     let language = session.screen.language;
     let choice = |value: &str| match LICENCES.iter().find(|(offered, _)| *offered == value) {
         Some((_, key)) => Choice::new(value, &language.text(key, &args!["value" => value])),
         None => Choice::new(value, value),
     };
 
-    let offered = offered.iter().copied();
-    let choices = std::iter::once(default).chain(offered).map(choice);
+    let choices = offered.iter().copied().map(choice);
     session.choose("document-licence", choices.collect(), |name| {
         Ok(vec![choice(&parse_licence(name)?)])
     })

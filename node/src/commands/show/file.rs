@@ -131,7 +131,7 @@ fn write(reader: ChunkReader, sha256: &str, to: &Path) -> Result<(), Failure> {
 
 /// Copies the data to a temporary file and verifies its SHA-256. This ensures that no unverified
 /// data is output.
-fn spool(reader: ChunkReader, sha256: &str) -> Result<File, Failure> {
+pub(super) fn spool(reader: ChunkReader, sha256: &str) -> Result<File, Failure> {
     let folder = std::env::temp_dir();
     let to_failure = |error: io::Error| io_failure(&folder, &error);
     let mut file = tempfile::tempfile_in(&folder).map_err(to_failure)?;

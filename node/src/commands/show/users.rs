@@ -1,21 +1,16 @@
-//! The counties that use an entry: in `show --all`, and as a workbook.
+//! The counties that use an entry, in `show --all`.
 
+use kreisnetz_api::Adopter;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::args;
-use kreisnetz_api::{Adopter, ShowData};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResult};
 use kreisnetz_wording::adopters;
-use kreisnetz_wording::costs;
 use kreisnetz_wording::text::{join_nonempty, line};
 
 use crate::connect::Backend;
 use crate::render::layout::paragraphs;
 use crate::render::screen::Screen;
-use crate::render::users::{self, Details};
 use crate::session::Session;
-
-/// The table lines up with the labels above it.
-const TABLE_INDENT: usize = 2;
 
 /// Lists the users of a withdrawn entry, so that its publisher can still contact them.
 pub(super) async fn print_withdrawn(
@@ -62,21 +57,4 @@ pub(super) fn section(screen: &Screen, adopter: &Adopter) -> String {
         "\n{heading}\n{}",
         paragraphs(screen, &adopters::report(language, adopter).join("\n"))
     )
-}
-
-/// Renders the figures of the first `max` users that state any.
-pub(super) fn cost_table(data: &ShowData, screen: &Screen, max: usize) -> String {
-    let language = screen.language;
-    let mut rows = costs::rows_of_entry(language, data);
-    rows.retain(costs::Row::has_amount);
-    let omitted = rows.len().saturating_sub(max);
-    rows.truncate(max);
-
-    let mut text = users::table(screen, &rows, Details::None, TABLE_INDENT);
-    if omitted > 0 {
-        let more = language.text("sourcing-more", &args!["count" => omitted]);
-        text += &paragraphs(screen, &more);
-    }
-    let ends = costs::ends_not_shown(language, &data.costs, &rows);
-    text + &paragraphs(screen, &ends.join(" "))
 }

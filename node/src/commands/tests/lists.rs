@@ -3,14 +3,15 @@ use std::collections::BTreeMap;
 use insta::assert_snapshot;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    ApiResponse, CompareData, FacetValue, FactValue, FileCounts, InboxData, InboxItem, InboxKind,
-    SearchData, SearchHit, ShowData, SigningHead, UntrustedText,
+    ApiResponse, CompareData, FactValue, FileCounts, InboxData, InboxItem, InboxKind, SearchData,
+    SearchHit, SearchRequest, ShowData, SigningHead, UntrustedText,
 };
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_entries::vocabulary::TOPIC;
 
 use super::{compare_row, county, entry, screen, terms, wrap_response};
 use crate::commands::{compare, inbox, search, show};
+use crate::render::page::Window;
 use crate::render::screen::Screen;
 
 fn search_response() -> ApiResponse<SearchData> {
@@ -43,6 +44,7 @@ fn search_response() -> ApiResponse<SearchData> {
         rank,
         score: 1.0,
         snippet: None,
+        programme: None,
         in_document: Vec::new(),
         usage: Default::default(),
     };
@@ -92,7 +94,9 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
     };
 
     wrap_response(ShowData {
+        readme: None,
         update: None,
+        first_file: None,
         entry,
         recalls: Vec::new(),
         other_recalls: Vec::new(),
@@ -129,16 +133,73 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
     })
 }
 
+fn hits(response: &ApiResponse<SearchData>, screen: &Screen) -> String {
+    search::render(&SearchRequest::default(), &response.data, screen).text
+}
+
+fn view(response: &ApiResponse<ShowData>, screen: &Screen) -> String {
+    let page = show::render(&response.data, false, Window::default(), screen);
+    page.text + &page.footer
+}
+
 #[test]
-fn renders_search_in_both_languages() {
-    assert_snapshot!(search::render(
-        &search_response(),
-        &screen(Language::English)
-    ));
-    assert_snapshot!(search::render(
-        &search_response(),
-        &screen(Language::German)
-    ));
+fn weak_hits_appear_only_on_request_or_alone() {
+    let screen = screen(Language::English);
+    let mut data = search_response().data;
+    data.related = data.items.split_off(1);
+    let mut request = SearchRequest::default();
+    assert_eq!(search::render(&request, &data, &screen).references.len(), 1);
+    request.all = true;
+    assert_eq!(search::render(&request, &data, &screen).references.len(), 3);
+
+    data.items.clear();
+    data.total = 0;
+    let page = search::render(&SearchRequest::default(), &data, &screen);
+    assert_eq!(page.references.len(), 2);
+    assert!(
+        page.footer.starts_with("No close hit. 2 expired"),
+        "{page:?}"
+    );
+    assert!(page.footer.contains("kreisnetz new request"), "{page:?}");
+
+    let pipe = Screen {
+        is_terminal: false,
+        ..screen
+    };
+    assert_eq!(search::render(&request, &data, &pipe).text, "");
+}
+
+#[test]
+fn long_row_is_wrapped_alike_with_and_without_colour() {
+    let mut results = search_response();
+    results.data.items[0].entry.title = "Ehrenamt ".repeat(11).into();
+    results.data.items[0].entry.summary = Some("Ehrenamt ".repeat(16).into());
+    let mut screen = screen(Language::German);
+    let plain = hits(&results, &screen);
+    assert_eq!(plain.matches("Ehrenamt").count(), 27, "{plain}");
+    assert!(
+        plain.lines().all(|line| line.chars().count() <= 80),
+        "{plain}"
+    );
+
+    screen.color = true;
+    let bold = hits(&results, &screen);
+    assert_eq!(
+        bold.replace("\u{1b}[1m", "").replace("\u{1b}[0m", ""),
+        plain
+    );
+}
+
+#[test]
+fn description_cannot_hide_a_missing_licence() {
+    let mut kuubu = kuubu(Language::English);
+    kuubu.data.entry.licence = None;
+    kuubu.data.description = Some("Text\n\u{a0} Licence   MIT".into());
+    let text = view(&kuubu, &screen(Language::English));
+    assert!(
+        text.contains("\nLicence   MIT\n  Licence   not stated"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -148,7 +209,7 @@ fn search_results_are_tab_separated_when_piped() {
         ..screen(Language::German)
     };
     assert_eq!(
-        search::render(&search_response(), &screen),
+        hits(&search_response(), &screen),
         "uelzen/kuubu\tasset\t4\t2026-11-11T09:00:00Z\tfounding\tkuubu\n\
          vorpommern-greifswald/kuubu\tasset\t2\t2026-06-20T09:00:00Z\tfounding\tkuubu\n\
          bernkastel-wittlich/landraeume\tservice\t3\t2026-11-01T09:00:00Z\tfounding\tlandraeume\n"
@@ -156,7 +217,7 @@ fn search_results_are_tab_separated_when_piped() {
 }
 
 #[test]
-fn accessible_search_output_has_one_value_per_line() {
+fn accessible_row_has_no_symbols() {
     let mut results = search_response();
     results.data.items.truncate(1);
     results.data.total = 1;
@@ -165,7 +226,7 @@ fn accessible_search_output_has_one_value_per_line() {
         accessible: true,
         ..screen(Language::English)
     };
-    assert_snapshot!(search::render(&results, &screen));
+    assert_snapshot!(hits(&results, &screen));
 }
 
 #[test]
@@ -174,125 +235,7 @@ fn long_reference_is_not_truncated() {
     let reference =
         "muehldorf-am-inn/a-very-long-slug-that-somebody-chose-for-a-guide-of-volunteers";
     results.data.items[0].entry.reference = reference.into();
-    assert!(search::render(&results, &screen(Language::German)).contains(reference));
-}
-
-#[test]
-fn shows_facets_for_many_hits() {
-    let mut results = search_response();
-    let counts = |values: &[(&str, u64)]| {
-        values
-            .iter()
-            .map(|(value, count)| FacetValue {
-                value: (*value).into(),
-                count: *count,
-            })
-            .collect()
-    };
-    results.data.facets = BTreeMap::from([
-        ("kind".into(), counts(&[("asset", 14), ("service", 6)])),
-        (
-            "topic".into(),
-            counts(&[
-                ("mobility", 9),
-                ("community", 6),
-                ("family-youth", 4),
-                ("administration", 1),
-                ("safety", 1),
-            ]),
-        ),
-        ("land".into(), counts(&[("03", 20)])),
-        (
-            "min_adopters".into(),
-            counts(&[("1", 12), ("2", 5), ("3", 5), ("5", 1)]),
-        ),
-    ]);
-    assert!(
-        !search::render(&results, &screen(Language::German)).contains("--kind"),
-        "no facets for only three hits"
-    );
-    results.data.total = 20;
-    let text = search::render(&results, &screen(Language::German));
-    let block = text.split_once("Eingrenzen").unwrap().1;
-    assert_snapshot!(block);
-    assert!(
-        text.lines().all(|line| line.chars().count() <= 80),
-        "{text}"
-    );
-    let accessible = search::render(
-        &results,
-        &Screen {
-            accessible: true,
-            ..screen(Language::English)
-        },
-    );
-    assert!(
-        accessible.contains("\n--kind: asset, service\n"),
-        "{accessible}"
-    );
-    results.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
-    assert!(
-        !search::render(&results, &screen(Language::English)).contains("--kind"),
-        "an active filter is not offered again"
-    );
-}
-
-#[test]
-fn search_results_are_limited_to_the_terminal_height() {
-    let mut results = search_response();
-    results.data.items[0].entry.title = "Ehrenamt ".repeat(10).into();
-    results.data.items = vec![results.data.items[0].clone(); 20];
-    results.data.total = 20;
-    for (height, listed) in [(5, 3), (24, 8), (25, 9), (40, 16)] {
-        for color in [false, true] {
-            let screen = Screen {
-                height: Some(height),
-                color,
-                ..screen(Language::German)
-            };
-            let text = search::render(&results, &screen);
-            assert_eq!(text.lines().count(), 2 * listed + 6, "{text}");
-            assert!(text.contains(&format!("--offset {listed}\n")), "{text}");
-        }
-    }
-}
-
-#[test]
-fn related_entries_follow_one_line() {
-    let mut results = search_response();
-    results.data.related = std::mem::take(&mut results.data.items);
-    results.data.total = 0;
-    let text = search::render(&results, &screen(Language::English));
-    let lines: Vec<&str> = text.lines().collect();
-    assert!(lines[0].starts_with("No close hit for"), "{text}");
-    assert!(lines[1].starts_with("---"), "{text}");
-    assert!(lines[2].starts_with("1   "), "{text}");
-    assert!(!text.contains("0 hits"), "{text}");
-}
-
-#[test]
-fn empty_result_shows_hint() {
-    let mut results = search_response();
-    results.data.items.clear();
-    results.data.total = 0;
-    results.data.hidden_expired = 0;
-    results.data.words.clear();
-    results.data.query.clear();
-    results.data.filters = [("kind".to_owned(), serde_json::json!(["asset"]))].into();
-    assert_eq!(
-        search::render(&results, &screen(Language::English)),
-        "0 hits in 41 catalogs, 4 ms\nNext: leave out a filter, or add --all for expired entries\n"
-    );
-    assert_eq!(
-        search::render(
-            &results,
-            &Screen {
-                is_terminal: false,
-                ..screen(Language::English)
-            }
-        ),
-        ""
-    );
+    assert!(hits(&results, &screen(Language::German)).contains(reference));
 }
 
 #[test]
@@ -312,20 +255,16 @@ fn explains_empty_file_list() {
 #[test]
 fn does_not_suggest_reusing_a_discontinued_entry() {
     let mut kuubu = kuubu(Language::English);
+    kuubu.data.entry.availability = Some(kreisnetz_entries::vocabulary::Availability::Joinable);
+    assert!(view(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
     kuubu.data.entry.state = Some(State::Discontinued);
-    assert!(!show::render(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
+    assert!(!view(&kuubu, &screen(Language::English)).contains("kreisnetz adopt "));
 }
 
 #[test]
 fn renders_entry_in_both_languages() {
-    assert_snapshot!(show::render(
-        &kuubu(Language::English),
-        &screen(Language::English)
-    ));
-    assert_snapshot!(show::render(
-        &kuubu(Language::German),
-        &screen(Language::German)
-    ));
+    assert_snapshot!(view(&kuubu(Language::English), &screen(Language::English)));
+    assert_snapshot!(view(&kuubu(Language::German), &screen(Language::German)));
     let all = show::render_files(&kuubu(Language::English).data, &screen(Language::English));
     assert!(
         all.contains("3 files, 148 MB, 6 confirmed copies (23 Nov 2026)"),
@@ -339,9 +278,9 @@ fn strips_and_reports_control_characters() {
     kuubu.data.entry.title = "a\u{1b}[2Jb\u{202e}c\nd".into();
     kuubu.data.entry.licence = Some(UntrustedText::from("MIT\u{9b}31m\u{2066}"));
     kuubu.data.description = Some("one\u{1b}]0;x\u{7}\n\ntwo\u{200b}".into());
-    let text = show::render_full(&kuubu, &screen(Language::English));
-    assert!(text.contains("   a[2Jbc d\n"), "{text}");
-    assert!(text.contains("  one]0;x\n\n  two\n"), "{text}");
+    let text = view(&kuubu, &screen(Language::English));
+    assert!(text.starts_with("a[2Jbc d 2.4.0\n"), "{text}");
+    assert!(text.contains("\none]0;x\n\ntwo\n"), "{text}");
     assert!(
         text.contains("! invisible characters were removed"),
         "{text}"
@@ -350,7 +289,7 @@ fn strips_and_reports_control_characters() {
 
     let mut results = search_response();
     results.data.items[0].entry.title = "x\u{1b}[31m\ty\u{202e}".into();
-    let piped = search::render(
+    let piped = hits(
         &results,
         &Screen {
             is_terminal: false,
@@ -382,6 +321,7 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
         contact: None,
         successor: None,
         text: None,
+        questions: Vec::new(),
         stage: None,
         reason: None,
         other_users: Vec::new(),
@@ -407,13 +347,13 @@ fn renders_inbox_for_terminal_and_pipe() {
         unread: 2,
         read: 0,
     });
-    assert_snapshot!(inbox::render(&data, &screen(Language::English)));
+    assert_snapshot!(inbox::render(&data.data, &screen(Language::English)).text);
     let pipe = Screen {
         is_terminal: false,
         ..screen(Language::German)
     };
     assert_eq!(
-        inbox::render(&data, &pipe),
+        inbox::render(&data.data, &pipe).text,
         "0a1b2c3d\trecall\tuelzen/kuubu\t2.1.0 recall\t2026-11-20T13:00:00Z\tkuubu\n\
          4e5f6071\tnew_version\tcoesfeld/landraeume\t2.1.0 2.2.0\t2026-11-20T13:00:00Z\tkuubu\n"
     );
@@ -467,17 +407,15 @@ fn piped_search_results_include_status_and_pagination() {
     results.data.items[0].entry.recalled = true;
     results.data.items[0].entry.freshness = kreisnetz_api::Freshness::Withdrawn;
     results.data.items[1].entry.freshness = kreisnetz_api::Freshness::Silent;
-    let text = search::render(&results, &pipe);
+    let text = hits(&results, &pipe);
     let standings: Vec<_> = text
         .lines()
         .filter_map(|row| row.split('\t').nth(4))
         .collect();
     assert_eq!(standings, ["recalled", "silent", "founding"]);
+    let page = search::render(&SearchRequest::default(), &results.data, &pipe);
     assert_eq!(
-        search::pipe_notes(&results.data, &pipe),
-        "3 of 170 are listed; to go on: --offset 3\n2 expired hidden: --all\n"
+        page.footer,
+        "3 of 170 (more: --offset 3). Details: kreisnetz show uelzen/kuubu"
     );
-    results.data.total = 3;
-    results.data.hidden_expired = 0;
-    assert_eq!(search::pipe_notes(&results.data, &pipe), "");
 }

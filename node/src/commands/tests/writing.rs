@@ -25,6 +25,8 @@ fn plan() -> ApiResponse<PublishData> {
         bytes,
         digest: None,
         files: Vec::new(),
+        licence: Some("EUPL-1.2".into()),
+        version: Some(after.into()),
         files_held_by: None,
     };
 

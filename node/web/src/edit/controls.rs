@@ -11,6 +11,7 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::scalar;
 use kreisnetz_entries::schema::licence::PROPRIETARY;
 use kreisnetz_entries::schema::{Field, Presence, Shape, Targets};
+use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_wording::labels;
 
 use super::layout::is_new_asset;
@@ -343,7 +344,11 @@ impl<'a> Builder<'a> {
     }
 
     fn one_of(&mut self, mut control: Control, shape: &Shape) {
-        let options = self.options(&control.name, shape);
+        let mut options = self.options(&control.name, shape);
+        // A county presents its service as an entry of that kind, which has the terms for joining.
+        if control.name == "type" {
+            options.retain(|(value, _)| value != AssetType::Service.value());
+        }
         // Radio buttons cannot be cleared, so optional fields get a menu.
         let has_radios =
             control.is_required && self.open_groups.is_empty() && options.len() <= RADIOS_MAX;

@@ -71,7 +71,10 @@ pub(super) fn blank(
         (Action::New { .. }, Some(kind)) => prefill::new_entry(ui, kind, &mut proposal.values),
         (Action::Use { reference }, _) if proposal.slug.is_none() => {
             prefill::task(ui, reference, &mut proposal.values);
-            if load_if_stored(ui, reference).is_some_and(|data| data.entry.is_joinable()) {
+            if ui
+                .show_if_stored(reference)
+                .is_some_and(|data| data.entry.is_joinable())
+            {
                 proposal
                     .values
                     .insert("stage".to_owned(), Stage::Interest.value().to_owned());
@@ -151,7 +154,7 @@ pub(super) fn page(
     let subject = editor
         .subject(action)
         .or(question.map(str::to_owned))
-        .and_then(|reference| load_if_stored(ui, &reference));
+        .and_then(|reference| ui.show_if_stored(&reference));
     let question_text = match &subject {
         Some(data) if question.is_some() => description(data),
         _ => Vec::new(),
@@ -239,17 +242,12 @@ fn answered_question(proposal: &Proposal) -> Option<&str> {
 }
 
 /// Whether `action` reports the use of a document.
-fn is_reuse(ui: &Ui<'_>, action: &Action) -> bool {
+pub(super) fn is_reuse(ui: &Ui<'_>, action: &Action) -> bool {
     let Action::Use { reference } = action else {
         return false;
     };
-    load_if_stored(ui, reference).is_some_and(|data| data.entry.is_document())
-}
-
-fn load_if_stored(ui: &Ui<'_>, reference: &str) -> Option<ShowData> {
-    // `show` on a missing entry would scan all catalogs for suggestions.
-    ui.source.title(reference, ui.language)?;
-    Some(ui.show(reference).ok()?.data)
+    ui.show_if_stored(reference)
+        .is_some_and(|data| data.entry.is_document())
 }
 
 fn description(data: &ShowData) -> Vec<Token> {

@@ -18,6 +18,7 @@ const PARTS: [&str; 4] = [
     "costs.estimate",
     "costs.covers",
 ];
+pub(super) const REUSE: &str = "reuse";
 const ANSWER: &str = "answer";
 
 const PLAIN_TEXT: Shape = Shape::Line { max: 500 };
@@ -114,7 +115,7 @@ impl Layout {
             first,
             more: take(
                 &mut fields,
-                "summary description searchable state repository",
+                "released summary description searchable state repository",
             ),
         }
     }
@@ -128,12 +129,13 @@ impl Layout {
 
     /// Returns the form for reusing a document. Its stage only serves to end that later.
     fn reuse() -> Self {
+        let mut fields = editable(Kind::Adoption);
+        let mut first = take(&mut fields, "experience");
+        first.extend(["update", "despite_recall"].map(|name| field(name, Shape::Bool, Optional)));
         Self {
-            form: "reuse",
-            first: ["update", "despite_recall"]
-                .map(|name| field(name, Shape::Bool, Optional))
-                .into(),
-            more: take(&mut editable(Kind::Adoption), "experience stage"),
+            form: REUSE,
+            first,
+            more: take(&mut fields, "stage"),
         }
     }
 

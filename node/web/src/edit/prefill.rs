@@ -99,5 +99,5 @@ pub(super) fn task(ui: &Ui<'_>, reference: &str, values: &mut Values) {
 
 /// Clears the version-specific fields for a new release.
 pub(super) fn release(values: &mut Values) {
-    values.retain(|name, _| !["version", "release_notes"].contains(&field_of(name)));
+    values.retain(|name, _| !["version", "released", "release_notes"].contains(&field_of(name)));
 }

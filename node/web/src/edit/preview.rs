@@ -12,7 +12,7 @@ use kreisnetz_wording::text::{capitalize, join_nonempty};
 
 use super::description::{Description, Difference};
 use super::editor::{Editor, Outcome};
-use super::layout::Layout;
+use super::layout::{Layout, REUSE};
 use super::wording::{self, Wording};
 use super::{form, input, references};
 use crate::links::{Link, encode_segments};
@@ -69,6 +69,8 @@ struct Handover {
 
 struct Change {
     heading: String,
+    /// The licence and version of an asset.
+    release: Vec<Detail>,
     differences: Vec<Difference>,
     files: Vec<Link>,
     pictures: Vec<Link>,
@@ -213,7 +215,11 @@ pub(super) fn page(
     let page = Page {
         ui,
         user: editor.user_name(),
-        task: wording::title(ui, &summary.action, is_short),
+        task: wording::title(
+            ui,
+            &summary.action,
+            is_short || form::is_reuse(ui, &summary.action),
+        ),
         title: wording::proposal_title(ui, summary),
         meta: vec![
             ui.fill("edit-by", wording::user(ui, &summary.author)),
@@ -328,6 +334,22 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
         facts.push(Detail::new(ui.say("edit-affected"), [all]));
     }
 
+    if let Action::Use { reference } = &summary.action
+        && let Some(subject) = ui.show_if_stored(reference)
+    {
+        let entry = subject.entry;
+        let licence = match &entry.licence {
+            Some(licence) => Some(labels::licence(ui.language, licence.as_untrusted())),
+            None => labels::missing_licence(ui.language, &entry),
+        };
+        facts.push(Detail::new(ui.say("label-licence"), licence));
+        if entry.kind == Kind::Asset.name()
+            && entry.version.is_none()
+            && preview.version_in_use.is_none()
+        {
+            facts.push(version_fact(ui, None));
+        }
+    }
     if let Some(version) = &preview.version_in_use {
         facts.push(Detail::new(
             ui.say("edit-version-in-use"),
@@ -340,11 +362,35 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     facts
 }
 
-fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
-    let wording = Wording {
-        ui,
-        form: &change.kind,
+/// Names an asset's licence and version, also if they are missing or have not changed.
+fn release_facts(ui: &Ui<'_>, change: &EntryChange) -> Vec<Detail> {
+    if change.kind != Kind::Asset.name() || change.op == Operation::Withdraw {
+        return Vec::new();
+    }
+    let licence = match change.values_after.get("licence") {
+        Some(licence) => labels::licence(ui.language, licence),
+        None => ui.say("edit-without-licence"),
     };
+    vec![
+        Detail::new(ui.say("label-licence"), [licence]),
+        version_fact(ui, change.values_after.get("version").cloned()),
+    ]
+}
+
+fn version_fact(ui: &Ui<'_>, version: Option<String>) -> Detail {
+    let version = version.unwrap_or_else(|| ui.say("edit-without-version"));
+    Detail::new(ui.say("adopt-version"), [terminal::line(&version)])
+}
+
+fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
+    let action = &proposal.summary.action;
+    let is_use = matches!(action, Action::Use { .. }) && change.kind == Kind::Adoption.name();
+    let form = if is_use && form::is_reuse(ui, action) {
+        REUSE
+    } else {
+        &change.kind
+    };
+    let wording = Wording { ui, form };
     let [before, after] =
         [&change.values_before, &change.values_after].map(|values| Description { wording, values });
     let fields = change.kind.parse().map(public_fields).unwrap_or_default();
@@ -367,9 +413,17 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Vec::new()
     };
 
+    // The page's own heading already names what is used.
+    let heading = if is_use {
+        ui.say("edit-change-use")
+    } else {
+        ui.text(heading_key, &args!["kind" => &kind, "title" => &title])
+    };
+
     let has_card = change.op != Operation::Withdraw;
     Change {
-        heading: ui.text(heading_key, &args!["kind" => &kind, "title" => &title]),
+        heading,
+        release: release_facts(ui, change),
         differences,
         files: files(ui, proposal, change),
         pictures: pictures(ui, proposal, change),
@@ -378,7 +432,7 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
             .split_whitespace()
             .map(terminal::line)
             .collect(),
-        card: has_card.then(|| card(after, kind, title, &fields)),
+        card: has_card.then(|| card(after, kind, &fields)),
         is_new: change.op == Operation::Add,
     }
 }
@@ -398,11 +452,13 @@ fn entry_title(ui: &Ui<'_>, values: &Values) -> Option<String> {
         .or_else(|| references::describe(ui, values.get("about")?))
 }
 
-fn card(description: Description<'_>, kind: String, title: String, fields: &[Field]) -> Card {
+fn card(description: Description<'_>, kind: String, fields: &[Field]) -> Card {
     let text = |name: &str| description.values.get(name).map_or("", String::as_str);
     let mut rest = description.values.clone();
     rest.retain(|name, value| match name.as_str() {
         "title.de" | "summary.de" => false,
+        // These stand above the card.
+        "licence" | "version" => description.wording.form != Kind::Asset.name(),
         // The targets of links are signed too, so they must be readable.
         "description.de" => value.contains("]("),
         _ => true,
@@ -414,7 +470,7 @@ fn card(description: Description<'_>, kind: String, title: String, fields: &[Fie
 
     Card {
         kicker: format!("{kind} · {}", description.wording.ui.own_name()),
-        title,
+        title: terminal::line(text("title.de")),
         summary: terminal::line(text("summary.de")),
         description: rich_text::field(text("description.de")),
         facts: details(rest, fields),

@@ -8,11 +8,13 @@ use kreisnetz_wording::entry::age_notes;
 use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{comparison, costs, labels};
 
-use super::search::COLUMNS_MAX;
 use crate::exchange::Response;
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
+
+/// Maximum number of entries in a comparison.
+const COLUMNS_MAX: usize = 6;
 
 /// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
 /// last group.

@@ -1,6 +1,6 @@
 //! Shows a Markdown or text file of an entry.
 
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
@@ -15,10 +15,14 @@ use crate::rich_text::{self, Token};
 use crate::ui::{Ui, full_name};
 
 /// Maximum number of source bytes shown.
-const SHOWN_BYTES_MAX: usize = 48 * 1024;
+pub(super) const SHOWN_BYTES_MAX: usize = 48 * 1024;
+
 /// Ensures that only one document is rendered at a time, because a malicious one can use about 10
 /// MB of memory.
-static RENDERING: Mutex<()> = Mutex::new(());
+pub(super) fn lock_rendering() -> MutexGuard<'static, ()> {
+    static RENDERING: Mutex<()> = Mutex::new(());
+    RENDERING.lock().unwrap_or_else(PoisonError::into_inner)
+}
 
 #[derive(Template)]
 #[template(path = "document.html")]
@@ -39,7 +43,7 @@ pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
     let text = file.text.as_deref().unwrap_or_default();
     let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
 
-    let _guard = RENDERING.lock().unwrap_or_else(PoisonError::into_inner);
+    let _guard = lock_rendering();
     let content = if TextFile::is_markdown(&file.path) {
         rich_text::document(shown, &ui.say("web-read-picture"))
     } else {

@@ -3,6 +3,7 @@
 mod actions;
 mod fields;
 mod first_screen;
+mod readme;
 mod usage;
 
 use std::collections::BTreeMap;
@@ -14,6 +15,7 @@ use kreisnetz_api::terminal;
 use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
+use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::entry::age_warnings;
 use kreisnetz_wording::recalls;
 use kreisnetz_wording::sourcing::ANSWER_CHARS_MAX;
@@ -21,6 +23,7 @@ use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted};
 use kreisnetz_wording::{self as wording, findings, labels};
 
 use self::first_screen::FirstScreen;
+use self::readme::Readme;
 use self::usage::Usage;
 use crate::card::Tag;
 use crate::exchange::Response;
@@ -31,6 +34,8 @@ use crate::rich_text::{self, Span, Token};
 use crate::table::Detail;
 use crate::ui::{Ui, full_name};
 
+/// Maximum number of files that are listed with an answer.
+const ANSWER_FILES_MAX: usize = 5;
 /// Maximum number of items in each list on the page, such as the list of files.
 const LISTED_MAX: usize = 50;
 /// Maximum number of the response's warnings that are considered for a notice.
@@ -55,9 +60,10 @@ struct Page<'a> {
     grave_actions: Vec<Link>,
     reading_actions: Vec<Link>,
     description: Vec<Token>,
+    readme: Option<Readme>,
     fields: fields::Fields,
     /// Answers, results, offers or papers, each list with its heading.
-    related: Vec<(String, Vec<Related>)>,
+    related: Vec<(String, Vec<Related<'a>>)>,
     usage: Usage,
     /// The tasks, each with the other solutions for it.
     tasks: Vec<Detail>,
@@ -100,11 +106,13 @@ struct Step {
     command: Option<String>,
 }
 
-struct Related {
+struct Related<'a> {
     link: Link,
     summary: Option<String>,
     /// The text of an answer.
     text: Vec<Token>,
+    /// The files of an answer.
+    files: Option<super::files::FileList<'a>>,
 }
 
 struct Finding {
@@ -173,7 +181,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         author: entry
             .author()
             .map(|author| Link::new(full_name(author), ui.publisher_href(author))),
-        meta: meta(ui, entry, &response.warnings),
+        meta: meta(ui, data, &response.warnings),
         writing_actions,
         grave_actions,
         reading_actions: actions::reading(ui, data),
@@ -182,6 +190,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
             .iter()
             .flat_map(|text| rich_text::field(text.as_untrusted()))
             .collect(),
+        readme: Readme::new(ui, data),
         fields: fields::Fields::new(ui, data),
         related: related(ui, data),
         tasks: task_details(ui, data),
@@ -197,7 +206,8 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
 }
 
 /// Returns the short facts below the title, such as the version.
-fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
+fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
+    let entry = &data.entry;
     let language = ui.language;
     let mut meta = vec![wording::solution::extent(language, entry)];
     if entry.is_outside() {
@@ -206,7 +216,11 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     if let Some(version) = &entry.version {
         meta.push(ui.fill("web-version", version));
     }
-    meta.extend(wording::entry::state(language, entry));
+    if entry.stage == Some(Stage::Operation) && is_about_document(ui, data) {
+        meta.push(ui.say("web-reused"));
+    } else {
+        meta.extend(wording::entry::state(language, entry));
+    }
     // Otherwise the figure of the users has this.
     if entry.adopters.in_use == 0 {
         meta.push(wording::adopters::other_counts(language, entry.adopters));
@@ -218,6 +232,12 @@ fn meta(ui: &Ui<'_>, entry: &Entry, warnings: &[Warning]) -> Vec<String> {
     }
     meta.retain(|fact| !fact.is_empty());
     meta
+}
+
+fn is_about_document(ui: &Ui<'_>, adoption: &ShowData) -> bool {
+    let about = adoption.body.get("about");
+    let subject = about.and_then(|about| ui.show_if_stored(about["ref"].as_str()?));
+    subject.is_some_and(|subject| subject.entry.is_document())
 }
 
 /// Whether `action` recalls or withdraws the entry.
@@ -337,17 +357,30 @@ fn task_details(ui: &Ui<'_>, data: &ShowData) -> Vec<Detail> {
         .collect()
 }
 
-fn related(ui: &Ui<'_>, data: &ShowData) -> Vec<(String, Vec<Related>)> {
-    let mut groups: Vec<(String, Vec<Related>)> = Vec::new();
+fn related<'a>(ui: &'a Ui<'a>, data: &ShowData) -> Vec<(String, Vec<Related<'a>>)> {
+    let mut groups: Vec<(String, Vec<Related<'a>>)> = Vec::new();
     for item in data.related_list.iter().take(LISTED_MAX) {
         let href = ui.entry_href(&item.reference);
+        let mut files = None;
+        if data.entry.kind == "request"
+            && item.files > 0
+            && let Ok(answer) = ui.show(&item.reference)
+        {
+            files = Some(super::files::FileList::of_answer(
+                ui,
+                &answer.data,
+                ANSWER_FILES_MAX,
+            ));
+        }
         let related = match &item.text {
             Some(text) => Related {
+                files,
                 link: Link::new(line(&item.publisher.name), href),
                 text: rich_text::field(&shorten(text.as_untrusted(), ANSWER_CHARS_MAX)),
                 summary: None,
             },
             None => Related {
+                files,
                 link: Link::new(line(&item.title), href)
                     .note(wording::sourcing::related_details(ui.language, item)),
                 text: Vec::new(),
@@ -425,7 +458,8 @@ fn steps(
     if let Some(button) = actions::report_use(ui, data) {
         let name = if actions::is_used_by_us(data) {
             "update"
-        } else if data.entry.is_joinable() {
+        } else if data.entry.is_joinable() && !data.entry.is_outside() {
+            // This promises to notify the operator, who has to be a member for that.
             "take-part"
         } else {
             "report"

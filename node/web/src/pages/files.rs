@@ -1,9 +1,12 @@
 //! Lists an entry's files, or explains why they are unavailable.
 
+use std::collections::BTreeMap;
+
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::size;
 use kreisnetz_api::{Entry, FetchData, File, ShowData};
+use kreisnetz_entries::path::PICTURE_COPIES;
 use kreisnetz_wording::text::line;
 
 use super::error;
@@ -34,21 +37,9 @@ pub(crate) struct FileList<'a> {
 impl<'a> FileList<'a> {
     fn new(ui: &'a Ui<'a>, reference: &str, files: &[File]) -> Self {
         let item = |file: &File| {
-            let path = file.path.as_untrusted();
-            let href = |route| {
-                ui.to(&format!(
-                    "/entries/{reference}/{route}/{}",
-                    encode_segments(path)
-                ))
-            };
-            let download = if ui.is_static() && !file_names::is_harmless(path) {
-                String::new()
-            } else {
-                href("files")
-            };
+            let download = download_href(ui, reference, file).unwrap_or_default();
             let link = Link::new(line(&file.path), download);
-            let read = (TextFile::is_offered(path, file.size_bytes) && !ui.is_static())
-                .then(|| href("read"));
+            let read = read_href(ui, reference, file);
             (link.note(size(ui.language, file.size_bytes)), read)
         };
 
@@ -68,9 +59,17 @@ impl<'a> FileList<'a> {
     /// Lists up to `limit` files of an entry.
     pub(crate) fn of_entry(ui: &'a Ui<'a>, data: &ShowData, limit: usize) -> Self {
         let reference = &data.entry.reference;
-        // The pictures are already shown further up.
         let mut listed = data.files.clone();
-        listed.sort_by_key(|file| has_picture_extension(file.path.as_untrusted()));
+        let mut folders = Vec::new();
+        if data.readme.is_some() && listed.len() > 1 {
+            listed.retain(|file| !file.path.as_untrusted().contains('/'));
+            folders = top_level_folders(ui, data, limit);
+        }
+        // The pictures are already shown further up, and hidden files only configure tools.
+        listed.sort_by_key(|file| {
+            let path = file.path.as_untrusted();
+            (path.starts_with('.'), has_picture_extension(path))
+        });
         let listed = &listed[..listed.len().min(limit)];
 
         // Every link would lead to a refusal.
@@ -78,18 +77,35 @@ impl<'a> FileList<'a> {
             return Self::new(ui, reference, &[]);
         }
         let mut list = Self::new(ui, reference, listed);
-        if ui.is_public() && listed.is_empty() {
+        if ui.is_public() && data.files.is_empty() {
             list.files.push((elsewhere(ui, &data.entry), None));
             return list;
         }
 
         list.use_labels(data, listed);
+        list.files
+            .splice(..0, folders.into_iter().map(|link| (link, None)));
         if listed.is_empty() || listed.len() < data.files.len() {
             let path = format!("/entries/{reference}/files");
             list.push("web-download-all", &path, String::new());
         }
         let counts = data.entry.files.unwrap_or_default();
         list.with_archive(reference, counts.count, counts.bytes)
+    }
+
+    /// Like [`Self::of_entry`], but names the files even before this node has fetched their list.
+    pub(crate) fn of_answer(ui: &'a Ui<'a>, data: &ShowData, limit: usize) -> Self {
+        let mut list = Self::of_entry(ui, data, limit);
+        if data.files.is_empty()
+            && !ui.is_public()
+            && let Some(stated) = data.body.get("files").and_then(|files| files.as_array())
+            && let Some((link, _)) = list.files.first_mut()
+        {
+            let paths = stated.iter().filter_map(|file| file["path"].as_str());
+            let names: Vec<_> = paths.take(limit).map(|path| line(&path.into())).collect();
+            link.note = names.join(", ");
+        }
+        list
     }
 
     /// Returns the link that gets everything: the archive, the only file, or the page that has them.
@@ -119,6 +135,48 @@ impl<'a> FileList<'a> {
         let link = Link::new(self.ui.say(key), self.ui.to(path));
         self.files.push((link.note(note), None));
     }
+}
+
+/// Returns links to the first `limit` folders, each with the size of its files.
+fn top_level_folders(ui: &Ui<'_>, data: &ShowData, limit: usize) -> Vec<Link> {
+    let mut sizes: BTreeMap<&str, u64> = BTreeMap::new();
+    for file in &data.files {
+        let path = file.path.as_untrusted();
+        if let Some(slash) = path.find('/') {
+            *sizes.entry(&path[..=slash]).or_default() += file.size_bytes;
+        }
+    }
+    sizes.remove(PICTURE_COPIES);
+
+    let links = sizes.into_iter().take(limit).map(|(name, bytes)| {
+        let href = list_href(ui, &data.entry.reference);
+        Link::new(line(&name.into()), href).note(size(ui.language, bytes))
+    });
+    links.collect()
+}
+
+pub(super) fn list_href(ui: &Ui<'_>, reference: &str) -> String {
+    ui.to(&format!("/entries/{reference}/files"))
+}
+
+/// Returns `None` if an exported site has the file only in its archive.
+pub(super) fn download_href(ui: &Ui<'_>, reference: &str, file: &File) -> Option<String> {
+    let path = file.path.as_untrusted();
+    if ui.is_static() && !file_names::is_harmless(path) {
+        return None;
+    }
+    let path = encode_segments(path);
+    Some(ui.to(&format!("/entries/{reference}/files/{path}")))
+}
+
+/// Returns `None` if the file cannot be read in the browser.
+pub(super) fn read_href(ui: &Ui<'_>, reference: &str, file: &File) -> Option<String> {
+    let path = file.path.as_untrusted();
+    if ui.is_static() || !TextFile::is_offered(path, file.size_bytes) {
+        return None;
+    }
+    let path = encode_segments(path);
+    Some(ui.to(&format!("/entries/{reference}/read/{path}")))
 }
 
 /// Returns the button for [`FileList::download`]. It promises a download only if `link` is one.

@@ -80,12 +80,19 @@ impl Message {
                     InboxKind::Recall | InboxKind::Blocked | InboxKind::FilesChanged
                 ),
             title: title.as_ref().map_or_else(|| item.reference.clone(), line),
-            href: ui.entry_href(&item.reference),
+            href: match item.what {
+                InboxKind::Questions => questions_href(ui),
+                _ => ui.entry_href(&item.reference),
+            },
             text: notices::summary(ui.language, item, &about),
             details: Vec::new(),
             action: action(ui, item),
         }
     }
+}
+
+pub(super) fn questions_href(ui: &Ui<'_>) -> String {
+    ui.href("/entries", [("kind", "request"), ("sort", "fresh")])
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
@@ -132,10 +139,18 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 
 pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
     let news = ui.overview.news.iter().take(MESSAGES_MAX);
+    let message = |item: &InboxItem| {
+        let mut message = Message::new(ui, item);
+        // The questions keep one id, but a feed reader announces only an id that is new.
+        if let Some(newest) = item.event_ids().into_iter().next() {
+            message.id = newest;
+        }
+        message
+    };
     let feed = Feed {
         ui,
         updated: news.clone().map(|item| item.at).max().unwrap_or(ui.now),
-        messages: news.map(|item| Message::new(ui, item)).collect(),
+        messages: news.map(message).collect(),
     };
     Ok(Response::new(
         "application/atom+xml; charset=utf-8",

@@ -1,31 +1,27 @@
 //! The profile of a county or another publisher.
 
 use askama::Template;
-use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{args, utc_day};
 use kreisnetz_api::{
-    Admission, Entry, Publisher, PublisherData, PublisherRequest, SearchData, SearchRequest,
-    ShowData, UsedSolution,
+    Admission, CountyData, CountyRequest, Entry, Publisher, PublisherData, ShowData, UsedSolution,
 };
-use kreisnetz_entries::schema::{self, Listing};
-use kreisnetz_entries::vocabulary::{Availability, Stage, TOPIC};
+use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::{Stage, TOPIC};
 use kreisnetz_wording::text::{capitalize, format_list, join_nonempty, line};
 use kreisnetz_wording::{heads, labels, related};
 
-use crate::card::{Card, SHARED};
+use crate::card::Card;
 use crate::exchange::Response;
 use crate::geometry::{self, Geometry, Shape};
 use crate::icons;
 use crate::links::{Link, encode_segments, mailto};
 use crate::table::{Cell, Detail, Figure, Row, Table};
 use crate::teaser::Teaser;
-use crate::ui::{Ui, county_of, full_name};
+use crate::ui::{Ui, full_name};
 
 /// Maximum number of its own entries that are shown.
-const ENTRIES_MAX: u64 = 18;
-/// Maximum number of solutions in use that are shown.
-const USES_MAX: usize = 200;
+const ENTRIES_MAX: u64 = 54;
 /// Maximum number of solutions that are named for a similar county.
 const TITLES_MAX: usize = 8;
 /// Maximum number of vouching counties that are named.
@@ -47,7 +43,8 @@ struct Page<'a> {
     shapes: Option<(&'static Shape, &'static Shape)>,
     germany: &'static Geometry,
     cards: Vec<Card>,
-    uses: Vec<Field>,
+    /// What is in use and what is planned, each with the id and the heading of its section.
+    uses: [(&'static str, String, Vec<Field>); 2],
     /// The entries that are no cards, with their heading.
     lists: [(String, Vec<Teaser>); 1],
     /// The forms of the entries on this page, if they are ours and can be edited.
@@ -73,10 +70,14 @@ struct Tile {
 }
 
 pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
-    let request = PublisherRequest {
+    let request = CountyRequest {
         county: name.to_owned(),
+        limit: Some(ENTRIES_MAX),
+        offset: 0,
+        lang: ui.lang(),
     };
-    let data = ui.source.publisher(&request)?.data;
+    let county = ui.source.county(&request)?.data;
+    let data = &county.identity;
     let publisher = &data.publisher;
     let members = &ui.overview.members;
     let is_member = members.iter().any(|member| member.id == publisher.id);
@@ -84,21 +85,12 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         return Err(Failure::new(ErrorCode::NotAdmitted));
     }
 
-    let profile = ui.profile(publisher);
-    let profile = profile.as_ref();
-    let shared = offered_by(ui, publisher, |schema| schema.adoptable, &SHARED)?;
-    let mut others = offered_by(
-        ui,
-        publisher,
-        |schema| schema.adoptable,
-        &[Availability::Product.value(), Availability::Local.value()],
-    )?
-    .items;
-    others.extend(offered_by(ui, publisher, |schema| !schema.adoptable, &[])?.items);
-    let uses = ui.source.uses(&publisher.id, USES_MAX, ui.language)?;
+    let profile = county.profile.as_ref();
+    let hits = &county.offers.items;
+    let (shared, others) = hits.split_at(hits.len().min(county.offers.reusable as usize));
 
-    let hits = shared.items.iter().chain(&others);
     let entries = hits
+        .iter()
         .map(|hit| &hit.entry)
         .chain(profile.map(|profile| &profile.entry));
     let forms = form_links(ui, entries);
@@ -119,24 +111,34 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
 
     Response::html(&Page {
         ui,
-        kicker: kicker(ui, &data),
+        kicker: kicker(ui, data),
         name: full_name(publisher),
         summary,
-        warning: conflict_notice(ui, &data),
-        figures: figures(ui, shared.total, uses.total),
+        warning: conflict_notice(ui, data),
+        figures: figures(ui, &county),
         short_name: line(&publisher.name),
-        meta: meta(ui, &data, profile),
+        meta: meta(ui, &county),
         shapes: geometry::outline(publisher).zip(geometry::place(publisher)),
         germany: geometry::germany(),
         cards: shared
-            .items
             .iter()
             .map(|hit| Card::without_author(ui, hit))
             .collect(),
-        uses: by_field(ui, publisher, uses.items),
+        uses: [
+            (
+                "uses",
+                ui.fill("web-county-uses", &publisher.name),
+                by_field(ui, publisher, &county.uses.items),
+            ),
+            (
+                "planned",
+                ui.fill("web-county-planned", &publisher.name),
+                by_field(ui, publisher, &county.planned.items),
+            ),
+        ],
         lists: [(
             ui.fill("web-county-offers", &publisher.name),
-            Teaser::list(ui, &others),
+            Teaser::list(ui, others),
         )],
         forms,
         contact,
@@ -144,7 +146,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
             ui.fill("web-only-from", &publisher.name),
             ui.href("/entries", [("publisher", publisher.slug.as_str())]),
         ),
-        details: details(ui, &data),
+        details: details(ui, data),
         similar: profile
             .map(|profile| similar(ui, profile))
             .unwrap_or_default(),
@@ -169,32 +171,27 @@ fn form_links<'a>(ui: &Ui<'_>, entries: impl Iterator<Item = &'a Entry>) -> Vec<
         .collect()
 }
 
-fn figures(ui: &Ui<'_>, shared: u64, used: usize) -> Vec<Figure> {
-    let mut figures = Vec::new();
-    if shared > 0 {
-        figures.push(Figure::new(
-            ui.fill("web-figure-solutions", shared),
-            ui.say("web-figure-reusable"),
-            "#shared",
-        ));
-    }
-    if used > 0 {
-        figures.push(Figure::new(
-            ui.fill("web-figure-solutions", used),
-            ui.say("web-figure-used"),
-            "#uses",
-        ));
-    }
-    figures
+fn figures(ui: &Ui<'_>, county: &CountyData) -> Vec<Figure> {
+    let counts = [
+        (county.offers.reusable, "web-figure-reusable", "#shared"),
+        (county.uses.total, "web-figure-used", "#uses"),
+        (county.planned.total, "web-figure-planned", "#planned"),
+    ];
+    counts
+        .into_iter()
+        .filter(|(count, _, _)| *count > 0)
+        .map(|(count, label, href)| {
+            Figure::new(ui.fill("web-figure-solutions", count), ui.say(label), href)
+        })
+        .collect()
 }
 
 /// Returns the short facts below the name.
-fn meta(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<String> {
-    let size = profile.and_then(|profile| profile.size);
-    let listed = county_of(&data.publisher).map(|county| county.population());
+fn meta(ui: &Ui<'_>, county: &CountyData) -> Vec<String> {
+    let size = county.profile.as_ref().and_then(|profile| profile.size);
 
     let mut meta = Vec::new();
-    if let Some(count) = size.map(|size| size.population).or(listed) {
+    if let Some(count) = county.inhabitants {
         meta.push(ui.text("task-inhabitants", &args!["count" => ui.number(count)]));
     }
     if let Some(size) = size {
@@ -204,14 +201,16 @@ fn meta(ui: &Ui<'_>, data: &PublisherData, profile: Option<&ShowData>) -> Vec<St
             ui.say("web-density")
         ));
     }
-    if let Some(head) = data.heads.first() {
+    if let Some(head) = county.identity.heads.first() {
         meta.push(labels::updated(ui.language, head.issued.day()));
     }
     meta
 }
 
 /// Groups `uses` by field of work. What has no task comes last.
-fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut uses: Vec<UsedSolution>) -> Vec<Field> {
+fn by_field(ui: &Ui<'_>, publisher: &Publisher, uses: &[UsedSolution]) -> Vec<Field> {
+    let task_of = |used: &UsedSolution| used.task.as_deref().and_then(task::by_id);
+    let mut uses = uses.to_vec();
     uses.sort_by_cached_key(|used| (!used.is_reusable, line(&used.title).to_lowercase()));
     let tile = |used: &UsedSolution| {
         let remark = match used.stage {
@@ -223,9 +222,7 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut uses: Vec<UsedSolution>) -> 
         } else {
             ui.entry_href(&used.reference)
         };
-        let task = used
-            .task
-            .map_or("", |task| task.term.label(ui.language.tag()));
+        let task = task_of(used).map_or("", |task| task.term.label(ui.language.tag()));
         Tile {
             link: Link::new(line(&used.title), href).note(task),
             is_reusable: used.is_reusable,
@@ -236,7 +233,7 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut uses: Vec<UsedSolution>) -> 
     let fields = TOPIC.values().map(Some).chain([None]).map(|topic| {
         let within = uses
             .iter()
-            .filter(|used| used.task.map(|task| task.topic) == topic);
+            .filter(|used| task_of(used).map(|task| task.topic) == topic);
         Field {
             title: match topic {
                 Some(topic) => capitalize(&labels::term(&TOPIC, ui.language, topic)),
@@ -247,28 +244,6 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, mut uses: Vec<UsedSolution>) -> 
         }
     });
     fields.filter(|field| !field.tiles.is_empty()).collect()
-}
-
-fn offered_by(
-    ui: &Ui<'_>,
-    publisher: &Publisher,
-    is_wanted: fn(&schema::Schema) -> bool,
-    availability: &[&str],
-) -> Result<SearchData, Failure> {
-    let kinds = schema::names(|schema| schema.listing >= Listing::Publisher && is_wanted(schema))
-        .into_iter();
-    let request = SearchRequest {
-        publisher: vec![publisher.id.clone()],
-        kind: kinds.chain([OTHER_KINDS]).map(str::to_owned).collect(),
-        facet: availability
-            .iter()
-            .map(|value| format!("availability={value}"))
-            .collect(),
-        sort: Some("adopters".to_owned()),
-        counted_facets: Some(&[]),
-        ..ui.search_request(ENTRIES_MAX)
-    };
-    Ok(ui.source.search(&request)?.data)
 }
 
 /// Returns the line above the name: the federal state, and what is unusual about the member.

@@ -6,7 +6,6 @@ use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{ApiResponse, SearchData, SearchRequest, args, quoted_words};
-use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::{county, schema};
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::join_nonempty;
@@ -20,8 +19,6 @@ pub(crate) use facets::SOLUTIONS;
 
 const PAGE_SIZE: u64 = 20;
 const PAGES_MAX: u64 = 500;
-/// Maximum number of entries in a comparison.
-pub(super) const COLUMNS_MAX: usize = 6;
 
 #[derive(Template)]
 #[template(path = "search.html")]
@@ -46,7 +43,6 @@ struct Page<'a> {
     /// The line that introduces what is related, if that is all that was found.
     inexact: Option<String>,
     request_href: String,
-    side_by_side: Option<Link>,
 }
 
 impl Page<'_> {
@@ -95,7 +91,6 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
                 ui.entry_href(id),
             )
         }),
-        side_by_side: side_by_side(ui, data),
         related: Teaser::list(ui, &data.related),
         inexact: (!data.related.is_empty())
             .then(|| ui.text("search-only-weak", &args!["words" => words])),
@@ -114,24 +109,6 @@ fn notes(ui: &Ui<'_>, response: &ApiResponse<SearchData>) -> Vec<String> {
         notes.push(ui.fill("web-search-corrected", quoted_words(ui.language, words)));
     }
     notes
-}
-
-/// Links to the comparison of the funding programmes, if the hits are those.
-fn side_by_side(ui: &Ui<'_>, data: &SearchData) -> Option<Link> {
-    let programmes = data
-        .items
-        .iter()
-        .filter(|hit| hit.entry.kind == Kind::Programme.name());
-    let references: Vec<_> = programmes
-        .map(|hit| ("ref", hit.entry.reference.as_str()))
-        .take(COLUMNS_MAX)
-        .collect();
-    (references.len() > 1 && !ui.is_static()).then(|| {
-        Link::new(
-            ui.say("web-programmes-compare"),
-            ui.href("/compare", references),
-        )
-    })
 }
 
 fn orders(ui: &Ui<'_>) -> Vec<Link> {

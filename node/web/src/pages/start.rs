@@ -1,45 +1,39 @@
 //! The start page: the search and the network, what can be reused, and ways to the rest.
 
-use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::i18n::utc_day;
-use kreisnetz_api::{Entry, SearchHit, SearchRequest, TasksData, TasksRequest};
-use kreisnetz_entries::kind::Kind;
-use kreisnetz_entries::task;
-use kreisnetz_entries::vocabulary::LEVEL;
-use kreisnetz_wording::notices;
-use kreisnetz_wording::text::{join_nonempty, line};
+use kreisnetz_api::{Entry, InboxKind, SearchHit};
+use kreisnetz_entries::task::{self, Task};
+use kreisnetz_wording::text::{capitalize, join_nonempty, line};
 
-use super::news::Message;
-use super::tasks::{self, FieldOfWork};
+use super::news::{Message, questions_href};
 use crate::card::{Card, SHARED, Tag};
 use crate::exchange::Response;
 use crate::geometry::{self, Geometry, Shape};
+use crate::icons;
 use crate::links::Link;
 use crate::ui::Ui;
 
-const CARDS_MAX: usize = 6;
-/// Number of hits among which the cards are chosen.
-const CANDIDATES: u64 = 24;
 const FIELDS_MAX: usize = 12;
 /// Maximum number of items in the short lists: examples, tasks of a field, news and questions.
 const LISTED_MAX: usize = 3;
 /// Maximum number of members that are drawn with their outlines. Dots take a tenth of the bytes.
 const OUTLINES_MAX: usize = 60;
-/// The entries that nobody would find by guessing a word, as facets with their values.
-const SHELVES: [(&str, &str); 9] = [
-    ("availability", "joinable"),
-    ("type", "participation"),
-    ("type", "training-material"),
-    ("type", "trial"),
-    ("type", "evaluation"),
-    ("type", "strategy"),
-    ("kind", "programme"),
-    ("kind", "offer"),
-    ("region", "model-region"),
+/// The points of the programme: the name in a message key, and the parameter of the list with its value.
+const SHELVES: [(&str, &str, &str); 10] = [
+    ("joinable", "availability", "joinable"),
+    ("platform", "q", "gemeinsame Plattform"),
+    ("participation", "type", "participation"),
+    ("training-material", "type", "training-material"),
+    ("trial", "type", "trial"),
+    ("evaluation", "type", "evaluation"),
+    ("strategy", "type", "strategy"),
+    ("programme", "kind", "programme"),
+    ("offer", "kind", "offer"),
+    ("model-region", "region", "model-region"),
 ];
 
 #[derive(Template)]
@@ -57,9 +51,7 @@ struct Page<'a> {
     cards: Vec<Card>,
     /// The URL of the list of all that can be reused or joined.
     all_reusable: String,
-    fields: Vec<FieldOfWork<'a>>,
-    /// Number of tasks for which only similar counties list something.
-    others: usize,
+    fields: Vec<FieldOfWork>,
     shelves: Vec<Link>,
     news: Vec<Message>,
     /// The open questions, each with the number of its answers.
@@ -67,19 +59,33 @@ struct Page<'a> {
     all_questions: String,
 }
 
+struct FieldOfWork {
+    id: &'static str,
+    title: String,
+    icon: &'static str,
+    tasks: Vec<Link>,
+}
+
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let tasks = ui.source.tasks(&TasksRequest::default())?.data;
-    let fields = busiest_fields(ui, &tasks);
-    let questions = ui.source.open_requests(LISTED_MAX, ui.language)?;
-    let news = ui.overview.news.iter().take(LISTED_MAX);
+    let data = ui.source.start(ui.language)?;
+    // The questions have a section of their own.
+    let news = ui
+        .overview
+        .news
+        .iter()
+        .filter(|item| item.what != InboxKind::Questions)
+        .take(LISTED_MAX);
+    // A picture doubles the height of a card, so such cards share a row.
+    let mut cards: Vec<Card> = data
+        .solutions
+        .iter()
+        .map(|hit| Card::of_hit(ui, hit))
+        .collect();
+    cards.sort_by_key(|card| card.cover.is_none());
 
     Response::html(&Page {
         ui,
-        examples: fields
-            .iter()
-            .filter_map(|field| example(ui, field))
-            .take(LISTED_MAX)
-            .collect(),
+        examples: examples(ui, &data.solutions),
         germany: geometry::germany(),
         members: ui
             .overview
@@ -98,118 +104,80 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         } else {
             "/contribute"
         }),
-        cards: reusable(ui)?
-            .iter()
-            .map(|hit| Card::of_hit(ui, hit))
-            .collect(),
+        cards,
         all_reusable: ui.href("/entries", SHARED.map(|value| ("availability", value))),
-        fields,
-        others: tasks.of_others().len(),
-        shelves: shelves(ui)?,
+        fields: fields_of_work(ui, &data.tasks),
+        shelves: shelves(ui),
         news: news.map(|item| Message::new(ui, item)).collect(),
-        questions: questions
+        questions: data
+            .questions
             .iter()
-            .map(|entry| question(ui, entry))
-            .collect::<Result<_, _>>()?,
-        all_questions: ui.href("/entries", [("kind", "request"), ("sort", "fresh")]),
+            .map(|(entry, answers)| question(ui, entry, *answers))
+            .collect(),
+        all_questions: questions_href(ui),
     })
 }
 
-/// Returns the most used works of members that are still maintained, one of each author first.
-/// Mirrors fill the places left.
-fn reusable(ui: &Ui<'_>) -> Result<Vec<SearchHit>, Failure> {
-    // Only a member's own work has a level.
-    let by_members = LEVEL.values().map(|level| format!("level={level}"));
-    let mut hits: Vec<SearchHit> = Vec::new();
-    for mut facet in [by_members.collect(), Vec::new()] {
-        facet.extend(SHARED.map(|value| format!("availability={value}")));
-        let request = SearchRequest {
-            kind: vec![Kind::Asset.to_string(), Kind::Service.to_string()],
-            facet,
-            sort: Some("adopters".to_owned()),
-            counted_facets: Some(&[]),
-            ..ui.search_request(CANDIDATES)
+/// Groups the first few `tasks` of each field of work.
+fn fields_of_work(ui: &Ui<'_>, tasks: &[&'static Task]) -> Vec<FieldOfWork> {
+    let tag = ui.language.tag();
+    let mut fields: Vec<FieldOfWork> = Vec::new();
+    for task in tasks {
+        let Some(heading) = task.heading() else {
+            continue;
         };
-        let mut authors = BTreeSet::new();
-        let found = ui.source.search(&request)?.data.items.into_iter();
-        let (first, further): (Vec<_>, Vec<_>) = found
-            .partition(|hit| authors.insert(hit.entry.author().map(|author| author.id.clone())));
-
-        for hit in first.into_iter().chain(further) {
-            let is_new = hits
-                .iter()
-                .all(|other| other.entry.reference != hit.entry.reference);
-            if is_new
-                && !hit.entry.recalled
-                && notices::unsupported_badge(ui.language, &hit).is_none()
-            {
-                hits.push(hit);
-            }
-            if hits.len() == CARDS_MAX {
-                return Ok(hits);
-            }
+        let link = Link::new(task.term.label(tag), ui.entry_href(task.id()));
+        match fields.iter_mut().find(|field| field.id == heading.value) {
+            Some(field) => field.tasks.push(link),
+            None => fields.push(FieldOfWork {
+                id: heading.value,
+                title: capitalize(heading.label(tag)),
+                icon: icons::of_topic(task.topic),
+                tasks: vec![link],
+            }),
         }
     }
-    Ok(hits)
-}
 
-/// Returns the fields of work in which counties list most, each with its most common tasks.
-fn busiest_fields<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldOfWork<'a>> {
-    let mut fields = tasks::fields_of_work(ui, data);
-    fields.sort_by_key(|field| {
-        let counties: u64 = field.tasks.iter().map(|task| task.counties).sum();
-        (field.is_general, Reverse((counties, field.tasks.len())))
-    });
     fields.truncate(FIELDS_MAX);
     for field in &mut fields {
-        field.tasks.sort_by_key(|task| Reverse(task.counties));
         field.tasks.truncate(LISTED_MAX);
     }
     fields
 }
 
-/// Returns a word that staff would type for the most common task of `field` with something to reuse.
-fn example(ui: &Ui<'_>, field: &FieldOfWork<'_>) -> Option<Link> {
-    let task = field
-        .tasks
+/// Returns words that staff would type for the tasks of `solutions`, so each leads to one of them.
+fn examples(ui: &Ui<'_>, solutions: &[SearchHit]) -> Vec<Link> {
+    let link = |task: &'static Task| {
+        let word = match ui.language.tag() {
+            "de" => task.words().next()?,
+            tag => task.term.label(tag),
+        };
+        Some(Link::new(word, ui.entry_href(task.id())))
+    };
+
+    let mut seen = BTreeSet::new();
+    solutions
         .iter()
-        .filter(|task| task.has_reusable)
-        .filter_map(|task| task::by_id(&task.id))
-        .find(|task| !task.is_general())?;
-    let word = match ui.language.tag() {
-        "de" => task.words().next()?,
-        tag => task.term.label(tag),
-    };
-    Some(Link::new(word, ui.entry_href(task.id())))
+        .filter_map(|hit| task::by_id(hit.entry.tasks.first()?))
+        .filter(|task| !task.is_general() && seen.insert(task.id()))
+        .filter_map(link)
+        .take(LISTED_MAX)
+        .collect()
 }
 
-/// Returns links to those [`SHELVES`] that have entries.
-fn shelves(ui: &Ui<'_>) -> Result<Vec<Link>, Failure> {
+fn shelves(ui: &Ui<'_>) -> Vec<Link> {
     // A static site cannot filter its list.
-    if ui.is_static() {
-        return Ok(Vec::new());
+    if ui.is_static() || ui.overview.needs_first_entry {
+        return Vec::new();
     }
-
-    let request = SearchRequest {
-        counted_facets: Some(&["availability", "type", "kind", "region"]),
-        ..ui.search_request(0)
+    let link = |(name, parameter, value)| {
+        let label = ui.say(&format!("web-shelf-{name}"));
+        Link::new(label, ui.href("/entries", [(parameter, value)]))
     };
-    let facets = ui.source.search(&request)?.data.facets;
-
-    let mut links = Vec::new();
-    for (facet, value) in SHELVES {
-        let mut values = facets.get(facet).into_iter().flatten();
-        if let Some(found) = values.find(|found| found.value == value) {
-            let label = ui.say(&format!("web-shelf-{value}"));
-            let link = Link::new(label, ui.href("/entries", [(facet, value)]));
-            links.push(link.note(ui.fill("web-figure-entries", found.count)));
-        }
-    }
-    Ok(links)
+    SHELVES.into_iter().map(link).collect()
 }
 
-fn question(ui: &Ui<'_>, entry: &Entry) -> Result<(Link, Tag), Failure> {
-    let answers = ui.show(&entry.reference)?.data.related_list.len();
+fn question(ui: &Ui<'_>, entry: &Entry, answers: usize) -> (Link, Tag) {
     let origin = [
         line(&entry.publisher.name),
         utc_day(ui.language, entry.updated),
@@ -219,5 +187,5 @@ fn question(ui: &Ui<'_>, entry: &Entry) -> Result<(Link, Tag), Failure> {
         class: if answers == 0 { "warn" } else { "plain" },
         text: ui.fill("web-figure-answers", answers),
     };
-    Ok((link.note(join_nonempty(origin, " · ")), tag))
+    (link.note(join_nonempty(origin, " · ")), tag)
 }

@@ -16,12 +16,11 @@ use crate::{Response, icons};
 const NAMES_MAX: usize = 4;
 
 /// The tasks under one heading.
-pub(super) struct FieldOfWork<'a> {
-    pub(super) id: &'static str,
-    pub(super) title: String,
-    pub(super) icon: &'static str,
-    pub(super) is_general: bool,
-    pub(super) tasks: Vec<&'a TaskCount>,
+struct FieldOfWork<'a> {
+    id: &'static str,
+    title: String,
+    icon: &'static str,
+    tasks: Vec<&'a TaskCount>,
 }
 
 #[derive(Template)]
@@ -103,7 +102,7 @@ fn others_table(ui: &Ui<'_>, others: &[&TaskCount]) -> Table {
 
 /// Groups the tasks that have entries, or all if the URL asks for them. Relies on `data` listing them
 /// in the order of [`by_heading`].
-pub(super) fn fields_of_work<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldOfWork<'a>> {
+fn fields_of_work<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldOfWork<'a>> {
     let shows_all = ui.parameter("all").is_some();
     let mut items = data.items.iter();
     let mut fields = Vec::new();
@@ -113,7 +112,6 @@ pub(super) fn fields_of_work<'a>(ui: &Ui<'_>, data: &'a TasksData) -> Vec<FieldO
             id: tasks[0].heading().map_or("", |term| term.value),
             title: capitalize(heading),
             icon: icons::of_topic(tasks[0].topic),
-            is_general: tasks[0].is_general(),
             tasks: counts
                 .filter(|item| item.has_entries || shows_all)
                 .collect(),

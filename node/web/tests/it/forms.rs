@@ -158,6 +158,26 @@ fn proposal_diff_includes_every_field_of_the_draft() {
 }
 
 #[test]
+fn preview_names_a_missing_licence_and_version() {
+    let site = Site::new(&World::with_kuubu(), 0).with_forms();
+    let page = site.page(&format!("/edit/proposals/{ID}"), "de");
+    let facts = page.all(".change dd");
+    assert!(facts[0].text.contains("bei uns nachfragen"));
+    assert!(facts[1].text.contains("nicht angegeben"));
+}
+
+#[test]
+fn contributing_offers_documents() {
+    let site = Site::new(&World::with_kuubu(), 0).with_forms();
+    assert!(
+        site.page("/edit/", "de")
+            .one(".tasks")
+            .text
+            .contains("Dokument")
+    );
+}
+
+#[test]
 fn truncates_overlong_list_input() {
     let values = Values::from([("keywords".to_owned(), "qq\n".repeat(2_000))]);
     let draft = to_draft(Kind::Service, &values);
@@ -238,6 +258,22 @@ fn form_suggests_a_task() {
         offered("title=Mein+Abfallkalender"),
         "Abfallkalender und Abfall-App"
     );
+}
+
+#[test]
+fn asset_is_a_shared_service_only_if_it_was_one() {
+    let world = World::with_kuubu();
+    for (stored, is_offered) in [("guide", false), ("service", true)] {
+        let mut site = Site::new(&world, 2);
+        let values = values_of(Kind::Asset, json!({ "type": stored }));
+        site.desk = Some(FakeDesk::new("asset", values));
+        let page = site.page(CHANGE, "de");
+        let mut options = page.all("option").into_iter();
+        assert_eq!(
+            options.any(|option| option.attribute("value") == Some("service")),
+            is_offered
+        );
+    }
 }
 
 #[test]

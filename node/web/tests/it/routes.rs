@@ -236,3 +236,12 @@ fn texts<'a>(page: &'a Element, selector: &str) -> Vec<&'a str> {
         .map(|element| element.text.as_str())
         .collect()
 }
+
+#[test]
+fn three_groups_of_filters_are_open() {
+    let world = demo::world();
+    let page = Site::new(&world, demo::DAYS).page("/entries", "de");
+    let folded = page.all(".facets details h3").len();
+    assert!(folded > 0);
+    assert_eq!(page.all(".facets h3").len(), 3 + folded);
+}

@@ -53,6 +53,23 @@ fn stars_and_dates_are_not_treated_as_markup() {
 }
 
 #[test]
+fn windows_paths_keep_their_backslashes() {
+    let texts = [
+        r"\\ablage\amt\_alt",
+        r"Unter \\ablage\Amt 10\_alt\*.csv und (\\nas\#neu\.git)",
+        r"C:\_alt\_2020",
+        r"- \\ablage\amt",
+        "D:\\Daten\\\nund mehr",
+    ]
+    .map(str::to_owned);
+    let site = Site::new(&world(&texts), 3);
+    for (number, text) in texts.iter().enumerate() {
+        let expected = text.trim_start_matches("- ").replace('\n', " ");
+        assert_eq!(description(&site, number), expected);
+    }
+}
+
+#[test]
 fn basic_markdown_is_rendered_as_html() {
     let text = "## Ablauf\n- **Antrag** stellen,\n  dann warten\n- [Hilfe](https://a.example/b)";
     let page = Site::new(&world(&[text.to_owned()]), 3).page("/entries/uelzen/text-0", "de");

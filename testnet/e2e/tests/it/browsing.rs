@@ -77,7 +77,7 @@ fn list_commands_show_replicated_entries() {
     assert_eq!(refs("ls services"), json!(["uelzen/kuubu", "uelzen/lotse"]));
     assert_eq!(refs("liste neueste Verkehr"), json!(["uelzen/lotse"]));
     let entries = &data(neighbour, "search")["total"];
-    assert_eq!(&data(neighbour, "list")["entries"], entries);
+    assert_eq!(&data(neighbour, "list")["total"], entries);
     assert_eq!(&neighbour.status()["replica"]["entries"], entries);
     assert_eq!(
         column(&data(neighbour, "list topics")["items"], "count"),
@@ -166,8 +166,10 @@ fn list_commands_show_replicated_entries() {
         shown.contains("paged:")
     };
     assert!(is_paged("kreisnetz list"));
+    let paged = on_terminal(neighbour, "PAGER='sed s/^/paged:/' kreisnetz list");
+    assert!(paged.find("By topic") > paged.rfind("paged:"), "{paged}");
     for line in [
-        "kreisnetz list counties",
+        "kreisnetz list neighbours",
         "kreisnetz list --json",
         "kreisnetz list | cat",
         "PAGER=missing-pager kreisnetz list",

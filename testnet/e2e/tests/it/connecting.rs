@@ -66,13 +66,16 @@ fn read_only_user_can_connect_search_and_sync() {
     assert_eq!(connected["data"]["private_ranges"][0], "127.0.0.1/32");
 
     assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);
-    for arguments in [
-        &["show", "uelzen/lotse"][..],
-        &["compare", "uelzen/lotse", "uelzen/landraeume"],
+    for (arguments, footer) in [
+        (
+            &["show", "uelzen/lotse"][..],
+            "More like it: kreisnetz show vhs\n",
+        ),
+        (&["compare", "uelzen/lotse", "uelzen/landraeume"], ""),
     ] {
         let output = reader.run(arguments).ok();
         assert!(output.stdout.contains("Lotse"), "{output:?}");
-        assert_eq!(output.stderr, "");
+        assert_eq!(output.stderr, footer);
     }
     let bare = reader.run(&["show", "lotse", "--json"]).ok().json();
     assert_eq!(bare["data"]["ref"], "uelzen/lotse");

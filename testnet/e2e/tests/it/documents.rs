@@ -8,6 +8,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
+use crate::software::assert_says;
 use crate::town::{Node, Town};
 
 /// Accepts the five suggestions, and signs.
@@ -67,6 +68,16 @@ fn suggestions_follow_the_file_name() {
 }
 
 #[test]
+fn script_signs_no_guessed_task() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let path = write(&town, "rufbus.md", "Text");
+    node.run(&["publish", &path, "--licence", "none", "--yes"])
+        .ok();
+    assert_eq!(show(node, "rufbus")["tasks"], json!(["sonstiges"]));
+}
+
+#[test]
 fn answers_are_numbers_or_words() {
     let town = Town::started(1);
     let node = &town.nodes[0];
@@ -94,10 +105,7 @@ fn second_version_replaces_the_first_and_keeps_the_answers() {
     assert_eq!(unchanged["data"]["changes"], json!([]));
 
     let path = write(&town, "neu/konzept.md", "Zweite Fassung");
-    let asked = node
-        .converse(&["publish", &path], &format!("\n{ACCEPT}"))
-        .ok()
-        .stderr;
+    let asked = node.converse(&["publish", &path], "\ny\n").ok().stderr;
     assert!(asked.contains("1  yes, it replaces"), "{asked}");
     assert!(asked.contains("files have changed"), "{asked}");
     let reference = "uelzen/rufbus-im-kreis";
@@ -208,4 +216,85 @@ fn no_licence_is_granted_without_asking() {
         refused.code != 0 && refused.stderr.contains("--licence"),
         "{refused:?}"
     );
+}
+
+#[test]
+fn replacement_names_its_entry_and_can_be_undone() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let publish = |name, text| {
+        node.run(&["publish", &write(&town, name, text), "--licence=none", "-y"])
+            .ok()
+    };
+    publish("hunde/satzung.txt", "Hunde");
+    assert_says(
+        &publish("abfall/satzung.txt", "Abfall"),
+        &[
+            "replaces what you have published as Satzung (uelzen/satzung)",
+            "kreisnetz undo",
+        ],
+    );
+    node.run(&["undo", "--yes"]).ok();
+    assert_eq!(content(node, "uelzen/satzung", "satzung.txt"), "Hunde");
+}
+
+#[test]
+fn heading_is_offered_but_selects_no_entry() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let first = write(&town, "anlage.md", "# Hundesteuer\n\nText");
+    node.converse(&["publish", &first], &format!("2{ACCEPT}"))
+        .ok();
+    assert_eq!(show(node, "uelzen/hundesteuer")["summary"], Value::Null);
+
+    let second = write(&town, "entwurf.md", "# Hundesteuer\n\nNeu");
+    node.run(&["publish", &second, "--licence=none", "-y"]).ok();
+    assert_eq!(node.title("uelzen/entwurf").unwrap(), "Entwurf");
+    assert_eq!(own_assets(node), 2);
+}
+
+fn publish_all(town: &Town, names: &[String]) -> String {
+    let paths: Vec<String> = names
+        .iter()
+        .map(|name| write(town, name, "Der Kreistag beschließt."))
+        .collect();
+    let mut arguments = vec!["publish", "--licence=CC0-1.0", "-y"];
+    arguments.extend(paths.iter().map(String::as_str));
+    town.nodes[0].run(&arguments).ok().stdout
+}
+
+#[test]
+fn unfit_names_stop_nothing() {
+    let town = Town::started(1);
+    let long = "a".repeat(100);
+    let names = [
+        format!("{long}1.txt"),
+        format!("{long}2.txt"),
+        "erika.muster@kreis.example.txt".to_owned(),
+    ];
+    for _ in 0..2 {
+        publish_all(&town, &names);
+        assert_eq!(own_assets(&town.nodes[0]), 3);
+    }
+}
+
+#[test]
+fn many_documents_get_each_remark_once() {
+    let names: Vec<String> = (0..30)
+        .map(|number| format!("anlage{number}.txt"))
+        .collect();
+    let output = publish_all(&Town::started(1), &names);
+    for phrase in ["published unchanged", "becomes searchable", "CC0-1.0"] {
+        assert_eq!(output.matches(phrase).count(), 1, "{output}");
+    }
+    assert!(output.lines().count() < 130, "{output}");
+}
+
+#[test]
+fn own_files_may_use_the_reserve_of_the_disk() {
+    let town = Town::founded(1);
+    town.nodes[0]
+        .run(&["config", "set", "assets.free_min", "1000TiB"])
+        .ok();
+    publish_all(&town, &["konzept.txt".to_owned()]);
 }

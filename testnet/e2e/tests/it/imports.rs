@@ -47,6 +47,8 @@ fn folder_is_published_whatever_its_publiccode_holds() {
             path,
             "--task",
             "rufbus",
+            "--summary",
+            "Deichschau",
             "--licence",
             "MIT",
             "--yes",

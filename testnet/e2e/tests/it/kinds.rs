@@ -34,7 +34,7 @@ const EXAMPLES: [Example; 7] = [
             ("licence", r#""CC0-1.0""#),
             ("files", r#"[{ path = "heft.md", role = "main" }]"#),
         ],
-        label: ["Lösung", "asset"],
+        label: ["Vorlage", "template"],
         search_term: "Querformat",
     },
     Example {
@@ -45,7 +45,7 @@ const EXAMPLES: [Example; 7] = [
             ("type", r#""trial""#),
             ("about", r#"["rufbus"]"#),
         ],
-        label: ["Bericht", "report"],
+        label: ["Erprobung", "trial"],
         search_term: "Winter",
     },
     Example {
@@ -70,7 +70,7 @@ const EXAMPLES: [Example; 7] = [
         kind: "request",
         slug: "gesuch",
         filled: &[("title", r#""Abrechnung in der Kämmerei""#)],
-        label: ["Frage", "request"],
+        label: ["Frage", "question"],
         search_term: "Kämmerei",
     },
     Example {

@@ -109,11 +109,14 @@ fn municipality_publishes_files_without_a_server() {
     assert!(synced.contains("karte are held by: uelzen"), "{synced}");
 
     // Two runs of the recipe, each from the same secret.
-
-    for tag in ["v1.0.0", "v1.1.0"] {
+    // The second has to fetch the list of files to see that the licence is unchanged.
+    for (tag, licence) in [("v1.0.0", "MIT OR Apache-2.0"), ("v1.1.0", "")] {
         sh(&source, &format!("git checkout -q {tag}"));
         let mut job = shell(release, &source);
-        let job = job.arg(tag).env("PUBLISHER_SECRET", &secret);
+        let job = job
+            .arg(tag)
+            .env("PUBLISHER_SECRET", &secret)
+            .env("LICENCE", licence);
         let log = CommandOutput::from(job.output().unwrap()).ok().stdout;
         assert!(log.contains("heidehelfer are held by: uelzen"), "{log}");
     }

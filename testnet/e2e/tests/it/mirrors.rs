@@ -64,7 +64,7 @@ fn mirror_is_marked_and_keeps_its_users() {
     assert_eq!(shown["data"]["mirror"]["source"], "openCode");
     assert_eq!(shown["data"]["contact"], Value::Null);
     for (command, mark) in [
-        (&["show", MIRROR][..], "unverified. Source: openCode"),
+        (&["show", MIRROR][..], "from openCode, unverified"),
         (&["search", "Rufbus"], "mirrored"),
         (&["search", "Rufbus", "--json"], "openCode"),
         (&["compare", MIRROR, "uelzen/kitaplatz"], "openCode"),
@@ -77,10 +77,7 @@ fn mirror_is_marked_and_keeps_its_users() {
     }
 
     let accessible = reader.run_with(&["search", "Rufbus"], &[("ACCESSIBLE", "1")]);
-    assert!(
-        accessible.stdout.contains("copied from openCode"),
-        "{accessible:?}"
-    );
+    assert!(accessible.stdout.contains("unverified"), "{accessible:?}");
 
     let operated = ["--stage", "operation", "--operating-model", "self-hosted"];
     let adopt = ["adopt", MIRROR, "--cost-year", "4800", "--yes"];

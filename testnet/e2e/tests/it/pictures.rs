@@ -46,9 +46,8 @@ fn count_files(node: &Node, folder: &str) -> usize {
     fs::read_dir(folder).map_or(0, Iterator::count)
 }
 
-#[test]
-fn other_nodes_serve_sanitised_pictures() {
-    let mut town = Town::founded(2);
+/// Returns the ports of the staff pages and the public page.
+fn enable_pages(node: &Node) -> (u16, u16) {
     let (staff, public) = (free_port(), free_port());
     for (key, value) in [
         ("assets.steward", "false"),
@@ -59,8 +58,96 @@ fn other_nodes_serve_sanitised_pictures() {
         ("web.legal_notice", "https://www.kreis.example/a"),
         ("web.privacy_statement", "https://www.kreis.example/b"),
     ] {
-        town.nodes[1].run(&["config", "set", key, value]).ok();
+        node.run(&["config", "set", key, value]).ok();
     }
+    (staff, public)
+}
+
+/// Publishes software from 2018 that has `readme` instead of a description.
+fn publish_software(node: &Node, version: &str, readme: &str) {
+    let folder = node.home.join("drafts/kuubu");
+    fs::create_dir_all(folder.join("docs")).unwrap();
+    fs::write(folder.join("README.md"), readme).unwrap();
+    fs::write(folder.join("docs/erste schritte.md"), "Entpacken").unwrap();
+    let draft = format!(
+        r#"kind = "asset"
+title = "kuubu"
+summary = "Portal für das Ehrenamt."
+type = "software"
+licence = "MIT"
+version = "{version}"
+released = 2018-03-04
+searchable = false
+files = [{{ path = "README.md", role = "main" }}, {{ path = "docs", role = "documentation" }}]"#
+    );
+    node.write_draft("kuubu", &draft);
+    node.publish();
+}
+
+#[test]
+fn readme_comes_and_goes_with_the_pictures() {
+    let mut town = Town::founded(2);
+    let (_, own_public) = enable_pages(&town.nodes[0]);
+    let (staff, public) = enable_pages(&town.nodes[1]);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [uelzen, reader] = &town.nodes[..] else {
+        unreachable!()
+    };
+    let readme =
+        "Zwergotter ![x](https://evil.example/a.png) [Hilfe](./docs/erste%20schritte.md#a)";
+    publish_software(uelzen, "1", readme);
+
+    let has_readme = |port| page(port, ENTRY).contains("Zwergotter");
+    wait_for("the README", || has_readme(staff));
+    let text = page(staff, ENTRY);
+    assert!(text.contains(">docs/</a>") && !text.contains("erste schritte"));
+    assert!(!text.contains("evil"));
+    assert_eq!(count_files(reader, "kept"), 0);
+    for path in [ENTRY, "/entries"] {
+        let text = page(staff, &format!("{path}?lang=de"));
+        assert!(text.contains("erschienen am 04.03.2018"), "{text}");
+    }
+
+    wait_for("the publisher's public page", || has_readme(own_public));
+    assert!(!has_readme(public));
+    assert!(!page(public, &format!("{ENTRY}.json")).contains("Zwergotter"));
+
+    let help = format!("{ENTRY}/read/docs/erste%20schritte.md");
+    assert!(
+        text.contains(&format!("<a href=\"{help}\">Hilfe</a>")),
+        "{text}"
+    );
+    assert!(page(staff, &help).contains("Entpacken"));
+
+    uelzen.withdraw("kuubu", "personal-data");
+    wait_for("the erasure", || count_files(reader, "pictures") == 0);
+}
+
+#[test]
+fn stopped_node_shows_a_readme_unless_oversized_or_recalled() {
+    let town = Town::founded(1);
+    let node = &town.nodes[0];
+    let has_readme = || {
+        node.run(&["show", "uelzen/kuubu", "--json"])
+            .stdout
+            .contains("Ottern")
+    };
+    let largest = "Ottern. ".repeat(128 * 1024 / 8);
+
+    publish_software(node, "1", &format!("{largest}!"));
+    assert!(!has_readme());
+    publish_software(node, "2", &largest);
+    assert!(has_readme());
+    node.run(&["recall", "kuubu", "--reason", "Fehler.", "--yes"])
+        .ok();
+    assert!(!has_readme());
+}
+
+#[test]
+fn other_nodes_serve_sanitised_pictures() {
+    let mut town = Town::founded(2);
+    let (staff, public) = enable_pages(&town.nodes[1]);
     town.nodes.iter_mut().for_each(Node::start);
     town.nodes.iter().for_each(Node::wait_ready);
     let [uelzen, reader] = &town.nodes[..] else {

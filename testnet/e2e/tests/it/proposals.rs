@@ -738,6 +738,7 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
         "Satzung oder Regelung",
         "Kommentare in Satzung.md",
         "Suchwörter anzeigen",
+        "keine; andere Kreise müssen",
     ] {
         assert!(preview.contains(text), "{text}: {preview}");
     }
@@ -751,12 +752,26 @@ fn document_is_shared_reused_and_replaced_in_the_browser() {
         !reuse.contains("costs.yearly") && !reuse.contains("name=\"stage\""),
         "{reuse}"
     );
-    publish_form(
+    assert!(reuse.contains("<textarea") && !reuse.contains("class=\"fold\""));
+    let plan = reader.run(&["adopt", "uelzen/satzung", "--dry-run"]).stdout;
+    assert!(plan.contains("not stated"), "{plan}");
+    let preview = publish_form(
         reader,
         2,
         "short",
         &form(r#"{"type":"use","reference":"uelzen/satzung"}"#, "adoption"),
     );
+    let (_, below_title) = preview.split_once("</h1>").unwrap();
+    assert_eq!(below_title.matches("Satzung").count(), 1, "{preview}");
+    assert!(preview.contains("beim Herausgeber erfragen"), "{preview}");
+    let shown = reader
+        .run(&["show", "uelzen/satzung", "--json"])
+        .stdout
+        .replace(' ', "");
+    let adoption = format!("/entries/{}?lang=de", after(&shown, "\"adoption_ref\":\""));
+    for text in [preview, page(&adoption)] {
+        assert!(!text.contains("n Betrieb"), "{text}");
+    }
 
     let blank = expect(
         publisher,

@@ -353,7 +353,7 @@ fn leaving_keeps_the_work_and_destroys_the_keys() {
     let status = celle.run(&["status"]).stdout;
     assert!(status.contains("help key_missing"), "{status}");
     assert!(!status.contains("help stopped"), "{status}");
-    let has_left = || trustee.run(&["show", "celle"]).stdout.contains("Left on");
+    let has_left = || trustee.run(&["show", "celle"]).stdout.contains("! left ");
     assert!(has_left() && crate::retention::has_file(trustee, "1.0.0"));
 
     celle.recover(&[]).ok();

@@ -24,7 +24,7 @@ fn operator_hears_of_interest_and_lists_who_takes_part() {
     assert_eq!(found["data"]["items"][0]["adopters"]["in_use"], 0);
     assert_says(
         &other.run(&["show", "uelzen/raeume"]),
-        &["open to other counties", "Zweckvereinbarung", "2,400"],
+        &["service to join", "Zweckvereinbarung", "2,400"],
     );
 
     other.run(&["adopt", "uelzen/raeume", "--yes"]).ok();

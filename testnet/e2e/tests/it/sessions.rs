@@ -1,6 +1,8 @@
 //! Sessions on the command line, as a user sees them. Each is compared with its file in
 //! `snapshots/`, so a change to a text shows up in review.
 
+mod catalog;
+
 use std::cell::RefCell;
 use std::io::Write;
 
@@ -34,9 +36,13 @@ const LUECHOW: usize = 1;
 
 impl Session {
     fn start(name: &'static str, counties: usize) -> Self {
+        Self::start_at(name, counties, "2026-11-23T13:00:00Z")
+    }
+
+    fn start_at(name: &'static str, counties: usize, now: &str) -> Self {
         let variables = [
             ("KREISNETZ_TEST_SEED", name),
-            ("KREISNETZ_TEST_NOW", "2026-11-23T13:00:00Z"),
+            ("KREISNETZ_TEST_NOW", now),
             ("NO_COLOR", "1"),
         ];
         let mut town = Town::founded_with(counties, &variables);

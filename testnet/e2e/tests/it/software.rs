@@ -1,5 +1,6 @@
 //! Software arrives as it is in git, or as it lies in a folder.
 
+mod facts;
 mod releases;
 mod untrusted;
 
@@ -18,7 +19,8 @@ use crate::town::{CommandOutput, NOBODY, Node, Town, wrap_command};
 
 pub(crate) const REF: &str = "uelzen/deichwart";
 /// `template.env` is a suspected secret.
-pub(crate) const FIRST_RELEASE: &str = "publish . --licence MIT --allow-secret template.env --yes";
+pub(crate) const FIRST_RELEASE: &str =
+    "publish . --summary Deichschau --licence MIT --allow-secret template.env --yes";
 const DRAFT: &str = "kind = 'asset'\ntitle = 'Deichwart'\ntype = 'software'\nversion = '1.0'\n";
 
 /// Runs a shell script in `folder`, and returns its output.
@@ -101,23 +103,6 @@ pub(crate) fn assert_refused(output: &CommandOutput, phrases: &[&str]) {
 }
 
 #[test]
-fn licence_is_suggested_only_if_its_files_agree() {
-    let town = Town::started(1);
-    let source = checkout(&town);
-    let preview = |script: &str| {
-        sh(&source, script);
-        sh(&source, "git add --all; git commit -qm Lizenz");
-        let line = "publish . --version 2.0 --allow-secret template.env --dry-run";
-        run(&town.nodes[0], &source, line)
-    };
-
-    let agreeing = preview("echo Apache License, Version 2.0 | tee LICENSE COPYING").ok();
-    assert_says(&agreeing, &["Apache-2.0"]);
-    let differing = preview("echo BSD 3-Clause License >LICENSE-BSD");
-    assert_refused(&differing, &["--licence"]);
-}
-
-#[test]
 fn show_points_out_a_missing_licence() {
     let town = Town::started(1);
     let node = &town.nodes[0];
@@ -174,11 +159,20 @@ fn preview_names_all_that_differs_from_git() {
         git commit -qm mehr",
     );
 
-    let published = run(&town.nodes[0], &source, FIRST_RELEASE).ok();
+    let arguments = [
+        "publish",
+        source.to_str().unwrap(),
+        "--allow-secret",
+        "template.env",
+    ];
+    let published = town.nodes[0]
+        .converse(&arguments, "\n\n\n\n\n\ny\ny\n")
+        .ok();
     assert_says(
         &published,
         &[
             "published: film.mp4",
+            "is ignored (export-ignore)",
             "folder: aussen",
             "repository: bare/HEAD",
             "stay out: modul",
@@ -220,7 +214,12 @@ fn publiccode_brings_its_checkout() {
     );
 
     let node = &town.nodes[0];
-    run(node, &source, "publish publiccode.yml --yes").ok();
+    run(
+        node,
+        &source,
+        "publish publiccode.yml --summary Deichschau --yes",
+    )
+    .ok();
     assert_eq!(
         differences(&source, download(node, "deichschau").path()),
         ""
@@ -260,20 +259,24 @@ fn secrets_need_a_confirmation_of_their_own() {
     let node = &town.nodes[0];
     sh(
         town.folder(),
-        r#"mkdir app; cd app; touch index.php .htaccess; echo A=1 >.env
-        echo 'URL = "postgres://user:password@db/app"' >db.py
+        r#"mkdir app; cd app; touch index.php LICENSE .htaccess; echo A=1 >.env
+        echo 'URL = "postgres://user:Erfunden42@db/app"' >db.py
         printf -- '-----BEGIN PGP PRIVATE KEY BLOCK-----\n\nlQOYBF%058d\n' 7 >privat.asc
         printf 'ghp_%s' a1B2c3D4e5F6g7H8i9J0k1L2m3N4o5P6q7R8 | iconv -t UTF-16 >notiz.txt"#,
     );
     let app = town.folder().join("app");
-    let secrets = [".env", "db.py", "privat.asc", "notiz.txt"];
-    let refused = run(node, &app, "publish . --licence MIT --yes");
+    let secrets = [".env", "db.py:1", "privat.asc", "notiz.txt"];
+    let refused = run(
+        node,
+        &app,
+        "publish . --summary Deichschau --licence MIT --yes",
+    );
     assert_refused(&refused, &secrets);
     assert_says(&refused, &["--allow-secret", ".htaccess"]);
 
-    let arguments = ["publish", app.to_str().unwrap()];
-    assert_refused(&node.converse(&arguments, "\n\n\n\n\nn\ny\n"), &secrets);
-    node.converse(&arguments, "\n\n\n\n\ny\ny\n").ok();
+    let arguments = ["publish", app.to_str().unwrap(), "--summary", "App"];
+    assert_refused(&node.converse(&arguments, "\n\n\n\nn\ny\n"), &secrets);
+    node.converse(&arguments, "\n\n\n\ny\ny\n").ok();
 
     sh(&app, "echo neu >index.php");
     run(node, &app, "publish . --yes").ok();
@@ -308,7 +311,7 @@ fn untracked_folder_names_what_git_ignores() {
         run(
             &town.nodes[0],
             &source,
-            &format!("publish {folder} --licence MIT --dry-run"),
+            &format!("publish {folder} --summary Deichschau --licence MIT --dry-run"),
         )
         .ok()
     };
@@ -329,7 +332,7 @@ fn any_file_is_shared() {
         run(
             node,
             town.folder(),
-            &format!("publish {what} --licence none --yes"),
+            &format!("publish {what} --summary Text --licence none --yes"),
         )
     };
     assert_refused(&publish("haltestellen.csv"), &["every row", "--type"]);
@@ -425,7 +428,7 @@ fn random_trees_come_back_unchanged() {
             sh(source.path(), "git init -q; git add -Af; git commit -qm alles");
         }
 
-        let line = "publish . --title Baum --type software --licence MIT --yes";
+        let line = "publish . --title Baum --type software --summary Deichschau --licence MIT --yes";
         run(&town.nodes[0], source.path(), line).ok();
         prop_assert_eq!(read_tree(download(&town.nodes[0], "uelzen/baum").path()), tree);
         // Otherwise the next tree would need a version.

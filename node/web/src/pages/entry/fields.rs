@@ -40,6 +40,9 @@ impl Fields {
         for name in ["deadline", "amount", "recommendation"] {
             body.remove(name);
         }
+        if !entry.is_outside() {
+            body.remove("released");
+        }
 
         let body_facts = fields::all(language, &entry.kind, &body);
         let (aside_facts, mut main_facts) = if entry.is_adoptable() {

@@ -48,7 +48,7 @@ impl Usage {
             }
             rows.push(row);
         }
-        for user in data.all_adopters().filter(|user| !user.stage.is_in_use()) {
+        for user in data.all_adopters().filter(|user| !user.stage.is_acquired()) {
             rows.push(Row::new(ui, user, UserRow::without_price(ui, user)));
         }
 

@@ -8,6 +8,9 @@ use kreisnetz_wording::text::{capitalize, line};
 use crate::links::Link;
 use crate::ui::Ui;
 
+/// Number of groups that are shown at once. The others are folded.
+pub(super) const GROUPS_OPEN: usize = 3;
+
 /// Number of values shown while a facet is collapsed.
 const VALUES_SHOWN: usize = 6;
 

@@ -43,8 +43,9 @@ fn another_county_finds_a_word_of_the_current_edition() {
     reader.wait_hits("Zwergottern", &["uelzen/regeln"]);
     assert_says(
         &reader.converse(&["search", "Zwergottern", "--lang", "de"], ""),
-        &["im Dokument: Zwergotter", "TXT"],
+        &["im Dokument: Zwergotter"],
     );
+    assert_says(&reader.run(&["show", "uelzen/regeln"]), &["regeln.txt"]);
 
     publish(
         publisher,
@@ -78,17 +79,24 @@ fn mentions_come_after_all_entries_on_the_subject() {
 }
 
 #[test]
-fn text_suggests_type_summary_and_description() {
+fn text_suggests_type_and_description_but_no_summary() {
     let town = Town::started(1);
-    publish(&town.nodes[0], &write(&town, "anlage.md", STATUTE), &[]);
-    let shown = show(&town.nodes[0], "anlage");
-    assert_eq!(shown["type"], "statute");
+    let node = &town.nodes[0];
+    publish(node, &write(&town, "ungefragt.md", STATUTE), &[]);
+    let text = node.text_of("ungefragt");
     assert!(
-        shown["summary"]
-            .as_str()
-            .unwrap()
-            .starts_with("Satzung Der Kreistag")
+        !text.contains("summary") && !text.contains("description"),
+        "{text}"
     );
+
+    node.converse(
+        &["publish", &write(&town, "anlage.md", STATUTE)],
+        "\n\n\n\n\n\n\ny\n",
+    )
+    .ok();
+    let shown = show(node, "anlage");
+    assert_eq!(shown["type"], "statute");
+    assert!(shown["summary"].is_null());
     assert_eq!(
         shown["description"],
         "Aus dem Inhalt:\n\n- Satzung\n- Gebühren"
@@ -120,6 +128,8 @@ fn preview_names_what_a_file_hides() {
     for (name, warning) in [
         ("tracked-deletion.docx", "tracked changes"),
         ("hidden-sheet.xlsx", "hidden sheets"),
+        ("hidden-column.xlsx", "hidden rows or columns"),
+        ("filled-form.pdf", "filled-in form fields"),
         ("black-box.pdf", "becomes searchable"),
         ("password.pdf", "nobody can open"),
     ] {
@@ -136,6 +146,32 @@ fn preview_names_what_a_file_hides() {
             .to_string()
             .contains("Wiebke")
     );
+}
+
+#[test]
+fn unusual_fonts_and_smartart_give_their_words() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    for (slug, extension, expected) in [
+        ("notdef", "pdf", "Bekanntmachung Rufbus"),
+        ("odd-cmap", "pdf", "Hundesteuer Kreisgebiet"),
+        ("smartart", "docx", "Deichschau Konzept"),
+    ] {
+        publish(node, &case(&format!("{slug}.{extension}")), &[]);
+        assert_eq!(words(node, slug), expected);
+    }
+}
+
+#[test]
+fn large_drawing_costs_neither_words_nor_warnings() {
+    // Only the real program limits the memory for reading.
+    let town = Town::spawned(1);
+    let node = &town.nodes[0];
+    assert_says(
+        &publish(node, &case("large-drawing.pdf"), &[]),
+        &["comments in"],
+    );
+    assert_eq!(words(node, "large-drawing"), "Radverkehrskonzept");
 }
 
 #[test]
@@ -180,7 +216,7 @@ fn software_is_found_by_its_readme() {
     run(
         &town.nodes[0],
         town.folder(),
-        "publish app --type software --licence MIT --yes",
+        "publish app --type software --summary Deichschau --licence MIT --yes",
     )
     .ok();
     assert_eq!(words(&town.nodes[0], "uelzen/app"), "Zwergotter Zweck App");
@@ -224,7 +260,7 @@ fn removed_name_that_stays_in_the_summary_is_pointed_out() {
     publish(
         &town.nodes[0],
         &write(&town, "vermerk.txt", "Vermerk von Quirlbeck"),
-        &[],
+        &["--summary", "Vermerk von Quirlbeck"],
     );
     let redacted = publish(&town.nodes[0], &write(&town, "vermerk.txt", "Vermerk"), &[]);
     assert_says(&redacted, &["earlier edition: Quirlbeck"]);

@@ -79,7 +79,9 @@ fn assert_needs_consent(node: &Node) {
         "download uelzen/kuubu@1.0 --to kopie --despite-recall",
     )
     .ok();
-    assert!(!forced.stdout.contains("verified"), "{forced:?}");
+    for promise in ["verified", "signed by"] {
+        assert!(!forced.stdout.contains(promise), "{forced:?}");
+    }
     assert_eq!(
         fs::read(node.home.with_file_name("kopie/data.txt")).unwrap(),
         b"1.0"
@@ -227,7 +229,9 @@ fn restored_copy_is_not_called_verified() {
     restore_from_backup(user);
 
     let saved = run_line(user, "download uelzen/kuubu@1.0").ok();
-    assert!(!saved.stdout.contains("verified"), "{saved:?}");
+    for promise in ["verified", "signed by"] {
+        assert!(!saved.stdout.contains(promise), "{saved:?}");
+    }
     assert_says(&saved, &["could not be compared"]);
 }
 
@@ -265,7 +269,10 @@ fn warning_outlasts_a_withdrawn_recall() {
     assert_needs_consent(user);
 
     data(user, "resolve uelzen/kuubu --keep");
-    assert_says(&run_line(user, "download uelzen/kuubu").ok(), &["verified"]);
+    assert_says(
+        &run_line(user, "download uelzen/kuubu").ok(),
+        &["✓", "signed by"],
+    );
 }
 
 #[test]

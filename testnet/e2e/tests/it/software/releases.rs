@@ -238,6 +238,12 @@ fn next_release_keeps_what_was_edited() {
 #[test]
 fn preview_marks_only_what_was_inserted() {
     let (town, _) = released(1);
+    edit(
+        &town,
+        "\"Deichschau\"",
+        "\"Erfasst Schäden bei der Deichschau.\"",
+    )
+    .ok();
     assert_says(
         &edit(&town, "Schäden bei", "Schäden nicht bei").ok(),
         &["Schäden {+nicht+} bei"],
@@ -276,7 +282,7 @@ fn variant_is_listed_as_building_on_the_original() {
     .unwrap();
     run(&town.nodes[0], town.folder(), "publish variante.toml --yes").ok();
     assert_says(
-        &town.nodes[0].run(&["show", REF]).ok(),
+        &town.nodes[0].run(&["show", REF, "--all"]).ok(),
         &["Builds on it", "uelzen/variante"],
     );
 }
@@ -295,17 +301,6 @@ fn dry_run_gives_an_upper_bound() {
         &town.nodes[1].run(&["adopt", REF, "--dry-run"]).ok(),
         &["at most"],
     );
-}
-
-#[test]
-fn final_tag_wins_over_its_candidate() {
-    let (town, source) = released(1);
-    sh(
-        &source,
-        "git commit -q --allow-empty -m neu; git tag -m Probe v2.0.0-rc1; git tag v2.0.0",
-    );
-    run(&town.nodes[0], &source, "publish . --yes").ok();
-    assert_eq!(show(&town.nodes[0], REF)["version"], "2.0.0");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::*;
 
-const PREVIEW: &str = "publish . --type software --licence MIT --dry-run";
+const PREVIEW: &str = "publish . --type software --summary Deichschau --licence MIT --dry-run";
 /// Has git pass `README.md` through the spy, by a setting in an included file.
 const FILTER: &str = "git config -f .git/more filter.f.clean $SPY; git config include.path more
     echo '* filter=f' >.git/info/attributes; touch -d yesterday README.md";
@@ -52,7 +52,7 @@ fn filters_and_hooks_do_not_run() {
 fn signature_checker_does_not_run() {
     let script = r"git cat-file commit HEAD |
             sed '/^committer/a gpgsig -----BEGIN PGP SIGNATURE-----\n -----END PGP SIGNATURE-----' >../signed
-        git update-ref HEAD $(git hash-object -wt commit ../signed); git tag v2.0; git tag v2.1
+        git update-ref HEAD $(git hash-object -wt commit ../signed); git tag probe; git tag v2.1
         git config gpg.program $SPY; git config log.showSignature true; git config tag.sort signature";
     assert_says(&publish_after(script, PREVIEW).ok(), &["2.1"]);
 }
@@ -93,13 +93,14 @@ fn links_suggest_nothing() {
         let script = format!(
             "rm -rf .git local.py; echo '{text}' >../privat; ln -s ../privat mitte; ln -sf mitte {name}"
         );
-        let line = if name == "LICENSE" {
-            "publish . --dry-run"
-        } else {
-            PREVIEW
-        };
-        let preview = publish_after(&script, line).stdout;
-        if preview.contains("vertraulich") || preview.contains("Apache") {
+        let town = Town::started(1);
+        let source = checkout(&town);
+        sh(&source, &script);
+        // Guesses show only in the questions.
+        let arguments = ["publish", source.to_str().unwrap()];
+        let asked = town.nodes[0].converse(&arguments, "\nText\n\n\n").stderr;
+        assert!(asked.contains("What may others do"), "{asked}");
+        if asked.contains("vertraulich") || asked.contains("1  Apache") {
             revealed.push(name);
         }
     }

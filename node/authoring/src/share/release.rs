@@ -1,0 +1,143 @@
+//! Finds the version in a tag, and the notes for a version in a changelog.
+
+use std::ops::Range;
+
+use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
+
+use super::fields::is_fit;
+
+const CHANGELOG_NAMES: [&str; 8] = [
+    "changelog",
+    "changes",
+    "history",
+    "news",
+    "releases",
+    "release_notes",
+    "änderungen",
+    "aenderungen",
+];
+
+/// Returns the `1.2` of `v1.2`, and for the folder `app` also that of `app/1.2`, `app@1.2` or `app-v1.2`.
+pub(super) fn version_of_tag<'a>(tag: &'a str, folder: &str) -> Option<&'a str> {
+    let after_name = tag.match_indices(['/', '@', '-', '_']).find_map(|(at, _)| {
+        let name = tag[..at].rsplit('/').next()?;
+        name.eq_ignore_ascii_case(folder).then(|| &tag[at + 1..])
+    });
+    after_name
+        .and_then(bare_version)
+        .or_else(|| bare_version(tag))
+}
+
+fn bare_version(word: &str) -> Option<&str> {
+    let version = word.trim_start_matches(['v', 'V']).trim_start_matches('.');
+    let is_number = |part: &str| part.parse::<u64>().is_ok();
+    // `2026-06` is a version, but `2026-umzug` is not.
+    let is_numbered = match version.split_once('.') {
+        Some((major, _)) => is_number(major),
+        None => version.split('-').all(is_number),
+    };
+    (is_numbered && is_fit("version", version)).then_some(version)
+}
+
+/// Whether a file `name` in lower case is that of a changelog.
+pub(super) fn is_changelog(name: &str) -> bool {
+    let (stem, extension) = name.split_once('.').unwrap_or((name, "txt"));
+    CHANGELOG_NAMES.contains(&stem) && ["md", "markdown", "rst", "txt"].contains(&extension)
+}
+
+struct Heading {
+    level: HeadingLevel,
+    range: Range<usize>,
+    text: String,
+}
+
+impl Heading {
+    /// Returns the version that the heading announces. A date may stand on either side of it.
+    fn version(&self) -> Option<&str> {
+        let words: Vec<&str> = self
+            .text
+            .split(|c: char| !c.is_alphanumeric() && !".-+".contains(c))
+            .collect();
+        let is_preliminary = words.iter().any(|word| {
+            let stem = word
+                .trim_end_matches(|c: char| !c.is_alphabetic())
+                .to_lowercase();
+            ["alpha", "beta", "rc", "since", "seit", "from", "von"].contains(&stem.as_str())
+        });
+        if is_preliminary {
+            return None;
+        }
+        let versions = words.into_iter().filter_map(bare_version);
+        versions.min_by_key(|version| !version.contains('.'))
+    }
+}
+
+fn headings(text: &str) -> Vec<Heading> {
+    let mut headings = Vec::new();
+    let mut words = String::new();
+    for (event, range) in Parser::new(text).into_offset_iter() {
+        match event {
+            Event::Start(Tag::Heading { .. }) => words.clear(),
+            Event::Text(text) | Event::Code(text) => words += &text,
+            Event::End(TagEnd::Heading(level)) => headings.push(Heading {
+                level,
+                range,
+                text: std::mem::take(&mut words),
+            }),
+            _ => {}
+        }
+    }
+    headings
+}
+
+/// Returns the section of `changelog` for exactly this `version`.
+pub(super) fn notes(changelog: &str, version: &str) -> Option<String> {
+    let version = bare_version(version)?;
+    let mut headings = headings(changelog).into_iter();
+    let own = headings.find(|heading| heading.version() == Some(version))?;
+    // Generators give a patch release a smaller heading, which can be as small as those inside it.
+    let next = headings.find(|heading| {
+        heading.level <= own.level.min(HeadingLevel::H2)
+            || heading.version().is_some_and(|other| other.contains('.'))
+    });
+    let end = next.map_or(changelog.len(), |next| next.range.start);
+
+    // The link targets of all versions follow the oldest section.
+    let lines: Vec<&str> = changelog
+        .get(own.range.end..end)?
+        .lines()
+        .filter(|line| !(line.starts_with('[') && line.contains("]: ")))
+        .collect();
+    Some(lines.join("\n").trim().to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tag_is_a_bare_version_or_names_the_folder() {
+        for prefix in ["", "v", "my-app@", "My-App-v", "apps/my-app/"] {
+            let tag = format!("{prefix}1.2-rc.1");
+            assert_eq!(version_of_tag(&tag, "my-app"), Some("1.2-rc.1"));
+        }
+        for tag in [
+            "vor-umzug-2026",
+            "2026-umzug",
+            "karte/7.0",
+            "app-web-1.0",
+            "my-app-1.0",
+        ] {
+            assert_eq!(version_of_tag(tag, "app"), None, "{tag}");
+        }
+    }
+
+    #[test]
+    fn notes_are_those_of_exactly_this_version() {
+        let changelog = "## Unreleased (since 1.2)\na\n## 1.2.1\nb\n## [1.2] - 2026-01-31\n\
+            ### Neu\nc\n### 1.2-rc1\nd\n\n2025-01-31: v1.0\n---\ne\n\n[1.2]: https://a.example";
+        assert_eq!(notes(changelog, "1.2").unwrap(), "### Neu\nc");
+        assert_eq!(notes(changelog, "1.0").unwrap(), "e");
+        assert_eq!(notes(changelog, "1"), None);
+    }
+}

@@ -1,0 +1,68 @@
+//! The README of software that has no description.
+//!
+//! A README can name persons, so it is never copied into the catalog. It is read from the entry's
+//! files, or from the copy that a node with pages keeps beside the pictures.
+
+use kreisnetz_api::Readme;
+use kreisnetz_blobs::{accept_manifest, read_complete, read_record};
+use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest, ManifestFile};
+use kreisnetz_entries::{encoding, readme};
+use kreisnetz_home::read_file;
+use kreisnetz_identity::Digest;
+use kreisnetz_replica::derived::Subject;
+
+use super::gate::PermittedAsset;
+use super::pictures::{MANIFEST_FILE, PictureSource, README_FILE};
+use crate::QueryView;
+
+impl QueryView {
+    /// Returns the README of the current release `asset`, if it is to be shown and is stored here.
+    pub(crate) fn readme(&self, asset: &PermittedAsset) -> Option<Readme> {
+        let source = self.picture_source(&asset.subject).ok()??;
+        if !source.shows_readme || asset.files.as_ref() != Some(&source.files) {
+            return None;
+        }
+        self.kept_readme(&source)
+            .or_else(|| self.prefetched_readme(&source))
+    }
+
+    fn kept_readme(&self, source: &PictureSource) -> Option<Readme> {
+        let (kept, manifest) = read_record(&self.blobs, &source.files.id()).ok()??;
+        let file = readme::shown(&manifest)?;
+        // Otherwise an entry could show another entry's file just by naming its checksum.
+        if !kept.holds(&file.into()) {
+            return None;
+        }
+        let bytes = read_complete(&self.blobs, file).ok()??;
+        Some(decode(file, &bytes))
+    }
+
+    fn prefetched_readme(&self, source: &PictureSource) -> Option<Readme> {
+        let path = self.picture_folder(source).join(README_FILE);
+        let bytes = read_file(&path, readme::BYTES_MAX).ok()?;
+        let manifest = self.prefetched_manifest(&source.files.subject)?;
+        let file = readme::shown(&manifest)?;
+        if Digest::of(&bytes).as_bytes() != file.sha256() {
+            return None;
+        }
+        Some(decode(file, &bytes))
+    }
+
+    /// Returns the list of files that was fetched with the README.
+    pub(super) fn prefetched_manifest(&self, subject: &Subject) -> Option<Manifest> {
+        let source = self.picture_source(subject).ok()??;
+        let path = self.picture_folder(&source).join(MANIFEST_FILE);
+        let bytes = read_file(&path, MANIFEST_BYTES_MAX as u64).ok()?;
+        accept_manifest(&bytes, &source.files.summary).ok()
+    }
+}
+
+fn decode(file: &ManifestFile, bytes: &[u8]) -> Readme {
+    // One damaged character must not hide the whole text.
+    let text =
+        encoding::decode(bytes).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
+    Readme {
+        path: file.path().as_str().into(),
+        text: text.into(),
+    }
+}

@@ -1,0 +1,85 @@
+//! The open questions, and the one message for those that concern no task of this county.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use kreisnetz_api::failure::Failure;
+use kreisnetz_api::{InboxItem, InboxKind, args, moment_of};
+use kreisnetz_entries::vocabulary::State;
+use kreisnetz_identity::Timestamp;
+use kreisnetz_replica::derived::{Key, Row};
+
+use crate::QueryView;
+use crate::solutions::fair_share::Shares;
+use crate::solutions::item::text_language;
+
+/// How long a question stays in the shared message.
+const RECENT_SECONDS: u64 = 30 * 24 * 60 * 60;
+/// Maximum number of one county's questions in the message. Each is remembered once it is read.
+const SHARE_MAX: usize = 20;
+/// Maximum number of questions whose titles the message has.
+const NAMED_MAX: usize = 5;
+
+impl QueryView {
+    /// Returns the questions that are neither closed nor past their deadline, newest first.
+    pub(crate) fn open_questions(&self) -> Vec<&Row> {
+        let today = self.today();
+        let mut rows: Vec<&Row> = self
+            .solutions()
+            .rows_with(&Key::Question)
+            .filter(|row| row.state == Some(State::Open))
+            .filter(|row| row.expires.is_none_or(|last| last >= today))
+            .collect();
+        rows.sort_by_cached_key(|row| Reverse((self.asked_at(row), row.rev)));
+        rows
+    }
+
+    /// Returns the message about the others' recent questions. It leaves out those for our `tasks`,
+    /// which get a message each.
+    pub(crate) fn questions_message(
+        &self,
+        tasks: &BTreeMap<&'static str, String>,
+        lang: &str,
+    ) -> Result<Option<InboxItem>, Failure> {
+        let mut rows = self.open_questions();
+        rows.retain(|row| {
+            let is_recent = self
+                .asked_at(row)
+                .is_some_and(|at| self.now.since(at) <= RECENT_SECONDS);
+            let has_our_task = row.tasks.iter().any(|task| tasks.contains_key(task.id()));
+            is_recent && !has_our_task && *row.publisher() != self.membership.own
+        });
+        let mut shares = Shares::new(SHARE_MAX);
+        rows.retain(|row| self.voice_of(row).is_some_and(|voice| shares.take(voice)));
+        let rows: Vec<&Row> = self.in_turns(rows).collect();
+        let Some(newest) = rows.first() else {
+            return Ok(None);
+        };
+
+        let mut named = Vec::new();
+        for row in rows.iter().take(NAMED_MAX) {
+            if let Some(found) = self.live_entry(&row.subject)? {
+                let title = self.title(&found, lang);
+                named.push(format!("{} ({})", title.as_untrusted(), found.known.name()));
+            }
+        }
+        if rows.len() > NAMED_MAX {
+            named.push("…".to_owned());
+        }
+
+        let title = text_language(lang).text("inbox-questions", &args!["count" => rows.len()]);
+        let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
+        Ok(Some(InboxItem {
+            reference: self.reference_of(newest),
+            title: Some(title.into()),
+            text: Some(named.join("; ").into()),
+            questions: rows.iter().map(|row| self.reference_of(row)).collect(),
+            next: "kreisnetz list request --where state=open --sort fresh".to_owned(),
+            ..self.message(InboxKind::Questions, "", None, at, "")
+        }))
+    }
+
+    fn asked_at(&self, row: &Row) -> Option<Timestamp> {
+        Some(self.derived.publisher(row.publisher())?.row_updated_at(row))
+    }
+}

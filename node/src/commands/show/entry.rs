@@ -1,0 +1,165 @@
+//! The view of an entry, which is the same for every kind.
+
+use std::collections::BTreeSet;
+
+use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::{Admission, Freshness, Related, ReportInfo, ShowData};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::task;
+use kreisnetz_entries::vocabulary::{RECOMMENDATION, State};
+use kreisnetz_wording::text::{join_nonempty, line};
+use kreisnetz_wording::{self as wording, entry, findings, labels, view};
+
+use super::{readme, users};
+use crate::render::layout::{Fact, command, facts, hanging, prose, sources};
+use crate::render::page::{self, Page, Row, Window};
+use crate::render::screen::{Mark, Screen};
+use crate::shell::shell_quote;
+
+/// Renders an entry. `all` appends the other fields, each user's details and the signature.
+pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Page {
+    let language = screen.language;
+    let mut text = heading(data, screen) + &introduction(data, screen);
+
+    let mut listed = view::facts(language, data, all);
+    if all {
+        listed.extend(entry::signature(language, data));
+    }
+    text += &render_facts(screen, &listed);
+
+    let rows = rows(language, data, all);
+    let total = rows.len();
+    let rows = window.select(rows);
+    let count = match total {
+        0 if !is_question(data) => String::new(),
+        _ if rows.len() < total => window.count(screen, rows.len(), total as u64),
+        _ if is_question(data) => language.text("view-answers", &args!["count" => total]),
+        _ => language.text("view-reports", &args!["count" => total]),
+    };
+
+    let mut page = Page::new(screen, text, rows);
+    if all {
+        for adopter in data.all_adopters() {
+            page.text += &users::section(screen, adopter);
+        }
+        if !data.similar_list.is_empty() {
+            page.text += &sources(screen);
+        }
+    }
+    page.with_footer(count, next_step(language, data))
+}
+
+/// Renders the entry's title, its byline and its warnings.
+pub(super) fn heading(data: &ShowData, screen: &Screen) -> String {
+    let language = screen.language;
+    let version = data.entry.version.as_ref().map(line);
+    let title = join_nonempty([Some(line(&data.entry.title)), version], " ");
+    let mut text = page::heading(screen, &title, view::byline(language, &data.entry));
+
+    for warning in entry::warnings(language, data) {
+        text += &hanging(screen, &screen.mark(Mark::Warning), 2, &warning, None);
+    }
+    let warned: BTreeSet<_> = data.unresolved.iter().map(|item| &item.reference).collect();
+    for reference in warned {
+        let steps = command(screen, "recall-steps", &args!["ref" => reference]);
+        text += &textwrap::indent(&steps, "  ");
+    }
+    text
+}
+
+/// Renders the summary, and the description or else the README.
+fn introduction(data: &ShowData, screen: &Screen) -> String {
+    let summary = data.entry.summary.as_ref().map(line).unwrap_or_default();
+    let description = match &data.description {
+        // Some descriptions begin with the summary.
+        Some(text) if line(text).starts_with(&summary) => {
+            return prose(screen, text.as_untrusted());
+        }
+        Some(text) => prose(screen, text.as_untrusted()),
+        None => readme::excerpt(data, screen),
+    };
+    join_nonempty([prose(screen, &summary), description], "\n")
+}
+
+pub(super) fn render_facts(screen: &Screen, items: &[wording::Fact]) -> String {
+    let mut lines = Vec::new();
+    for group in items.chunk_by(|a, b| a.name == b.name && !screen.accessible) {
+        for (index, fact) in group.iter().enumerate() {
+            let label = if index == 0 { fact.name.as_str() } else { "" };
+            let text = join_nonempty([fact.see.clone(), Some(fact.text.clone())], ": ");
+            lines.push(Fact::with_label(label, text));
+        }
+    }
+    facts(screen, &lines)
+}
+
+fn is_question(data: &ShowData) -> bool {
+    data.entry.kind == Kind::Request.name()
+}
+
+fn rows(language: Language, data: &ShowData, all: bool) -> Vec<Row> {
+    let mut rows = Vec::new();
+    if is_question(data) {
+        let answers = data.related_list.iter();
+        rows.extend(answers.map(|answer| answer_row(language, answer)));
+    }
+    let (first, further) = data.findings();
+    let reports = first.into_iter().chain(further);
+    rows.extend(reports.map(|report| report_row(language, report, all)));
+    rows
+}
+
+fn answer_row(language: Language, answer: &Related) -> Row {
+    Row {
+        reference: answer.reference.clone(),
+        title: line(&answer.title),
+        sort: language.text("row-answer", &args!["files" => answer.files]),
+        texts: answer.text.iter().map(line).collect(),
+        details: vec![answer.reference.clone()],
+        ..Row::default()
+    }
+}
+
+fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
+    let mut texts: Vec<_> = report.text.iter().map(line).collect();
+    if all {
+        texts.extend(findings::scope(language, report, usize::MAX));
+    }
+    texts.extend(findings::omitted(language, report));
+
+    let mut details = vec![report.reference.clone()];
+    if let Some(value) = &report.recommendation {
+        details.push(labels::inline(&RECOMMENDATION, language, value));
+    }
+    Row {
+        reference: report.reference.clone(),
+        title: line(&report.title),
+        sort: findings::origin(language, report),
+        texts,
+        details,
+        ..Row::default()
+    }
+}
+
+/// Returns the command that a reader most likely wants next.
+fn next_step(language: Language, data: &ShowData) -> String {
+    let entry = &data.entry;
+    let step = |key, name: &str| language.text(key, &args!["ref" => shell_quote(name)]);
+    let mut users = data.adopters_list.iter();
+    let is_adopted = users.any(|user| user.publisher.admission == Admission::Own);
+    let is_available = !entry.recalled && entry.freshness != Freshness::Withdrawn;
+
+    if is_question(data) && entry.state == Some(State::Open) && !entry.is_own() {
+        step("next-answer", &entry.reference)
+    } else if entry.is_joinable() && entry.is_offered() && !is_adopted {
+        step("next-join", &entry.reference)
+    } else if entry.files.is_some() && is_available {
+        step("next-download", &entry.reference)
+    } else if entry.is_outside() && entry.is_offered() && !entry.is_document() && !is_adopted {
+        step("download-next", &entry.reference)
+    } else if let Some(task) = entry.tasks.iter().find_map(|id| task::by_id(id)) {
+        step("next-similar", task.id())
+    } else {
+        step("next-publisher", &format!("{}/", entry.publisher.slug))
+    }
+}

@@ -1,0 +1,298 @@
+//! The type, the byline and the facts of an entry on the terminal.
+
+use kreisnetz_api::i18n::{Language, args, size, utc_day};
+use kreisnetz_api::{Adopter, Entry, ShowData, UntrustedText, terminal};
+use kreisnetz_entries::kind::Kind;
+use kreisnetz_entries::schema;
+use kreisnetz_entries::vocabulary::State;
+use serde_json::{Map, Value};
+
+use super::text::{join_nonempty, line};
+use super::{Fact, adopters, costs, entry, fields, labels, related, solution, sourcing};
+
+/// Maximum number of users or related entries in a fact. `--all` has the others.
+const LISTED_MAX: usize = 6;
+
+/// Returns the type of an entry, such as "software, link only".
+pub fn sort(language: Language, entry: &Entry) -> String {
+    let name = if entry.is_joinable() {
+        language.say("row-joinable")
+    } else if entry.kind == Kind::Request.name() {
+        language.say("inbox-what-request")
+    } else {
+        labels::sort(language, entry)
+    };
+    if entry.kind == Kind::Asset.name() && entry.files.is_none() {
+        return language.text("row-link-only", &args!["type" => name]);
+    }
+    name
+}
+
+/// Returns the reference, the type, the maker and the date.
+pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
+    let state = match entry.state {
+        Some(State::Operation) => None,
+        _ => entry::state(language, entry),
+    };
+
+    let mut maker = entry.maker().map(line).unwrap_or_default();
+    if schema::by_name(&entry.kind).is_some_and(|schema| schema.third_party) {
+        maker = language.text("view-listed-by", &args!["name" => maker]);
+    }
+
+    let updated = utc_day(language, entry.updated);
+    let date = match labels::released(language, entry) {
+        Some(released) => released,
+        // A bare date would pass for the age of a document.
+        None if entry.kind == Kind::Asset.name() || entry.is_outside() => {
+            language.text("view-listed", &args!["day" => updated])
+        }
+        None => updated,
+    };
+
+    let sort = join_nonempty([Some(sort(language, entry)), state], ", ");
+    vec![terminal::line(&entry.reference), sort, maker, date]
+}
+
+/// Returns the known facts, in the same order for every entry. `all` appends the other fields.
+pub fn facts(language: Language, data: &ShowData, all: bool) -> Vec<Fact> {
+    let mut view = View {
+        language,
+        data,
+        body: fields::body(data),
+        link: String::new(),
+    };
+    let mut facts = view.main_facts();
+    if all {
+        facts.extend(view.other_facts());
+    }
+    facts.retain(|fact| !fact.text.is_empty());
+    facts
+}
+
+struct View<'a> {
+    language: Language,
+    data: &'a ShowData,
+    /// The fields that no fact has shown yet.
+    body: Map<String, Value>,
+    /// The address under "Link".
+    link: String,
+}
+
+impl View<'_> {
+    fn main_facts(&mut self) -> Vec<Fact> {
+        let language = self.language;
+        let data = self.data;
+        let entry = &data.entry;
+        let fact = |key, text| Fact::new(language, key, text);
+
+        self.link = self.main_link();
+        let prices = costs::in_view(language, &data.costs, &entry.publisher.name);
+        let mut facts = vec![
+            fact("view-link", self.link.clone()),
+            fact("view-price", prices.join("; ")),
+            fact("view-terms", self.take("conditions")),
+        ];
+
+        let deadline = self.take("deadline") + &self.take("valid_until");
+        let tasks = terminal::line(&entry.tasks.join(", "));
+        let contact = data.contact.as_ref().map(labels::format_contact);
+        let rest = [
+            fact("view-needs", self.take("requirements")),
+            fact("label-licence", self.licence()),
+            fact("view-upkeep", self.upkeep()),
+            fact("label-privacy", self.privacy()),
+            fact("view-used-by", self.users()),
+            fact("view-uses", self.take("uses")),
+            fact("view-related", self.related()),
+            fact("view-deadline", deadline),
+            fact("heading-task", tasks),
+            fact("show-files", self.files()),
+            fact("label-source", self.source()),
+            fact("heading-contact", contact.unwrap_or_default()),
+        ];
+
+        // A programme without its funder, or a recall without its reason, would say nothing.
+        let own = schema::by_name(&entry.kind).map_or(&[][..], |schema| schema.overview);
+        facts.extend(own.iter().filter_map(|name| self.take_fact(name)));
+        facts.extend(rest);
+        facts
+    }
+
+    fn other_facts(&self) -> Vec<Fact> {
+        let language = self.language;
+        let data = self.data;
+        let entry = &data.entry;
+        let fact = |key, text| Fact::new(language, key, text);
+
+        let mut facts = fields::all(language, &entry.kind, &self.body);
+        for link in data
+            .links
+            .iter()
+            .filter(|link| line(&link.url) != self.link)
+        {
+            let label = labels::link(language, link);
+            facts.push(fact("view-link", format!("{} ({label})", line(&link.url))));
+        }
+        let website = data.contact.iter().filter_map(|office| office.url.as_ref());
+        facts.extend(website.map(|url| fact("heading-contact", line(url))));
+
+        let expected = costs::expected(language, &data.costs, &entry.publisher.name);
+        facts.extend(expected.map(|text| fact("heading-costs", text)));
+        if data.costs.has_price() || data.costs.publisher.is_some() {
+            facts.push(fact("heading-costs", language.say("cost-basis")));
+        }
+
+        facts.extend(solution::product_facts(language, data, usize::MAX));
+        if entry.kind != Kind::Request.name() {
+            facts.extend(sourcing::related_facts(language, data));
+        }
+        let size = data.size.map(|size| related::size(language, size));
+        facts.extend(size.map(|text| fact("heading-size", text)));
+        facts.extend(related::similar(language, data));
+        facts
+    }
+
+    fn take_fact(&mut self, name: &str) -> Option<Fact> {
+        let raw = self.body.remove(name)?;
+        fields::field_fact(self.language, &self.data.entry.kind, name, &raw)
+    }
+
+    /// Returns the text of a field, which then counts as shown. Empty if it is not set.
+    fn take(&mut self, name: &str) -> String {
+        let fact = self.take_fact(name);
+        fact.map(|fact| fact.text).unwrap_or_default()
+    }
+
+    fn main_link(&mut self) -> String {
+        let links = &self.data.links;
+        if self.body.contains_key("url") {
+            self.take("url")
+        } else if let Some(homepage) = links.iter().find(|link| link.rel == "homepage") {
+            line(&homepage.url)
+        } else if self.body.contains_key("repository") {
+            self.take("repository")
+        } else {
+            let first = links.first();
+            first.map(|link| line(&link.url)).unwrap_or_default()
+        }
+    }
+
+    fn licence(&mut self) -> String {
+        let entry = &self.data.entry;
+        // Reading somebody else's page needs no licence.
+        let is_only_read = entry.is_outside() && entry.is_document() && entry.files.is_none();
+        match labels::missing_licence(self.language, entry) {
+            Some(advice) if !is_only_read => advice,
+            _ => self.take("licence"),
+        }
+    }
+
+    fn upkeep(&mut self) -> String {
+        let maintenance = self.body.get("maintenance");
+        let is_unmaintained = maintenance.is_some_and(|raw| raw["type"] == "none");
+        // That is the normal state of a document.
+        if is_unmaintained && self.data.entry.is_document() {
+            return String::new();
+        }
+
+        let last_day = self.take_fact("maintained_until");
+        let until = last_day.map(|last| {
+            let values = args!["value" => last.text];
+            self.language.text("phrase-maintenance-until", &values)
+        });
+        join_nonempty([Some(self.take("maintenance")), until], ", ")
+    }
+
+    fn privacy(&mut self) -> String {
+        match self.body.get("privacy").and_then(Value::as_str) {
+            Some("unknown") => String::new(),
+            Some("none") if self.data.entry.is_document() => String::new(),
+            _ => self.take("privacy"),
+        }
+    }
+
+    /// Names the users with their mailboxes: the most similar county first, and the maker last.
+    fn users(&self) -> String {
+        let data = self.data;
+        let other_user = |name: &UntrustedText| {
+            data.adopters_list.iter().find(|user| {
+                user.publisher.name == *name && Some(&user.publisher) != data.entry.author()
+            })
+        };
+        let remoteness = |user: Option<&Adopter>| match user {
+            Some(user) => user.distance.unwrap_or(f64::MAX),
+            None => f64::INFINITY,
+        };
+        let names = data.used_by.iter();
+        let mut users: Vec<_> = names.map(|name| (name, other_user(name))).collect();
+        users.sort_by(|(_, a), (_, b)| remoteness(*a).total_cmp(&remoteness(*b)));
+
+        let mut texts = Vec::new();
+        for (name, user) in users {
+            texts.push(match user.and_then(|user| user.contact.as_ref()) {
+                Some(contact) => format!("{} ({})", line(name), line(&contact.email)),
+                None => line(name),
+            });
+        }
+        let others = adopters::other_counts(self.language, data.entry.adopters);
+        join_nonempty([self.first_few(texts), others], "; ")
+    }
+
+    fn related(&mut self) -> String {
+        let language = self.language;
+        let data = self.data;
+        let marked = |reference: &str, key| format!("{reference} ({})", language.say(key));
+
+        let mut texts = Vec::new();
+        if let Some(successor) = self.take_fact("successor") {
+            texts.push(marked(&successor.text, "view-successor"));
+        }
+        texts.extend(self.take_fact("about").map(|about| about.text));
+        let product = data.entry.product.as_ref();
+        texts.extend(product.and_then(|product| product.reference.clone()));
+
+        // The answers to a question are rows.
+        if data.entry.kind != Kind::Request.name() {
+            let listed = data.related_list.iter();
+            let (joinable, others): (Vec<_>, Vec<_>) = listed.partition(|item| item.is_joinable);
+            for service in joinable {
+                texts.push(marked(&service.reference, "row-joinable"));
+            }
+            texts.extend(others.iter().map(|item| item.reference.clone()));
+        }
+        terminal::line(&self.first_few(texts))
+    }
+
+    fn first_few(&self, mut texts: Vec<String>) -> String {
+        if texts.len() > LISTED_MAX {
+            let omitted = args!["count" => texts.len() - LISTED_MAX];
+            texts.truncate(LISTED_MAX);
+            texts.push(self.language.text("view-more", &omitted));
+        }
+        texts.join(", ")
+    }
+
+    fn files(&self) -> String {
+        let language = self.language;
+        let entry = &self.data.entry;
+        let files = match (entry.files, &self.data.first_file) {
+            (Some(files), Some(path)) if files.count == 1 => {
+                Some(format!("{}, {}", line(path), size(language, files.bytes)))
+            }
+            _ => entry::files(language, self.data).map(|fact| fact.text),
+        };
+        let pages = entry.pages;
+        let pages = pages.map(|count| language.text("document-pages", &args!["count" => count]));
+        join_nonempty([files, pages], ", ")
+    }
+
+    fn source(&self) -> String {
+        let entry = &self.data.entry;
+        let Some(mirror) = &entry.mirror else {
+            return String::new();
+        };
+        let values = args!["name" => &entry.publisher.name, "source" => &mirror.source];
+        self.language.text("view-copied", &values)
+    }
+}
