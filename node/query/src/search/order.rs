@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::discriminant;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_entries::vocabulary::Stage;
@@ -65,8 +66,7 @@ impl Order {
     }
 }
 
-/// The parts of a result, from last to first. Neither its score nor a county's share of the page takes
-/// a hit out of its part.
+/// The parts of a result, from last to first. Its score takes no hit out of its part.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 enum Group {
     /// In a search, this has only some of the words, or only the task that they suggest.
@@ -153,10 +153,13 @@ impl<'a> Ranker<'a> {
             (Reverse(one.key), &slugs[publisher], slug)
         });
 
+        // All hits with every word compete for the same pages. Otherwise one county could push all
+        // mirrors off the first page.
+        let part = |one: &Ranked<'_>| discriminant(&one.key.group);
         let mut groups: Vec<Vec<Ranked<'a>>> = Vec::new();
         for one in ranked {
             match groups.last_mut() {
-                Some(group) if group[0].key.group == one.key.group => group.push(one),
+                Some(group) if part(&group[0]) == part(&one) => group.push(one),
                 _ => groups.push(vec![one]),
             }
         }
@@ -164,10 +167,17 @@ impl<'a> Ranker<'a> {
             let is_by_relevance = one.key.similarity == 0 && one.key.sort_value == 0;
             is_by_relevance.then(|| one.authors.clone())
         };
-        groups
+        let mut dealt: Vec<_> = groups
             .into_iter()
             .flat_map(|hits| share::deal(hits, authors))
-            .collect()
+            .collect();
+
+        for page in dealt.chunks_mut(share::BLOCK_HITS) {
+            page.sort_by_key(|one| {
+                Reverse((one.key.similarity, one.key.sort_value, one.key.group))
+            });
+        }
+        dealt
     }
 
     fn ranked(&self, candidate: &Candidate<'a>) -> Option<Ranked<'a>> {

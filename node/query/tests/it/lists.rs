@@ -273,6 +273,22 @@ fn word_in_a_document_beats_mirrors_and_the_guessed_task() {
 }
 
 #[test]
+fn flood_of_own_work_leaves_a_mirror_on_the_first_page() {
+    let mut world = world();
+    world.publish(UELZEN, vec![product("Rufbus Nord", "Nord", "rufbus")]);
+    let flood =
+        (0..20).map(|number| template(&format!("flut-{number}"), "Aushang zum Rufbus", "rufbus"));
+    world.publish(COESFELD, flood.collect());
+
+    let found = find(&world.view(9), "Rufbus", |_| {});
+    let position = found
+        .items
+        .iter()
+        .position(|hit| hit.entry.mirror.is_some());
+    assert_eq!(position, Some(9));
+}
+
+#[test]
 fn linked_shared_service_is_one_to_join() {
     let mut world = world();
     let linked = with_field(
