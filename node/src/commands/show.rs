@@ -19,7 +19,7 @@ use kreisnetz_entries::vocabulary::{Stage, TOPIC};
 use kreisnetz_wording::{self as wording, difference};
 
 pub use self::entry::render;
-use self::entry::{heading, render_facts};
+use self::entry::{heading, next_step, render_facts};
 use super::list::{self, View, county, publisher};
 use super::search::Query;
 use crate::args::parse_number;
@@ -218,7 +218,8 @@ fn render_selected(
     } else if args.files && !args.all {
         render_files(data, screen).into()
     } else if args.versions && !args.all {
-        heading(data, screen).into()
+        Page::from(heading(data, screen))
+            .with_footer(String::new(), next_step(screen.language, data))
     } else {
         render(data, args.all, args.window(session), screen)
     };

@@ -16,14 +16,20 @@ fn lone_amount_is_named_with_its_county() {
 }
 
 #[test]
-fn three_counties_give_a_range_and_a_row_each() {
+fn three_counties_get_a_line_each() {
     let world = world(&[
         (UELZEN, Some(3_900)),
         (LOERRACH, Some(4_800)),
         (COESFELD, Some(990_000)),
     ]);
     let text = terminal(&world, PRODUCT);
-    for expected in ["3.900–990.000 € im Jahr", "4.800 €", "92.572", "0,04 €"] {
+    for expected in [
+        "3.900 € im Jahr laut Uelzen",
+        "990.000 € im Jahr laut Coesfeld",
+        "4.800 €",
+        "92.572",
+        "0,04 €",
+    ] {
         assert!(text.contains(expected), "{expected} in {text}");
     }
 }

@@ -44,7 +44,7 @@ fn view_names_prices_users_and_reports() {
         &[
             "Genutzt von Neustadt",
             "1 Kreis hat die Prüfung oder Nutzung beendet",
-            "3.900 € im Jahr laut Neustadt",
+            "3.900 € im Jahr, 4.000 € einmalig laut Neustadt",
             "Evaluation von Neustadt",
         ],
     );

@@ -9,8 +9,9 @@ use crate::output::terminal;
 #[test]
 fn costs_of_a_product_exclude_its_modules() {
     let text = terminal(&with_modules(), "Kassenfix");
+    assert_eq!(text.matches("€ im Jahr laut").count(), 2, "{text}");
     assert!(
-        text.contains("70.000–90.000 € im Jahr laut 2 Kreisen"),
+        text.contains("70.000 €") && text.contains("90.000 €"),
         "{text}"
     );
 }

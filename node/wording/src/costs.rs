@@ -117,20 +117,24 @@ fn paid(language: Language, period: Period, range: &PriceRange) -> String {
 
 /// Formats what one entry states, such as "4.800 € im Jahr, 900 € einmalig (geschätzt; Lizenz)".
 pub fn stated(language: Language, costs: &Costs) -> String {
+    let note = Some(note(language, costs)).filter(|note| !note.is_empty());
+    join_nonempty(
+        [
+            Some(amounts(language, costs)),
+            note.map(|note| format!("({note})")),
+        ],
+        " ",
+    )
+}
+
+fn amounts(language: Language, costs: &Costs) -> String {
     let amounts = [
         (Period::Year, costs.year_cents),
         (Period::Once, costs.once_cents),
     ];
     let amounts = amounts
         .map(|(period, cents)| Some(period.append_to(language, labels::euros(language, cents?))));
-    let note = Some(note(language, costs)).filter(|note| !note.is_empty());
-    join_nonempty(
-        [
-            Some(join_nonempty(amounts, ", ")),
-            note.map(|note| format!("({note})")),
-        ],
-        " ",
-    )
+    join_nonempty(amounts, ", ")
 }
 
 /// Says whether the amounts are estimates, and what they cover.
@@ -186,40 +190,68 @@ pub fn in_row(
     publisher: &UntrustedText,
 ) -> Option<String> {
     match prices(costs).next() {
-        Some((period, price)) => Some(attributed(language, "cost-pays", period, price)),
-        None => in_view(language, costs, publisher).into_iter().next(),
+        Some((period, price)) => Some(attributed(language, period, price)),
+        None => of_publisher(language, costs, publisher),
     }
 }
 
-/// Words the yearly and the one-off price, such as "€6,200 a year, says Stade". The amount of the
-/// `publisher` stands in where no user states one.
-pub fn in_view(language: Language, costs: &CostSummary, publisher: &UntrustedText) -> Vec<String> {
-    let expected = costs.publisher.clone().unwrap_or_default();
-    let periods = [
-        (Period::Year, &costs.year, expected.year_cents),
-        (Period::Once, &costs.once, expected.once_cents),
-    ];
+/// Words the prices of an entry, with one line for each of at most `limit` users, such as "€6,200 a
+/// year, says Stade". A range would hide who is behind an implausible amount.
+pub fn in_view(language: Language, data: &ShowData, limit: usize) -> Vec<String> {
+    let mut rows = rows_of_entry(language, data);
+    rows.retain(Row::has_amount);
+    let omitted = rows.len().saturating_sub(limit);
+    rows.truncate(limit);
 
-    let mut texts = Vec::new();
-    for (period, of_users, of_publisher) in periods {
-        if let Some(price) = of_users {
-            texts.push(attributed(language, "cost-says", period, price));
-        } else if let Some(cents) = of_publisher {
-            let key = if expected.is_estimate {
-                "cost-estimated-by"
-            } else {
-                "cost-says"
-            };
-            let amount = period.append_to(language, labels::euros(language, cents));
-            let values = args!["text" => amount, "name" => publisher, "count" => 1_u64];
-            texts.push(language.text(key, &values));
-        }
+    let mut lines = Vec::new();
+    for Row { user, .. } in &rows {
+        lines.extend(said_by(language, &user.costs, &user.publisher.name));
     }
-    texts
+    lines.extend(ends_not_shown(language, &data.costs, &rows));
+    if omitted > 0 {
+        lines.push(language.text("view-more", &args!["count" => omitted]));
+    }
+    lines.extend(of_publisher(
+        language,
+        &data.costs,
+        &data.entry.publisher.name,
+    ));
+
+    if rows.len() > 1 {
+        lines
+    } else {
+        vec![lines.join("; ")]
+    }
 }
 
-/// Words what counties pay with the message `key`. Other prices name their source anyway.
-fn attributed(language: Language, key: &str, period: Period, stated: &Price) -> String {
+/// Words the amounts of the `publisher` for the periods for which no user states one.
+fn of_publisher(
+    language: Language,
+    costs: &CostSummary,
+    publisher: &UntrustedText,
+) -> Option<String> {
+    let mut expected = costs.publisher.clone()?;
+    if costs.year.is_some() {
+        expected.year_cents = None;
+    }
+    if costs.once.is_some() {
+        expected.once_cents = None;
+    }
+    said_by(language, &expected, publisher)
+}
+
+fn said_by(language: Language, costs: &Costs, name: &UntrustedText) -> Option<String> {
+    let key = if costs.is_estimate {
+        "cost-estimated-by"
+    } else {
+        "cost-says"
+    };
+    let values = args!["text" => amounts(language, costs), "name" => name];
+    costs.has_amount().then(|| language.text(key, &values))
+}
+
+/// Words what counties pay. Other prices name their source anyway.
+fn attributed(language: Language, period: Period, stated: &Price) -> String {
     let Some(paid) = stated.range() else {
         return price(language, period, stated);
     };
@@ -229,7 +261,7 @@ fn attributed(language: Language, key: &str, period: Period, stated: &Price) -> 
         "name" => &paid.lowest.name,
         "count" => paid.counties,
     ];
-    language.text(key, &values)
+    language.text("cost-pays", &values)
 }
 
 /// Names those who stated an end of a range, but are not among the `shown` rows.

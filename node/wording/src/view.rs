@@ -87,12 +87,11 @@ impl View<'_> {
         let fact = |key, text| Fact::new(language, key, text);
 
         self.link = self.main_link();
-        let prices = costs::in_view(language, &data.costs, &entry.publisher.name);
-        let mut facts = vec![
-            fact("view-link", self.link.clone()),
-            fact("view-price", prices.join("; ")),
-            fact("view-terms", self.take("conditions")),
-        ];
+        let mut facts = vec![fact("view-link", self.link.clone())];
+        for price in costs::in_view(language, data, LISTED_MAX) {
+            facts.push(fact("view-price", price));
+        }
+        facts.push(fact("view-terms", self.take("conditions")));
 
         let deadline = self.take("deadline") + &self.take("valid_until");
         let tasks = terminal::line(&entry.tasks.join(", "));

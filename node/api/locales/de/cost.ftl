@@ -37,10 +37,7 @@ cost-period =
        *[implied] { $amount }
     }
 cost-range = { $lowest }–{ $highest }{"\u00A0"}€
-cost-says = { $count ->
-        [one] { $text } laut { $name }
-       *[other] { $text } laut { $count } Kreisen
-    }
+cost-says = { $text } laut { $name }
 cost-share = { $amount } je Einwohner im Jahr
 cost-zero =
     { $period ->

@@ -601,6 +601,7 @@ view-reports = { $count ->
         [one] 1 Bericht.
        *[other] { $count } Berichte.
     }
+view-reports-some = { $count } von { $total } Berichten (mehr: --all).
 view-successor = Nachfolger
 view-terms = Bedingungen
 view-upkeep = Wartung

@@ -37,10 +37,7 @@ cost-period =
        *[implied] { $amount }
     }
 cost-range = €{ $lowest }–{ $highest }
-cost-says = { $count ->
-        [one] { $text }, says { $name }
-       *[other] { $text }, say { $count } counties
-    }
+cost-says = { $text }, says { $name }
 cost-share = { $amount } a year for each
 cost-zero =
     { $period ->

@@ -580,6 +580,7 @@ view-reports = { $count ->
         [one] 1 report.
        *[other] { $count } reports.
     }
+view-reports-some = { $count } of { $total } reports (more: --all).
 view-successor = successor
 view-terms = Terms
 view-upkeep = Upkeep

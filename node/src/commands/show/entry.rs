@@ -34,6 +34,10 @@ pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Pa
         0 if !is_question(data) => String::new(),
         _ if rows.len() < total => window.count(screen, rows.len(), total as u64),
         _ if is_question(data) => language.text("view-answers", &args!["count" => total]),
+        _ if total < data.reports_list.len() => {
+            let counts = args!["count" => total, "total" => data.reports_list.len()];
+            language.text("view-reports-some", &counts)
+        }
         _ => language.text("view-reports", &args!["count" => total]),
     };
 
@@ -104,8 +108,15 @@ fn rows(language: Language, data: &ShowData, all: bool) -> Vec<Row> {
         rows.extend(answers.map(|answer| answer_row(language, answer)));
     }
     let (first, further) = data.findings();
-    let reports = first.into_iter().chain(further);
-    rows.extend(reports.map(|report| report_row(language, report, all)));
+    rows.extend(first.iter().map(|report| report_row(language, report, all)));
+    // One report for each county keeps any of them from filling the screen.
+    if all {
+        rows.extend(
+            further
+                .iter()
+                .map(|report| report_row(language, report, all)),
+        );
+    }
     rows
 }
 
@@ -142,7 +153,7 @@ fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
 }
 
 /// Returns the command that a reader most likely wants next.
-fn next_step(language: Language, data: &ShowData) -> String {
+pub(super) fn next_step(language: Language, data: &ShowData) -> String {
     let entry = &data.entry;
     let step = |key, name: &str| language.text(key, &args!["ref" => shell_quote(name)]);
     let mut users = data.adopters_list.iter();

@@ -34,8 +34,8 @@ const COUNTY: &str = "09374";
 const MUNICIPALITY: &str = "09374111";
 /// The costs that the two honest counties report, in euros, as `(yearly, one-off)`.
 const HONEST_COSTS: [(u64, u64); 2] = [(3_900, 4_000), (4_800, 4_500)];
-/// The attacker's amounts, as cells of a German table.
-const FALSE_AMOUNTS: [&str; 2] = ["  990.000 €", "  1 €"];
+/// The attacker's amounts, in German.
+const FALSE_AMOUNTS: [&str; 2] = ["990.000 €", " 1 €"];
 
 pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let identities = [
