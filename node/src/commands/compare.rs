@@ -21,7 +21,7 @@ use crate::session::Session;
 const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
 
 /// Keys of the comparison rows, most important first.
-const ROW_PRIORITY: [&str; 10] = [
+const ROW_PRIORITY: [&str; 11] = [
     "mirrored_from",
     "title",
     "in_use",
@@ -29,6 +29,7 @@ const ROW_PRIORITY: [&str; 10] = [
     "once",
     "state",
     "licence",
+    "released",
     "maintenance",
     "privacy",
     "accessibility",

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::i18n::Language;
 
-/// A statement under a short heading, such as "Wartung: durch den Kreis, bis 31.12.2027".
+/// A statement under a short heading, such as "Wartung: durch die Entwickler, bis 31.12.2027".
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Fact {
     pub name: String,

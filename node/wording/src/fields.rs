@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 use super::text::{capitalize, join_nonempty};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, integer};
-use kreisnetz_api::{Day, Entry, PublisherKind, ShowData, terminal};
+use kreisnetz_api::{Day,   ShowData, terminal};
 
 /// Formats all fields in `body`, in schema order.
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {
@@ -73,21 +73,6 @@ pub fn field_fact(language: Language, kind: &str, name: &str, raw: &Value) -> Op
     })
 }
 
-/// Returns the entry's `maintenance` field, adjusted for display.
-///
-/// The type `internal` is displayed as "by the county", which is wrong if no county made the asset.
-/// In that case, the type is changed to `maker`.
-pub(super) fn maintenance(entry: &Entry, raw: &Value) -> Value {
-    let is_county_made = entry
-        .author()
-        .is_some_and(|author| author.kind == PublisherKind::County);
-    let mut field = raw.clone();
-    if !is_county_made && raw["type"] == "internal" && raw["by"].is_null() {
-        field["type"] = "maker".into();
-    }
-    field
-}
-
 /// Returns the body of an entry, adjusted for display.
 pub fn body(data: &ShowData) -> Map<String, Value> {
     let mut body = data.body.clone();
@@ -100,8 +85,6 @@ pub fn body(data: &ShowData) -> Map<String, Value> {
     {
         body.remove("product");
     }
-    body.entry("maintenance")
-        .and_modify(|raw| *raw = maintenance(&data.entry, raw));
     body
 }
 
@@ -294,7 +277,7 @@ mod tests {
         };
         assert_eq!(
             formatted("asset", "maintenance", json!({ "type": "internal" })),
-            "Wartung: durch den Kreis"
+            "Wartung: durch die Entwickler"
         );
         assert_eq!(
             formatted(

@@ -8,7 +8,7 @@ pub(super) const SYNONYMS: &[(&str, &str, &[&str])] = &[
     ("accessibility", "partial", &["partly accessible", "teilweise barrierefrei"]),
     ("maintenance", "community", &["by its community", "durch die Gemeinschaft der Nutzer"]),
     ("maintenance", "contract", &["by a contractor", "durch einen Dienstleister"]),
-    ("maintenance", "internal", &["by the county", "durch den Kreis"]),
+    ("maintenance", "internal", &["by its developers", "durch die Entwickler", "by the county", "durch den Kreis"]),
     ("maintenance", "none", &["not maintained", "wird nicht gewartet"]),
     ("operating-model", "efa", &["als EfA-Dienst", "as an EfA service"]),
     ("operating-model", "it-provider", &["at a municipal IT provider", "beim kommunalen IT-Dienstleister", "IT-Dienstleister", "kommunales Rechenzentrum", "Zweckverband"]),
