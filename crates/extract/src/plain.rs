@@ -17,6 +17,7 @@ pub(crate) fn markdown(bytes: &[u8]) -> Result<Text, Obstacle> {
     let source = lines(bytes)?.body;
     let options = Options::ENABLE_TABLES
         | Options::ENABLE_STRIKETHROUGH
+        | Options::ENABLE_HEADING_ATTRIBUTES
         | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
 
     let mut text = Text::default();

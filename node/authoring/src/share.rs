@@ -196,9 +196,9 @@ impl Share {
             .all(|path| has_extension(path, DOCUMENTS) || has_extension(path, SPREADSHEETS))
     }
 
-    /// Fails if this is a spreadsheet under any name, or a plain folder with one. A list of software
+    /// Names this if it is a spreadsheet under any name, or those in a plain folder. A list of software
     /// often has columns that must not become public.
-    pub fn require_no_spreadsheet(&self) -> Result<(), Failure> {
+    pub fn spreadsheets(&self) -> Option<String> {
         let mut paths: Vec<String> = match &self.tree {
             _ if self.checkout.is_some() => Vec::new(),
             Some(_) => self
@@ -218,12 +218,7 @@ impl Share {
                 })
             }
         });
-        if paths.is_empty() {
-            return Ok(());
-        }
-        Err(Failure::new(ErrorCode::MissingInput)
-            .detail("spreadsheet")
-            .with("names", enumerate(&paths)))
+        (!paths.is_empty()).then(|| enumerate(&paths))
     }
 
     /// Returns the files at the top of the folder whose name in lower case `is_wanted`.

@@ -101,7 +101,7 @@ pub(super) async fn describe(
     let given_type = match &answers.asset_type {
         Some(name) => Some(choice::term("--type", name, &ASSET_TYPE)?),
         None => {
-            share.require_no_spreadsheet()?;
+            confirm_spreadsheets(session, share)?;
             None
         }
     };
@@ -143,6 +143,23 @@ pub(super) async fn describe(
     interview.settle_licence(session, client, problems).await?;
     interview.settle_version(session, problems)?;
     interview.finish()
+}
+
+/// Asks before a spreadsheet is shared. A script consents by naming the type.
+fn confirm_spreadsheets(session: &mut Session<'_>, share: &Share) -> Result<(), Failure> {
+    let Some(names) = share.spreadsheets() else {
+        return Ok(());
+    };
+    if !session.is_interactive() {
+        return Err(Failure::new(ErrorCode::MissingInput)
+            .detail("spreadsheet")
+            .with("names", names));
+    }
+    session.explain(
+        "publish-spreadsheet",
+        &args!["names" => terminal::line(&names)],
+    );
+    session.confirm("publish-spreadsheet-go-on")
 }
 
 /// Collects the fields for one file or folder.
@@ -568,6 +585,10 @@ fn ask_type(
 ) -> Result<String, Failure> {
     let suggested = type_named_in(title).unwrap_or(AssetType::Document);
     let default = guess.and_then(AssetType::from_value).unwrap_or(suggested);
+    // Nobody would check what a name suggests, so a script gets the general type.
+    if !session.is_interactive() && default != AssetType::Software {
+        return Ok(AssetType::Document.value().to_owned());
+    }
 
     let language = session.screen.language.tag();
     let offered = TYPES.iter().map(|(asset_type, _)| *asset_type);
