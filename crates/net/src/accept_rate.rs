@@ -14,8 +14,8 @@ use super::translate::Carrier;
 const ARRIVAL_EVERY: Duration = Duration::from_secs(3);
 
 /// Average interval allowed between new connections from a member's IP block. It is shorter than
-/// for other blocks, because several counties may share a data centre.
-const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(500);
+/// for other blocks, because all counties may share a proxy, and reconnect when this node restarts.
+const ARRIVAL_EVERY_NEAR_MEMBER: Duration = Duration::from_millis(250);
 
 /// Burst allowance of the rate limiter. The number of connections accepted at once is this duration
 /// divided by the interval between connections.
@@ -134,7 +134,7 @@ mod tests {
     fn member_addresses_get_a_higher_burst_limit() {
         let mut arrivals = AcceptRate::default();
         arrivals.member_seen(at(0), STRANGER);
-        assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 240);
+        assert_eq!(arrived(&mut arrivals, at(10), Carrier::Tcp), 480);
         assert_eq!(
             arrived(&mut arrivals, at(24 * 3600 + 1), Carrier::Tcp),
             40,
@@ -153,5 +153,16 @@ mod tests {
         assert!(!arrivals.take(at(5), STRANGER, Carrier::Https));
         assert!(arrivals.take(at(9), STRANGER, Carrier::Https));
         assert_eq!(arrivals.blocks.len(), 1, "idle blocks are evicted");
+    }
+
+    #[test]
+    fn all_counties_return_through_one_proxy_in_ninety_seconds() {
+        let mut arrivals = AcceptRate::default();
+        let mut count = arrived(&mut arrivals, at(0), Carrier::Https);
+        arrivals.member_seen(at(0), STRANGER);
+        for second in 1..=90 {
+            count += arrived(&mut arrivals, at(second), Carrier::Https);
+        }
+        assert_eq!(count, 400);
     }
 }

@@ -24,21 +24,21 @@ use super::forwarded::WebServers;
 use super::session::{Refused, Session, SessionStream, Sessions};
 use super::{FORM_MAX, HELD, HTTP_BUFFER_BYTES, PATH};
 use crate::ip_block::IpBlock;
-use crate::limits::{CONNECTIONS_IN_MAX, PENDING_PER_BLOCK_MAX};
-use crate::slots::{Slot, Slots};
+use crate::limits::{CONNECTIONS_IN_MAX, PENDING_IN_MAX};
+use crate::slots::Slots;
 
-/// Maximum number of concurrent requests from unauthenticated clients.
-const ANONYMOUS_MAX: usize = 64;
+/// Maximum number of concurrent test requests from `doctor`.
+const TESTS_MAX: usize = 64;
 
-/// Maximum number of concurrent requests from unauthenticated clients in one IP block.
-const ANONYMOUS_PER_BLOCK_MAX: usize = 2 * PENDING_PER_BLOCK_MAX;
+/// Maximum number of concurrent test requests from one IP block.
+const TESTS_PER_BLOCK_MAX: usize = 48;
 
 /// Maximum number of TCP connections from hosts other than trusted web servers.
 const DIRECT_MAX: usize = 64;
 
-/// Maximum number of TCP connections to the listener. Each session needs two. The total must stay
-/// below the process's limit of 1,024 file descriptors.
-const CONNECTIONS_MAX: usize = 2 * CONNECTIONS_IN_MAX as usize + ANONYMOUS_MAX + DIRECT_MAX;
+/// Maximum number of TCP connections to the listener. Each session needs two.
+const CONNECTIONS_MAX: usize =
+    2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX) + TESTS_MAX + DIRECT_MAX;
 
 /// Timeout for reading request headers and for writing a response.
 const HEAD_WITHIN: Duration = Duration::from_secs(10);
@@ -91,16 +91,8 @@ struct Shared {
     servers: WebServers,
     sessions: Arc<Sessions>,
     arrivals: mpsc::Sender<Arrival>,
-    anonymous: Arc<Slots>,
+    tests: Arc<Slots>,
     direct: Arc<Slots>,
-}
-
-impl Shared {
-    /// Takes one of the slots for requests from unauthenticated clients.
-    fn anonymous_slot(&self, sender: IpAddr) -> Result<Slot, Refused> {
-        let slot = self.anonymous.acquire(IpBlock::of_ip(sender));
-        slot.ok_or(Refused::Throttled)
-    }
 }
 
 /// What a request asks for.
@@ -164,7 +156,7 @@ pub(super) fn listen(
         servers,
         sessions: Arc::default(),
         arrivals,
-        anonymous: Slots::new(ANONYMOUS_MAX, ANONYMOUS_PER_BLOCK_MAX),
+        tests: Slots::new(TESTS_MAX, TESTS_PER_BLOCK_MAX),
         direct: Slots::new(DIRECT_MAX, DIRECT_MAX),
     });
     tokio::spawn(accept(listener, shared));
@@ -253,7 +245,8 @@ async fn handle(
     match route {
         Route::Hello => Ok(hello_response(shared)),
         Route::Test => {
-            let slot = shared.anonymous_slot(sender)?;
+            let slot = shared.tests.acquire(IpBlock::of_ip(sender));
+            let slot = slot.ok_or(Refused::Throttled)?;
             tokio::select! {
                 () = slot.evicted() => Err(Refused::Throttled),
                 response = test_response(request, shared) => Ok(response),
@@ -265,53 +258,28 @@ async fn handle(
     }
 }
 
-/// Serves a transfer. Until its session is established, it takes a slot and may be evicted.
+/// Passes an upload to its session, or waits for the data of a download.
+///
+/// These requests need no limit of their own. A session serves two at a time, and counts against
+/// the limits on handshakes or connections.
 async fn handle_transfer(
     request: Request<Incoming>,
     transfer: Transfer,
     sender: IpAddr,
     shared: &Shared,
 ) -> Result<Response<Full<Bytes>>, Refused> {
-    let Transfer { number, at, .. } = transfer;
-    let (session, slot) = match shared.sessions.find(number) {
-        Some(session) if session.is_established() => (session, None),
-        _ => {
-            let slot = shared.anonymous_slot(sender)?;
-            (open_session(sender, number, at, shared).await?, Some(slot))
-        }
-    };
+    let session = open_session(sender, transfer.number, transfer.at, shared).await?;
+    // The client would not repeat an upload that a refused session has acknowledged.
+    session.accepted().await?;
 
-    tokio::select! {
-        () = evicted_during_handshake(slot, &session) => Err(Refused::Throttled),
-        response = transfer_response(request, transfer, &session) => response,
-    }
-}
-
-/// Passes an upload to `session`, or waits for the data of a download.
-async fn transfer_response(
-    request: Request<Incoming>,
-    transfer: Transfer,
-    session: &Session,
-) -> Result<Response<Full<Bytes>>, Refused> {
     if transfer.is_upload {
-        let received = timeout(BODY_WITHIN, receive(request, session, transfer.at)).await;
+        let received = timeout(BODY_WITHIN, receive(request, &session, transfer.at)).await;
         received.unwrap_or(Err(Refused::Broken))?;
         Ok(text(StatusCode::OK, "received"))
     } else {
         let bytes = session.send(transfer.at).await?;
         Ok(of_type(StatusCode::OK, "application/octet-stream", bytes))
     }
-}
-
-/// Completes if `slot` is evicted before the session's handshake ends. Otherwise never completes.
-async fn evicted_during_handshake(slot: Option<Slot>, session: &Session) {
-    if let Some(slot) = slot {
-        tokio::select! {
-            () = slot.evicted() => return,
-            () = session.established() => {}
-        }
-    }
-    std::future::pending().await
 }
 
 fn refusal(refused: Refused, sender: IpAddr) -> Response<Full<Bytes>> {
@@ -439,4 +407,62 @@ fn of_type(status: StatusCode, kind: &'static str, body: Bytes) -> Response<Full
         HeaderValue::from_static("no-store, no-transform"),
     );
     reply
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_address::WebAddress;
+    use tokio::task::JoinHandle;
+
+    use super::*;
+    use crate::https::client::{Requests, form, request};
+
+    async fn listening() -> (SocketAddr, mpsc::Receiver<Arrival>) {
+        let socket = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let address = socket.local_addr().unwrap();
+        let hello = Hello::of(String::new());
+        (address, listen(socket, hello, WebServers::default()))
+    }
+
+    fn post(socket: SocketAddr, session: usize, direction: &str) -> JoinHandle<StatusCode> {
+        let address = WebAddress {
+            name: "localhost".to_owned(),
+            port: socket.port(),
+        };
+        let path = format!("{PATH}/{session:032x}/{direction}?at=0");
+        let body = (direction == "up").then(|| ("b", form("b", b"Uelzen")));
+        let request = request(Method::POST, &address, &path, body);
+        tokio::spawn(async move {
+            let stream = TcpStream::connect(socket).await.unwrap();
+            let mut requests = Requests::handshake(stream).await.unwrap();
+            requests.send_request(request).await.unwrap().status()
+        })
+    }
+
+    #[tokio::test]
+    async fn long_polls_do_not_hold_up_handshakes() {
+        let (socket, mut arriving) = listening().await;
+        let mut held = Vec::new();
+        for session in 0..=TESTS_MAX {
+            let poll = post(socket, session, "down");
+            let arrival = arriving.recv().await.unwrap();
+            arrival.stream.accept();
+            assert_eq!(post(socket, session, "up").await.unwrap(), StatusCode::OK);
+            held.push((poll, arrival));
+        }
+    }
+
+    #[tokio::test]
+    async fn refused_upload_can_be_repeated() {
+        let (socket, mut arriving) = listening().await;
+        let upload = post(socket, 7, "up");
+        drop(arriving.recv().await);
+        assert_eq!(upload.await.unwrap(), StatusCode::TOO_MANY_REQUESTS);
+
+        let upload = post(socket, 7, "up");
+        let arrival = arriving.recv().await.unwrap();
+        arrival.stream.accept();
+        assert_eq!(upload.await.unwrap(), StatusCode::OK);
+    }
 }

@@ -13,20 +13,17 @@ use tokio::io::{
     AsyncRead, AsyncWrite, AsyncWriteExt, DuplexStream, ReadBuf, ReadHalf, WriteHalf, duplex, split,
 };
 use tokio::sync::Notify;
-use tokio::time::{sleep_until, timeout};
+use tokio::time::timeout;
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use super::{HELD, PIPE_BYTES, gather};
-use crate::limits::{CONNECTIONS_IN_MAX, HANDSHAKE_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
+use crate::limits::{CONNECTIONS_IN_MAX, PENDING_IN_MAX, TCP_SILENCE_MAX};
 
 /// Maximum number of sessions, including those that are closing.
 const SESSIONS_MAX: usize = 2 * (CONNECTIONS_IN_MAX as usize + PENDING_IN_MAX);
 
 /// How long a client can still fetch buffered data after its connection has closed.
 const LINGERS: Duration = Duration::from_secs(5);
-
-/// Age at which an open connection is assumed to have passed its handshake.
-const ESTABLISHED_AFTER: Duration = Duration::from_secs(HANDSHAKE_IN_MAX.as_secs() + 1);
 
 /// Why a request is refused.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
@@ -46,7 +43,7 @@ pub(super) enum Refused {
     /// There are too many sessions.
     #[error("too many sessions")]
     Full,
-    /// The unauthenticated sender has too many concurrent requests.
+    /// The sender has too many handshakes or test requests.
     #[error("too many requests")]
     Throttled,
 }
@@ -55,7 +52,15 @@ pub(super) enum Refused {
 #[derive(Debug)]
 pub(crate) struct SessionStream {
     pipe: DuplexStream,
+    accepted: CancellationToken,
     _open: DropGuard,
+}
+
+impl SessionStream {
+    /// Lets the session's requests proceed, because the handshake may begin.
+    pub(super) fn accept(&self) {
+        self.accepted.cancel();
+    }
 }
 
 impl AsyncRead for SessionStream {
@@ -96,7 +101,8 @@ pub(super) struct Session {
     down: Direction<Down>,
     /// When a request last began or ended.
     seen: Mutex<Instant>,
-    established_at: Instant,
+    /// A token that is cancelled when libp2p begins the handshake.
+    accepted: CancellationToken,
     /// A token that is cancelled when libp2p drops the connection.
     closed: CancellationToken,
     /// Time of the first sweep after the connection closed.
@@ -166,28 +172,25 @@ impl Session {
                 ended: None,
             }),
             seen: Mutex::new(Instant::now()),
-            established_at: Instant::now() + ESTABLISHED_AFTER,
+            accepted: CancellationToken::new(),
             closed: CancellationToken::new(),
             closed_at: OnceLock::new(),
         };
 
         let stream = SessionStream {
             pipe: connection,
+            accepted: session.accepted.clone(),
             _open: session.closed.clone().drop_guard(),
         };
         (session, stream)
     }
 
-    /// Whether the connection has passed its handshake and is still open.
-    pub(super) fn is_established(&self) -> bool {
-        Instant::now() >= self.established_at && !self.closed.is_cancelled()
-    }
-
-    /// Completes once the connection is established. Never completes if it closes first.
-    pub(super) async fn established(&self) {
-        sleep_until(self.established_at.into()).await;
-        if self.closed.is_cancelled() {
-            std::future::pending::<()>().await;
+    /// Waits until the limits on handshakes have been checked, and fails if they refuse the session.
+    pub(super) async fn accepted(&self) -> Result<(), Refused> {
+        tokio::select! {
+            biased;
+            () = self.accepted.cancelled() => Ok(()),
+            () = self.closed.cancelled() => Err(Refused::Throttled),
         }
     }
 
@@ -312,10 +315,6 @@ impl Sessions {
         Ok((session, Some(connection)))
     }
 
-    pub(super) fn find(&self, number: u128) -> Option<Arc<Session>> {
-        self.lock().get(&number).cloned()
-    }
-
     /// Removes a session whose connection was refused.
     pub(super) fn forget(&self, number: u128) {
         self.lock().remove(&number);
@@ -425,9 +424,9 @@ mod tests {
         let (_in_flight, connection) = sessions.get(7, 0).unwrap();
         drop(connection);
         sessions.sweep(now);
-        assert!(sessions.find(7).is_some());
+        assert!(sessions.lock().contains_key(&7));
         sessions.sweep(now + 2 * LINGERS);
-        assert!(sessions.find(7).is_none());
+        assert!(sessions.lock().is_empty());
     }
 
     #[tokio::test]

@@ -13,6 +13,7 @@ use libp2p::core::transport::{DialOpts, ListenerId, TransportError, TransportEve
 use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId, Transport};
 use tokio::io::DuplexStream;
+use tokio::net::TcpSocket;
 use tokio::sync::mpsc;
 use tokio_util::compat::{Compat, TokioAsyncReadCompatExt};
 use tokio_util::either::Either;
@@ -22,7 +23,12 @@ use super::forwarded::WebServers;
 use super::listener::{self, Arrival};
 use super::session::SessionStream;
 use crate::dial_rules::DialRules;
+use crate::limits::CONNECTIONS_IN_MAX;
 use crate::socket::{Socket, buffered};
+
+/// Length of the kernel's accept queue. The web server opens a connection for each request, and
+/// news makes all members send two requests at the same moment.
+const BACKLOG: u32 = 2 * CONNECTIONS_IN_MAX;
 
 /// A socket, or a byte stream tunnelled through HTTPS requests.
 pub(crate) type HttpStream = Compat<Either<Socket, Either<DuplexStream, SessionStream>>>;
@@ -58,10 +64,15 @@ impl HttpTransport {
     }
 
     fn open(&self, address: SocketAddr) -> io::Result<Listener> {
-        let socket = std::net::TcpListener::bind(address)?;
-        socket.set_nonblocking(true)?;
+        let socket = match address {
+            SocketAddr::V4(_) => TcpSocket::new_v4()?,
+            SocketAddr::V6(_) => TcpSocket::new_v6()?,
+        };
+        socket.set_reuseaddr(true)?;
+        socket.bind(address)?;
+        let socket = socket.listen(BACKLOG)?;
         let address = socket.local_addr()?;
-        let socket = tokio::net::TcpListener::from_std(socket)?;
+
         let hello = Hello::of(self.own.to_string());
         Ok(Listener {
             address: with_ip(
@@ -171,6 +182,7 @@ impl Transport for HttpTransport {
                     listener_id: *id,
                     upgrade: async move {
                         guard.disarm();
+                        stream.accept();
                         Ok(Either::Right(Either::Right(stream)).compat())
                     }
                     .boxed(),
