@@ -127,7 +127,9 @@ struct Up {
 struct Down {
     /// Number of bytes that the client has acknowledged.
     acknowledged: u64,
-    /// Unacknowledged bytes.
+    /// The unacknowledged part of the last response.
+    sent: Bytes,
+    /// The bytes for the next response.
     kept: BytesMut,
     pipe: ReadHalf<DuplexStream>,
     ended: Option<Instant>,
@@ -167,6 +169,7 @@ impl Session {
             }),
             down: Direction::new(Down {
                 acknowledged: 0,
+                sent: Bytes::new(),
                 kept: BytesMut::new(),
                 pipe: from_connection,
                 ended: None,
@@ -236,11 +239,15 @@ impl Session {
                 .checked_sub(down.acknowledged)
                 .ok_or(Refused::Misplaced)?;
             let taken = usize::try_from(taken).unwrap_or(usize::MAX);
-            if taken > down.kept.len() {
+            if taken > down.sent.len() {
                 return Err(Refused::Misplaced);
             }
-            down.kept.advance(taken);
+            // Unlike `advance`, this frees the buffer once all of it is acknowledged.
+            down.sent = down.sent.slice(taken..);
             down.acknowledged = at;
+            if !down.sent.is_empty() {
+                return Ok(down.sent.clone());
+            }
 
             if down.ended.is_none()
                 && let Ok(Ok(false) | Err(_)) =
@@ -251,7 +258,8 @@ impl Session {
             if down.kept.is_empty() && down.ended.is_some() {
                 return Err(Refused::Ended);
             }
-            Ok(Bytes::copy_from_slice(&down.kept))
+            down.sent = std::mem::take(&mut down.kept).freeze();
+            Ok(down.sent.clone())
         });
 
         let sent = sent.await;
@@ -285,8 +293,9 @@ impl Session {
         {
             down.ended = Some(Instant::now());
         }
+        let is_delivered = down.sent.is_empty() && down.kept.is_empty();
         down.ended
-            .is_some_and(|ended| down.kept.is_empty() || ended.elapsed() > LINGERS)
+            .is_some_and(|ended| is_delivered || ended.elapsed() > LINGERS)
     }
 }
 
@@ -452,5 +461,15 @@ mod tests {
             .collect();
         assert_eq!(begun.len(), super::SESSIONS_MAX);
         assert_eq!(sessions.get(20_000, 0).err(), Some(Refused::Full));
+    }
+
+    #[tokio::test]
+    async fn acknowledged_response_is_freed() {
+        let (session, mut connection) = Session::begin();
+        connection.write_all(b"Uelzen").await.unwrap();
+        let response = session.send(0).await.unwrap();
+        assert!(!response.is_unique(), "the session keeps no second copy");
+        assert!(futures::FutureExt::now_or_never(session.send(6)).is_none());
+        assert!(response.is_unique());
     }
 }
