@@ -3,9 +3,10 @@
 //! Behaviours are consulted in field order: connection limits first, then identify, ping, gossip
 //! and our own streams.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use kreisnetz_identity::Voice;
 use libp2p::gossipsub::{self, MessageAcceptance, MessageId, PublishError};
 use libp2p::identity::PublicKey;
 use libp2p::swarm::NetworkBehaviour;
@@ -111,7 +112,7 @@ impl Behaviour {
     }
 
     /// Sets the peer IDs of the nodes that belong to members.
-    pub fn set_members(&mut self, members: BTreeSet<PeerId>) {
+    pub fn set_members(&mut self, members: BTreeMap<PeerId, Voice>) {
         let members = Arc::new(members);
         self.gossip.set_members(Arc::clone(&members));
         self.limits.set_members(members);

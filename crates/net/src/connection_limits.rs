@@ -15,6 +15,7 @@ use std::task::{Context, Poll};
 use std::time::Duration;
 
 use kreisnetz_address::ip_of;
+use kreisnetz_identity::Voice;
 use libp2p::core::transport::PortUse;
 use libp2p::core::{ConnectedPoint, Endpoint};
 use libp2p::swarm::behaviour::{
@@ -32,9 +33,9 @@ use super::dial_rules::DialRules;
 use super::eviction::{Eviction, InboundConnection};
 use super::ip_block::IpBlock;
 use super::limits::{
-    CONNECTIONS_PER_PEER_MAX, GUEST_IDLE, GUESTS_MAX, GUESTS_PER_BLOCK_MAX, PENDING_CROWDED,
-    PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX, PENDING_PER_MEMBER_BLOCK_CROWDED,
-    PENDING_UNKNOWN_MAX, reserved_for_guests,
+    CONNECTIONS_PER_PEER_MAX, CONNECTIONS_PER_VOICE_MAX, GUEST_IDLE, GUESTS_MAX,
+    GUESTS_PER_BLOCK_MAX, PENDING_CROWDED, PENDING_IN_MAX, PENDING_OUT_MAX, PENDING_PER_BLOCK_MAX,
+    PENDING_PER_MEMBER_BLOCK_CROWDED, PENDING_UNKNOWN_MAX, reserved_for_guests,
 };
 use super::reputation::{Penalty, Reputation};
 use super::translate::{self, Carrier};
@@ -72,7 +73,7 @@ pub struct ConnectionLimits {
     memory_bytes_max: usize,
     rules: DialRules,
     pub(super) standing: Reputation,
-    members: Arc<BTreeSet<PeerId>>,
+    members: Arc<BTreeMap<PeerId, Voice>>,
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
@@ -113,8 +114,39 @@ impl ConnectionLimits {
     }
 
     /// Sets the peer IDs of the nodes that belong to members.
-    pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
+    pub(super) fn set_members(&mut self, members: Arc<BTreeMap<PeerId, Voice>>) {
         self.members = members;
+        self.close_excess();
+    }
+
+    /// Closes the newest inbound connections of a voice, or of the guests, that has too many.
+    ///
+    /// A county decides which peers are its nodes. By changing that while they are connected, it
+    /// could otherwise exceed both limits.
+    fn close_excess(&mut self) {
+        let mut counts: BTreeMap<Option<Voice>, usize> = BTreeMap::new();
+        let mut excess = Vec::new();
+        for (id, connection) in self.inbound() {
+            let voice = self.voice(&connection.peer);
+            let max = if voice.is_some() {
+                CONNECTIONS_PER_VOICE_MAX
+            } else {
+                GUESTS_MAX
+            };
+            let count = counts.entry(voice).or_default();
+            *count += 1;
+            if *count > max {
+                excess.push(*id);
+            }
+        }
+        for id in excess {
+            self.evict(id);
+        }
+    }
+
+    /// Returns the voice of a member's node, or `None` for a guest.
+    pub(super) fn voice(&self, peer: &PeerId) -> Option<Voice> {
+        self.members.get(peer).copied()
     }
 
     /// Sets the peers that may connect even if all slots are taken.
@@ -123,7 +155,7 @@ impl ConnectionLimits {
     }
 
     pub(super) fn is_member(&self, peer: &PeerId) -> bool {
-        self.members.contains(peer)
+        self.members.contains_key(peer)
     }
 
     /// Whether the process has reached its limit. Mapped files do not count, since the kernel can drop them.
@@ -141,10 +173,15 @@ impl ConnectionLimits {
         }
     }
 
+    fn inbound(&self) -> impl Iterator<Item = (&ConnectionId, &Connection)> {
+        self.connections
+            .iter()
+            .filter(|(_, connection)| connection.is_inbound)
+    }
+
     pub(super) fn guests(&self) -> impl Iterator<Item = (&ConnectionId, &Connection)> {
-        self.connections.iter().filter(|(_, connection)| {
-            connection.is_inbound && !self.members.contains(&connection.peer)
-        })
+        self.inbound()
+            .filter(|(_, connection)| !self.is_member(&connection.peer))
     }
 
     /// Lowers a peer's reputation by `points`, which may ban the peer.
@@ -222,79 +259,72 @@ impl ConnectionLimits {
             return Ok(());
         }
 
-        let same_direction = connections().filter(|other| other.is_inbound == is_inbound);
-        let count = same_direction.count();
         if !is_inbound {
-            return check_limit(count, max, "connections");
+            let outbound = connections().filter(|other| !other.is_inbound);
+            return check_limit(outbound.count(), max, "connections");
         }
-        // Guests are limited separately, in `check_guest`.
-        if !self.members.contains(peer) {
-            return Ok(());
+        match self.voice(peer) {
+            Some(voice) => self.make_room_for_member(*peer, voice),
+            // Guests are limited separately, in `check_guest`.
+            None => Ok(()),
         }
-        self.make_room_for_member(*peer, count, max)
     }
 
-    /// Frees a slot for a member if necessary. `count` of `max` inbound slots are taken.
-    fn make_room_for_member(
-        &mut self,
-        peer: PeerId,
-        count: usize,
-        max: usize,
-    ) -> Result<(), Denied> {
-        let members_max = max - reserved_for_guests(max);
-        if self.inbound_members() >= members_max {
-            if !self.replace_member(peer) {
-                return Err(Denied::TooMany("connections"));
+    /// Frees a slot for a member if necessary. Call this after all other checks.
+    fn make_room_for_member(&mut self, peer: PeerId, voice: Voice) -> Result<(), Denied> {
+        let of_voice = self.inbound_members().filter(|other| other.voice == voice);
+        let is_voice_full = of_voice.count() >= CONNECTIONS_PER_VOICE_MAX;
+        let members_max = self.inbound_max - reserved_for_guests(self.inbound_max);
+        if !is_voice_full && self.inbound_members().count() < members_max {
+            if self.inbound().count() >= self.inbound_max {
+                self.close_idlest_guest();
             }
             return Ok(());
         }
-        if count >= max {
-            self.close_idlest_guest();
-        }
+
+        let taken: Vec<_> = self
+            .inbound_members()
+            .filter(|other| !self.anchors.contains(&other.peer))
+            .filter(|other| !is_voice_full || other.voice == voice)
+            .collect();
+        let Some(evicted) =
+            self.eviction
+                .evict_for(self.clock.now(), peer, voice, taken.into_iter())
+        else {
+            return Err(Denied::TooMany("connections"));
+        };
+        self.evict(evicted);
         Ok(())
     }
 
-    fn inbound_members(&self) -> usize {
-        let inbound = self
-            .connections
-            .values()
-            .filter(|connection| connection.is_inbound);
-        inbound.count() - self.guests().count()
+    fn inbound_members(&self) -> impl Iterator<Item = InboundConnection<ConnectionId>> {
+        self.inbound().filter_map(|(id, connection)| {
+            Some(InboundConnection {
+                connection: *id,
+                peer: connection.peer,
+                voice: self.voice(&connection.peer)?,
+                since: connection.since,
+            })
+        })
     }
 
     fn close_idlest_guest(&mut self) {
         let guest = self.guests().min_by_key(|(_, guest)| guest.active);
-        if let Some((id, guest)) = guest.map(|(id, guest)| (*id, guest.peer)) {
-            self.connections.remove(&id);
-            self.close(guest, CloseConnection::One(id));
+        if let Some((&id, _)) = guest {
+            self.evict(id);
         }
     }
 
-    /// Tries to evict another member to make room for `peer`. Returns whether it did.
-    ///
-    /// Call this after all other checks.
-    fn replace_member(&mut self, peer: PeerId) -> bool {
-        let members = self.connections.iter().filter(|(_, other)| {
-            other.is_inbound
-                && self.members.contains(&other.peer)
-                && !self.anchors.contains(&other.peer)
-        });
-        let taken = members.map(|(connection, other)| InboundConnection {
-            connection: *connection,
-            peer: other.peer,
-            since: other.since,
-        });
-
-        let evicted = self.eviction.evict_for(self.clock.now(), peer, taken);
-        let member = evicted.and_then(|evicted| self.connections.remove_entry(&evicted));
-        if let Some((evicted, member)) = member {
-            self.close(member.peer, CloseConnection::One(evicted));
-        }
-        member.is_some()
+    /// Closes a connection, and frees its slot at once.
+    fn evict(&mut self, id: ConnectionId) {
+        let Some(Connection { peer, .. }) = self.connections.remove(&id) else {
+            return;
+        };
+        self.close(peer, CloseConnection::One(id));
     }
 
     fn check_guest(&self, peer: &PeerId, remote: &Multiaddr) -> Result<(), Denied> {
-        if self.members.contains(peer) {
+        if self.members.contains_key(peer) {
             return Ok(());
         }
         let block = IpBlock::of(remote);
@@ -314,7 +344,9 @@ impl ConnectionLimits {
     ///
     /// Returns `None` if a slot is free, and fails if no connection may be closed.
     fn guest_to_evict(&self, newcomer: IpBlock) -> Result<Option<ConnectionId>, Denied> {
-        let free = self.inbound_max.saturating_sub(self.inbound_members());
+        let free = self
+            .inbound_max
+            .saturating_sub(self.inbound_members().count());
         let guests_max = free.clamp(reserved_for_guests(self.inbound_max), GUESTS_MAX);
         if self.guests().count() < guests_max {
             return Ok(None);
@@ -351,13 +383,10 @@ impl ConnectionLimits {
         let now = self.clock.now();
         let block = IpBlock::of(endpoint.get_remote_address());
         let is_inbound = endpoint.is_listener();
-        if is_inbound && self.members.contains(&peer) {
+        if is_inbound && self.members.contains_key(&peer) {
             self.accept_rate.member_seen(now, block);
-        } else if is_inbound
-            && let Ok(Some(evicted)) = self.guest_to_evict(block)
-            && let Some(guest) = self.connections.remove(&evicted)
-        {
-            self.close(guest.peer, CloseConnection::One(evicted));
+        } else if is_inbound && let Ok(Some(evicted)) = self.guest_to_evict(block) {
+            self.evict(evicted);
         }
 
         let connection = Connection {

@@ -10,6 +10,7 @@ mod connections;
 mod dial_back;
 mod events;
 mod files;
+mod member_responses;
 mod outputs;
 mod peers;
 mod subscriptions;
@@ -50,6 +51,7 @@ use super::swarm::{DialRefused, NetworkSettings, StartError, build, dial_rules};
 use arrivals::Arrivals;
 use connections::Connections;
 use dial_back::DialBacks;
+use member_responses::MemberResponses;
 use peers::PeerTable;
 use subscriptions::SubscriptionTimeouts;
 use visits::Visits;
@@ -140,7 +142,8 @@ pub struct Driver {
     in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
     waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
-    large_responses: Arc<Slots>,
+    member_responses: MemberResponses,
+    guest_responses: Arc<Slots>,
     /// Limits how many file streams non-members may open from each IP block.
     guest_file_streams: Arc<Slots>,
     /// Gossip messages awaiting the engine's verdict, by token. The engine gives each one a verdict
@@ -226,9 +229,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     let now = clocks.wall.now();
 
     let mut swarm = build(&settings.network, settings.memory.standing(now))?;
-    swarm
-        .behaviour_mut()
-        .set_members(settings.view.owners.peers().copied().collect());
+    swarm.behaviour_mut().set_members(settings.view.voices());
 
     let rules = dial_rules(&settings.network);
     let mut entropy = settings.entropy;
@@ -282,7 +283,8 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         opening_direct: BTreeMap::new(),
         in_flight: BTreeMap::new(),
         waiting: BTreeMap::new(),
-        large_responses: Slots::new(LARGE_RESPONSES_TO_GUESTS_MAX, LARGE_RESPONSES_TO_GUESTS_MAX),
+        member_responses: MemberResponses::default(),
+        guest_responses: Slots::new(LARGE_RESPONSES_TO_GUESTS_MAX, LARGE_RESPONSES_TO_GUESTS_MAX),
         guest_file_streams: Slots::new(usize::MAX, SERVED_FILE_STREAMS_MAX),
         validating: BTreeMap::new(),
         arrivals: Arrivals::default(),

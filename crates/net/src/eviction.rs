@@ -1,27 +1,33 @@
 //! Decides which member to evict when all inbound slots are taken. No I/O.
 //!
 //! Counties that cannot accept connections compete for the slots of the few reachable nodes. A
-//! refused node retries soon only if it needs the connection (see [`super::dialler`]), so a prompt
-//! retry is granted a slot. The longest-connected member is evicted: it has had the most time to
-//! find other peers, and can retry in turn.
+//! county and its municipalities are one voice, and voices share the slots evenly: a newcomer takes
+//! a slot from the voice that has the most, if that has at least two more than its own.
+//!
+//! Otherwise members take turns. A refused node retries soon only if it needs the connection (see
+//! [`super::dialler`]), so a prompt retry is granted a slot of its own voice or of a larger one. The
+//! longest-connected member is evicted: it has had the most time to find other peers.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use kreisnetz_identity::Voice;
 use libp2p::PeerId;
 
 /// A connection counts as a retry if it arrives within this window after a refusal. The first
 /// second is excluded, because a single dial can arrive over several routes.
 const RETRY_WINDOW: std::ops::Range<Duration> = Duration::from_secs(1)..Duration::from_secs(300);
 
-/// Protection period after a member gains a connection slot. During this time, the member cannot be
-/// evicted and cannot evict others.
+/// Length of a turn. During this time, the member neither loses its slot to a retry nor gains
+/// another by one.
 const PROTECTED_FOR: Duration = Duration::from_secs(600);
 
 #[derive(Clone, Copy, Debug)]
 pub struct InboundConnection<C> {
     pub connection: C,
     pub peer: PeerId,
+    pub voice: Voice,
     /// When the connection was established.
     pub since: Duration,
 }
@@ -39,7 +45,35 @@ enum Outcome {
 impl Eviction {
     /// Picks a connection to close in order to make room for `peer`. Returns `None` if `peer`
     /// should be refused instead.
-    pub fn evict_for<C>(
+    pub fn evict_for<C: Copy>(
+        &mut self,
+        now: Duration,
+        peer: PeerId,
+        voice: Voice,
+        taken: impl Iterator<Item = InboundConnection<C>>,
+    ) -> Option<C> {
+        let taken: Vec<_> = taken.collect();
+        let mut shares: BTreeMap<Voice, usize> = BTreeMap::new();
+        for inbound in &taken {
+            *shares.entry(inbound.voice).or_default() += 1;
+        }
+        let share = |voice: Voice| shares.get(&voice).copied().unwrap_or_default();
+
+        let of_largest = taken
+            .iter()
+            .max_by_key(|inbound| (share(inbound.voice), Reverse(inbound.since)))?;
+        if share(of_largest.voice) > share(voice) + 1 {
+            return Some(of_largest.connection);
+        }
+
+        let rivals = taken
+            .into_iter()
+            .filter(|inbound| inbound.voice == voice || share(inbound.voice) > share(voice));
+        self.take_turn(now, peer, rivals)
+    }
+
+    /// Picks one of `taken` if `peer` is retrying after a refusal.
+    fn take_turn<C>(
         &mut self,
         now: Duration,
         peer: PeerId,
@@ -81,7 +115,7 @@ mod tests {
     use libp2p::PeerId;
 
     use super::{Eviction, InboundConnection};
-    use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
+    use crate::test_peers::{COESFELD, UELZEN, numbered, peer, voice};
 
     /// Simulates a connection attempt and returns the evicted peer.
     fn connects(
@@ -93,10 +127,16 @@ mod tests {
         let inbound = |(since, peer): (u64, &PeerId)| InboundConnection {
             connection: *peer,
             peer: *peer,
+            voice: voice(*peer),
             since: Duration::from_secs(since),
         };
         let taken = (0..).zip(taken).map(inbound);
-        eviction.evict_for(Duration::from_secs(second), newcomer, taken)
+        eviction.evict_for(
+            Duration::from_secs(second),
+            newcomer,
+            voice(newcomer),
+            taken,
+        )
     }
 
     #[test]

@@ -43,8 +43,11 @@ pub const SERVED_STREAMS_MAX: usize = 10;
 /// MiB of memory.
 pub const LARGE_RESPONSES_TO_GUESTS_MAX: usize = 32;
 
-/// Maximum size of a response that counts as small. Larger responses to non-members are subject to
-/// a concurrency limit.
+/// Maximum number of concurrent large responses to members.
+pub const LARGE_RESPONSES_TO_MEMBERS_MAX: usize = 64;
+
+/// Maximum size of a response that counts as small. Larger responses are subject to a concurrency
+/// limit.
 pub const SMALL_RESPONSE_BYTES_MAX: usize = 32 * 1024;
 
 /// Maximum number of concurrent BUSY responses per connection. Further streams are reset.
@@ -111,8 +114,11 @@ pub const PENDING_UNKNOWN_MAX: usize = 192;
 /// Maximum number of concurrent dials.
 pub const PENDING_OUT_MAX: usize = 32;
 
-/// Maximum number of inbound connections.
-pub const CONNECTIONS_IN_MAX: u32 = 128;
+/// Maximum number of inbound connections. One node must be able to serve all 400 counties.
+pub const CONNECTIONS_IN_MAX: u32 = 512;
+
+/// Maximum number of inbound connections of one county and its municipalities, or of one partner.
+pub const CONNECTIONS_PER_VOICE_MAX: usize = 120;
 
 /// Maximum number of outbound connections.
 pub const CONNECTIONS_OUT_MAX: u32 = 48;

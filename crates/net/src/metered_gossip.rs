@@ -5,11 +5,12 @@
 //! Excess messages are dropped without penalty, since reconciliation recovers them. Guests are
 //! disconnected only if they send more than any honest node could.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use std::task::{Context, Poll};
 
+use kreisnetz_identity::Voice;
 use kreisnetz_protocol::limits::GOSSIP_MESSAGE_BYTES_MAX;
 use kreisnetz_protocol::{Bucket, Taken};
 use libp2p::core::Endpoint;
@@ -73,7 +74,7 @@ pub struct MeteredGossip {
     gossip: Gossip,
     clock: Clock,
     rules: DialRules,
-    members: Arc<BTreeSet<PeerId>>,
+    members: Arc<BTreeMap<PeerId, Voice>>,
     /// The IP block of each connected peer. Bounded by the connection limits.
     blocks: BTreeMap<PeerId, IpBlock>,
     /// Number of control packets that each peer may still send before rate limiting applies.
@@ -117,8 +118,8 @@ impl MeteredGossip {
     }
 
     /// Sets the peer IDs of the nodes that belong to members.
-    pub(super) fn set_members(&mut self, members: Arc<BTreeSet<PeerId>>) {
-        self.of_members.retain(|peer, _| members.contains(peer));
+    pub(super) fn set_members(&mut self, members: Arc<BTreeMap<PeerId, Voice>>) {
+        self.of_members.retain(|peer, _| members.contains_key(peer));
         self.members = members;
     }
 
@@ -150,7 +151,7 @@ impl MeteredGossip {
             return true;
         };
 
-        if !self.members.contains(peer)
+        if !self.members.contains_key(peer)
             && ByteCount::of(&rpc.control_msgs) > GUEST_CONTROL_BYTES_MAX
         {
             rpc.control_msgs.clear();
@@ -179,7 +180,7 @@ impl MeteredGossip {
     /// Takes one token from a peer's budget. Returns `false` if there is none.
     fn charge(&mut self, peer: &PeerId) -> bool {
         let now = millis(self.clock.now());
-        if self.members.contains(peer) {
+        if self.members.contains_key(peer) {
             let budget = self
                 .of_members
                 .entry(*peer)
@@ -235,7 +236,7 @@ impl MeteredGossip {
         let guests = self
             .blocks
             .iter()
-            .filter(|(peer, of)| **of == block && !self.members.contains(peer))
+            .filter(|(peer, of)| **of == block && !self.members.contains_key(peer))
             .map(|(peer, _)| *peer);
         self.closing.extend(guests);
     }
@@ -257,7 +258,7 @@ impl NetworkBehaviour for MeteredGossip {
             .of_blocks
             .get(&IpBlock::of(remote))
             .is_some_and(|guests| guests.banned_until > now);
-        if is_banned && !self.members.contains(&peer) {
+        if is_banned && !self.members.contains_key(&peer) {
             return Err(ConnectionDenied::new(FloodBan));
         }
         self.gossip
@@ -353,7 +354,7 @@ mod tests {
     use crate::clock::Clock;
     use crate::gossip::{Topic, build};
     use crate::limits::{FLOOD_BAN_AFTER, GossipRate};
-    use crate::test_peers::{UELZEN, numbered, peer};
+    use crate::test_peers::{UELZEN, counties, numbered, peer};
 
     fn arrive(gossip: &mut MeteredGossip, ip: &str, peer: PeerId) -> bool {
         let address: Multiaddr = format!("/ip4/{ip}/tcp/4480").parse().unwrap();
@@ -403,7 +404,7 @@ mod tests {
             crate::dial_rules::DialRules::default(),
             clock,
         );
-        gossip.set_members(Arc::new([peer(UELZEN)].into()));
+        gossip.set_members(Arc::new(counties([peer(UELZEN)])));
         for (ip, guest) in [("127.0.0.1", 1), ("127.0.0.1", 2), ("127.0.0.2", 3)] {
             assert!(arrive(&mut gossip, ip, numbered(guest)));
         }

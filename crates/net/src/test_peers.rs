@@ -1,5 +1,8 @@
 //! Deterministic peer IDs for tests.
 
+use std::collections::BTreeMap;
+
+use kreisnetz_identity::{Digest, Voice};
 use libp2p::PeerId;
 use libp2p::identity::Keypair;
 
@@ -29,4 +32,14 @@ fn from_seed(seed: [u8; 32]) -> PeerId {
         Ok(pair) => PeerId::from(pair.public()),
         Err(_) => unreachable!("any 32 bytes are a valid Ed25519 key"),
     }
+}
+
+/// Returns a voice that only `peer` has.
+pub(crate) fn voice(peer: PeerId) -> Voice {
+    Voice::Partner(Digest::of(&peer.to_bytes()).into())
+}
+
+/// Makes each peer a member with a voice of its own.
+pub(crate) fn counties(peers: impl IntoIterator<Item = PeerId>) -> BTreeMap<PeerId, Voice> {
+    peers.into_iter().map(|peer| (peer, voice(peer))).collect()
 }

@@ -43,6 +43,7 @@ use kreisnetz_api::health::Component;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{DiskSpace, Home};
+use rustix::process::{Resource, getrlimit, setrlimit};
 use tokio::sync::Notify;
 use tracing_subscriber::util::SubscriberInitExt;
 
@@ -78,7 +79,18 @@ pub fn run(loaded: LoadedConfig, verbosity: Verbosity) -> Result<(), Failure> {
     let (logger, log) = log::new(&loaded.config.log, verbosity, &home, None)?;
     logger.try_init().map_err(Failure::internal)?;
     supervisor::log_panics();
+    raise_open_files_limit();
     run_service(Startup::new(loaded, home)?, log, Host::Process)
+}
+
+/// Raises the soft limit on open files to the hard one. Outside of our unit it is often 1,024,
+/// which is too few for a node that serves all counties.
+fn raise_open_files_limit() {
+    let mut limit = getrlimit(Resource::Nofile);
+    limit.current = limit.maximum;
+    if let Err(error) = setrlimit(Resource::Nofile, limit) {
+        tracing::warn!(%error, "the limit on open files was not raised");
+    }
 }
 
 /// What a service runs in.

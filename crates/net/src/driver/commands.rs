@@ -25,7 +25,7 @@ impl Driver {
                 let _ = done.send(());
             }
             Command::View { view, done } => {
-                let members = view.owners.peers().copied().collect();
+                let members = view.voices();
                 self.swarm.behaviour_mut().set_members(members);
                 self.peers
                     .set_owners(&view.owners, self.clocks.waiting.now());

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use futures::FutureExt;
+use futures::future::BoxFuture;
 use kreisnetz_catalog::{Delta, Head};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::{
@@ -119,7 +120,7 @@ impl Driver {
         self.store(StoreJob::Catalog { delta, reply });
     }
 
-    /// Sends a response. Large responses to non-members are subject to a concurrency limit.
+    /// Sends a response. Large responses are subject to a concurrency limit.
     fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
@@ -127,13 +128,12 @@ impl Driver {
         let Some((peer, stream)) = self.waiting.remove(&token) else {
             return;
         };
-        if !is_large || self.swarm.behaviour().limits.is_member(&peer) {
+        if !is_large {
             self.tasks.spawn(send(stream).map(drop));
             return;
         }
 
-        let block = self.peers.address(&peer).map_or(IpBlock::NoIp, IpBlock::of);
-        let Some(slot) = self.large_responses.acquire(block) else {
+        let Some(evicted) = self.response_slot(peer) else {
             let busy = exchange::respond(stream, ResponseFrames::busy(SLOT_BUSY_MS));
             self.tasks.spawn(busy.map(drop));
             return;
@@ -141,10 +141,23 @@ impl Driver {
         let sending = send(stream);
         self.tasks.spawn(async move {
             tokio::select! {
-                () = slot.evicted() => {}
+                () = evicted => {}
                 _ = sending => {}
             }
         });
+    }
+
+    /// Takes a slot for a large response. The future holds the slot, and completes if it is evicted.
+    fn response_slot(&mut self, peer: PeerId) -> Option<BoxFuture<'static, ()>> {
+        if let Some(voice) = self.swarm.behaviour().limits.voice(&peer) {
+            let ended = self.member_responses.begin(peer, voice)?;
+            let slot = ended.clone().drop_guard();
+            return Some(ended.cancelled_owned().map(|()| drop(slot)).boxed());
+        }
+
+        let block = self.peers.address(&peer).map_or(IpBlock::NoIp, IpBlock::of);
+        let slot = self.guest_responses.acquire(block)?;
+        Some(async move { slot.evicted().await }.boxed())
     }
 
     pub(super) fn offended(&mut self, peer: PeerId, offence: Offence) {

@@ -13,6 +13,7 @@ use super::swarms::{Node, connect, port, run_for, settings, until};
 use crate::listening::ListenReason;
 use crate::reputation::{Penalty, Reputation};
 use crate::swarm::{DialRefused, StartError, build, dial, dial_rules};
+use crate::test_peers::counties;
 
 #[tokio::test]
 async fn connects_over_tcp() {
@@ -43,7 +44,7 @@ async fn shortage_of_memory_refuses_only_guests() {
     uelzen
         .swarm
         .behaviour_mut()
-        .set_members([member.id()].into());
+        .set_members(counties([member.id()]));
     let address = connect(&mut uelzen, &mut member).await;
     connect(&mut dialled, &mut uelzen).await;
 
@@ -68,7 +69,7 @@ async fn full_node_accepts_member_on_second_attempt() {
     let mut coesfeld = Node::new(settings("Coesfeld", &[]));
     let mut stade = Node::new(settings("Stade", &[]));
     let members = [coesfeld.id(), stade.id()];
-    uelzen.swarm.behaviour_mut().set_members(members.into());
+    uelzen.swarm.behaviour_mut().set_members(counties(members));
     let address = connect(&mut uelzen, &mut coesfeld).await;
 
     // A refused member must see the connection open and close. A failed dial would not show

@@ -1,5 +1,6 @@
 //! Connection limits, tested without sockets.
 
+use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::task::{Context, Poll, Waker};
@@ -13,9 +14,9 @@ use libp2p::{Multiaddr, PeerId};
 use crate::clock::Clock;
 use crate::connection_limits::ConnectionLimits;
 use crate::dial_rules::DialRules;
-use crate::limits::GUESTS_MAX;
+use crate::limits::{CONNECTIONS_IN_MAX, GUESTS_MAX};
 use crate::reputation::Reputation;
-use crate::test_peers::{COESFELD, UELZEN, numbered, peer};
+use crate::test_peers::{COESFELD, UELZEN, counties, numbered, peer, voice};
 
 const EXEMPT: &str = "127.0.0.0/8";
 
@@ -103,7 +104,7 @@ fn limits_handshakes_per_address() {
 #[test]
 fn limits_non_member_connections_per_ip() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
-    limits.set_members(Arc::new([peer(UELZEN)].into()));
+    limits.set_members(Arc::new(counties([peer(UELZEN)])));
     for number in 0..24 {
         assert!(arrives(
             &mut limits,
@@ -121,7 +122,7 @@ fn limits_non_member_connections_per_ip() {
 fn twenty_non_members_can_share_one_address() {
     const CENTRE: &str = "84.10.0.1";
     let mut limits = limits(EXEMPT, Clock::new(|| Duration::ZERO));
-    limits.set_members(Arc::new([peer(UELZEN)].into()));
+    limits.set_members(Arc::new(counties([peer(UELZEN)])));
     // The second start follows at once, as after an upgrade.
     for numbers in [0..20, 20..40] {
         for number in numbers.clone() {
@@ -219,7 +220,7 @@ fn attacker_with_many_addresses_cannot_block_newcomer() {
 #[test]
 fn member_can_connect_during_a_handshake_flood() {
     let mut limits = limits("10.0.0.0/8", Clock::monotonic());
-    limits.set_members(Arc::new([peer(UELZEN)].into()));
+    limits.set_members(Arc::new(counties([peer(UELZEN)])));
     assert!(arrives(&mut limits, "127.0.0.9", 0, peer(UELZEN)));
     let mut numbers = 1..;
     let mut begin = |remote: Multiaddr| begins(&mut limits, numbers.next().unwrap(), &remote);
@@ -239,7 +240,7 @@ fn member_can_connect_during_a_handshake_flood() {
 #[test]
 fn member_evicts_non_member_when_node_is_full() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
-    limits.set_members(Arc::new((6..=45).map(numbered).collect()));
+    limits.set_members(Arc::new(counties((6..=45).map(numbered))));
     for number in 0..=45 {
         let peer = numbered(number as u64);
         assert!(arrives(&mut limits, "127.0.0.9", number, peer));
@@ -250,19 +251,19 @@ fn member_evicts_non_member_when_node_is_full() {
 #[test]
 fn network_members_are_exempt_from_connection_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
-    limits.set_members(Arc::new([peer(UELZEN)].into()));
+    limits.set_members(Arc::new(counties([peer(UELZEN)])));
     assert!(arrives(&mut limits, "127.0.0.9", 1, peer(UELZEN)));
     assert_eq!(limits.guests().count(), 0);
     assert!(arrives(&mut limits, "127.0.0.9", 2, numbered(2)));
     assert_eq!(limits.guests().count(), 1);
-    limits.set_members(Arc::new([numbered(2), peer(UELZEN)].into()));
+    limits.set_members(Arc::new(counties([numbered(2), peer(UELZEN)])));
     assert_eq!(limits.guests().count(), 0, "admitted while connected");
 }
 
 #[test]
 fn established_peer_bypasses_the_global_connection_limit() {
     let mut limits = limits(EXEMPT, Clock::monotonic());
-    let members = (0..41).map(numbered).chain([peer(COESFELD)]).collect();
+    let members = counties((0..41).map(numbered).chain([peer(COESFELD)]));
     limits.set_members(Arc::new(members));
     for number in 0..40 {
         assert!(arrives(
@@ -288,7 +289,7 @@ fn full_of_members() -> (ConnectionLimits, Arc<AtomicU64>) {
     let clock = Clock::new(move || Duration::from_secs(source.load(Ordering::Relaxed)));
     let mut limits = limits(EXEMPT, clock);
     let members = (0..40).map(numbered).chain([peer(UELZEN), peer(COESFELD)]);
-    limits.set_members(Arc::new(members.collect()));
+    limits.set_members(Arc::new(counties(members)));
     for number in 0..40 {
         seconds.store(number as u64, Ordering::Relaxed);
         assert!(arrives(
@@ -338,4 +339,74 @@ fn reserves_some_slots_for_non_members() {
         arrives(&mut limits, "127.0.0.9", 200, peer(UELZEN));
     }
     assert_eq!(yielded(&mut limits), [numbered(0)], "no guest is evicted");
+}
+
+/// Returns the limits of a real node. Its clock advances whenever it is read.
+fn real_limits() -> ConnectionLimits {
+    let millis = AtomicU64::new(0);
+    let clock = Clock::new(move || Duration::from_millis(millis.fetch_add(100, Ordering::Relaxed)));
+    let rules = DialRules::new(&[EXEMPT.parse().unwrap()], &[]);
+    ConnectionLimits::new(
+        CONNECTIONS_IN_MAX as usize,
+        40,
+        usize::MAX,
+        rules,
+        Reputation::default(),
+        clock,
+    )
+}
+
+/// Makes the peers below 400 counties, and `nodes` the nodes of Uelzen and its municipalities.
+fn list_for_uelzen(limits: &mut ConnectionLimits, nodes: Range<u64>) {
+    let mut members = counties((0..400).map(numbered));
+    members.extend(nodes.map(|node| (numbered(node), voice(peer(UELZEN)))));
+    limits.set_members(Arc::new(members));
+}
+
+/// Returns how many of `peers` are accepted.
+fn accepted(limits: &mut ConnectionLimits, peers: Range<usize>) -> usize {
+    peers
+        .filter(|number| arrives(limits, "127.0.0.9", *number, numbered(*number as u64)))
+        .count()
+}
+
+#[test]
+fn county_with_its_municipalities_gets_120_slots() {
+    let mut limits = real_limits();
+    list_for_uelzen(&mut limits, 1000..1244);
+    assert_eq!(accepted(&mut limits, 1000..1244), 120);
+    assert_eq!(accepted(&mut limits, 1120..1121), 1, "they take turns");
+    assert_eq!(yielded(&mut limits), [numbered(1000)]);
+}
+
+#[test]
+fn county_cannot_crowd_out_another() {
+    let mut limits = real_limits();
+    list_for_uelzen(&mut limits, 1000..1244);
+    assert_eq!(accepted(&mut limits, 0..200), 200);
+    accepted(&mut limits, 1000..1244);
+    // After a retry, all of Uelzen's connections are in their protected turn.
+    assert_eq!(accepted(&mut limits, 1120..1240), 120);
+    assert_eq!(accepted(&mut limits, 200..400), 200);
+    for _ in 0..2 {
+        accepted(&mut limits, 1000..1120);
+    }
+
+    let others = counties((0..400).map(numbered));
+    assert!(
+        yielded(&mut limits)
+            .iter()
+            .all(|peer| !others.contains_key(peer))
+    );
+}
+
+#[test]
+fn relisting_connected_nodes_gains_no_slots() {
+    let mut limits = real_limits();
+    list_for_uelzen(&mut limits, 1000..1120);
+    assert_eq!(accepted(&mut limits, 1000..1130), 130);
+    list_for_uelzen(&mut limits, 1000..1130);
+    assert_eq!(yielded(&mut limits).len(), 10);
+    list_for_uelzen(&mut limits, 2000..2120);
+    assert_eq!(limits.guests().count(), GUESTS_MAX);
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kreisnetz_address::Contact;
+use kreisnetz_identity::{Digest, Voice};
 use kreisnetz_net::addresses::AddressSource;
 use kreisnetz_net::dial_failure::{DialFailure, DialOutcome};
 use kreisnetz_net::dial_rules::DialRules;
@@ -92,10 +93,11 @@ impl Connector {
         let taken = self.inbound.iter().map(|(node, since)| InboundConnection {
             connection: *node,
             peer: peer_id(*node),
+            voice: voice(*node),
             since: at(*since),
         });
         self.places
-            .evict_for(at(now), peer_id(peer), taken)
+            .evict_for(at(now), peer_id(peer), voice(peer), taken)
             .map(Some)
             .ok_or(())
     }
@@ -169,4 +171,9 @@ fn peer_id(node: NodeId) -> PeerId {
 fn node_of(peer: &PeerId) -> NodeId {
     let bytes = peer.to_bytes();
     NodeId(u32::from_be_bytes([bytes[6], bytes[7], bytes[8], bytes[9]]))
+}
+
+/// Returns a voice that only `node` has.
+fn voice(node: NodeId) -> Voice {
+    Voice::Partner(Digest::of(&peer_id(node).to_bytes()).into())
 }
