@@ -40,6 +40,9 @@ use super::limits::{
 use super::reputation::{Penalty, Reputation};
 use super::translate::{self, Carrier};
 
+/// How long a lack of slots is reported. A refused member may stay away for half of this time.
+const SHORTAGE_REPORTED_FOR: Duration = Duration::from_hours(1);
+
 #[derive(Clone, Copy, Debug, Eq, PartialEq, thiserror::Error)]
 enum Denied {
     #[error("the peer is banned")]
@@ -77,6 +80,9 @@ pub struct ConnectionLimits {
     anchors: BTreeSet<PeerId>,
     accept_rate: AcceptRate,
     eviction: Eviction,
+    /// Number of times that a member was refused or evicted for lack of slots.
+    pub(super) turned_away: u64,
+    turned_away_at: Option<Duration>,
     /// The handshakes in progress, with the IP block and transport of each inbound one.
     pending: BTreeMap<ConnectionId, Option<(IpBlock, Carrier)>>,
     connections: BTreeMap<ConnectionId, Connection>,
@@ -105,6 +111,8 @@ impl ConnectionLimits {
             anchors: BTreeSet::new(),
             accept_rate: AcceptRate::default(),
             eviction: Eviction::default(),
+            turned_away: 0,
+            turned_away_at: None,
             pending: BTreeMap::new(),
             connections: BTreeMap::new(),
             clock,
@@ -291,6 +299,7 @@ impl ConnectionLimits {
             self.eviction
                 .evict_for(self.clock.now(), peer, voice, taken.into_iter())
         else {
+            self.record_turned_away(peer);
             return Err(Denied::TooMany("connections"));
         };
         self.evict(evicted);
@@ -321,6 +330,21 @@ impl ConnectionLimits {
             return;
         };
         self.close(peer, CloseConnection::One(id));
+        if self.is_member(&peer) {
+            self.record_turned_away(peer);
+        }
+    }
+
+    fn record_turned_away(&mut self, peer: PeerId) {
+        self.turned_away += 1;
+        self.turned_away_at = Some(self.clock.now());
+        tracing::warn!(event = "slots_full", %peer, "a member was refused or disconnected for lack of slots");
+    }
+
+    /// Whether a member was recently refused or evicted for lack of slots.
+    pub(super) fn is_short_of_slots(&self) -> bool {
+        self.turned_away_at
+            .is_some_and(|at| self.clock.now() < at + SHORTAGE_REPORTED_FOR)
     }
 
     fn check_guest(&self, peer: &PeerId, remote: &Multiaddr) -> Result<(), Denied> {

@@ -147,6 +147,10 @@ pub struct NetworkStatus {
     pub on_other_charter: BTreeSet<PublisherId>,
     /// Whether guests are refused for lack of memory.
     pub is_short_of_memory: bool,
+    /// Whether a member was refused or disconnected for lack of slots in the last hour.
+    pub is_short_of_slots: bool,
+    /// Number of times that a member was refused or disconnected for lack of slots.
+    pub turned_away: u64,
     /// Offset of the local wall clock from those of other members, if known.
     pub clock: Option<ClockDifference>,
     pub listening: Vec<Multiaddr>,

@@ -114,6 +114,8 @@ checks! {
     StoreFull "store_full" Warning;
     /// The node uses so much memory that it refuses guests.
     MemoryShort "memory_short" Warning;
+    /// The node has recently refused or disconnected members for lack of slots.
+    SlotsFull "slots_full" Warning;
     /// Trustees have signed two competing versions of the charter.
     CharterRival "charter_rival" Warning;
     /// The charter blocks one of this county's published entries.

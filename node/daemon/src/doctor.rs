@@ -10,6 +10,7 @@ mod verdicts;
 
 pub use crate::mail::send_test;
 pub use report::report;
+pub use verdicts::slots_check;
 
 use std::net::SocketAddr;
 use std::path::Path;

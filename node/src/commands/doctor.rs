@@ -6,10 +6,12 @@ use std::path::{Path, PathBuf};
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::args;
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, Check, DoctorData, Level, PeerState, PeersRequest, ReachRequest,
-    StatusRequest,
+    AnswerSource, ApiResponse, Check, DoctorData, Level, PeerItem, PeerState, PeersRequest,
+    ReachRequest, StatusRequest,
 };
-use kreisnetz_daemon::doctor::{Target, diagnose, reachability_check, report, send_test};
+use kreisnetz_daemon::doctor::{
+    Target, diagnose, reachability_check, report, send_test, slots_check,
+};
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
 
 use super::status::check_line;
@@ -88,12 +90,16 @@ async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<
     } else {
         OwnNode::inspect(session).await?
     };
-    if let Some(client) = &node.client
-        && args.targets.is_empty()
-    {
+    let peers = match &node.client {
+        Some(client) => client.call(&PeersRequest::default()).await?.data.items,
+        None => Vec::new(),
+    };
+    let unreached = peers.iter().filter_map(|peer| peer.unreached.as_ref());
+    let slots = slots_check(unreached, session.output.language);
+    if args.targets.is_empty() {
         // Put the peers' addresses first, because only a few targets are tried and the addresses in
         // the charter may be outdated.
-        targets.splice(..0, peer_addresses(client).await?);
+        targets.splice(..0, peer_addresses(peers)?);
     }
 
     let language = session.output.language;
@@ -114,6 +120,7 @@ async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<
     );
 
     let mut checks = checks?;
+    checks.extend(slots);
     if let Some(reach) = reach.transpose()? {
         checks.push(reachability_check(&reach.data, loaded, language));
     }
@@ -159,8 +166,7 @@ async fn failing_checks(node: &Backend, lang: Option<String>) -> Result<Vec<Chec
 }
 
 /// Returns the dialable addresses of known peers. Connected peers come first.
-async fn peer_addresses(node: &Client) -> Result<Vec<Target>, Failure> {
-    let mut peers = node.call(&PeersRequest::default()).await?.data.items;
+fn peer_addresses(mut peers: Vec<PeerItem>) -> Result<Vec<Target>, Failure> {
     peers.sort_by_key(|peer| peer.state != PeerState::Connected);
     let addresses = peers.into_iter().filter_map(|peer| {
         let address = peer.address?;

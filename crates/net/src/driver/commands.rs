@@ -134,6 +134,8 @@ impl Driver {
             behind: self.engine.behind(),
             on_other_charter: self.engine.on_other_charter(),
             is_short_of_memory: self.swarm.behaviour().limits.is_short_of_memory(),
+            is_short_of_slots: self.swarm.behaviour().limits.is_short_of_slots(),
+            turned_away: self.swarm.behaviour().limits.turned_away,
             clock: self.engine.clock_difference(),
             listening: self.swarm.listeners().cloned().collect(),
             reconciled_at: self.peers.reconciled_at(),

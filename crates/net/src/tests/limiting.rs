@@ -410,3 +410,18 @@ fn relisting_connected_nodes_gains_no_slots() {
     list_for_uelzen(&mut limits, 2000..2120);
     assert_eq!(limits.guests().count(), GUESTS_MAX);
 }
+
+#[test]
+fn lack_of_slots_is_counted_and_reported_for_an_hour() {
+    let (mut limits, seconds) = full_of_members();
+    accepted(&mut limits, 100..110);
+    assert!(!limits.is_short_of_slots(), "guests do not count");
+    for (second, count) in [(100, 1), (105, 2)] {
+        seconds.store(second, Ordering::Relaxed);
+        arrives(&mut limits, "127.0.0.9", 200, peer(UELZEN));
+        assert_eq!(limits.turned_away, count);
+        assert!(limits.is_short_of_slots());
+    }
+    seconds.store(105 + 3600, Ordering::Relaxed);
+    assert!(!limits.is_short_of_slots());
+}

@@ -234,6 +234,7 @@ web-health-restart_needed = Geänderte Einstellungen erfordern einen Neustart.
 web-health-settings_refused = Die geänderten Einstellungen sind fehlerhaft.
 web-health-silent = Unser Katalog wurde lange nicht mehr signiert.
 web-health-site_outdated = Unsere exportierte Website zeigt noch Einträge, die gelöscht oder zurückgerufen wurden.
+web-health-slots_full = Es möchten sich mehr Mitglieder verbinden, als dieser Server aufnehmen kann.
 web-health-stopped = Der Knoten läuft nicht.
 web-health-store_full = Der Bestand ist voll; neue Herausgeber werden nicht aufgenommen.
 web-health-support_ending = Die Wartung einer nachgenutzten Lösung ist nicht gesichert.

@@ -234,6 +234,7 @@ web-health-restart_needed = Changed settings require a restart.
 web-health-settings_refused = The changed settings are invalid.
 web-health-silent = Our catalog has not been signed for a long time.
 web-health-site_outdated = Our exported website still shows entries that were erased or recalled.
+web-health-slots_full = More members want to connect than this server can take.
 web-health-stopped = The node is not running.
 web-health-store_full = The node takes no new publishers, because it is full.
 web-health-support_ending = An adopted solution may lose its maintenance.

@@ -119,6 +119,9 @@ pub struct TrafficStatus {
     /// Number of times that a peer was banned.
     #[serde(default)]
     pub bans: u64,
+    /// Number of times that a member was refused or disconnected for lack of slots.
+    #[serde(default)]
+    pub turned_away: u64,
 }
 
 /// State of the local publisher's catalog.

@@ -113,6 +113,33 @@ pub(super) fn reachability_check(
     builder.check("reached", outcome, level, &args)
 }
 
+/// Names the peers that may have turned the running node away, if any.
+///
+/// The probes cannot find this out, because a full node completes the handshake before it closes.
+pub fn slots_check<'a>(
+    unreached: impl IntoIterator<Item = &'a UnreachablePeer>,
+    language: Language,
+) -> Option<Check> {
+    let addresses: Vec<&str> = unreached
+        .into_iter()
+        .filter(|peer| peer.reason == DialFailure::Broken.as_str())
+        .filter_map(|peer| peer.address.as_deref())
+        .take(LISTED_MAX)
+        .collect();
+    if addresses.is_empty() {
+        return None;
+    }
+    Some(Check {
+        id: "slots".to_owned(),
+        level: Level::Notice,
+        message: language.text(
+            "doctor-slots-closed",
+            &args!["addresses" => addresses.join(", ")],
+        ),
+        hint: Some(language.say("doctor-slots-closed-hint")),
+    })
+}
+
 /// Lists the addresses that were not reached, or else the untested ones, each with its reason.
 fn failed_dial_backs(data: &ReachData, language: Language) -> String {
     let failed = if data.unreached.is_empty() {
@@ -543,5 +570,19 @@ mod tests {
             check.level == Level::Ok && check.message.contains("IPv6"),
             "{check:?}"
         );
+    }
+
+    #[test]
+    fn peer_that_closes_at_once_may_be_full() {
+        let check = |failure: DialFailure| {
+            let peer = UnreachablePeer {
+                address: Some(WEB.to_owned()),
+                reason: failure.as_str().to_owned(),
+            };
+            slots_check([&peer], Language::English)
+        };
+        let message = check(DialFailure::Broken).unwrap().message;
+        assert!(message.contains(WEB) && message.contains("no free slot"));
+        assert!(check(DialFailure::TimedOut).is_none());
     }
 }

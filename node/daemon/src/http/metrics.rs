@@ -300,6 +300,11 @@ fn add_traffic(scrape: &mut Scrape, data: &StatusData) {
         traffic.rejections,
     );
     scrape.add_counter("bans", "Peers that were banned", traffic.bans);
+    scrape.add_counter(
+        "turned_away",
+        "Members that were refused or disconnected for lack of slots",
+        traffic.turned_away,
+    );
 }
 
 fn saturating_i64(count: u64) -> i64 {

@@ -135,6 +135,7 @@ fn connectivity(
         unreached_members: members(is_unreached),
         on_other_charter: network.on_other_charter,
         is_short_of_memory: network.is_short_of_memory,
+        is_short_of_slots: network.is_short_of_slots,
         clock: network.clock,
         reconciled_at: network.reconciled_at,
         traffic: TrafficStatus {
@@ -146,6 +147,7 @@ fn connectivity(
             pulls: network.traffic.pulls,
             rejections: network.traffic.rejections,
             bans: network.traffic.bans,
+            turned_away: network.turned_away,
         },
         alone_for: network.alone_for,
         failed_dials: failed_dials.collect(),

@@ -244,6 +244,12 @@ impl QueryView {
         if network.is_short_of_memory {
             checks.report(CheckId::MemoryShort, &catalogs());
         }
+        if network.is_short_of_slots {
+            checks.report(
+                CheckId::SlotsFull,
+                &args!["count" => network.traffic.turned_away],
+            );
+        }
         self.check_behind(checks, &network.behind);
         if !files.refused.is_empty() {
             let mut sizes: BTreeMap<PublisherId, u64> = BTreeMap::new();

@@ -92,6 +92,8 @@ pub struct Connectivity {
     /// The members whose connected nodes follow another charter.
     pub on_other_charter: BTreeSet<PublisherId>,
     pub is_short_of_memory: bool,
+    /// Whether a member was refused or disconnected for lack of slots in the last hour.
+    pub is_short_of_slots: bool,
     pub clock: Option<ClockDifference>,
     /// When we last compared catalogs with another member's node.
     pub reconciled_at: Option<Timestamp>,

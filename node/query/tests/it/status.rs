@@ -435,6 +435,15 @@ fn full_store_and_short_memory_name_the_largest_county() {
 }
 
 #[test]
+fn full_node_warns() {
+    let mut node = running();
+    node.network.is_short_of_slots = true;
+    let world = World::with_kuubu();
+    let full = status(&world, &world.view(0), Some(&node));
+    assert_eq!(warnings(&full), ["slots_full"]);
+}
+
+#[test]
 fn lacking_a_providers_catalog_warns_after_ten_minutes() {
     let mut world = World::with_kuubu();
     let behind_for = |world: &World, seconds: u64| {
