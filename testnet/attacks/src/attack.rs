@@ -6,6 +6,7 @@
 
 mod downloads;
 mod foreign;
+mod nginx;
 mod observer;
 mod proxy;
 mod stage;
@@ -13,6 +14,7 @@ mod victims;
 
 mod calm;
 mod conflict_flood;
+mod crowded_node;
 mod dial_back_scan;
 mod dishonest_member;
 mod endless_body;
@@ -160,6 +162,11 @@ const ATTACKS: &[Attack] = &[
         run: greedy_county::run,
     },
     Attack {
+        name: crowded_node::NAME,
+        description: "the same beside 400 members over HTTPS; needs nginx, and is not part of `all`",
+        run: crowded_node::run,
+    },
+    Attack {
         name: "replaced-municipalities",
         description: "the same county, which replaces all its municipalities five times",
         run: greedy_county::run_replacing,
@@ -238,7 +245,10 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
     let name = arguments.name.as_deref().unwrap_or_default();
     let selected: Vec<&Attack> = ATTACKS
         .iter()
-        .filter(|attack| name == "all" || attack.name == name)
+        .filter(|attack| match name {
+            "all" => attack.name != crowded_node::NAME,
+            name => attack.name == name,
+        })
         .collect();
     if selected.is_empty() {
         return Err(Failure::UnknownAttack(name.to_owned()));

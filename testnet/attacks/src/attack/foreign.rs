@@ -9,11 +9,13 @@ pub(crate) mod introduction;
 pub(crate) mod publisher;
 pub(crate) mod sync;
 
+use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 
 use libp2p::core::Negotiated;
 use libp2p::identity::Keypair;
 use libp2p::yamux;
+use tokio::net::{TcpSocket, TcpStream};
 
 pub(crate) use connection::Connection;
 pub(crate) use publisher::Publisher;
@@ -51,6 +53,15 @@ impl Visitor {
             from,
             key: transport_key(&format!("attacker {number}")),
         }
+    }
+
+    /// Opens a TCP connection from this peer's address.
+    pub(crate) async fn connect(&self, address: SocketAddr) -> io::Result<TcpStream> {
+        let socket = TcpSocket::new_v4()?;
+        socket.bind((self.from, 0).into())?;
+        let socket = socket.connect(address).await?;
+        socket.set_nodelay(true)?;
+        Ok(socket)
     }
 
     pub(crate) fn peer_id(&self) -> String {

@@ -32,12 +32,12 @@ const STORE_ENTRIES: usize = 119_900;
 const STORE_BYTES: u64 = 255 << 20;
 const MUNICIPALITIES: u64 = 60;
 /// A shorter attack has two municipalities, and the county keeps to their limits.
-const SHORT_BELOW: Duration = Duration::from_secs(10);
-const TIMEOUT: Duration = Duration::from_secs(600);
+pub(super) const SHORT_BELOW: Duration = Duration::from_secs(10);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(600);
 /// Half of the unit's `MemoryMax`, in MiB.
 const MEMORY_MAX: u64 = 256;
 /// Three quarters of it, for a store at its limit, and together with the process that reads a document.
-const FULL_MEMORY_MAX: u64 = 384;
+pub(super) const FULL_MEMORY_MAX: u64 = 384;
 /// Number of distinct words in each long description.
 const WORDS: u64 = 1_400;
 /// The least that a file counts against its publisher's quota.
@@ -90,14 +90,14 @@ pub(super) fn run_filling(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
 /// A hostile county.
 #[derive(Clone)]
-struct County {
+pub(super) struct County {
     number: u8,
     ags: String,
-    publisher: Publisher,
+    pub(super) publisher: Publisher,
 }
 
 impl County {
-    fn new(number: u8) -> Self {
+    pub(super) fn new(number: u8) -> Self {
         let ags = format!("{:05}", FIRST_AGS + u64::from(number));
         Self {
             number,
@@ -117,15 +117,15 @@ impl County {
 
 /// The catalogs that the node of one county offers together.
 #[derive(Clone)]
-struct Wave {
-    county: County,
-    offers: Vec<Offer>,
+pub(super) struct Wave {
+    pub(super) county: County,
+    pub(super) offers: Vec<Offer>,
 }
 
 /// Returns the catalogs of `county`, with the given `seq`, and of new municipalities.
 ///
 /// The county fills its own catalog only in the last generation, to stay within its daily quota.
-fn generation(
+pub(super) fn generation(
     county: &County,
     [seq, last_seq]: [u64; 2],
     is_short: bool,
@@ -165,8 +165,8 @@ fn generation(
 }
 
 #[derive(Clone)]
-struct Offer {
-    publisher: Publisher,
+pub(super) struct Offer {
+    pub(super) publisher: Publisher,
     seq: u64,
     head: Vec<u8>,
     catalog: Catalog,
@@ -175,7 +175,7 @@ struct Offer {
 }
 
 impl Offer {
-    fn new(publisher: Publisher, seq: u64, entries: Vec<Entry>) -> Self {
+    pub(super) fn new(publisher: Publisher, seq: u64, entries: Vec<Entry>) -> Self {
         let changed_now = |mut leaf: ciborium::Value| {
             if let Some(fields) = leaf.as_array_mut() {
                 fields[2] = seq.into();
@@ -201,24 +201,40 @@ impl Offer {
     }
 }
 
+/// Returns the counties that offer `waves`.
+fn counties(waves: &[Wave]) -> Vec<Publisher> {
+    let mut counties: Vec<_> = waves
+        .iter()
+        .map(|wave| wave.county.publisher.clone())
+        .collect();
+    counties.dedup_by_key(|county| county.id);
+    counties
+}
+
 fn attack(
     stage: &Stage,
     waves: Vec<Wave>,
     files: TinyFiles,
     memory_max: u64,
 ) -> Result<Vec<Measurement>, Failure> {
-    let mut counties: Vec<_> = waves
-        .iter()
-        .map(|wave| wave.county.publisher.clone())
-        .collect();
-    counties.dedup_by_key(|county| county.id);
-    let files = Arc::new(files);
-
-    let mut victims = Victims::found(stage, &counties)?;
+    let mut victims = Victims::found(stage, &counties(&waves))?;
     victims.run()?;
-    let before = memory(&victims);
+    measure(stage, &victims, waves, files, memory_max)
+}
 
-    let peak = PeakMemory::watch(&victims);
+/// Runs the attack against running nodes, and blocks the counties at the end.
+pub(super) fn measure(
+    stage: &Stage,
+    victims: &Victims,
+    waves: Vec<Wave>,
+    files: TinyFiles,
+    memory_max: u64,
+) -> Result<Vec<Measurement>, Failure> {
+    let counties = counties(&waves);
+    let files = Arc::new(files);
+    let before = memory(victims);
+
+    let peak = PeakMemory::watch(victims);
     let mut attacker = None;
     for wave in waves {
         drop(attacker.take());
@@ -241,7 +257,7 @@ fn attack(
     }
     drop(attacker);
 
-    let nodes = [0, 1, 2].map(|index| node(&victims, index));
+    let nodes = [0, 1, 2].map(|index| node(victims, index));
     let home = &victims.network.testnet.nodes[0].home;
     home::write_private(
         &home.join("drafts/portal.toml"),
@@ -270,15 +286,15 @@ fn attack(
     // The allocator returns memory with a delay, so wait for as long as it keeps falling.
     let settled = || {
         let started = Instant::now();
-        let mut lowest = memory(&victims);
+        let mut lowest = memory(victims);
         let mut fell = Instant::now();
         while fell.elapsed() < stage.length {
             for node in &nodes {
                 node.json(&["search", "Wahlhefler"], TIMEOUT)?;
             }
-            let now = memory(&victims);
+            let now = memory(victims);
             // Purging a full index takes minutes. What that costs counts towards the peak.
-            let is_busy = is_indexing(&victims) && started.elapsed() < TIMEOUT;
+            let is_busy = is_indexing(victims) && started.elapsed() < TIMEOUT;
             if is_busy || now + 1024 < lowest {
                 lowest = now;
                 fell = Instant::now();
@@ -290,7 +306,7 @@ fn attack(
     let idle = settled()?;
     let peak = peak.finish();
 
-    let while_reading = PeakMemory::watch(&victims);
+    let while_reading = PeakMemory::watch(victims);
     let document = home.join("greedy.pdf");
     home::write_private(&document, greedy_document())?;
     let preview = nodes[0].json(
@@ -306,7 +322,7 @@ fn attack(
     let while_reading = while_reading.finish();
     let has_hit_limit = preview.to_string().contains("document_limit");
 
-    let while_blocking = PeakMemory::watch(&victims);
+    let while_blocking = PeakMemory::watch(victims);
 
     for (node, county) in nodes
         .iter()
@@ -434,7 +450,7 @@ fn word(number: u64) -> String {
 }
 
 /// Announces and serves all catalogs and files. The municipalities' heads count only once the county has arrived.
-async fn offer(target: Target, Wave { county, offers }: Wave, files: Arc<TinyFiles>) {
+pub(super) async fn offer(target: Target, Wave { county, offers }: Wave, files: Arc<TinyFiles>) {
     let heads: Vec<_> = offers.iter().map(|offer| offer.head.clone()).collect();
     let mut listed = Vec::new();
     let mut served = Vec::new();

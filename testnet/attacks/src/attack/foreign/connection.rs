@@ -14,7 +14,6 @@ use libp2p::core::muxing::StreamMuxerExt;
 use libp2p::core::upgrade::{OutboundConnectionUpgrade, Version};
 use libp2p::{tcp, tls, yamux};
 use multistream_select::{dialer_select_proto, listener_select_proto};
-use tokio::net::TcpSocket;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::timeout;
 
@@ -53,15 +52,18 @@ impl Connection {
         visitor: &Visitor,
         handler: Handler,
     ) -> io::Result<Self> {
-        let connecting = async {
-            let socket = TcpSocket::new_v4()?;
-            socket.bind((visitor.from, 0).into())?;
-            let socket = socket.connect(target.address).await?;
-            socket.set_nodelay(true)?;
+        let socket = timeout(TIMEOUT, visitor.connect(target.address)).await??;
+        Self::over(tcp::tokio::TcpStream(socket), visitor, handler).await
+    }
 
-            let (tls, socket) =
-                dialer_select_proto(tcp::tokio::TcpStream(socket), ["/tls/1.0.0"], Version::V1)
-                    .await?;
+    /// Negotiates TLS and yamux on any byte stream.
+    pub(crate) async fn over(
+        socket: impl AsyncRead + AsyncWrite + Send + Unpin + 'static,
+        visitor: &Visitor,
+        handler: Handler,
+    ) -> io::Result<Self> {
+        let connecting = async {
+            let (tls, socket) = dialer_select_proto(socket, ["/tls/1.0.0"], Version::V1).await?;
             let security = tls::Config::new(&visitor.key).map_err(io::Error::other)?;
             let (_, socket) = security
                 .upgrade_outbound(socket, tls)

@@ -21,6 +21,7 @@ pub(crate) const IDENTITY: u64 = 3;
 pub(crate) const LEAVES: u64 = 4;
 pub(crate) const ENTRIES: u64 = 5;
 pub(crate) const ABSENT: u64 = 6;
+pub(crate) const BUSY: u64 = 7;
 pub(crate) const END: u64 = 8;
 pub(crate) const OFFER: u64 = 11;
 pub(crate) const CONFLICT: u64 = 12;
@@ -130,7 +131,7 @@ pub(crate) async fn write(stream: &mut Stream, frame: &[u8]) -> io::Result<()> {
     stream.flush().await
 }
 
-pub(super) async fn read(stream: &mut Stream) -> io::Result<(u64, Value)> {
+pub(crate) async fn read(stream: &mut Stream) -> io::Result<(u64, Value)> {
     let mut length = [0; 4];
     stream.read_exact(&mut length).await?;
     let length = usize::try_from(u32::from_be_bytes(length)).map_err(io::Error::other)?;
