@@ -44,8 +44,9 @@ pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Number of buckets into which the frontier is split. The first byte of a publisher's ID
 /// selects its bucket.
 pub const BUCKETS: usize = 256;
-/// Maximum length of a frontier that is sent in full.
-pub const PLAIN_LIST_MAX: usize = 500;
+/// Maximum length of a frontier that is requested in full. Such a list is about twice as large as
+/// the fingerprints of the buckets, which cost another round trip.
+pub const PLAIN_LIST_MAX: usize = 128;
 /// Maximum number of fork checks per peer and minute.
 pub const EXAMINATIONS_PER_MINUTE: u32 = 60;
 /// Maximum number of addresses to dial in one reachability test.

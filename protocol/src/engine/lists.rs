@@ -3,16 +3,19 @@
 //! A list is fetched only if the neighbour's fingerprint differs from ours and from that of its last
 //! list. A lasting difference therefore costs nothing.
 
+use std::collections::BTreeMap;
+
 use kreisnetz_catalog::Fingerprint;
 
 use super::Engine;
 use super::responses::{Flow, Handled};
-use crate::limits::{BUCKETS, COMPARISONS_MAX, IDLE_MS_MAX, SETTLE_MS};
+use crate::frontier::bucket_of;
+use crate::limits::{BUCKETS, COMPARISONS_MAX, IDLE_MS_MAX, PLAIN_LIST_MAX, SETTLE_MS};
 use crate::neighbour::{Comparison, Timer};
 use crate::quota::Taken;
 use crate::reconcile::List;
 use crate::requests::{Pool, Purpose};
-use crate::{Notice, Output, Request, Response};
+use crate::{Hello, Notice, Output, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Takes the next step with each neighbour whose offers may not match its latest greeting.
@@ -25,25 +28,27 @@ impl<P: Clone + Ord> Engine<P> {
             .collect();
         waiting.sort();
 
+        // Hundreds of neighbours may be waiting, and this runs after every input.
+        let mut running = self.running_lists();
         for (_, peer) in waiting {
             let comparison = &self.neighbours[&peer].comparison;
             let Some(hello) = &comparison.hello else {
                 continue;
             };
             let theirs = hello.fingerprint;
-            let mut running = self.requests.in_pool(Pool::List);
-            if running.any(|pending| pending.sent.peer == peer) {
+            if running.contains_key(&peer) {
                 continue;
             }
-            drop(running);
 
             if theirs == self.knowledge.frontier.fingerprint() {
                 self.found_equal(&peer, theirs);
             } else if comparison.listed == Some(theirs) {
                 self.end_announced_offers(&peer);
                 self.compared(&peer);
-            } else if self.list_start(comparison) <= now && self.has_list_slot(&peer) {
-                self.request_list(&peer, theirs);
+            } else if self.list_start(comparison) <= now && self.has_list_slot(&peer, &running) {
+                let first_request = self.first_list_request(hello);
+                self.request_list(&peer, first_request, theirs);
+                running = self.running_lists();
             }
         }
     }
@@ -66,38 +71,50 @@ impl<P: Clone + Ord> Engine<P> {
         next.unwrap_or(u64::MAX)
     }
 
+    /// Returns the peers that are sending a list, and for each whether it is a known node.
+    fn running_lists(&self) -> BTreeMap<P, bool> {
+        self.requests
+            .in_pool(Pool::List)
+            .map(|pending| &pending.sent.peer)
+            .map(|peer| (peer.clone(), self.is_known_node(peer)))
+            .collect()
+    }
+
     /// Guests have slots of their own, so that slow ones cannot hold up a member.
-    fn has_list_slot(&self, peer: &P) -> bool {
+    fn has_list_slot(&self, peer: &P, running: &BTreeMap<P, bool>) -> bool {
         let is_known = self.is_known_node(peer);
-        let running = self.requests.in_pool(Pool::List);
-        let alike = running.filter(|pending| self.is_known_node(&pending.sent.peer) == is_known);
+        let alike = running.values().filter(|other| **other == is_known);
         alike.count() < COMPARISONS_MAX || self.followed.has_node(peer)
     }
 
-    fn request_list(&mut self, peer: &P, theirs: Fingerprint) {
+    /// Comparing buckets pays only if the peer's list is long, and we may hold much of it.
+    fn first_list_request(&self, theirs: &Hello) -> Request {
+        let shorter = theirs.count.min(self.knowledge.frontier.len() as u64);
+        if shorter > PLAIN_LIST_MAX as u64 {
+            Request::Fingerprints
+        } else {
+            Request::Frontier
+        }
+    }
+
+    fn request_list(&mut self, peer: &P, first_request: Request, theirs: Fingerprint) {
         let now = self.now.millis;
         let is_known = self.is_known_node(peer);
-        let is_long = self.is_long();
         let Some(neighbour) = self.neighbours.get_mut(peer) else {
             return;
         };
 
+        // The peer's quota counts the request for buckets too.
+        if let Taken::Wait(millis) = self.sessions.take_list(peer, is_known, now) {
+            neighbour.comparison.list.due = Some(now + millis);
+            return;
+        }
         let (request, fingerprint) = match neighbour.comparison.differing.take() {
             Some((buckets, of)) if buckets.count() as usize * 2 > BUCKETS => {
                 (Request::Frontier, of)
             }
             Some((buckets, of)) => (Request::Lists(buckets), of),
-            None => {
-                if let Taken::Wait(millis) = self.sessions.take_list(peer, is_known, now) {
-                    neighbour.comparison.list.due = Some(now + millis);
-                    return;
-                }
-                if is_long {
-                    (Request::Fingerprints, theirs)
-                } else {
-                    (Request::Frontier, theirs)
-                }
-            }
+            None => (first_request, theirs),
         };
         let list = List::new(&request, fingerprint);
         self.send(peer, &request, Purpose::List(list));
@@ -124,17 +141,22 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     fn list_ended(&mut self, peer: &P, list: &List) {
+        let own = self.own();
         let Some(neighbour) = self.neighbours.get_mut(peer) else {
             return;
         };
         let comparison = &mut neighbour.comparison;
         match list.differing {
             Some(buckets) if buckets.count() == 0 => self.found_equal(peer, list.fingerprint),
-            Some(buckets) => comparison.differing = Some((buckets, list.fingerprint)),
+            Some(buckets) => {
+                // We may publish before the buckets arrive, and must not assume that the peer has that.
+                let own_bucket = own.as_ref().map(bucket_of);
+                let wanted = buckets.iter().chain(own_bucket).collect();
+                comparison.differing = Some((wanted, list.fingerprint));
+            }
             None => {
                 let ours = &self.knowledge.frontier;
-                let own = self.config.own.as_ref();
-                let own = own.and_then(|own| ours.item(&own.claims().publisher));
+                let own = own.and_then(|own| ours.item(&own));
                 let theirs = own.and_then(|own| list.counterpart(own));
                 comparison.own_rank = theirs.map(|item| item.rank);
                 comparison.ahead = list.count_older(ours);

@@ -5,7 +5,6 @@ use kreisnetz_catalog::{FrontierItem, Rank, Ranked, Since};
 use kreisnetz_identity::PublisherId;
 
 use super::Engine;
-use crate::limits::PLAIN_LIST_MAX;
 use crate::message::{Access, MessageError};
 use crate::serve::ResponseFrames;
 use crate::session::Allowance;
@@ -172,11 +171,6 @@ impl<P: Clone + Ord> Engine<P> {
     pub(super) fn is_hidden(&self, publisher: &PublisherId) -> bool {
         self.admission.membership(publisher) == Membership::Blocked
             && self.own() != Some(*publisher)
-    }
-
-    /// Whether our frontier is too large to send in full.
-    pub(super) fn is_long(&self) -> bool {
-        self.knowledge.frontier.len() > PLAIN_LIST_MAX
     }
 
     fn items(&self, buckets: Option<Buckets>) -> Vec<FrontierItem> {

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Admission, FrontierItem, Head, fingerprint};
 use kreisnetz_identity::{NetworkId, PublisherId, Timestamp, Verified};
 use kreisnetz_protocol::{
-    Config, Engine, Hello, Input, Knowledge, Moment, Output, Reason, Request, RequestId, Response,
-    ResponseFrames, StoreOutcome, StreamToken, Verdict, View,
+    Buckets, Config, Engine, Hello, Input, Knowledge, Moment, Output, Reason, Request, RequestId,
+    Response, ResponseFrames, StoreOutcome, StreamToken, Verdict, View,
 };
 use kreisnetz_testkit::{County, START, network, put};
 
@@ -476,7 +476,7 @@ fn repeated_stale_announcement_is_examined_only_once() {
     );
 }
 
-/// Creates an engine with one head for each of `count` counties.
+/// Creates an engine with one head for each of `count` counties. It is Uelzen's.
 fn holding(count: usize) -> Engine<usize> {
     let mut counties: Vec<County> = (0..count).map(County::new).collect();
     let heads: Vec<_> = counties
@@ -493,15 +493,19 @@ fn holding(count: usize) -> Engine<usize> {
         [],
     );
     Engine::new(
-        Config::new(network(), None, 1),
+        Config::new(
+            network(),
+            Some(counties[UELZEN].signer.delegation().clone()),
+            1,
+        ),
         View::new(knowledge, Arc::new(admission)),
         moment(0),
     )
 }
 
 #[test]
-fn large_networks_exchange_only_the_bucket_that_differs() {
-    const COUNT: usize = 620;
+fn large_networks_exchange_only_the_differing_and_the_own_bucket() {
+    const COUNT: usize = 400;
     let mut ahead = holding(COUNT);
     let mut behind = holding(COUNT);
     let newer = {
@@ -556,8 +560,10 @@ fn large_networks_exchange_only_the_bucket_that_differs() {
             .collect();
     }
     assert_eq!(trips, 3, "{asked:?}");
+    let bucket = |number| County::new(number).publisher().as_bytes()[0];
+    let expected: Buckets = [7, UELZEN].map(bucket).into_iter().collect();
     assert!(
-        matches!(asked[..], [Request::Hello(_), Request::Fingerprints, Request::Lists(buckets), Request::Delta { .. }] if buckets.count() == 1),
+        matches!(asked[..], [Request::Hello(_), Request::Fingerprints, Request::Lists(buckets), Request::Delta { .. }] if buckets == expected),
         "{asked:?}"
     );
     assert!(
@@ -565,6 +571,14 @@ fn large_networks_exchange_only_the_bucket_that_differs() {
         "the plain list would be {} bytes, this was {bytes}",
         COUNT * 121
     );
+}
+
+#[test]
+fn short_list_is_requested_whole_in_a_large_network() {
+    let mut engine = holding(kreisnetz_protocol::limits::PLAIN_LIST_MAX + 1);
+    connect(&mut engine, COESFELD);
+    let asked = greet(&mut engine, COESFELD, &[]);
+    assert_eq!(requests(&asked), [(COESFELD, Request::Frontier)]);
 }
 
 #[test]

@@ -54,9 +54,9 @@ impl Adversary for Besieger {
                 let hello = lying::hello(context, &self.offers(context));
                 Some(Reply::at_once(vec![Response::Hello(hello).encode()]))
             }
-            Request::Frontier => Some(Reply::at_once(ResponseFrames::frontier(
-                &self.offers(context),
-            ))),
+            Request::Frontier | Request::Fingerprints => Some(Reply::at_once(
+                ResponseFrames::frontier(&self.offers(context)),
+            )),
             Request::Delta { publisher, since } if self.is_random => {
                 random_tactic(context, publisher, since.map_or(0, |rank| rank.seq))
             }

@@ -24,7 +24,7 @@ impl Adversary for Endless {
     ) -> Option<Reply> {
         match request {
             Request::Delta { publisher, .. } => stall(context, publisher),
-            Request::Frontier => Some(Reply {
+            Request::Frontier | Request::Fingerprints => Some(Reply {
                 frames: vec![Response::Frontier(Vec::new()).encode(); FRAMES],
                 pace: PACE,
             }),

@@ -217,7 +217,7 @@ impl Adversary for Forger {
             Request::Hello(_) => {
                 Reply::at_once(vec![Response::Hello(self.hello(context)).encode()])
             }
-            Request::Frontier => Reply::at_once(self.frontier()),
+            Request::Frontier | Request::Fingerprints => Reply::at_once(self.frontier()),
             Request::Delta { publisher, since } => {
                 let forged = self.served.get(publisher);
                 let forged = forged.filter(|forged| Some(forged.rank()) > *since);

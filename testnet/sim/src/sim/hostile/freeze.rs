@@ -29,7 +29,7 @@ impl Adversary for Freeze {
         let frames = match request {
             // Echo the greeting, to claim that both sides are in sync.
             Request::Hello(hello) => vec![Response::Hello(hello.clone()).encode()],
-            Request::Frontier => vec![Response::End.encode()],
+            Request::Frontier | Request::Fingerprints => vec![Response::End.encode()],
             _ => ResponseFrames::absent(),
         };
         Some(Reply::at_once(frames))

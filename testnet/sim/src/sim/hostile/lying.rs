@@ -39,7 +39,7 @@ impl Adversary for LyingFrontier {
     ) -> Option<Reply> {
         let frames = match request {
             Request::Hello(_) => vec![Response::Hello(hello(context, &lies(context))).encode()],
-            Request::Frontier => ResponseFrames::frontier(&lies(context)),
+            Request::Frontier | Request::Fingerprints => ResponseFrames::frontier(&lies(context)),
             Request::Delta { .. } => ResponseFrames::absent(),
             _ => return None,
         };
