@@ -107,6 +107,8 @@ pub struct Engine<P> {
     parked_requests: ParkedRequests,
     /// When to greet all neighbours, because we have something that gossip may not bring them.
     news_at: Option<u64>,
+    /// Until this time further news waits, so that a burst of changes shares its greetings.
+    news_paused_until: u64,
     next_round: u64,
     startup: Startup,
     sync: Option<syncing::Sync<P>>,
@@ -150,6 +152,7 @@ impl<P: Clone + Ord> Engine<P> {
             relays: Relays::new(),
             parked_requests: ParkedRequests::default(),
             news_at: None,
+            news_paused_until: 0,
             next_round: now.millis + config.reconcile_every_ms.max(ROUND_MS),
             startup: Startup::Comparing,
             sync: None,

@@ -37,8 +37,10 @@ pub const BATCH_CATALOGS_MAX: usize = 64;
 pub const BATCH_CATALOG_BYTES_MAX: usize = 80 * 1024;
 /// Maximum number of leaves per catalog in a batch.
 pub const BATCH_CATALOG_LEAVES_MAX: u64 = 1_000;
-/// Number of missing member catalogs above which a publisher's first catalog is no reason to greet.
+/// Number of missing member catalogs above which a publisher's first catalog is no urgent news.
 pub const CATCH_UP_AFTER: usize = 32;
+/// How long such news waits, so that each list and batch of a new network carries many catalogs.
+pub const CATCH_UP_NEWS_MS: u64 = 10_000;
 /// Maximum number of publishers in a frontier.
 pub const PUBLISHERS_MAX: usize = kreisnetz_catalog::admission::MEMBERS_MAX;
 /// Number of buckets into which the frontier is split. The first byte of a publisher's ID
@@ -151,9 +153,17 @@ pub const OFFER_MS_MIN: u64 = 5_000;
 /// Maximum number of forks of our own catalog that are queued for download from one peer.
 pub const LOSERS_QUEUED_PER_PEER: usize = 4;
 /// Default interval between greetings to a dialled peer.
-pub const RECONCILE_EVERY_MS: u64 = 10_000;
+pub const RECONCILE_EVERY_MS: u64 = 30_000;
 /// The lead that gossip gets over the greetings that follow a local change.
 pub const GOSSIP_LEAD_MS: u64 = 1_000;
+/// The lead that gossip gets after a relayed head. For three heartbeats, gossipsub offers the message
+/// to some of the peers outside its mesh, and these then need no list.
+pub const RELAY_LEAD_MS: u64 = 3_000;
+/// Pause after telling the neighbours news, for each member of the network. A node that serves all
+/// members thus sends and receives at most 100 such greetings a second.
+pub const NEWS_PAUSE_MS_PER_MEMBER: u64 = 10;
+/// Maximum of that pause. No node has many more neighbours than there are counties.
+pub const NEWS_PAUSE_MS_MAX: u64 = 400 * NEWS_PAUSE_MS_PER_MEMBER;
 /// Maximum time that a greeting or a list waits for the catalogs that are arriving.
 pub const SETTLE_MS: u64 = 3_000;
 /// Maximum number of concurrent lists from known nodes, and again from guests.

@@ -15,6 +15,8 @@ pub(crate) struct Neighbour {
     pub(crate) is_dialled: bool,
     pub(crate) connected_at: u64,
     pub(crate) greeting: Timer,
+    /// Our latest greeting to the peer, as a request or as a response.
+    pub(crate) told: Option<Hello>,
     /// Until this time the peer is not greeted, even if there is news.
     pub(crate) left_alone_until: u64,
     pub(crate) comparison: Comparison,

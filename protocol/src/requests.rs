@@ -213,11 +213,6 @@ impl<P: Clone + Ord> Requests<P> {
         ids.filter_map(|(_, id)| self.pending.get(id))
     }
 
-    pub(crate) fn is_greeting(&self, peer: &P) -> bool {
-        self.in_pool(Pool::Greeting)
-            .any(|pending| pending.sent.peer == *peer)
-    }
-
     /// Whether `peer` is below its limit of in-flight [`Pool::Small`] requests.
     pub(crate) fn has_small_slot(&self, peer: &P) -> bool {
         let small = self.in_pool(Pool::Small);
@@ -298,7 +293,7 @@ mod tests {
         requests.start("coesfeld", Purpose::Inquiry(Need::Charter), 7);
 
         assert_eq!(requests.remove_peer(&"uelzen").len(), 2);
-        assert!(!requests.is_greeting(&"uelzen"));
+        assert_eq!(requests.in_pool(Pool::Greeting).count(), 0);
         assert_eq!(requests.sent_for(Need::Charter).count(), 1);
         assert_eq!(requests.deadline(), 7 + IDLE_MS_MAX);
     }

@@ -8,7 +8,7 @@ use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::backoff::Pace;
 use crate::head_validator::{Rejection, parse_reason};
-use crate::limits::{LOSERS_QUEUED_PER_PEER, OFFER_MS_MIN};
+use crate::limits::{LOSERS_QUEUED_PER_PEER, OFFER_MS_MIN, RELAY_LEAD_MS};
 use crate::need::Need;
 use crate::requests::{Pool, Purpose, Sent};
 use crate::{Notice, Output, Progress, Pull, Reason, Request, Response, StoreOutcome};
@@ -124,6 +124,8 @@ impl<P: Clone + Ord> Engine<P> {
                 position,
             }));
             self.review_everywhere(publisher);
+            // Gossip may be showing both heads to the neighbours too.
+            self.plan_news(self.now.millis + RELAY_LEAD_MS);
         }
     }
 

@@ -3,15 +3,17 @@
 //! One greeting informs both sides. Nothing else is needed for a change to arrive, so a greeting
 //! that is lost or skipped only costs time until the next.
 
+use std::collections::BTreeSet;
+
 use rand_core::Rng;
 
 use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::backoff::Pace;
-use crate::limits::{ROUND_MS, SETTLE_MS};
+use crate::limits::{NEWS_PAUSE_MS_MAX, NEWS_PAUSE_MS_PER_MEMBER, ROUND_MS, SETTLE_MS};
 use crate::need::Need;
 use crate::quota::Taken;
-use crate::requests::{Purpose, Sent};
+use crate::requests::{Pool, Purpose, Sent};
 use crate::{Hello, Reason, Request, Response, StreamToken};
 
 impl<P: Clone + Ord> Engine<P> {
@@ -38,32 +40,50 @@ impl<P: Clone + Ord> Engine<P> {
 
     /// Returns when to tell the news. While more catalogs are arriving, it waits for them.
     pub(super) fn news_deadline(&self) -> u64 {
-        match self.news_at {
+        let settled = match self.news_at {
             Some(at) if self.pulls.is_busy() => at + SETTLE_MS,
             Some(at) => at,
             None => u64::MAX,
+        };
+        settled.max(self.news_paused_until)
+    }
+
+    /// Plans to greet each neighbour that has not heard what we hold now.
+    ///
+    /// That includes the one from which the news came. It learns that its change has arrived, and
+    /// needs no list from us when it next has news.
+    fn tell_news(&mut self) {
+        let now = self.now.millis;
+        let pause = self.member_count as u64 * NEWS_PAUSE_MS_PER_MEMBER;
+        self.news_paused_until = now + pause.min(NEWS_PAUSE_MS_MAX);
+        self.news_at = None;
+
+        let ours = Some(self.hello());
+        for neighbour in self.neighbours.values_mut() {
+            if neighbour.told != ours {
+                neighbour.greeting.plan(now);
+            }
         }
     }
 
     pub(super) fn start_greetings(&mut self) {
         let now = self.now.millis;
         if self.news_deadline() <= now {
-            self.news_at = None;
-            let ours = Some(self.hello());
-            for neighbour in self.neighbours.values_mut() {
-                if neighbour.comparison.hello != ours {
-                    neighbour.greeting.plan(now);
-                }
-            }
+            self.tell_news();
         }
 
-        let due: Vec<P> = self
+        let mut due: BTreeSet<P> = self
             .neighbours
             .iter()
             .filter(|(_, neighbour)| neighbour.greeting.due.is_some_and(|due| due <= now))
             .map(|(peer, _)| peer.clone())
-            .filter(|peer| !self.requests.is_greeting(peer))
             .collect();
+        if due.is_empty() {
+            return;
+        }
+        for unanswered in self.requests.in_pool(Pool::Greeting) {
+            due.remove(&unanswered.sent.peer);
+        }
         for peer in due {
             self.greet(&peer);
         }
@@ -71,6 +91,7 @@ impl<P: Clone + Ord> Engine<P> {
 
     fn greet(&mut self, peer: &P) {
         let now = self.now.millis;
+        let ours = self.hello();
         let interval = self.config.reconcile_every_ms;
         let jittered = interval - interval / 10 + self.entropy.next_u64() % (interval / 5 + 1);
         let Some(neighbour) = self.neighbours.get_mut(peer) else {
@@ -86,7 +107,8 @@ impl<P: Clone + Ord> Engine<P> {
             return;
         }
         neighbour.greeting.due = neighbour.is_dialled.then_some(now + jittered);
-        self.send(peer, &Request::Hello(self.hello()), Purpose::Greeting);
+        neighbour.told = Some(ours.clone());
+        self.send(peer, &Request::Hello(ours), Purpose::Greeting);
     }
 
     pub(super) fn greeting_response(&mut self, sent: &Sent<P>, response: &Response) -> Handled {
@@ -132,8 +154,10 @@ impl<P: Clone + Ord> Engine<P> {
         let ours = self.hello();
         if hello.network != ours.network {
             self.refused(peer, None, Reason::WrongNetwork);
-        } else if let Some(neighbour) = self.neighbours.get(peer) {
-            self.greeted(peer, hello, neighbour.connected_at);
+        } else if let Some(neighbour) = self.neighbours.get_mut(peer) {
+            neighbour.told = Some(ours.clone());
+            let connected_at = neighbour.connected_at;
+            self.greeted(peer, hello, connected_at);
         }
         self.respond(stream, vec![Response::Hello(ours).encode()]);
     }

@@ -8,7 +8,7 @@ use kreisnetz_identity::{Class, PublisherId, Verified};
 use super::Engine;
 use crate::backoff::Pace;
 use crate::input::StoreOutcome;
-use crate::limits::{CATCH_UP_AFTER, PARKED_MS_MAX};
+use crate::limits::{CATCH_UP_AFTER, CATCH_UP_NEWS_MS, PARKED_MS_MAX, RELAY_LEAD_MS};
 use crate::need::Need;
 use crate::pulls::Storing;
 use crate::{Notice, Output, Reason};
@@ -45,20 +45,25 @@ impl<P: Clone + Ord> Engine<P> {
             seq: head.seq,
         }));
 
-        // Neighbours that asked for a relayed head are still waiting for it.
-        let is_relayed = self.awaited.get(&publisher).is_some_and(|awaited| {
-            let is_recent = |at| now < at + PARKED_MS_MAX;
-            awaited.head.rank() >= head.rank() && awaited.relayed_at.is_some_and(is_recent)
-        });
-        // In a new network, the regular greetings let each list and batch carry many catalogs.
-        let missing = self.member_count.saturating_sub(self.frontier().len());
-        let is_catching_up = self.held(&publisher).is_none() && missing > CATCH_UP_AFTER;
-        if !is_relayed && !is_catching_up {
-            self.plan_news(now);
-        }
-
+        self.plan_news(now + self.news_delay(&head));
         self.stored_since_view.insert(publisher);
         self.advance(head);
+    }
+
+    /// Returns how long to wait before telling the neighbours of the catalog that was just stored.
+    fn news_delay(&self, head: &Verified<Head>) -> u64 {
+        let missing = self.member_count.saturating_sub(self.frontier().len());
+        if self.held(&head.publisher).is_none() && missing > CATCH_UP_AFTER {
+            return CATCH_UP_NEWS_MS;
+        }
+
+        // Neighbours that asked for a relayed head are still waiting for it. But the head went only
+        // to the gossip mesh, which may be a small part of the neighbours.
+        let is_relayed = self.awaited.get(&head.publisher).is_some_and(|awaited| {
+            let is_recent = |at| self.now.millis < at + PARKED_MS_MAX;
+            awaited.head.rank() >= head.rank() && awaited.relayed_at.is_some_and(is_recent)
+        });
+        if is_relayed { RELAY_LEAD_MS } else { 0 }
     }
 
     /// Records the head of a stored catalog, and serves the requests that wait for it.

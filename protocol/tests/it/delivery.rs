@@ -2,10 +2,12 @@
 
 use kreisnetz_catalog::{FrontierItem, Since};
 use kreisnetz_protocol::limits::{
-    BEHIND_AFTER_MS, GUEST_OFFERS_MAX, HEADS_BURST, HEADS_REFILL_MS, HOUR_MS, RETRY_MS_MAX,
-    RETRY_MS_MIN,
+    BEHIND_AFTER_MS, GUEST_OFFERS_MAX, HEADS_BURST, HEADS_REFILL_MS, HOUR_MS, NEWS_PAUSE_MS_MAX,
+    RELAY_LEAD_MS, RETRY_MS_MAX, RETRY_MS_MIN, ROUND_MS,
 };
-use kreisnetz_protocol::{DeltaFrames, Engine, Input, Output, Request, Response, StoreOutcome};
+use kreisnetz_protocol::{
+    DeltaFrames, Engine, Input, Output, Request, Response, StoreOutcome, StreamToken,
+};
 use kreisnetz_testkit::{County, START};
 
 use crate::behaviour::{
@@ -43,13 +45,14 @@ fn dial(engine: &mut Engine<usize>, peer: usize) -> Vec<Output<usize>> {
 }
 
 #[test]
-fn only_the_dialling_side_greets_every_ten_seconds() {
+fn only_the_dialling_side_greets_every_thirty_seconds() {
     let mut engine = engine_of(&County::new(UELZEN));
     connect(&mut engine, LOERRACH);
     let mut sent = dial(&mut engine, COESFELD);
 
     let mut last = 0;
-    for _ in 0..10 {
+    // The next round of clocks has a deadline of its own.
+    for _ in 0..ROUND_MS / 33_000 {
         let [(COESFELD, Request::Hello(same))] = &requests(&sent)[..] else {
             panic!("{sent:?}")
         };
@@ -60,10 +63,96 @@ fn only_the_dialling_side_greets_every_ten_seconds() {
         );
 
         let now = engine.deadline();
-        assert!((9_000..=11_000).contains(&(now - last)));
+        assert!((27_000..=33_000).contains(&(now - last)));
         sent = outputs_at(&mut engine, now, Input::DeadlineReached);
         last = now;
     }
+}
+
+/// Returns an engine that has relayed a head and stored its catalog.
+fn after_relaying() -> Engine<usize> {
+    let mut engine = uelzen();
+    let head = County::new(COESFELD).head_at(1);
+    let (_, asked) = gossip(&mut engine, COESFELD, head.bytes());
+    let (_, request) = find(&asked, is_pull).unwrap();
+    let mut frames = DeltaFrames::opening(head.bytes(), Since::Start, &[]);
+    frames.push(Response::End.encode());
+    for frame in frames {
+        outputs(&mut engine, Input::Received { request, frame });
+    }
+    store(&mut engine, &head);
+    engine
+}
+
+#[test]
+fn relayed_change_is_told_to_all_neighbours() {
+    let mut engine = after_relaying();
+    assert_eq!(engine.deadline(), RELAY_LEAD_MS);
+    let later = outputs_at(&mut engine, RELAY_LEAD_MS, Input::DeadlineReached);
+    assert_eq!(greeted(&later), [COESFELD, LOERRACH]);
+}
+
+#[test]
+fn neighbour_that_has_asked_is_not_told_again() {
+    let mut engine = after_relaying();
+    greet(&mut engine, LOERRACH, &[]);
+    let later = outputs_at(&mut engine, RELAY_LEAD_MS, Input::DeadlineReached);
+    assert_eq!(greeted(&later), [COESFELD]);
+}
+
+#[test]
+fn source_is_told_that_its_change_has_arrived() {
+    let (_, from_source) = requests(&dial(&mut after_relaying(), 9)).remove(0);
+    let mut engine = uelzen();
+    let greeting = Input::Requested {
+        peer: COESFELD,
+        stream: StreamToken(1),
+        request: from_source.encode(),
+    };
+    outputs(&mut engine, greeting);
+
+    let sent = outputs(&mut engine, stored(1));
+    assert!(requests(&sent).contains(&(COESFELD, from_source)));
+}
+
+fn stored(seq: u64) -> Input<usize> {
+    let head = County::new(COESFELD).head_at(seq);
+    Input::Stored {
+        publisher: head.publisher,
+        outcome: StoreOutcome::Stored(head),
+    }
+}
+
+#[test]
+fn burst_in_a_large_network_shares_one_greeting() {
+    let mut engine = engine_of(&County::new(UELZEN));
+    outputs(&mut engine, stored(1));
+    update(&mut engine, |view| {
+        view.admission = admission(0..500).into()
+    });
+    connect(&mut engine, LOERRACH);
+
+    let start = 1_000;
+    let first = outputs_at(&mut engine, start, stored(2));
+    let [(LOERRACH, Request::Hello(same))] = &requests(&first)[..] else {
+        panic!("{first:?}")
+    };
+    answer(
+        &mut engine,
+        &first,
+        vec![Response::Hello(same.clone()).encode()],
+    );
+
+    for seq in 3..8 {
+        let during = outputs_at(&mut engine, start + 500 * seq, stored(seq));
+        assert!(greeted(&during).is_empty());
+    }
+    let later = outputs_at(
+        &mut engine,
+        start + NEWS_PAUSE_MS_MAX,
+        Input::DeadlineReached,
+    );
+    assert_eq!(greeted(&later), [LOERRACH]);
 }
 
 #[test]

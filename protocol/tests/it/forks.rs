@@ -2,7 +2,7 @@
 
 use kreisnetz_catalog::{Conflict, Head, Ranked, Since, parse_head};
 use kreisnetz_identity::Verified;
-use kreisnetz_protocol::limits::{OFFER_MS_MIN, RETRY_MS_MAX};
+use kreisnetz_protocol::limits::{OFFER_MS_MIN, RELAY_LEAD_MS, RETRY_MS_MAX};
 use kreisnetz_protocol::{
     DeltaFrames, Engine, Failure, Input, Output, Reason, Request, Response, StoreOutcome,
     StoreRead, StreamToken, Verdict,
@@ -105,6 +105,17 @@ fn conflicting_announcements_are_recorded() {
         let conflict = Conflict::between(head(&loser), head(&winner));
         assert_eq!(uelzen.conflict(&loser.publisher()), conflict.as_ref());
     }
+}
+
+#[test]
+fn new_conflict_is_told_to_the_neighbours() {
+    let [loser, winner] = clones();
+    let mut uelzen = holding(UELZEN, head(&winner));
+    connect(&mut uelzen, LOERRACH);
+
+    gossip(&mut uelzen, LOERRACH, head(&loser).bytes());
+    let later = outputs_at(&mut uelzen, RELAY_LEAD_MS, Input::DeadlineReached);
+    assert_eq!(greeted(&later), [LOERRACH]);
 }
 
 #[test]

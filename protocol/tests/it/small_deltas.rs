@@ -5,8 +5,8 @@ use std::sync::Arc;
 use kreisnetz_catalog::{Chain, Change, Head, Leaf, Since, Terms};
 use kreisnetz_identity::{Digest, PublisherId, Verified};
 use kreisnetz_protocol::limits::{
-    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS, FRAME_BYTES_MAX,
-    IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX,
+    BATCH_CATALOGS_MAX, CATCH_UP_AFTER, CATCH_UP_NEWS_MS, CHANGE_BYTES_MAX, DELTAS_PER_TEN_SECONDS,
+    FRAME_BYTES_MAX, IDLE_MS_MAX, LATE_MS, RELAY_DELAY_MS_MAX,
 };
 use kreisnetz_protocol::{
     Announcement, BatchPart, Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId,
@@ -485,7 +485,7 @@ fn requests_are_still_batched_after_non_member_timeouts() {
 }
 
 #[test]
-fn first_catalogs_are_news_unless_many_are_missing() {
+fn first_catalogs_are_told_later_if_many_are_missing() {
     for (members, news) in [
         (CATCH_UP_AFTER, vec![COESFELD, LOERRACH]),
         (2 * CATCH_UP_AFTER, vec![]),
@@ -502,6 +502,9 @@ fn first_catalogs_are_news_unless_many_are_missing() {
             .collect();
         assert_eq!(greeted(&stored), news, "one greeting for the whole batch");
         assert!(announced(&stored).is_empty());
+
+        let later = outputs_at(&mut uelzen, CATCH_UP_NEWS_MS, Input::DeadlineReached);
+        assert_eq!([news, greeted(&later)].concat(), [COESFELD, LOERRACH]);
     }
 }
 

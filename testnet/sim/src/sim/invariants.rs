@@ -34,7 +34,7 @@ pub(crate) enum Invariant {
     Bounded,
     /// Only hostile peers get penalty points (I9).
     NoHonestPenalties,
-    /// A catalog reaches every neighbour within 30 seconds, if the link is good.
+    /// A catalog reaches every neighbour within 60 seconds, if the link is good.
     Delivery,
     /// A fake county or partner cannot be a member without three vouches from at least two federal
     /// states.
@@ -72,7 +72,7 @@ impl std::fmt::Display for Invariant {
             Self::ConflictShown => "I6 (all nodes show the same conflict)",
             Self::Bounded => "I8 (state stays within its bounds)",
             Self::NoHonestPenalties => "I9 (no honest node is penalised)",
-            Self::Delivery => "delivery (a neighbour has each catalog after 30 s)",
+            Self::Delivery => "delivery (a neighbour has each catalog after 60 s)",
             Self::FalseMembers => "membership (no false member without a quorum)",
             Self::StaysMember => "membership (no honest county lapses)",
             Self::Agreement => "agreement (on charter, members and catalogs)",

@@ -13,7 +13,7 @@ use crate::sim::clock::{Micros, SECOND};
 use crate::sim::invariants::{Invariant, order};
 use crate::sim::scenario::{Mode, Scenario, Siege};
 
-const DELIVERY_MAX: Micros = 30 * SECOND;
+const DELIVERY_MAX: Micros = 60 * SECOND;
 
 /// The deliveries that are still to be checked.
 #[derive(Debug, Default)]
@@ -91,7 +91,7 @@ impl World {
             }
 
             let what = format!(
-                "{} has had head {} of {} for 30 s",
+                "{} has had head {} of {} for 60 s",
                 self.cast.name(holder),
                 rank.seq,
                 self.cast.name(publisher)
