@@ -100,6 +100,9 @@ pub const HOUR_MS: u64 = 60 * 60 * 1_000;
 pub const DAY_MS: u64 = 24 * HOUR_MS;
 /// How long we wait for a catalog from a non-member before asking members instead.
 pub const GUEST_PULL_MS: u64 = 500;
+/// How long we wait for a catalog from a member while another member offers it. Two of a node's three
+/// neighbours then cannot hold it back for longer than one request may take.
+pub const MEMBER_PULL_MS: u64 = REQUEST_MS_MAX / 2;
 /// Number of members that are assumed to have a head that a guest has relayed.
 pub const GUESSES_MAX: usize = 3;
 /// How long a source ranks last after a timeout.

@@ -3,7 +3,7 @@
 //!
 //! Sources take turns by voice: the one that was asked longest ago goes first, and within a voice the
 //! county alternates with its municipalities. Among those that were not asked yet, members come before
-//! guests, and a source that has timed out comes last. A slow guest also loses its pull to a member.
+//! guests, and a source that has timed out comes last. A slow source also loses its pull to a member.
 
 use kreisnetz_catalog::Rank;
 use kreisnetz_identity::{Class, PublisherId};
@@ -11,7 +11,7 @@ use rand_core::Rng;
 
 use super::Engine;
 use crate::limits::{
-    DELTAS_PER_PEER, GUESSES_MAX, GUEST_PULL_MS, PULL_BYTES_PER_PEER, TIMED_OUT_MS,
+    DELTAS_PER_PEER, GUESSES_MAX, GUEST_PULL_MS, MEMBER_PULL_MS, PULL_BYTES_PER_PEER, TIMED_OUT_MS,
 };
 use crate::need::Need;
 use crate::requests::{Load, Pool, Sent};
@@ -173,6 +173,17 @@ impl<P: Clone + Ord> Engine<P> {
         })
     }
 
+    /// Returns the standing of the source of a running pull. One that takes very long counts as timed
+    /// out already.
+    fn standing_during(&self, sent: &Sent<P>) -> Standing {
+        let standing = self.standing(&sent.peer);
+        if self.now.millis >= sent.at + MEMBER_PULL_MS {
+            standing.max(Standing::TimedOutMember)
+        } else {
+            standing
+        }
+    }
+
     /// Ends each slow pull from a guest or a timed-out source that a better member can take over.
     pub(super) fn preempt_slow_pulls(&mut self) {
         let now = self.now.millis;
@@ -180,7 +191,7 @@ impl<P: Clone + Ord> Engine<P> {
             .requests
             .in_pool(Pool::Fetch)
             .take_while(|pending| pending.sent.at + GUEST_PULL_MS <= now)
-            .filter(|pending| self.standing(&pending.sent.peer) > Standing::Member)
+            .filter(|pending| self.standing_during(&pending.sent) > Standing::Member)
             .map(|pending| (pending.sent.clone(), pending.purpose.catalogs().to_vec()))
             .collect();
         if slow.is_empty() {
@@ -190,12 +201,15 @@ impl<P: Clone + Ord> Engine<P> {
         let mut members = self.free_sources(false);
         members.retain(|source| source.standing < Standing::Guest);
         for (sent, publishers) in slow {
-            let standing = self.standing(&sent.peer);
+            let standing = self.standing_during(&sent);
             for publisher in self.pulled_by(&sent, &publishers) {
                 let is_better = |member: &Source<P>| {
-                    member.standing < standing && self.may_take_over(member, publisher)
+                    member.peer != sent.peer
+                        && member.standing < standing
+                        && self.may_take_over(member, publisher)
                 };
                 if members.iter().any(is_better) {
+                    self.demote_if_slow(&sent);
                     self.cancel_pull(publisher);
                     self.pull_failed(&sent.peer, publisher, self.pace_of(&sent.peer), now);
                 }
@@ -215,8 +229,13 @@ impl<P: Clone + Ord> Engine<P> {
     /// Returns when the next pull starts to count as slow.
     pub(super) fn slow_pull_deadline(&self) -> u64 {
         let pulls = self.requests.in_pool(Pool::Fetch);
-        let mut slow_at = pulls.map(|pending| pending.sent.at + GUEST_PULL_MS);
-        slow_at.find(|at| *at > self.now.millis).unwrap_or(u64::MAX)
+        pulls
+            .flat_map(|pending| {
+                [GUEST_PULL_MS, MEMBER_PULL_MS].map(|limit| pending.sent.at + limit)
+            })
+            .filter(|at| *at > self.now.millis)
+            .min()
+            .unwrap_or(u64::MAX)
     }
 
     /// Assumes that a few members have seen the verified head `rank`, its publisher's nodes first.

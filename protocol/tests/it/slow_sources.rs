@@ -7,7 +7,8 @@ use kreisnetz_catalog::{
 };
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::limits::{
-    BUCKETS, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, RETRY_MS_MIN,
+    BUCKETS, COMPARISONS_MAX, GUEST_PULL_MS, IDLE_MS_MAX, LATE_MS, LEAVES_PER_FRAME,
+    MEMBER_PULL_MS, RETRY_MS_MIN,
 };
 use kreisnetz_protocol::{
     Announcement, Config, Engine, Input, Knowledge, Output, Reason, Request, RequestId, Response,
@@ -215,6 +216,40 @@ fn abandons_download_from_slow_peer() {
     assert!(dripped.is_empty());
     let later = outputs_at(&mut engine, IDLE_MS_MAX + 1_000, Input::DeadlineReached);
     assert_eq!(pull(&later).unwrap().0, OTHER_MEMBER);
+}
+
+/// Returns an engine to which a member has been sending junk for almost a minute, just fast enough.
+fn dripped_on() -> (Engine<usize>, Verified<Head>) {
+    let (mut engine, head) = engine();
+    let (_, request) = pull(&announce(&mut engine, MEMBER, &head)).unwrap();
+    answer(&mut engine, 0, request, &head_frame(&head, 0));
+
+    let leaf = Leaf::live("x".repeat(64).parse().unwrap(), "asset".into(), 1, b"x");
+    let junk = Response::Leaves(vec![leaf; LEAVES_PER_FRAME]);
+    for millis in (0..MEMBER_PULL_MS).step_by(10_000) {
+        answer(&mut engine, millis, request, &junk);
+    }
+    (engine, head)
+}
+
+#[test]
+fn dripping_member_gives_way_after_a_minute() {
+    let (mut engine, head) = dripped_on();
+    connect(&mut engine, OTHER_MEMBER);
+    assert_eq!(pull(&offer(&mut engine, OTHER_MEMBER, &head)), None);
+    outputs_at(&mut engine, MEMBER_PULL_MS - 1, Input::DeadlineReached);
+
+    assert_eq!(engine.deadline(), MEMBER_PULL_MS);
+    let later = outputs_at(&mut engine, MEMBER_PULL_MS, Input::DeadlineReached);
+    assert_eq!(pull(&later).unwrap().0, OTHER_MEMBER);
+}
+
+#[test]
+fn only_source_may_take_longer_than_a_minute() {
+    let (mut engine, _) = dripped_on();
+    outputs_at(&mut engine, MEMBER_PULL_MS - 1, Input::DeadlineReached);
+    let later = outputs_at(&mut engine, MEMBER_PULL_MS, Input::DeadlineReached);
+    assert!(later.is_empty(), "{later:?}");
 }
 
 #[test]
