@@ -10,7 +10,7 @@ use kreisnetz_protocol::limits::PUBLISHERS_MAX;
 #[command(after_help = "\
 Scenarios: join, quick-join, bursts, no-gossip, refusals, stalling, islands, partition, churn, crash,
 restored-backup, clone, thief, old-keys, replay, equivocation, split-view, freeze, flood, recall, recall-orphaned,
-admission, sybil, decade, country, firewalls, besieged, siege, siege-random, continent; `all` runs each of them.
+admission, sybil, decade, country, firewalls, firewalls-hostile, besieged, siege, siege-random; `all` runs each of them.
 
 Runs are deterministic: the same seed gives the same state and trace digests. A failed run exits with code 50 and prints the seed,
 the revision, the step and the command that replays it.

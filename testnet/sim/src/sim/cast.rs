@@ -1,7 +1,7 @@
 //! The simulated publishers: their names, keys, identities and network.
 //!
 //! The cast does not depend on the seed, so it is built once and shared by all runs. Each publisher
-//! has a single root key, so that 11,000 identities can be created in seconds.
+//! has a single root key, so that thousands of identities can be created in seconds.
 
 mod sybils;
 

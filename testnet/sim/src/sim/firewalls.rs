@@ -13,6 +13,7 @@ use kreisnetz_net::dial_failure::{DialFailure, DialOutcome};
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::dialler::{Dialler, OUTBOUND_NEEDED};
 use kreisnetz_net::eviction::{Eviction, InboundConnection};
+use libp2p::multiaddr::Protocol;
 use libp2p::{Multiaddr, PeerId};
 
 use super::cast::NodeId;
@@ -36,11 +37,13 @@ impl Connector {
         firewalls: Firewalls,
         before: Option<&Self>,
         now: Micros,
-        entropy: impl FnMut() -> u64,
+        mut entropy: impl FnMut() -> u64,
     ) -> Self {
         let mut dialler = Dialler::new(peer_id(node), DialRules::default(), at(now));
         // Only the open nodes have known addresses.
         let open = (0..firewalls.open).map(NodeId::of);
+        let voices = open.clone().map(|open| (peer_id(open), voice(open)));
+        dialler.set_voices(voices.collect(), &mut entropy);
         let contacts = open.map(|open| Contact::new(peer_id(open), vec![address(open)]));
         dialler.learn(AddressSource::Entry, contacts, entropy);
         dialler.restore_anchors(before.iter().flat_map(|before| before.dialler.anchors()));
@@ -153,11 +156,12 @@ fn at(now: Micros) -> Duration {
     Duration::from_micros(now)
 }
 
-/// Returns an address in a separate subnet per node, as is typical of real nodes.
+/// Returns a host name, as the manual prescribes for real nodes.
 fn address(node: NodeId) -> Multiaddr {
-    let [_, _, high, low] = node.0.to_be_bytes();
-    Multiaddr::from(std::net::Ipv4Addr::new(80 + high, low, 0, 1))
-        .with(libp2p::multiaddr::Protocol::Tcp(4480))
+    let name = format!("kreisnetz.kreis-{}.de", node.0);
+    Multiaddr::from(Protocol::Dns(name.into()))
+        .with(Protocol::Tcp(443))
+        .with(Protocol::Https)
 }
 
 /// Returns a peer ID that embeds the node index instead of a public key.

@@ -60,8 +60,11 @@ const BUILT_IN: [(&str, &str); 30] = [
     ("decade", include_str!("../../scenarios/decade.toml")),
     ("country", include_str!("../../scenarios/country.toml")),
     ("firewalls", include_str!("../../scenarios/firewalls.toml")),
+    (
+        "firewalls-hostile",
+        include_str!("../../scenarios/firewalls-hostile.toml"),
+    ),
     ("besieged", include_str!("../../scenarios/besieged.toml")),
-    ("continent", include_str!("../../scenarios/continent.toml")),
 ];
 
 /// Maximum number of publishers in a scenario. This is the protocol's own limit.

@@ -2,7 +2,7 @@
 //! `store/repair.rs` compares the model with the real store.
 //!
 //! The initial catalogs are shared through one [`InitialState`], and each node keeps only what it
-//! has stored during the run. Otherwise 11,000 nodes with 11,000 catalogs each would not fit into
+//! has stored during the run. Otherwise thousands of nodes with all catalogs would not fit into
 //! memory.
 
 mod repair;

@@ -6,7 +6,7 @@ use super::clock::SECOND;
 use super::invariants::Invariant;
 use super::report::Report;
 use super::run::{Broken, Setup};
-use super::scenario::{Firewalls, Scenario};
+use super::scenario::{Firewalls, Hostile, Mode, Requirements, Scenario};
 use super::world::{InjectedBug, Side};
 
 fn setup(name: &str, publishers: Option<usize>) -> Setup {
@@ -328,7 +328,8 @@ fn small_firewalls() -> Setup {
     scenario.publishers = 100;
     scenario.firewalls = Some(Firewalls {
         open: 10,
-        places: 64,
+        // Just enough while four of the ten are away.
+        places: 50,
     });
     for (outages, count) in scenario.outages.iter_mut().zip([15, 10, 4]) {
         outages.count = count;
@@ -352,8 +353,58 @@ fn network_with_many_attackers_converges() {
 }
 
 #[test]
-fn large_network_converges() {
-    holds("continent", Some(150), 0..1);
+#[ignore = "slow: one of the longest simulations"]
+fn one_honest_open_node_serves_the_whole_country() {
+    holds("firewalls-hostile", None, 0..1);
+}
+
+/// Returns `firewalls-hostile` with 80 counties, of which all hidden ones wait for the recall.
+fn withheld_recall(within_s: u64) -> Scenario {
+    let mut scenario = Scenario::load("firewalls-hostile").unwrap();
+    scenario.publishers = 80;
+    scenario.publications.clear();
+
+    let recall = scenario.recall.as_mut().unwrap();
+    let hidden = kreisnetz_testnet::counties::first(80).into_iter().skip(4);
+    recall.adopters = hidden.map(|county| county.slug).collect();
+    recall.adopters.retain(|name| *name != recall.node);
+
+    scenario.until_s = recall.at_s + within_s;
+    scenario.hold = Requirements {
+        recalled: recall.adopters.len(),
+        recalled_s: Some(within_s),
+        ..Requirements::default()
+    };
+    scenario
+}
+
+#[test]
+fn two_of_three_neighbours_cannot_stall_a_recall() {
+    for mode in [Mode::Stall, Mode::BesiegeAtRandom] {
+        let mut scenario = withheld_recall(150);
+        for hostile in &mut scenario.hostile {
+            hostile.mode = mode;
+        }
+        if let Err(failed) = Setup::new(scenario).unwrap().run(0, || ()) {
+            panic!("{mode:?}: {}", failed.what);
+        }
+    }
+}
+
+#[test]
+fn rotation_frees_a_node_from_three_hostile_neighbours() {
+    let run = |within_s| {
+        let mut scenario = withheld_recall(within_s);
+        scenario.firewalls.as_mut().unwrap().open = 4;
+        scenario.hostile.push(Hostile {
+            node: "coesfeld".to_owned(),
+            ..scenario.hostile[0].clone()
+        });
+        let ended = Setup::new(scenario).unwrap().run(0, || ());
+        ended.map(drop).map_err(|failed| failed.what)
+    };
+    assert!(run(150).is_err(), "vacuous run: nobody is surrounded");
+    assert_eq!(run(600), Ok(()));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::sim::scenario::Mode;
 
 /// Number of peers a node knows on first start.
 const BOOTSTRAP: usize = 3;
-/// Maximum number of connections per node, inbound plus outbound.
+/// Maximum number of connections per node, inbound plus outbound, in scenarios without firewalls.
 const CONNECTIONS_MAX: usize = 176;
 /// Number of connections below which a node immediately looks for more peers.
 const CONNECTIONS_LOW: usize = 3;
@@ -210,11 +210,11 @@ impl World {
         let listener = self.node(to);
         let refused = dialler.reputation.refuses(listener.peer_id, self.now)
             || listener.reputation.refuses(dialler.peer_id, self.now);
-        listener.is_up()
-            && !refused
-            && listener.connections.len() < CONNECTIONS_MAX
-            && !self.is_cut(from, to)
-            && !self.is_cut(to, from)
+        let accepts = match self.scenario.firewalls {
+            Some(firewalls) => to.index() < firewalls.open,
+            None => listener.connections.len() < CONNECTIONS_MAX,
+        };
+        listener.is_up() && !refused && accepts && !self.is_cut(from, to) && !self.is_cut(to, from)
     }
 
     /// Connects two nodes. If `to` is already connected to another node with the same peer ID as

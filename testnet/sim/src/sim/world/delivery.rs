@@ -11,7 +11,7 @@ use super::{World, checkpoint};
 use crate::sim::cast::NodeId;
 use crate::sim::clock::{Micros, SECOND};
 use crate::sim::invariants::{Invariant, order};
-use crate::sim::scenario::{Mode, Scenario, Siege};
+use crate::sim::scenario::{Mode, Scenario};
 
 const DELIVERY_MAX: Micros = 60 * SECOND;
 
@@ -136,15 +136,12 @@ impl World {
 }
 
 /// Whether the links are good, and the interval and the quotas are those of a real node.
-const fn promises_delivery(scenario: &Scenario) -> bool {
-    // A dripping source keeps its turn for two minutes. Such a scenario states its own limit.
-    let drips = matches!(
-        scenario.siege,
-        Some(Siege {
-            mode: Mode::BesiegeAtRandom,
-            ..
-        })
-    );
+fn promises_delivery(scenario: &Scenario) -> bool {
+    // A dripping source keeps its turn for a minute or two. Such a scenario states its own limit.
+    let drips = scenario
+        .hostile
+        .iter()
+        .any(|hostile| hostile.mode == Mode::BesiegeAtRandom);
     !drips
         && scenario.links.broken == 0
         && scenario.links.refused == 0
