@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 use crate::interrupt;
 use crate::session::Session;
 
-/// Maximum number of attempts at typing a recovery key, or a part of it.
+/// Maximum number of attempts at typing the key of an existing sheet.
 const ATTEMPTS_MAX: usize = 3;
 
 /// How long to ignore input after a recovery sheet appears, to catch a double Enter.
@@ -98,7 +98,8 @@ impl SecretScreen {
 impl SheetPresenter for SecretScreen {
     fn show(&mut self, sheet: &NewSheet<'_>) -> Result<(), Failure> {
         let mut terminal = self.open()?;
-        for _ in 0..ATTEMPTS_MAX {
+        // No limit on attempts: giving up would make the user copy another key.
+        loop {
             self.with_alternate_screen(&mut terminal, |terminal| {
                 terminal.write(&sheet.for_screen())?;
                 std::thread::sleep(INPUT_DISCARD_DELAY);
@@ -106,20 +107,19 @@ impl SheetPresenter for SecretScreen {
                 terminal.prompt(&format!("\n\n{}", self.language.say("init-copied")))
             })?;
 
-            let group = usize::from(std::process::id().to_le_bytes()[0]) % RecoveryKey::GROUPS + 1;
-            let question = self.language.text("init-group", &args!["group" => group]);
             let is_correct = self.with_alternate_screen(&mut terminal, |terminal| {
-                let is_correct = sheet.key.matches_group(group, &terminal.prompt(&question)?);
-                if !is_correct {
-                    terminal.prompt(&self.language.say("init-group-wrong"))?;
-                }
-                Ok(is_correct)
+                let copy = terminal.prompt(&self.language.say("init-copy"))?;
+                let Err(error) = sheet.key.check_copy(&copy) else {
+                    return Ok(true);
+                };
+                terminal.write(&format!("{}\n", key_failure(error).message(self.language)))?;
+                terminal.prompt(&self.language.say("init-copy-wrong"))?;
+                Ok(false)
             })?;
             if is_correct {
                 return Ok(());
             }
         }
-        Err(ErrorCode::Declined.into())
     }
 }
 

@@ -19,8 +19,7 @@ ANSWERS = {
     r"Your answer \[later\]:": "",
 }
 SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*to hide the key\."
-ASKS_GROUP = r"Group (\d) of the key:"
-ASKS_KEY = r"Recovery key \(8 groups\):"
+ASKS_KEY = r"\(8 groups\):"
 
 # What the administrator wrote down.
 sheet = {}
@@ -46,15 +45,13 @@ def type_in(command):
         "runuser", ["-u", ADMIN, "--", "bash", "-o", "pipefail", "-c", command], encoding="utf-8", timeout=120, dimensions=(500, 500),
         env={"PATH": "/usr/bin:/usr/sbin", "TERM": "dumb", "LANG": "C.UTF-8", "PAGER": "cat"},
     )
-    patterns = [pexpect.EOF, SHOWS_KEY, ASKS_GROUP, ASKS_KEY, *ANSWERS]
+    patterns = [pexpect.EOF, SHOWS_KEY, ASKS_KEY, *ANSWERS]
     output = ""
     while (pattern := patterns[child.expect(patterns)]) is not pexpect.EOF:
         output += child.before + child.after
         answer = ANSWERS.get(pattern, "")
         if pattern == SHOWS_KEY:
             sheet["key"] = child.match["key"]
-        elif pattern == ASKS_GROUP:
-            answer = sheet["key"].split()[int(child.match[1]) - 1]
         elif pattern == ASKS_KEY:
             answer = sheet["key"]
         child.sendline(answer)

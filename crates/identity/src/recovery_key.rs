@@ -33,7 +33,7 @@ pub enum RecoveryKeyError {
 
 impl RecoveryKey {
     /// Number of character groups in a recovery key.
-    pub const GROUPS: usize = 8;
+    const GROUPS: usize = 8;
 
     pub fn generate(entropy: &mut impl CryptoRng) -> Self {
         let mut groups = Zeroizing::new([[0; DATA_PER_GROUP]; Self::GROUPS]);
@@ -62,11 +62,18 @@ impl RecoveryKey {
         text
     }
 
-    /// Whether `typed` matches the character group with this one-based `number`.
-    pub fn matches_group(&self, number: usize, typed: &str) -> bool {
-        let expected = number.checked_sub(1).and_then(|index| self.0.get(index));
-        let typed = Zeroizing::new(symbols(typed).collect::<Vec<_>>());
-        expected.is_some_and(|expected| parse_group(number, &typed) == Some(*expected))
+    /// Checks that `typed` is this key.
+    ///
+    /// # Errors
+    ///
+    /// Names a group that differs, or the number of groups if that is wrong.
+    pub fn check_copy(&self, typed: &str) -> Result<(), RecoveryKeyError> {
+        let copy: Self = typed.parse()?;
+        // Two mistakes in one group can leave its check character valid.
+        match (0..Self::GROUPS).find(|&index| copy.0[index] != self.0[index]) {
+            Some(index) => Err(RecoveryKeyError::Group(index + 1)),
+            None => Ok(()),
+        }
     }
 }
 
@@ -196,12 +203,18 @@ mod tests {
         }
 
         #[test]
+        fn copy_must_match_in_every_group(key in key(), group in 0_usize..8) {
+            prop_assert_eq!(key.check_copy(&key.to_text()), Ok(()));
+            let mut other = RecoveryKey(key.0.clone());
+            other.0[group][0] ^= 1;
+            prop_assert_eq!(key.check_copy(&other.to_text()), Err(RecoveryKeyError::Group(group + 1)));
+        }
+
+        #[test]
         fn key_with_swapped_or_missing_groups_is_rejected(key in key(), first in 0_usize..7) {
             let text = key.to_text();
             let mut groups: Vec<&str> = text.split(' ').collect();
             prop_assert_eq!(error(&groups[..7].join(" ")), Some(RecoveryKeyError::Length(7)));
-            prop_assert!(key.matches_group(first + 1, groups[first]));
-            prop_assert!(!key.matches_group(first + 2, groups[first]));
             groups.swap(first, first + 1);
             prop_assert_eq!(error(&groups.join(" ")), Some(RecoveryKeyError::Group(first + 1)));
         }

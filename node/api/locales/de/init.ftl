@@ -1,10 +1,10 @@
 init-begin = Die Einrichtung dauert etwa 2 Minuten. Gespeichert wird erst nach Ihrer letzten Antwort.
 init-contact = Funktionspostfach:
 init-copied = Abgeschrieben? Mit der Eingabetaste wird der Schlüssel ausgeblendet.
+init-copy = Zur Kontrolle Ihrer Abschrift: der ganze Schlüssel in einer Zeile (8 Gruppen):
+init-copy-wrong = Bitte prüfen Sie Ihre Abschrift. Mit der Eingabetaste sehen Sie den Schlüssel noch einmal.
 init-county = Kreis (Name oder AGS):
 init-for = Für: { $name }, { $land }, AGS { $ags }
-init-group = Gruppe { $group } des Schlüssels:
-init-group-wrong = Die Eingabe stimmt nicht überein. Mit der Eingabetaste sehen Sie den Schlüssel noch einmal.
 init-home = Ordner
 init-keys = Schlüssel erzeugt; Prüfziffern { $digits }
 init-keys-kept = Schlüssel beibehalten; Prüfziffern { $digits }

@@ -1,10 +1,10 @@
 init-begin = Setup takes about 2 minutes. Nothing is saved until the last question.
 init-contact = Role mailbox:
 init-copied = Written down? Press Enter to hide the key.
+init-copy = To check your copy, type the whole key on one line (8 groups):
+init-copy-wrong = Press Enter to see the key again, and correct your copy.
 init-county = County (name or AGS):
 init-for = For: { $name }, { $land }, AGS { $ags }
-init-group = Group { $group } of the key:
-init-group-wrong = That does not match. Press Enter to see the key again, and correct your copy.
 init-home = Home
 init-keys = Keys made; check digits { $digits }
 init-keys-kept = Keys kept; check digits { $digits }

@@ -84,21 +84,29 @@ fn init_and_recover_commands_work_interactively() {
     let (mut terminal, mut child, log) = spawn_in_terminal(&town, &init);
     let key = extract_key(&terminal.read_until("Written down?"));
     let groups: Vec<&str> = key.split(' ').collect();
-    terminal.send_line("");
-    terminal.read_until("of the key:");
-    terminal.send_line("wrong");
-    terminal.read_until("That does not match");
-    terminal.send_line("");
-    assert_eq!(extract_key(&terminal.read_until("Written down?")), key);
+    let start = groups[..7].join(" ");
+    let wrong_end = format!("{start} {}", groups[0]);
+    for (copy, complaint) in [
+        (groups[0], "not 1"),
+        (&start, "not 7"),
+        (&wrong_end, "group 8"),
+    ] {
+        terminal.send_line("");
+        terminal.read_until("(8 groups):");
+        terminal.send_line(copy);
+        let said = terminal.read_until("correct your copy");
+        assert!(said.contains(complaint), "{said}");
+        terminal.send_line("");
+        assert_eq!(extract_key(&terminal.read_until("Written down?")), key);
+    }
     terminal.send_line("");
     terminal.read_until(LEAVE_ALTERNATE_SCREEN);
-    let prompt = terminal.read_until("of the key:");
-    let number: usize = prompt.split(' ').rev().nth(3).unwrap().parse().unwrap();
+    terminal.read_until("(8 groups):");
     assert!(
         !node.home.join("store.redb").exists(),
         "nothing is created before the check"
     );
-    terminal.send_line(groups[number - 1]);
+    terminal.send_line(&key);
     assert!(
         child.wait().unwrap().success(),
         "{:?}",
