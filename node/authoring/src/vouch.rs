@@ -44,7 +44,7 @@ impl<N: Announce> Authoring<N> {
         Ok(self.sources.respond(VouchData {
             dry_run: request.dry_run,
             own: view.own_publisher()?,
-            own_check_digits: view.own().check_digits().to_string(),
+            charter_check_digits: view.membership.charter.check_digits().to_string(),
             given: Some(issued),
             items: vouch_items(&self.sources.store_view.derived(), &view.membership),
         }))

@@ -21,6 +21,7 @@ use crate::connect::{open, open_store};
 use crate::invocation::{Invocation, block_on};
 use crate::render::command_names::translate_joined;
 use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
+use crate::render::members::digit_rows;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
@@ -176,10 +177,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     }
 
     session.print(&response, |response, screen| {
-        match &response.data.application {
-            Some(application) if result.unchanged => render_application(application, screen),
-            _ => render(&response.data, result.unchanged, screen),
-        }
+        render(&response.data, result.unchanged, screen)
     })?;
     if let Some(application) = &response.data.application
         && !application.members.is_empty()
@@ -390,13 +388,23 @@ fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
     } else {
         "init-keys"
     };
-    let mut out = marked_line(
+    let network = &data.network;
+    let names =
+        args!["publisher" => labels::publisher(&data.publisher), "network" => &network.name];
+    let mut out = marked_line(screen, Mark::Success, key, &names);
+    out.push_str(&digit_rows(
+        &data.check_digits,
+        &network.check_digits,
         screen,
-        Mark::Success,
-        key,
-        &args!["digits" => &data.check_digits],
-    );
-    out.push_str(&render_charter(data, screen));
+    ));
+    if network.trustees == 0 {
+        out.push_str(&marked_line(
+            screen,
+            Mark::Warning,
+            "init-unfounded",
+            &Args::default(),
+        ));
+    }
     if data.application.is_some() {
         let message = screen.language.say("init-not-admitted");
         out.push_str(&hanging(
@@ -460,6 +468,13 @@ fn render_application(application: &Application, screen: &Screen) -> String {
         let line = format!("{} ({}) · {mailbox} · {state}", member.name, member.land);
         text += &hanging(screen, "  ", 4, &line, None);
     }
+    text += &hanging(
+        screen,
+        "",
+        0,
+        &language.say("join-call"),
+        Some("kreisnetz trust self"),
+    );
     text + &message_line(screen, "join-send", &args!["file" => &application.file])
 }
 
@@ -490,7 +505,7 @@ fn render_charter(data: &InitData, screen: &Screen) -> String {
         return String::new();
     }
     if network.trustees == 0 {
-        return marked_line(screen, Mark::Warning, "charter-unfounded", &Args::default());
+        return marked_line(screen, Mark::Warning, "init-unfounded", &Args::default());
     }
     let args = args!["name" => &network.name, "digits" => &network.check_digits];
     marked_line(screen, Mark::Success, "init-network", &args)

@@ -11,7 +11,7 @@ use kreisnetz_wording::labels;
 
 use crate::connect::{node_or_embedded, open};
 use crate::render::layout::{Fact, facts, message_line, undo};
-use crate::render::members::lapsing;
+use crate::render::members::{digit_rows, lapsing};
 use crate::render::screen::{Layout, Screen};
 use crate::session::Session;
 
@@ -90,18 +90,17 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
         Layout::Terminal | Layout::Pipe => format!("{}\n", screen.bold(&name)),
     };
 
+    let digits = digit_rows(&data.check_digits, &data.charter_check_digits, screen);
     if data.publisher.admission == Admission::Own {
-        let rows = [
-            Fact::new(screen, "vouch-ours", &data.own_check_digits),
-            Fact::new(screen, "publisher-id", &data.publisher.id),
-        ];
-        return out + &facts(screen, &rows);
+        let id = Fact::new(screen, "publisher-id", &data.publisher.id);
+        return out + &facts(screen, &[id]) + &digits;
     }
 
     out.push_str(&facts(screen, &policy_facts(data, screen)));
+    out.push_str(&digits);
 
     if data.decided.is_none() {
-        return out + &message_line(screen, "trust-how", &Args::default());
+        return out + &message_line(screen, "vouch-compare", &Args::default());
     }
     out + &render_decision(data, screen)
 }
@@ -121,7 +120,7 @@ fn render_decision(data: &TrustData, screen: &Screen) -> String {
     out + &undo(screen, data.undo.as_deref())
 }
 
-/// Returns the check digits to compare with another publisher, and how this node treats it.
+/// Returns another publisher's id, and how this node treats it.
 fn policy_facts(data: &TrustData, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let admission = labels::admission(language, data.publisher.admission);
@@ -131,14 +130,11 @@ fn policy_facts(data: &TrustData, screen: &Screen) -> Vec<Fact> {
         LocalRule::Blocked => "trust-local-blocked",
     };
 
-    let mut rows = vec![Fact::new(screen, "vouch-theirs", &data.check_digits)];
-    // A reader has no check digits.
-    if !data.own_check_digits.is_empty() {
-        rows.push(Fact::new(screen, "vouch-ours", &data.own_check_digits));
-    }
-    rows.push(Fact::new(screen, "publisher-id", &data.publisher.id));
-    rows.push(Fact::new(screen, "trust-regard", admission));
-    rows.push(Fact::new(screen, "trust-local", language.say(local)));
+    let mut rows = vec![
+        Fact::new(screen, "publisher-id", &data.publisher.id),
+        Fact::new(screen, "trust-regard", admission),
+        Fact::new(screen, "trust-local", language.say(local)),
+    ];
     if data.ignored {
         let ignored = language.say("trust-ignored");
         rows.push(Fact::new(screen, "trust-request", ignored));

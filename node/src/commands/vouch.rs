@@ -13,7 +13,7 @@ use crate::client::Client;
 use crate::connect::open;
 use crate::handover;
 use crate::render::layout::{Fact, facts, marked_line, message_line, next_hint, undo};
-use crate::render::members::lapsing;
+use crate::render::members::{digit_rows, lapsing};
 use crate::render::screen::{Mark, Screen};
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
@@ -193,7 +193,7 @@ fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen
     out + &next_hint(screen, "vouch-next", &args!["name" => name])
 }
 
-/// Renders a planned vouch with both publishers' check digits.
+/// Renders a planned vouch with the check digits to compare.
 fn render_plan(data: &VouchData, screen: &Screen) -> String {
     let Some(given) = &data.given else {
         return String::new();
@@ -203,8 +203,17 @@ fn render_plan(data: &VouchData, screen: &Screen) -> String {
         "vouch-plan",
         &args!["name" => labels::publisher(&given.publisher)],
     );
-    text.push_str(&facts(screen, &plan_facts(data, given, screen)));
+    let details = [
+        Fact::new(screen, "publisher-id", &given.publisher.id),
+        Fact::new(screen, "vouch-entry", &given.reference),
+    ];
+    text.push_str(&facts(screen, &details));
     text.push_str(&render_consequences(given, screen));
+    text.push_str(&digit_rows(
+        &given.check_digits,
+        &data.charter_check_digits,
+        screen,
+    ));
     text + &message_line(screen, "vouch-compare", &Args::default())
 }
 
@@ -214,15 +223,6 @@ fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
         text += &marked_line(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]);
     }
     text + &lapsing(&given.lapsing, screen)
-}
-
-fn plan_facts(data: &VouchData, given: &IssuedVouch, screen: &Screen) -> Vec<Fact> {
-    vec![
-        Fact::new(screen, "vouch-theirs", &given.check_digits),
-        Fact::new(screen, "vouch-ours", &data.own_check_digits),
-        Fact::new(screen, "publisher-id", &given.publisher.id),
-        Fact::new(screen, "vouch-entry", &given.reference),
-    ]
 }
 
 fn render_list(data: &VouchData, screen: &Screen) -> String {

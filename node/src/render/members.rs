@@ -1,11 +1,21 @@
-//! Renders changes in membership.
+//! Renders changes in membership, and the check digits on which a vouch rests.
 
 use kreisnetz_api::Publisher;
 use kreisnetz_api::i18n::args;
 use kreisnetz_wording::labels;
 
-use crate::render::layout::{hanging, marked_line};
+use crate::render::layout::{Fact, facts, hanging, marked_line};
 use crate::render::screen::{Mark, Screen};
+
+/// Renders the two rows that a county and its voucher compare by telephone. Their labels do not
+/// depend on who is looking, so that both read the same lines.
+pub(crate) fn digit_rows(identity: &str, charter: &str, screen: &Screen) -> String {
+    let rows = [
+        Fact::new(screen, "vouch-digits-identity", identity),
+        Fact::new(screen, "vouch-digits-charter", charter),
+    ];
+    facts(screen, &rows)
+}
 
 /// Lists the publishers that would lose membership. Empty if there are none.
 pub(crate) fn lapsing(publishers: &[Publisher], screen: &Screen) -> String {

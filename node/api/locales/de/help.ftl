@@ -439,7 +439,7 @@ help-command-version =
 help-command-vouch =
     kreisnetz vouch [KREIS]: bürgt öffentlich für die Identität eines Kreises
 
-    Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es beide Prüfziffern,
+    Ohne KREIS listet es Ihre Bürgschaften auf. Sonst zeigt es zwei Ziffernreihen,
     fragt, ob sie am Telefon verglichen wurden, und veröffentlicht die
     Bürgschaft. Sie gilt bis zur Rücknahme und ersetzt Ihre Bürgschaft für eine
     frühere Identität desselben AGS. Wer dadurch ausscheidet, wird vorher genannt.

@@ -307,6 +307,7 @@ join-ask =
         [one] Bitten Sie dieses Mitglied um eine Bürgschaft:
        *[other] Bitten Sie diese Mitglieder um eine Bürgschaft. Nötig sind drei aus zwei Ländern oder mehr als die Hälfte der Treuhänder; weitere geben Sicherheit:
     }
+join-call = Wenn ein Mitglied anruft, lesen Sie beide Ziffernreihen vor. Sie können sie jederzeit nachsehen
 join-mail-closing =
     Mit freundlichen Grüßen
     { $name }
@@ -320,7 +321,7 @@ join-mail-request =
     Sie bestätigen damit lediglich, dass diese Identität tatsächlich unsere ist:
 
     Name: { $name }
-    Prüfziffern unserer Identität: { $digits }
+    Prüfziffern der Identität: { $digits }
     Prüfziffern der Satzung: { $charter }
 
     Da sich E-Mails fälschen lassen, rufen Sie uns bitte unter der Nummer aus

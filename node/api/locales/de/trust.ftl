@@ -1,6 +1,5 @@
 trust-entry-hidden = { $ref } ist auf Ihren Seiten ausgeblendet. An andere Knoten wird der Eintrag weiterhin weitergegeben.
 trust-entry-shown = { $ref } ist durch keine lokale Regel ausgeblendet.
-trust-how = Rufen Sie den Kreis an und vergleichen Sie beide Ziffernreihen. Verwenden Sie nur die Rufnummer von seiner amtlichen Internetseite, keine aus diesem Netz. Ein automatischer Abgleich findet nicht statt.
 trust-ignored = wird nicht mehr gezeigt
 trust-lapse-go-on = Regel trotzdem eintragen? Sie gilt nur auf diesem Knoten. [j/N]
 trust-local = Lokale Regel

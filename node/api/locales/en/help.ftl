@@ -429,7 +429,7 @@ help-command-version =
 help-command-vouch =
     kreisnetz vouch [COUNTY]: publicly confirm that an identity is genuine
 
-    Without COUNTY, lists your vouches. Otherwise shows both sets of check digits,
+    Without COUNTY, lists your vouches. Otherwise shows two rows of check digits,
     asks whether you compared them, and publishes the vouch. It is valid until
     withdrawn, and replaces your vouch for an earlier identity with the same AGS.
     Any publishers that would lose membership are listed first. You can vouch for

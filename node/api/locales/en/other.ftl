@@ -289,6 +289,7 @@ join-ask =
         [one] Ask this member for a vouch:
        *[other] Ask these members for a vouch. You need three from two Länder, or more than half of the trustees; more are better:
     }
+join-call = When a member calls, read out both rows of check digits. You can look them up at any time
 join-mail-closing =
     Yours faithfully
     { $name }
@@ -302,7 +303,7 @@ join-mail-request =
     With it you only confirm that this identity is really ours:
 
     Name: { $name }
-    Check digits of our identity: { $digits }
+    Check digits of the identity: { $digits }
     Check digits of the charter: { $charter }
 
     Anybody can forge an e-mail. Please call us on the number from our official

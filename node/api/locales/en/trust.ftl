@@ -1,6 +1,5 @@
 trust-entry-hidden = { $ref } is hidden on your pages. The node still passes it on to other nodes.
 trust-entry-shown = { $ref } is not hidden by a local rule.
-trust-how = Call the county on a number from its official website, never on one from this network, and compare both rows. The node cannot do this for you.
 trust-ignored = is not shown any more
 trust-lapse-go-on = Write the rule anyway? It applies to this node only. [y/N]
 trust-local = Local policy

@@ -1,12 +1,12 @@
-vouch-compare = Call the county on a number from its official website, never on one from this network. Let them read their digits to you, and read yours to them.
+vouch-compare = Call the county on a number from its official website, never on one from an e-mail or this network. Have them read out both rows, which their command "trust self" shows. If only the charter differs, one of you may have an old version: both run "sync", and compare again.
+vouch-digits-charter = Check digits of the charter
+vouch-digits-identity = Check digits of the identity
 vouch-done = Vouched for { $name }; catalog no. { $seq }. The vouch holds until you withdraw it.
 vouch-entry = Entry
-vouch-go-on = Were both rows of digits compared, and are they equal? Vouch for it? [y/N]
+vouch-go-on = Did they read out exactly these two rows? Vouch for them? [y/N]
 vouch-next = Next: kreisnetz show { $name }/
-vouch-ours = Your digits
 vouch-plan = You publicly confirm that this identity is genuine: { $name }
 vouch-replaces = This ends your vouch for the previous identity of this AGS: { $id }
-vouch-theirs = Their digits
 vouch-title = Vouch for { $name }
 vouch-unchanged = You already vouch for { $name }; nothing was signed.
 vouch-withdraw = You will publicly withdraw your confirmation that the identity of { $name } is genuine. If too few others vouch for it, it disappears from all searches.

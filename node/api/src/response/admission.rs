@@ -12,8 +12,8 @@ pub struct VouchData {
     pub dry_run: bool,
     /// The local publisher.
     pub own: Publisher,
-    /// Check digits of the local publisher.
-    pub own_check_digits: String,
+    /// Check digits of the charter in force.
+    pub charter_check_digits: String,
     /// The vouch that was just issued, if any.
     pub given: Option<IssuedVouch>,
     /// This county's current vouches, sorted by slug.
@@ -165,8 +165,8 @@ pub struct TrustData {
     pub entry: Option<String>,
     /// Check digits of `publisher`.
     pub check_digits: String,
-    /// Check digits of the local publisher.
-    pub own_check_digits: String,
+    /// Check digits of the charter in force.
+    pub charter_check_digits: String,
     pub local: LocalRule,
     /// Whether the operator chose to ignore the publisher's membership request.
     #[serde(default)]

@@ -335,13 +335,7 @@ async fn endorsement_command_validates_its_arguments() {
         .await
         .unwrap();
     let issued = planned.given.unwrap();
-    assert_eq!(
-        (issued.check_digits, planned.own_check_digits),
-        (
-            id(luechow).check_digits().to_string(),
-            id(uelzen).check_digits().to_string()
-        )
-    );
+    assert_eq!(issued.check_digits, id(luechow).check_digits().to_string());
     assert_eq!((uelzen.seq(), planned.items.len()), (0, 0));
 
     let issued = vouch(uelzen, "03354").await.unwrap().given.unwrap();

@@ -28,7 +28,7 @@ impl QueryView {
         Ok(self.respond(VouchData {
             dry_run: false,
             own: self.membership.publisher(self.own()?),
-            own_check_digits: self.membership.own.check_digits().to_string(),
+            charter_check_digits: self.membership.charter.check_digits().to_string(),
             given: None,
             items: vouch_items(&self.derived, &self.membership),
         }))
@@ -110,11 +110,7 @@ impl QueryView {
             publisher: self.membership.publisher(known),
             entry: slug.map(|slug| slug.to_string()),
             check_digits: id.check_digits().to_string(),
-            own_check_digits: self
-                .own()
-                .ok()
-                .map(|own| own.identity.publisher().check_digits().to_string())
-                .unwrap_or_default(),
+            charter_check_digits: self.membership.charter.check_digits().to_string(),
             local,
             ignored: false,
             decided: None,

@@ -2,8 +2,9 @@
 
 use std::fs;
 
+use crate::connecting::invitation;
 use crate::recipes::Recipe;
-use crate::town::{Node, Town, wait_for};
+use crate::town::{CommandOutput, Node, Town, wait_for};
 
 /// Extracts the argument of `vouch` from the e-mail.
 fn vouch_argument(mail: &str) -> &str {
@@ -39,8 +40,7 @@ fn new_county_can_join_with_four_commands() {
             wait_for("the profile", || node.title(&profile).is_some());
         }
     }
-    let invitation = town.nodes[0].run(&["invite", "--json"]).ok().json();
-    let invitation = invitation["data"]["invitation"].as_str().unwrap();
+    let invitation = invitation(&town.nodes[0]);
     // Coesfeld learns about the newcomer only from the e-mail.
     town.nodes[2].stop();
     let outside = Town::unfounded(4);
@@ -54,7 +54,7 @@ fn new_county_can_join_with_four_commands() {
     let mut commands = 0;
     let mut digits = String::new();
     let recipe = Recipe::load("docs/manual.md", "Joining a network");
-    recipe.replace("INVITATION", invitation).run(|_, words| {
+    recipe.replace("INVITATION", &invitation).run(|_, words| {
         commands += 1;
         let mut words: Vec<_> = words.iter().map(String::as_str).collect();
         let sheet = newcomer.sheet();
@@ -107,4 +107,47 @@ fn new_county_can_join_with_four_commands() {
     let inbox = town.nodes[1].run(&["inbox", "--json"]).ok().json();
     assert_eq!(inbox["data"]["unread"], 0);
     assert!(newcomer.title("uelzen/county").is_some());
+}
+
+/// Runs `init` with flags in place of the answers.
+fn init(node: &Node, more: &[&str]) -> CommandOutput {
+    let sheet = node.sheet();
+    let words = [
+        "init",
+        "--county",
+        node.slug,
+        "--contact=it@kreis.example",
+        "--sheet",
+        &sheet,
+    ];
+    node.run(&[&words, more].concat())
+}
+
+/// Returns the lines that have check digits, up to the e-mail.
+fn digit_rows(output: CommandOutput) -> Vec<String> {
+    let digits = regex::Regex::new("[0-9]{4}( [0-9]{4}){7}").unwrap();
+    let text = output.ok().stdout;
+    let lines = text.lines().take_while(|line| !line.starts_with("An:"));
+    lines
+        .filter(|line| digits.is_match(line))
+        .map(str::to_owned)
+        .collect()
+}
+
+#[test]
+fn newcomer_and_voucher_see_the_same_rows() {
+    let town = Town::started(1);
+    let uelzen = &town.nodes[0];
+    let celle = town.visitor("celle");
+    celle.run(&["connect", &invitation(uelzen)]).ok();
+
+    for language in ["--lang=en", "--lang=de"] {
+        let rows = digit_rows(init(&celle, &[language]));
+        assert_eq!(rows.len(), 2, "{rows:?}");
+        assert_eq!(digit_rows(celle.run(&["trust", "self", language])), rows);
+
+        let mail = fs::read_to_string(celle.home.join("buergschaft.txt")).unwrap();
+        let plan = uelzen.run(&["vouch", vouch_argument(&mail), "--dry-run", language]);
+        assert_eq!(digit_rows(plan), rows);
+    }
 }
