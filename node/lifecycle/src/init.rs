@@ -32,8 +32,8 @@ use crate::recovery_sheet::NewSheet;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::entropy::Entropy;
 use kreisnetz_home::{
-    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, charter_file, create_folder, io_failure,
-    peer_id, read_key, store, write_key, write_new,
+    FOLDER_MODE, Home, HomeLock, PLAIN_MODE, SECRET_MODE, create_folder, io_failure, peer_id,
+    read_key, store, write_key, write_new,
 };
 use plan::Plan;
 
@@ -43,6 +43,8 @@ pub struct InitOutcome {
     pub data: InitData,
     /// Whether `init` did nothing because the identity already existed.
     pub unchanged: bool,
+    /// Whether the home still has to take a charter: its own is unfounded, or is not the given one.
+    pub needs_charter: bool,
 }
 
 /// Shows recovery sheets to the user.
@@ -120,6 +122,7 @@ pub fn init_with(
     Ok(InitOutcome {
         data,
         unchanged: false,
+        needs_charter: plan.needs_charter(),
     })
 }
 
@@ -358,6 +361,7 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     Ok(InitOutcome {
         data: init_data(plan, home, &identity.publisher(), peer_id(&transport)),
         unchanged: true,
+        needs_charter: plan.needs_charter(),
     })
 }
 
@@ -393,7 +397,6 @@ fn dry_run_data(plan: &Plan, home: &Home, request: &InitRequest) -> InitData {
         check_digits: String::new(),
         files: describe_files(home, files(plan, home)),
         sheets: display_paths(&sheet_files(request)),
-        next: Vec::new(),
         ..data
     }
 }
@@ -424,27 +427,8 @@ fn init_data(plan: &Plan, home: &Home, publisher: &PublisherId, peer_id: String)
         sheets: Vec::new(),
         application: None,
         undo: None,
-        next: next_steps(plan, home, publisher),
+        next: None,
     }
-}
-
-fn next_steps(plan: &Plan, home: &Home, publisher: &PublisherId) -> Vec<String> {
-    let start = home.start_command();
-    let steps: &[&str] = if plan.is_file_unused || !charter_file::is_founded(&plan.charter) {
-        &["kreisnetz charter take FILE", start]
-    } else if plan.charter.trustee(publisher).is_some() {
-        &[
-            "kreisnetz publish konzept.pdf --starter",
-            start,
-            "kreisnetz web --edit",
-        ]
-    } else if start == "kreisnetz run" {
-        // A home without a service needs no running node.
-        &["kreisnetz sync", "kreisnetz publish"]
-    } else {
-        &[start, "kreisnetz publish"]
-    };
-    steps.iter().map(ToString::to_string).collect()
 }
 
 fn describe_network(plan: &Plan) -> InitNetwork {

@@ -14,13 +14,14 @@ use kreisnetz_home::{Home, identity_file};
 use kreisnetz_identity::Class;
 use kreisnetz_lifecycle::application;
 use kreisnetz_lifecycle::founding::Founder;
-use kreisnetz_lifecycle::init::{self, InitRequest, RootKeys};
+use kreisnetz_lifecycle::init::{self, InitOutcome, InitRequest, RootKeys};
 use kreisnetz_wording::labels;
 
 use crate::connect::{open, open_store};
 use crate::invocation::{Invocation, block_on};
-use crate::render::command_names::translate_joined;
-use crate::render::layout::{Fact, facts, hanging, marked_line, message_line, next_hint};
+use crate::output::OutputFormat;
+use crate::render::command_names::translate;
+use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
 use crate::render::members::digit_rows;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
@@ -153,11 +154,14 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
     let variables = session.loaded.variables();
     let entropy =
         |label: &str| Entropy::from_variables(variables, label).map_err(Failure::internal);
-    let result = init::init_with(&request, clock, entropy, &mut SecretScreen::new(session))?;
+    let mut result = init::init_with(&request, clock, entropy, &mut SecretScreen::new(session))?;
     if result.unchanged {
         session
             .output
             .note(&session.screen.language.say("init-unchanged"));
+    }
+    if !request.dry_run {
+        result.data.next = Some(next_command(session, args, &result).to_owned());
     }
 
     let mut response = ApiResponse::new(result.data, moment_of(clock.now()), AnswerSource::Node);
@@ -176,15 +180,62 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         }
     }
 
-    session.print(&response, |response, screen| {
-        render(&response.data, result.unchanged, screen)
-    })?;
-    if let Some(application) = &response.data.application
+    print(session, &response, result.unchanged)?;
+    Ok(0)
+}
+
+/// Chooses the one command to run next.
+fn next_command(session: &Session<'_>, args: &InitArgs, outcome: &InitOutcome) -> &'static str {
+    if outcome.needs_charter {
+        "kreisnetz charter take FILE"
+    } else if outcome.unchanged && !lacks_catalog(session) {
+        // It names whatever is still missing, such as vouches or a running node.
+        "kreisnetz status"
+    } else if args.found {
+        "kreisnetz publish konzept.pdf --starter"
+    } else {
+        "kreisnetz publish"
+    }
+}
+
+/// Whether this county is known to have published nothing yet.
+fn lacks_catalog(session: &Session<'_>) -> bool {
+    let request = PublisherRequest {
+        county: "self".to_owned(),
+    };
+    let own = block_on(async { open(session).await?.call(&request).await });
+    own.is_ok_and(|own| own.data.heads.is_empty())
+}
+
+/// Prints the outcome, the e-mail, and last the next command, which the e-mail would scroll away.
+fn print(
+    session: &mut Session<'_>,
+    response: &ApiResponse<InitData>,
+    is_unchanged: bool,
+) -> Result<(), Failure> {
+    let data = &response.data;
+    session.print(response, |_, screen| render(data, is_unchanged, screen))?;
+    if session.output.format != OutputFormat::Text {
+        return Ok(());
+    }
+
+    let mut end = String::new();
+    if let Some(application) = &data.application
         && !application.members.is_empty()
     {
         session.print_for_others(&format!("\n{}", application.mail))?;
+        end.push('\n');
     }
-    Ok(0)
+    let screen = session.screen;
+    end += &match &data.next {
+        Some(next) => command(
+            screen,
+            "init-next",
+            &args!["command" => translate(screen.language, next)],
+        ),
+        None => message_line(screen, "nothing-written", &Args::default()),
+    };
+    session.output.text(&end)
 }
 
 /// Applies for membership, unless the county is a member.
@@ -376,7 +427,7 @@ fn require_no_member(session: &Session<'_>, county: &str) -> Result<(), Failure>
     }
 }
 
-/// Renders the identity and the next steps.
+/// Renders the identity, and whom to ask for a vouch.
 fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
     // A dry run generates no keys, and therefore no check digits.
     if data.check_digits.is_empty() {
@@ -433,11 +484,6 @@ fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
         &screen.language.say("init-signs"),
         Some("kreisnetz help reachability"),
     ));
-    out.push_str(&next_hint(
-        screen,
-        "init-next",
-        &args!["commands" => translate_joined(screen.language, &data.next)],
-    ));
     if let Some(application) = &data.application {
         out.push_str(&render_application(application, screen));
     }
@@ -488,7 +534,7 @@ fn render_plan(data: &InitData, screen: &Screen) -> String {
     for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
         text.push_str(&format!("  + {}\n", terminal::line(path)));
     }
-    text + &message_line(screen, "nothing-written", &Args::default())
+    text
 }
 
 fn path_facts(data: &InitData, screen: &Screen) -> Vec<Fact> {

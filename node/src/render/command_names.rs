@@ -3,7 +3,6 @@
 //! The names come from the message `command-name`.
 
 use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_wording::text::join_nonempty;
 
 /// Translates a command line, which may start with the program name. Arguments are unchanged.
 pub(crate) fn translate(language: Language, line: &str) -> String {
@@ -27,9 +26,4 @@ pub(crate) fn translate(language: Language, line: &str) -> String {
         }
     }
     line.to_owned()
-}
-
-/// Translates several command lines and joins them on one line.
-pub(crate) fn translate_joined(language: Language, lines: &[String]) -> String {
-    join_nonempty(lines.iter().map(|line| translate(language, line)), " · ")
 }

@@ -26,8 +26,8 @@ pub struct InitData {
     pub application: Option<Application>,
     /// Always `null`, because no command undoes `init`.
     pub undo: Option<String>,
-    /// Suggested next commands or manual steps.
-    pub next: Vec<String>,
+    /// The command to run next; `null` after a dry run.
+    pub next: Option<String>,
 }
 
 /// A new publisher's application for membership.

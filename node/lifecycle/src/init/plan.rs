@@ -24,7 +24,7 @@ pub(super) struct Plan {
     pub(super) has_charter: bool,
     /// Whether the `--network` file has a charter version that is ignored because the home keeps
     /// its existing charter.
-    pub(super) is_file_unused: bool,
+    is_file_unused: bool,
 }
 
 impl Plan {
@@ -64,6 +64,10 @@ impl Plan {
             has_charter,
             is_file_unused,
         })
+    }
+
+    pub(super) fn needs_charter(&self) -> bool {
+        self.is_file_unused || !charter_file::is_founded(&self.charter)
     }
 }
 

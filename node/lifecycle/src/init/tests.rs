@@ -442,7 +442,6 @@ fn init_defaults_to_the_production_network() {
     let data = init_seeded(&request(folder.path())).unwrap().data;
     let real = kreisnetz_identity::NetworkId::production().to_string();
     assert_eq!((data.network.id, data.network.trustees), (real, 1));
-    assert_eq!(data.next[0], "kreisnetz publish konzept.pdf --starter");
 }
 
 #[test]

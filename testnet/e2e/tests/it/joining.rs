@@ -151,3 +151,27 @@ fn newcomer_and_voucher_see_the_same_rows() {
         assert_eq!(digit_rows(plan), rows);
     }
 }
+
+fn assert_next(output: CommandOutput, command: &str) {
+    let text = output.ok().stdout;
+    let (_, next) = text.split_once("Next: kreisnetz ").unwrap();
+    assert!(next.trim_end().ends_with(command), "{text}");
+    assert!(next.lines().count() == 1 && !next.contains('·'), "{text}");
+}
+
+#[test]
+fn init_ends_with_one_next_command() {
+    let town = Town::started(1);
+    let founder = town.visitor("stade");
+    assert_next(
+        init(&founder, &["--found"]),
+        "publish konzept.pdf --starter",
+    );
+
+    let celle = town.visitor("celle");
+    celle.run(&["connect", &invitation(&town.nodes[0])]).ok();
+    assert_next(init(&celle, &[]), "publish");
+    assert_next(celle.run(&["init"]), "publish");
+    celle.run(&["publish", "--yes"]).ok();
+    assert_next(celle.run(&["init"]), "status");
+}
