@@ -47,6 +47,11 @@ pub fn is_invitation(text: &str) -> bool {
     text.to_ascii_lowercase().contains(INVITATION_PREFIX) || Invitation::parse(&text).is_some()
 }
 
+/// Parses an invitation. Fails with `usage` if it is damaged.
+pub fn parse_invitation(text: &str) -> Result<Invitation, Failure> {
+    Invitation::parse(text).ok_or_else(|| Failure::new(ErrorCode::Usage).detail("invitation"))
+}
+
 /// Returns the URL of a public page without query, fragment, known page name and trailing slash.
 pub fn base_url(url: &str) -> &str {
     let url = url.split(['?', '#']).next().unwrap_or(url);
@@ -81,8 +86,7 @@ impl Network {
         text: &str,
         origin: Origin,
     ) -> Result<Self, Failure> {
-        let damaged = || Failure::new(ErrorCode::Usage).detail("invitation");
-        let mut invitation = Invitation::parse(text).ok_or_else(damaged)?;
+        let mut invitation = parse_invitation(text)?;
         let complete = invitation.clone();
 
         let mut ranges = outbound::private_ranges(loaded);

@@ -24,6 +24,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher, moment_of};
+use kreisnetz_catalog::Chain;
 use kreisnetz_identity::{
     FIRST_EPOCH, Identity, KeyRole, PublisherId, RecoveryKey, SecretKey, Signer,
 };
@@ -100,27 +101,56 @@ pub fn init_with(
     presenter: &mut dyn SheetPresenter,
 ) -> Result<InitOutcome, Failure> {
     let home = Home::new(&request.home);
-    if !request.dry_run && Journal::exists(&home) {
-        let _lock = HomeLock::acquire(&home)?;
-        Journal::roll_back(&home)?;
-    }
+    roll_back_interrupted(&home, request)?;
 
     let mut plan = Plan::from_request(request)?;
-    if home.is_initialised() && !home.is_reader() {
-        return check_existing(&plan, &home, request);
-    }
-    if let Some(sheet) = &request.sheet {
-        require_outside(&home, sheet)?;
+    let planned = check(&plan, &home, request)?;
+    if planned.unchanged || request.dry_run {
+        return Ok(planned);
     }
 
-    let data = if request.dry_run {
-        dry_run_data(&plan, &home, request)
-    } else {
-        let entropy = source(&plan.holder.key())?;
-        create(&mut plan, &home, request, clock, entropy, presenter)?
-    };
+    let entropy = source(&plan.holder.key())?;
+    let data = create(&mut plan, &home, request, clock, entropy, presenter)?;
     Ok(InitOutcome {
         data,
+        unchanged: false,
+        needs_charter: plan.needs_charter(),
+    })
+}
+
+/// Returns what [`init`] would do once the home follows `charter`. Unless the request is a dry run,
+/// also removes what an interrupted `init` has left, so that the home can be opened.
+///
+/// # Errors
+///
+/// Those of [`init`] that are about the request.
+pub fn prepare(request: &InitRequest, charter: &Chain) -> Result<InitOutcome, Failure> {
+    let home = Home::new(&request.home);
+    roll_back_interrupted(&home, request)?;
+
+    let mut plan = Plan::new(request, Some(charter.clone()))?;
+    plan.charter.clone_from(charter);
+    check(&plan, &home, request)
+}
+
+fn roll_back_interrupted(home: &Home, request: &InitRequest) -> Result<(), Failure> {
+    if request.dry_run || !Journal::exists(home) {
+        return Ok(());
+    }
+    let _lock = HomeLock::acquire(home)?;
+    Journal::roll_back(home)
+}
+
+/// Checks `plan` against the home, and returns the outcome of a dry run.
+fn check(plan: &Plan, home: &Home, request: &InitRequest) -> Result<InitOutcome, Failure> {
+    if home.is_initialised() && !home.is_reader() {
+        return check_existing(plan, home, request);
+    }
+    if let Some(sheet) = &request.sheet {
+        require_outside(home, sheet)?;
+    }
+    Ok(InitOutcome {
+        data: dry_run_data(plan, home, request),
         unchanged: false,
         needs_charter: plan.needs_charter(),
     })

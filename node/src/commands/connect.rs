@@ -1,6 +1,6 @@
 //! `connect`: creates a reader's home from an invitation, a public page or a bundle, and fills it.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
@@ -12,7 +12,9 @@ use kreisnetz_api::{ApplyCharter, CharterChange, CharterData, CharterOperation};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::{LoadedConfig, load};
 use kreisnetz_home::{Home, charter_file};
-use kreisnetz_lifecycle::connect::{Network, NewHome, Origin, base_url, is_invitation, moved_to};
+use kreisnetz_lifecycle::connect::{
+    Network, NewHome, Origin, base_url, is_invitation, moved_to, parse_invitation,
+};
 use kreisnetz_wording::charter::change;
 
 use super::charter;
@@ -35,26 +37,62 @@ pub(super) struct ConnectArgs {
     words: Vec<String>,
 }
 
-#[derive(Clone, Copy)]
-enum Input<'a> {
-    Invitation(&'a str),
-    Page(&'a str),
-    Bundle(&'a Path),
+/// What the user gave to name a network.
+pub(super) enum Input {
+    Invitation(String),
+    Page(String),
+    Bundle(PathBuf),
 }
 
-impl<'a> Input<'a> {
-    fn of(text: &'a str) -> Result<Self, Failure> {
+impl Input {
+    pub(super) fn of(text: &str) -> Result<Self, Failure> {
         if is_url(text) {
             require_no_login(text)?;
-            Ok(Self::Page(base_url(text)))
+            Ok(Self::Page(base_url(text).to_owned()))
         } else if Path::new(text).exists() {
-            Ok(Self::Bundle(Path::new(text)))
+            Ok(Self::Bundle(text.into()))
         } else if is_invitation(text) {
-            Ok(Self::Invitation(text))
+            parse_invitation(text)?;
+            Ok(Self::Invitation(text.to_owned()))
         } else {
             let failure = Failure::new(ErrorCode::Usage).detail("connect_source");
             Err(failure.with("source", text))
         }
+    }
+}
+
+/// A network that was found, and of which nothing is stored yet.
+pub(super) struct Found<'a> {
+    pub(super) network: Network,
+    input: Input,
+    /// The bundle of a page whose nodes were not reached.
+    site: Option<Download>,
+    /// The settings that led to the network. They may have a proxy that is not saved yet.
+    settings: &'a LoadedConfig,
+}
+
+/// The result of connecting a home to a network.
+pub(super) struct Connected {
+    pub(super) response: ApiResponse<ConnectData>,
+    /// The report of a bundle that was imported only in part.
+    flawed: Option<ApiResponse<ImportData>>,
+    advice: Advice,
+}
+
+impl Connected {
+    /// Leaves out the charter's check digits, which `init` shows beside those of the identity.
+    pub(super) fn render(&self, screen: &Screen) -> String {
+        let flaws = self
+            .flawed
+            .as_ref()
+            .map(|report| import::render(report, screen));
+        flaws.unwrap_or_default() + &render(&self.response.data, self.advice, screen)
+    }
+
+    pub(super) fn exit_code(&self) -> u8 {
+        self.flawed
+            .as_ref()
+            .map_or(0, |_| ErrorCode::Partial.exit())
     }
 }
 
@@ -84,28 +122,68 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ConnectArgs) -> Res
 }
 
 async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
-    let loaded = session.loaded;
+    let found = find(session.loaded, text).await?;
+    let connected = store(session, &found).await?;
+
+    let next = if connected.advice.needs_vouches {
+        "connect-next-init"
+    } else {
+        "connect-next"
+    };
+    session.print(&connected.response, |response, screen| {
+        let digits = args!["digits" => &response.data.check_digits];
+        let mut out = connected.render(screen);
+        out += &message_line(screen, "connect-digits", &digits);
+        if !response.data.dry_run {
+            out += &next_hint(screen, next, &Args::default());
+        }
+        out
+    })?;
+    Ok(connected.exit_code())
+}
+
+/// Fetches and verifies the charter of the network that `text` names.
+pub(super) async fn find<'a>(settings: &'a LoadedConfig, text: &str) -> Result<Found<'a>, Failure> {
     let mut input = Input::of(text)?;
-    let home = Home::new(loaded.home());
+    let home = Home::new(settings.home());
     home.require_owner()?;
     interrupt::set_home_new(!home.is_initialised());
-    if let Input::Page(url) = input {
+    if let Input::Page(url) = &input {
         // Only checks the URL.
-        loaded.set("network.site", url, false, true)?;
+        settings.set("network.site", url, false, true)?;
     }
 
-    let moved;
-    let (network, site) = match find_network(loaded, input).await {
+    let attempt = find_network(settings, &input).await;
+    let (network, site) = match attempt {
         // A short address often redirects only to the start page.
         Err(failure) if is_url(text) && failure.code() == ErrorCode::ImportInvalid => {
-            moved = moved_to(loaded, text).await.ok_or(failure)?;
-            input = Input::Page(&moved);
-            find_network(loaded, input).await?
+            input = Input::Page(moved_to(settings, text).await.ok_or(failure)?);
+            find_network(settings, &input).await?
         }
         found => found?,
     };
+    Ok(Found {
+        network,
+        input,
+        site,
+        settings,
+    })
+}
+
+/// Stores the network's charter, addresses and catalogs in the home, unless this is a dry run.
+pub(super) async fn store(
+    session: &mut Session<'_>,
+    found: &Found<'_>,
+) -> Result<Connected, Failure> {
+    let Found {
+        network,
+        input,
+        site,
+        ..
+    } = found;
+    let home = Home::new(session.home());
     if !session.global.dry_run {
-        require_dialable(session, &network).await?;
+        require_dialable(session, network).await?;
     }
 
     let is_new = !home.is_initialised();
@@ -123,7 +201,7 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     let mut flawed = None;
     if !session.global.dry_run {
-        let filled = set_up_home(session, &network, input, site.as_ref(), is_new).await?;
+        let filled = set_up_home(session, found, is_new).await?;
         // The peers may have had a later version.
         let in_force = charter_file::load(&home)?;
         response.data.network.clone_from(&in_force.name);
@@ -134,18 +212,18 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
         flawed = filled.imported.filter(|report| is_flawed(&report.data));
     }
     if let (Some(site), Input::Page(url)) = (site, input) {
-        response = sync::from_site(response, url, &site);
+        response = sync::from_site(response, url, site);
     }
 
     let advice = Advice {
         should_compare: !is_invited && (is_new || has_switched),
         needs_vouches: has_switched && !home.is_reader(),
     };
-    session.print(&response, |response, screen| {
-        let flaws = flawed.as_ref().map(|report| import::render(report, screen));
-        flaws.unwrap_or_default() + &render(&response.data, advice, screen)
-    })?;
-    Ok(flawed.map_or(0, |_| ErrorCode::Partial.exit()))
+    Ok(Connected {
+        response,
+        flawed,
+        advice,
+    })
 }
 
 /// Fails if a running node would refuse the network's addresses. It reads its rules only at start.
@@ -163,7 +241,7 @@ async fn require_dialable(session: &Session<'_>, network: &Network) -> Result<()
 /// that the page offers, and returns that too.
 async fn find_network(
     loaded: &LoadedConfig,
-    input: Input<'_>,
+    input: &Input,
 ) -> Result<(Network, Option<Download>), Failure> {
     let network = match input {
         Input::Invitation(text) => Network::from_invitation(loaded, text, Origin::Typed).await?,
@@ -184,11 +262,10 @@ async fn find_network(
 /// removed again on failure.
 async fn set_up_home(
     session: &mut Session<'_>,
-    network: &Network,
-    input: Input<'_>,
-    site: Option<&Download>,
+    found: &Found<'_>,
     is_new: bool,
 ) -> Result<Filled, Failure> {
+    let Found { network, input, .. } = found;
     let loaded = session.loaded;
     let home = Home::new(loaded.home());
     let new_home = if is_new {
@@ -199,16 +276,10 @@ async fn set_up_home(
         None
     };
 
-    let source = match site {
-        Some(download) => Input::Bundle(download.path()),
-        None => input,
-    };
-    let filled = fill(session, network, source)
-        .await
-        .map_err(|failure| match input {
-            Input::Page(url) if failure.context().contains_key("file") => failure.with("file", url),
-            _ => failure,
-        })?;
+    let filled = fill(session, found).await.map_err(|failure| match input {
+        Input::Page(url) if failure.context().contains_key("file") => failure.with("file", url),
+        _ => failure,
+    })?;
 
     uninterrupted(|| {
         if is_new {
@@ -320,13 +391,13 @@ fn block_flag(ended: &CharterChange) -> Option<String> {
 }
 
 /// Fills a new home with catalogs from the network or a bundle.
-async fn fill(
-    session: &mut Session<'_>,
-    network: &Network,
-    input: Input<'_>,
-) -> Result<Filled, Failure> {
-    let node = start(session, network).await?;
-    let filled = if let Input::Bundle(path) = input {
+async fn fill(session: &mut Session<'_>, found: &Found<'_>) -> Result<Filled, Failure> {
+    let bundle = match &found.input {
+        Input::Bundle(path) => Some(path.as_path()),
+        Input::Invitation(_) | Input::Page(_) => found.site.as_ref().map(Download::path),
+    };
+    let node = start(session, found).await?;
+    let filled = if let Some(path) = bundle {
         let imported = import::send(session, &node, path).await?;
         let counts = imported.data.catalogs;
         if counts.stored + counts.held == 0 {
@@ -348,9 +419,10 @@ async fn fill(
 }
 
 /// Returns a running node that knows the network's contact addresses.
-async fn start(session: &Session<'_>, network: &Network) -> Result<Node, Failure> {
+async fn start(session: &Session<'_>, found: &Found<'_>) -> Result<Node, Failure> {
+    let network = &found.network;
     if !session.client().is_running().await {
-        let settings = network.settings(session.loaded);
+        let settings = network.settings(found.settings);
         return embedded(&settings, network.contacts.clone(), session.timeout_flag());
     }
     let node = node_or_embedded(session).await?;
@@ -368,7 +440,6 @@ fn render(data: &ConnectData, advice: Advice, screen: &Screen) -> String {
     let values = args![
         "network" => &data.network,
         "counts" => sync::counts(screen, data.catalogs, data.entries),
-        "digits" => &data.check_digits,
         "ranges" => data.private_ranges.join(", ")
     ];
 
@@ -377,21 +448,11 @@ fn render(data: &ConnectData, advice: Advice, screen: &Screen) -> String {
     } else {
         marked_line(screen, Mark::Success, "connect-done", &values)
     };
-    out += &message_line(screen, "connect-digits", &values);
     if advice.should_compare {
         out += &message_line(screen, "connect-compare", &values);
     }
-
-    if data.dry_run {
-        return out;
-    }
-    if !data.private_ranges.is_empty() {
+    if !data.dry_run && !data.private_ranges.is_empty() {
         out += &message_line(screen, "connect-private", &values);
     }
-    let next = if advice.needs_vouches {
-        "connect-next-init"
-    } else {
-        "connect-next"
-    };
-    out + &next_hint(screen, next, &Args::default())
+    out
 }

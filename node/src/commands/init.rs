@@ -6,7 +6,7 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Args, args};
 use kreisnetz_api::{Admission, moment_of};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
-use kreisnetz_api::{PublisherRequest, VouchersRequest};
+use kreisnetz_api::{PublisherRequest, VouchersRequest, Warning};
 use kreisnetz_entries::county::{find_strict, parse_ags};
 use kreisnetz_home::config::{Sources, load};
 use kreisnetz_home::entropy::Entropy;
@@ -17,6 +17,7 @@ use kreisnetz_lifecycle::founding::Founder;
 use kreisnetz_lifecycle::init::{self, InitOutcome, InitRequest, RootKeys};
 use kreisnetz_wording::labels;
 
+use super::connect::{self, Connected, Input};
 use crate::connect::{open, open_store};
 use crate::invocation::{Invocation, block_on};
 use crate::output::OutputFormat;
@@ -31,6 +32,9 @@ use crate::style;
 #[derive(clap::Parser, Clone, Debug)]
 #[command(name = "init", alias = "einrichten")]
 pub(super) struct InitArgs {
+    /// Whatever `connect` takes.
+    #[arg(value_name = "INVITATION", conflicts_with_all = ["network", "found"])]
+    words: Vec<String>,
     #[arg(long, value_name = "X")]
     county: Option<String>,
     #[arg(long, value_name = "NAME")]
@@ -56,6 +60,10 @@ pub(super) struct InitArgs {
 }
 
 impl InitArgs {
+    fn invitation(&self) -> Option<String> {
+        (!self.words.is_empty()).then(|| self.words.join(" "))
+    }
+
     const fn lacks_county(&self) -> bool {
         self.county.is_none() && self.partner.is_none()
     }
@@ -150,21 +158,97 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         request.found = Some(Founder::new(&hosts, session.config())?);
     }
 
+    let Some(invitation) = args.invitation() else {
+        let outcome = create(session, &request)?;
+        if outcome.unchanged {
+            session
+                .output
+                .note(&session.screen.language.say("init-unchanged"));
+        }
+        finish(session, &request, sources, outcome, Vec::new())?;
+        return Ok(0);
+    };
+
+    // Keys come last, so that nobody copies a sheet for a network that cannot be reached.
+    let (connected, mut outcome) = block_on(connect_home(session, &request, &invitation))?;
+    let mut warnings = Vec::new();
+    match session.output.format {
+        OutputFormat::Text => {
+            session.print(&connected.response, |_, screen| connected.render(screen))?
+        }
+        OutputFormat::Json => warnings.clone_from(&connected.response.warnings),
+    }
+    require_no_member(session, args, &request.county)?;
+    if !request.dry_run {
+        outcome = create(session, &request)?;
+    }
+    finish(session, &request, sources, outcome, warnings)?;
+    Ok(connected.exit_code())
+}
+
+/// Does what `connect` does, through the proxy of `request`. Also returns what `init` would do.
+async fn connect_home(
+    session: &mut Session<'_>,
+    request: &InitRequest,
+    invitation: &str,
+) -> Result<(Connected, InitOutcome), Failure> {
+    let mut settings = session.loaded.clone();
+    if let Some(url) = request.proxy_setting() {
+        init::check_proxy(url)?;
+        url.clone_into(&mut settings.config.proxy.url);
+    }
+    let found = connect::find(&settings, invitation)
+        .await
+        .map_err(with_init_hints)?;
+
+    // A request that will be refused must not replace the home's charter first.
+    let planned = init::prepare(request, &found.network.charter)?;
+    let connected = connect::store(session, &found).await?;
+
+    // The home needs the proxy even if it gets no new keys.
+    if let Some(url) = request.proxy_setting() {
+        session
+            .loaded
+            .set("proxy.url", url, false, request.dry_run)?;
+    }
+    Ok((connected, planned))
+}
+
+/// Replaces the hints for an unreached network. `connect` suggests a proxy in the environment, which
+/// the node would not have later.
+fn with_init_hints(failure: Failure) -> Failure {
+    // The hint for a site says why its bundle was no help either.
+    let is_about_site = failure.context().contains_key("url");
+    match failure.code() {
+        ErrorCode::Timeout if !is_about_site => failure.hint("init"),
+        _ => failure,
+    }
+}
+
+/// Creates the identity, unless the home has it.
+fn create(session: &Session<'_>, request: &InitRequest) -> Result<InitOutcome, Failure> {
     let clock = session.loaded.clock()?;
     let variables = session.loaded.variables();
     let entropy =
         |label: &str| Entropy::from_variables(variables, label).map_err(Failure::internal);
-    let mut result = init::init_with(&request, clock, entropy, &mut SecretScreen::new(session))?;
-    if result.unchanged {
-        session
-            .output
-            .note(&session.screen.language.say("init-unchanged"));
-    }
+    init::init_with(request, clock, entropy, &mut SecretScreen::new(session))
+}
+
+/// Applies for membership if that is needed, and prints the result.
+fn finish(
+    session: &mut Session<'_>,
+    request: &InitRequest,
+    sources: Sources,
+    mut outcome: InitOutcome,
+    warnings: Vec<Warning>,
+) -> Result<(), Failure> {
     if !request.dry_run {
-        result.data.next = Some(next_command(session, args, &result).to_owned());
+        outcome.data.next = Some(next_command(session, request, &outcome).to_owned());
     }
 
-    let mut response = ApiResponse::new(result.data, moment_of(clock.now()), AnswerSource::Node);
+    let now = moment_of(session.loaded.clock()?.now());
+    let mut response = ApiResponse::new(outcome.data, now, AnswerSource::Node);
+    response.warnings = warnings;
     if let Some(founder) = &request.found {
         for ip in &founder.private_ips {
             response = response.warn("founder_private", Some(ip.to_string()));
@@ -180,18 +264,21 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         }
     }
 
-    print(session, &response, result.unchanged)?;
-    Ok(0)
+    print(session, &response, outcome.unchanged)
 }
 
 /// Chooses the one command to run next.
-fn next_command(session: &Session<'_>, args: &InitArgs, outcome: &InitOutcome) -> &'static str {
+fn next_command(
+    session: &Session<'_>,
+    request: &InitRequest,
+    outcome: &InitOutcome,
+) -> &'static str {
     if outcome.needs_charter {
         "kreisnetz charter take FILE"
     } else if outcome.unchanged && !lacks_catalog(session) {
         // It names whatever is still missing, such as vouches or a running node.
         "kreisnetz status"
-    } else if args.found {
+    } else if request.found.is_some() {
         "kreisnetz publish konzept.pdf --starter"
     } else {
         "kreisnetz publish"
@@ -252,9 +339,10 @@ fn apply(
 }
 
 /// Returns the path of the charter file to use: `--network`, or else the system-wide one. The
-/// system-wide file is not used when founding a network or converting a read-only home.
+/// system-wide file is not used by a founder, with an invitation, or in a read-only home.
 fn network_file(session: &Session<'_>, args: &InitArgs) -> Option<PathBuf> {
-    let is_chosen = args.found || Home::new(session.home()).is_reader();
+    let is_chosen =
+        args.found || args.invitation().is_some() || Home::new(session.home()).is_reader();
     let system = session.loaded.system_charter_file();
     if is_chosen {
         args.network.clone()
@@ -272,7 +360,12 @@ fn build_request(
     let home = Home::new(session.home());
     let network = network_file(session, args);
     // Fail before asking any questions.
-    if !args.found && network.is_none() && home.charter().try_exists().is_ok_and(|exists| !exists) {
+    if let Some(invitation) = args.invitation() {
+        Input::of(&invitation)?;
+    } else if !args.found
+        && network.is_none()
+        && home.charter().try_exists().is_ok_and(|exists| !exists)
+    {
         return Err(init::no_network());
     }
 
@@ -285,8 +378,9 @@ fn build_request(
     }
 
     let county = ask_county(session, args)?;
-    if home.is_reader() && !args.new_identity {
-        require_no_member(session, &county)?;
+    // An invitation may lead to other members than those that the home knows now.
+    if args.invitation().is_none() {
+        require_no_member(session, args, &county)?;
     }
     let name = ask_name(session, args, &county)?;
     let contact = ask_contact(session, args)?;
@@ -295,9 +389,9 @@ fn build_request(
     } else {
         None
     };
-    // The proxy has a default, so only prompt for it along with other values. A reader's works.
+    // The proxy has a default, so only prompt for it along with other values.
     let proxy = match &args.proxy {
-        None if is_prompting && !home.is_reader() => ask_proxy(session)?,
+        None if is_prompting => ask_proxy(session)?,
         proxy => proxy.clone(),
     };
 
@@ -395,7 +489,13 @@ fn confirm(session: &mut Session<'_>, county: &str) -> Result<(), Failure> {
 
 /// Adds a complete command line as a hint if `failure` is about a missing flag.
 fn with_example(failure: Failure, args: &InitArgs) -> Failure {
-    let start = if args.found { "init --found" } else { "init" };
+    let start = if args.found {
+        "init --found"
+    } else if args.invitation().is_some() {
+        "init …"
+    } else {
+        "init"
+    };
     match failure.code() {
         ErrorCode::MissingInput => failure.hint("init").with("start", start),
         _ => failure,
@@ -407,7 +507,10 @@ fn is_municipality(code: &str) -> bool {
 }
 
 /// Fails if a reader's catalogs show `county` as a member. Its IT then probably wants `recover`.
-fn require_no_member(session: &Session<'_>, county: &str) -> Result<(), Failure> {
+fn require_no_member(session: &Session<'_>, args: &InitArgs, county: &str) -> Result<(), Failure> {
+    if args.new_identity || !Home::new(session.home()).is_reader() {
+        return Ok(());
+    }
     let Some(ags) = parse_ags(county).or_else(|| Some(find_strict(county).ok()?.ags())) else {
         return Ok(());
     };

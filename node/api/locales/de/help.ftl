@@ -221,10 +221,10 @@ help-command-inbox =
       inbox read ID        diese als gelesen markieren; als ID genügt die Nummer
       inbox clear          alle als gelesen markieren
 help-command-init =
-    kreisnetz init: legt Identität, Schlüssel und config.toml an
+    kreisnetz init [EINLADUNG]: legt Identität, Schlüssel und config.toml an
 
-    Zuvor: kreisnetz verbinden. Fragt fehlende Angaben ab, nennt mögliche Bürgen
-    und entwirft die E-Mail an sie. Ein zweiter Aufruf behält die Identität bei.
+    Fragt fehlende Angaben ab, nutzt die Einladung wie „verbinden“ und entwirft die
+    E-Mail an mögliche Bürgen. Ein zweiter Aufruf behält die Identität bei.
 
       --county X           Name, Kurzname oder AGS des Kreises; AGS der Gemeinde
       --name NAME          Name der Gemeinde
@@ -233,7 +233,7 @@ help-command-init =
       --sheet DATEI        das Wiederherstellungsblatt speichern, statt es zu zeigen;
                            mit der Endung .html zum Drucken. Nicht im Datenordner
       --root-keys 2/3      drei Blätter, von denen zwei benötigt werden
-      --network DATEI      die Satzung, anstelle von kreisnetz verbinden
+      --network DATEI      die Satzung, anstelle einer Einladung
       --new-identity       obwohl der Kreis Mitglied ist: das Blatt ist verloren
       --found              ein neues Netz gründen, statt einem beizutreten
       --address HOST       mit --found: HOST, HOST:PORT oder https://HOST/kreisnetz
@@ -244,7 +244,7 @@ help-command-invite =
     Die Zeile enthält die Adressen einiger Mitglieder und die Prüfsumme der
     Satzung. Sie ist nicht vertraulich, begründet keine Mitgliedschaft und gilt,
     solange eine der Adressen erreichbar ist. Der Empfänger gibt sie beim Befehl
-    „verbinden“ an.
+    „verbinden“ oder „init“ an.
 help-command-leave =
     kreisnetz austreten: verlässt das Netz; Einträge und Bürgschaften bleiben
 
@@ -514,7 +514,7 @@ help-examples-inbox =
     kreisnetz posteingang
     kreisnetz posteingang clear
 help-examples-init =
-    kreisnetz einrichten
+    kreisnetz einrichten https://katalog.landkreis-uelzen.de
     kreisnetz einrichten --county Uelzen --contact digital@kreis.example
     kreisnetz einrichten --found --address kreisnetz.kreis.example
 help-examples-invite =
@@ -653,7 +653,7 @@ help-top =
       seite                   all das im Browser nutzen
 
     Mitmachen
-      einrichten              mit Ihrem Kreis beitreten
+      einrichten EINLADUNG    mit Ihrem Kreis beitreten
       nachnutzen EINTRAG      die Nachnutzung durch Ihren Kreis melden
       veröffentlichen DATEI   Dokument oder Software teilen; Dienst: neu Dienst
 
@@ -680,7 +680,7 @@ help-topic-admission =
     Eine Bürgschaft gilt bis zur Rücknahme, auch wenn der Bürge seinen Knoten
     abschaltet.
 
-    Was Sie tun: kreisnetz verbinden und kreisnetz init ausführen und die dabei
+    Was Sie tun: kreisnetz init EINLADUNG ausführen und die dabei
     entworfene E-Mail versenden (buergschaft.txt im Datenordner). Die Mitglieder
     vergleichen am Telefon die Prüfziffern und bürgen für Sie. Sammeln Sie
     fünf Bürgschaften, damit Sie von keiner einzelnen abhängen. Was fehlt, zeigt
@@ -823,7 +823,7 @@ help-topic-recovery =
     Prüfen Sie die Liste von recover: Sie kann Einträge des Diebes enthalten.
 
     Blatt verloren oder gestohlen: Führen Sie in einem leeren Datenordner
-    kreisnetz init --new-identity aus. Übernehmen Sie Ihre Einträge mit
+    kreisnetz init EINLADUNG --new-identity aus. Übernehmen Sie Ihre Einträge mit
     kreisnetz veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
     neue statt für die alte Identität zu bürgen.
 help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

@@ -151,7 +151,7 @@ hint-missing_input-init =
 hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste andere uelzen
 hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
 hint-missing_input-network =
-    für den Beitritt bei einem Mitglied eine Einladung anfordern, dann zuerst: kreisnetz verbinden EINLADUNG
+    für den Beitritt bei einem Mitglied eine Einladung anfordern, dann: kreisnetz init EINLADUNG
     stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
     ein neues Netz gründen: kreisnetz init --found
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
@@ -239,7 +239,7 @@ hint-not_found-words = danach suchen: kreisnetz suche { $words }
 
 hint-not_initialised =
     zum Suchen und Lesen: kreisnetz verbinden EINLADUNG
-    zum Veröffentlichen: kreisnetz init
+    zum Veröffentlichen: kreisnetz init EINLADUNG
     nach Verlust des Datenordners nicht init, sondern: kreisnetz hilfe recovery
 hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: kreisnetz init
 
@@ -302,6 +302,10 @@ hint-timeout-held_by = kreisnetz peers
 hint-timeout-held_catalog =
     die Verbindung mit kreisnetz doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
     mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
+hint-timeout-init =
+    hinter einem Proxy ergänzen: --proxy http://proxy.intern:3128
+    später wiederholen oder um eine neue Einladung bitten; waren Sie schon verbunden, kann sie entfallen
+    ohne Verbindung um ein Bündel bitten: kreisnetz init DATEI
 hint-timeout-invitation =
     hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
     bei einer älteren Einladung um eine neue bitten

@@ -299,7 +299,7 @@ instant-day = { $day }, { $time }
 instant-today = heute, { $time }
 instant-yesterday = gestern, { $time }
 
-invite-note = Senden Sie diese Zeile an alle, die die Kataloge des Netzes „{ $network }“ lesen möchten. Sie enthält nichts Vertrauliches und wird beim Befehl „verbinden“ angegeben.
+invite-note = Senden Sie diese Zeile an alle, die die Kataloge des Netzes „{ $network }“ lesen möchten. Sie enthält nichts Vertrauliches und wird beim Befehl „verbinden“ angegeben, für den Beitritt eines Kreises bei „init“.
 
 join-ask =
     { $count ->

@@ -216,10 +216,10 @@ help-command-inbox =
       inbox read ID        mark a message as read; ID can be its row number
       inbox clear          mark all messages as read
 help-command-init =
-    kreisnetz init: create an identity, keys and config.toml
+    kreisnetz init [INVITATION]: create an identity, keys and config.toml
 
-    Run kreisnetz connect first. Prompts for missing values, lists the members to
-    ask for a vouch and writes the e-mail. A second run keeps the identity.
+    Prompts for missing values, takes the invitation as "connect" does, and writes
+    the e-mail that asks for vouches. A second run keeps the identity.
 
       --county X           name, slug or AGS of a county, or AGS of a municipality
       --name NAME          name of the municipality
@@ -228,7 +228,7 @@ help-command-init =
       --sheet FILE         save the recovery sheet instead of showing it. Must be
                            outside the data folder. Use .html for printing
       --root-keys 2/3      create three sheets, any two of which can recover
-      --network FILE       charter file, in place of kreisnetz connect
+      --network FILE       charter file, in place of an invitation
       --new-identity       although the county is a member: its sheet is lost
       --found              found a new network instead of joining one
       --address HOST       with --found: HOST, HOST:PORT or https://HOST/kreisnetz
@@ -238,7 +238,7 @@ help-command-invite =
 
     The line contains the addresses of a few members and the digest of the
     charter. It contains no secret, grants no membership, and works as long as
-    one of the addresses does. The recipient passes it to "connect".
+    one of the addresses does. The recipient passes it to "connect" or "init".
 help-command-leave =
     kreisnetz leave: leave the network; entries and vouches stay
 
@@ -503,7 +503,7 @@ help-examples-inbox =
     kreisnetz inbox
     kreisnetz inbox clear
 help-examples-init =
-    kreisnetz init
+    kreisnetz init https://katalog.landkreis-uelzen.de
     kreisnetz init --county Uelzen --contact digital@kreis.example
     kreisnetz init --found --address kreisnetz.kreis.example
 help-examples-invite =
@@ -642,7 +642,7 @@ help-top =
       web                  use all this in a browser
 
     Take part
-      init                 join with your county
+      init INVITATION      join with your county
       adopt REF            declare that your county uses an entry
       publish FILE         share a document or software; a service: new service
 
@@ -669,7 +669,7 @@ help-topic-admission =
     vouch. A vouch is valid until it is withdrawn, even if the vouching county
     shuts down its node.
 
-    To join, run kreisnetz connect and kreisnetz init, and send the e-mail that init
+    To join, run kreisnetz init INVITATION, and send the e-mail that init
     writes (buergschaft.txt in the data folder). The members compare check digits
     with you by phone and vouch for you. Collect five vouches, so that you do not
     depend on any one of them. kreisnetz pending shows what is missing. You can
@@ -798,7 +798,7 @@ help-topic-recovery =
 
     Review the list that recover shows: it may contain entries of the thief.
 
-    If the sheet is lost or stolen, run kreisnetz init --new-identity in an
-    empty data folder. Import your entries with kreisnetz publish --from COUNTY, and
-    ask the counties that vouched for you to vouch for the new identity instead.
+    If the sheet is lost or stolen, run kreisnetz init INVITATION --new-identity in
+    an empty data folder. Import your entries with kreisnetz publish --from COUNTY,
+    and ask the counties that vouched for you to vouch for the new identity instead.
 help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.

@@ -151,7 +151,7 @@ hint-missing_input-init =
 hint-missing_input-like = name the county, for example: kreisnetz list others uelzen
 hint-missing_input-neighbours = name the county, for example: kreisnetz list neighbours uelzen
 hint-missing_input-network =
-    to join one, ask a member for an invitation and run first: kreisnetz connect INVITATION
+    to join one, ask a member for an invitation and run: kreisnetz init INVITATION
     with a charter file instead: kreisnetz init --network FILE
     to found a new network: kreisnetz init --found
 hint-missing_input-question = for a question, give --title and --task
@@ -239,7 +239,7 @@ hint-not_found-words = to search for it: kreisnetz search { $words }
 
 hint-not_initialised =
     to search and read: kreisnetz connect INVITATION
-    to publish: kreisnetz init
+    to publish: kreisnetz init INVITATION
     if the home was lost, do not run init; see: kreisnetz help recovery
 hint-not_initialised-reader = to take part with your county: kreisnetz init
 
@@ -302,6 +302,10 @@ hint-timeout-held_by = kreisnetz peers
 hint-timeout-held_catalog =
     check the connection with kreisnetz doctor, or give a newer charter with --network FILE
     continue with the catalog on this machine, which may be old: --offline
+hint-timeout-init =
+    behind a proxy, add: --proxy http://proxy.intern:3128
+    try again later, or ask for a new invitation; if you have connected before, leave it out
+    without a connection, ask for a bundle: kreisnetz init FILE
 hint-timeout-invitation =
     behind a proxy, put this before the command: HTTPS_PROXY=http://proxy.intern:3128
     if the invitation is old, ask for a new one

@@ -281,7 +281,7 @@ instant-day = { $day }, { $time }
 instant-today = today, { $time }
 instant-yesterday = yesterday, { $time }
 
-invite-note = Send this line to anybody who wants to read the catalogs of "{ $network }". It contains no secret. They pass it to the command "connect".
+invite-note = Send this line to anybody who wants to read the catalogs of "{ $network }". It contains no secret. They pass it to the command "connect", or to "init" to join with their county.
 
 join-ask =
     { $count ->

@@ -29,16 +29,17 @@ pub(super) struct Plan {
 
 impl Plan {
     pub(super) fn from_request(request: &InitRequest) -> Result<Self, Failure> {
+        let given = request.network.as_deref().map(read_network_file);
+        Self::new(request, given.transpose()?)
+    }
+
+    /// Plans with the charter `given`, unless the home has one.
+    pub(super) fn new(request: &InitRequest, given: Option<Chain>) -> Result<Self, Failure> {
         let holder = super::holder::from_request(request)?;
         check_contact(&request.contact)?;
         check_proxy(&request.proxy)?;
 
         let home = Home::new(&request.home);
-        let given = request
-            .network
-            .as_deref()
-            .map(read_network_file)
-            .transpose()?;
         let existing = if home.charter().exists() {
             Some(charter_file::load(&home)?)
         } else {

@@ -35,6 +35,16 @@ pub struct InitRequest {
     pub dry_run: bool,
 }
 
+impl InitRequest {
+    /// Returns the new value of `proxy.url`, or `None` if the setting stays as it is.
+    pub fn proxy_setting(&self) -> Option<&str> {
+        match self.proxy.as_str() {
+            "" | "env" => None,
+            url => Some(url),
+        }
+    }
+}
+
 /// An m-of-n threshold for the recovery keys. For example, `2/3` requires two of three keys.
 ///
 /// The threshold must be a majority of the keys.

@@ -27,9 +27,8 @@ pub(super) fn render(plan: &Plan, home: &Home, request: &InitRequest) -> Result<
 
     set("node", "county", plan.holder.key().into());
     set("node", "contact", request.contact.as_str().into());
-    // Omit the default.
-    if !matches!(request.proxy.as_str(), "" | "env") {
-        set("proxy", "url", request.proxy.as_str().into());
+    if let Some(url) = request.proxy_setting() {
+        set("proxy", "url", url.into());
     }
     if let Some(founder) = &request.found {
         for (key, list) in [("external", &founder.external), ("listen", &founder.listen)] {

@@ -1,9 +1,11 @@
 //! Joining from a machine that never runs a node, as docs/manual.md describes it.
 
 use std::fs;
+use std::process::Stdio;
 
 use crate::connecting::invitation;
 use crate::recipes::Recipe;
+use crate::terminal::Terminal;
 use crate::town::{CommandOutput, Node, Town, wait_for};
 
 /// Extracts the argument of `vouch` from the e-mail.
@@ -28,7 +30,7 @@ fn vouch(members: &[Node], mail: &str) {
 }
 
 #[test]
-fn new_county_can_join_with_four_commands() {
+fn new_county_can_join_with_two_commands() {
     let mut town = Town::started(3);
     for node in &town.nodes {
         node.publish();
@@ -47,7 +49,7 @@ fn new_county_can_join_with_four_commands() {
     let newcomer = &outside.nodes[3];
     let unconnected = newcomer.run(&["init"]);
     assert!(
-        unconnected.stderr.contains("kreisnetz connect"),
+        unconnected.stderr.contains("init INVITATION"),
         "{unconnected:?}"
     );
 
@@ -100,7 +102,7 @@ fn new_county_can_join_with_four_commands() {
             assert_eq!(notified, [false, true, true], "{data}");
         }
     });
-    assert!(commands <= 4, "{commands}");
+    assert_eq!(commands, 2);
     for member in &town.nodes {
         member.wait_title("loerrach/county", "Landkreis Lörrach");
     }
@@ -139,10 +141,9 @@ fn newcomer_and_voucher_see_the_same_rows() {
     let town = Town::started(1);
     let uelzen = &town.nodes[0];
     let celle = town.visitor("celle");
-    celle.run(&["connect", &invitation(uelzen)]).ok();
 
     for language in ["--lang=en", "--lang=de"] {
-        let rows = digit_rows(init(&celle, &[language]));
+        let rows = digit_rows(init(&celle, &[&invitation(uelzen), language]));
         assert_eq!(rows.len(), 2, "{rows:?}");
         assert_eq!(digit_rows(celle.run(&["trust", "self", language])), rows);
 
@@ -174,4 +175,83 @@ fn init_ends_with_one_next_command() {
     assert_next(celle.run(&["init"]), "publish");
     celle.run(&["publish", "--yes"]).ok();
     assert_next(celle.run(&["init"]), "status");
+}
+
+#[test]
+fn init_stores_nothing_until_the_network_answers() {
+    let mut town = Town::started(1);
+    let invitation = invitation(&town.nodes[0]);
+    let celle = town.visitor("celle");
+    init(&celle, &[&invitation, "--dry-run"]).ok();
+    town.nodes[0].stop();
+    let refused = init(&celle, &[&invitation, "--json"]).fails(32, "timeout");
+    assert!(refused.to_string().contains("--proxy"), "{refused}");
+    assert!(!celle.home.exists() && !fs::exists(celle.sheet()).unwrap());
+
+    town.nodes[0].start();
+    town.nodes[0].wait_ready();
+    let join = || init(&celle, &[&invitation, "--json"]).ok().json();
+    let first = join();
+    assert_eq!(join()["data"]["publisher"], first["data"]["publisher"]);
+}
+
+#[test]
+fn damaged_invitation_is_refused_before_any_question() {
+    let town = Town::unfounded(0);
+    let refused = town
+        .visitor("celle")
+        .converse(&["init", "kreisnetz:/ip4/127.0.0.1/tcp/1,ab"], "");
+    assert!(
+        refused.stderr.starts_with("error: the invitation"),
+        "{refused:?}"
+    );
+}
+
+#[test]
+fn joining_can_be_repeated_after_ctrl_c() {
+    let town = Town::started(1);
+    let invitation = invitation(&town.nodes[0]);
+    let celle = town.visitor("celle");
+    let command = celle.command(&[
+        "init",
+        &invitation,
+        "--county=celle",
+        "--contact=it@kreis.example",
+    ]);
+    let (mut terminal, mut child) = Terminal::spawn(&command, Stdio::null(), Stdio::null());
+    terminal.read_until("Written down?");
+    terminal.send_ctrl_c();
+    assert!(!child.wait().unwrap().success());
+
+    init(&celle, &[&invitation]).ok();
+}
+
+#[test]
+fn invited_member_is_sent_to_recover() {
+    let town = Town::started(1);
+    let new_machine = Node::new("uelzen", town.folder().join("new"));
+    let refused = init(&new_machine, &[&invitation(&town.nodes[0]), "--json"]);
+    let refused = refused.fails(5, "already_initialised");
+    assert!(
+        refused.to_string().contains("kreisnetz recover"),
+        "{refused}"
+    );
+}
+
+#[test]
+fn refused_init_keeps_the_charter() {
+    let town = Town::unfounded(0);
+    let [uelzen, celle] = ["uelzen", "celle"].map(|county| town.visitor(county));
+    init(&uelzen, &["--found"]).ok();
+    let founded = digit_rows(init(&celle, &["--found"]));
+    let bundle = town.folder().join("all.bundle").display().to_string();
+    uelzen.publish_service("bus", "Rufbus");
+    uelzen.run(&["export", "bundle", "-o", &bundle]).ok();
+
+    let refused = celle.run(&["init", &bundle, "--county=stade", "--yes", "--json"]);
+    refused.fails(5, "already_initialised");
+    assert_eq!(digit_rows(celle.run(&["trust", "self"])), founded);
+
+    celle.run(&["init", &bundle, "--yes"]).ok();
+    assert_eq!(celle.title("uelzen/bus").unwrap(), "Rufbus");
 }

@@ -18,7 +18,7 @@ use tokio::runtime::Runtime;
 use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 
 use crate::assets::write_asset;
-use crate::town::{Node, Town, free_port, wait_for};
+use crate::town::{CommandOutput, Node, Town, free_port, wait_for};
 
 /// Host name that only the test proxy can resolve.
 pub(crate) const NAME: &str = "kreisnetz.landkreis-uelzen.de";
@@ -210,6 +210,36 @@ fn works_behind_tls_intercepting_proxy() {
         .run(&["adopt", "uelzen/kuubu", "--yes", "--no-input", "--json"])
         .ok();
     drop(proxy.runtime);
+}
+
+#[test]
+fn init_joins_through_the_named_proxy() {
+    let mut town = Town::founded(1);
+    let celle = town.visitor("celle");
+    let authority = town.folder().join("authority.pem");
+    let password = town.folder().join("proxy.txt");
+    fs::write(&password, "luechow:geheim\n").unwrap();
+    let https = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let proxy = Proxy::start(https, &authority);
+    let uelzen = &mut town.nodes[0];
+    set(uelzen, "network.https_listen", &https.to_string());
+    uelzen.start();
+    uelzen.wait_ready();
+    uelzen.publish_service("bus", "Rufbus");
+
+    let direct = crate::connecting::invitation(uelzen);
+    let (_, charter) = direct.rsplit_once(',').unwrap();
+    let invitation = format!("kreisnetz:/dns/{NAME}/tcp/443/https,{charter}");
+    let url = format!("http://{}", proxy.address);
+    let mut init = celle.command(&["init", &invitation, "--proxy", &url, "--county=celle"]);
+    init.args(["--contact=it@celle.example", "--sheet", &celle.sheet()]);
+    init.env("SSL_CERT_FILE", &authority);
+    init.env("KREISNETZ_PROXY__PASSWORD_FILE", &password);
+    CommandOutput::from(init.output().unwrap()).ok();
+
+    assert_eq!(celle.title("uelzen/bus").unwrap(), "Rufbus");
+    let settings = fs::read_to_string(celle.home.join("config.toml")).unwrap();
+    assert!(settings.contains(&url), "{settings}");
 }
 
 /// Starts an HTTP server that responds to every request with `file`.
