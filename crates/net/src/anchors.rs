@@ -1,12 +1,12 @@
 //! Anchor selection. No I/O.
 //!
-//! Anchors are a few outbound connections that persist across restarts and are spread over address
-//! blocks. They keep an attacker who fills all inbound slots from eclipsing the node.
+//! Anchors are a few outbound connections that persist across restarts and are spread over counties
+//! and address blocks. They keep an attacker who fills all inbound slots from eclipsing the node.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use kreisnetz_identity::Voice;
 use libp2p::PeerId;
 use serde::{Deserialize, Serialize};
 
@@ -24,8 +24,12 @@ pub(super) const PER_BLOCK_MAX: usize = 2;
 pub struct Candidate {
     /// The peer's ID. Only nodes of members should be candidates.
     pub peer: PeerId,
-    /// The address at which the peer was reached.
-    pub ip: IpAddr,
+    /// The address at which the peer was reached. `None` for a host name, which often only the proxy
+    /// can resolve.
+    pub ip: Option<IpAddr>,
+    /// The peer's county, if known.
+    pub voice: Option<Voice>,
+    pub is_from_settings: bool,
     /// Whether the peer is already a long-term peer.
     pub is_anchor: bool,
     /// Total uptime of our outbound connections to the peer.
@@ -43,32 +47,40 @@ pub struct AnchorRecord {
 
 /// Chooses the peers to keep long-term connections to.
 ///
-/// Previously chosen peers come first, then those with the longest uptime. The number of peers per
-/// IP block is limited. The configured private ranges are exempt from this limit.
+/// Peers from the settings come first, because the node stays connected to them anyway. Previously
+/// chosen peers follow, then those with the longest uptime. A county gets one anchor at most. The
+/// number per IP block is limited too, except in the configured private ranges.
 pub fn choose(candidates: &[Candidate], rules: &DialRules) -> Vec<PeerId> {
     let mut ranked: Vec<&Candidate> = candidates.iter().collect();
     ranked.sort_by_key(|candidate| {
         (
+            !candidate.is_from_settings,
             !candidate.is_anchor,
             Reverse(candidate.held_seconds),
             candidate.peer,
         )
     });
 
-    let mut per_block: BTreeMap<IpAddr, usize> = BTreeMap::new();
-    let mut anchors: Vec<PeerId> = Vec::new();
+    let mut anchors: Vec<&Candidate> = Vec::new();
     for candidate in ranked {
         if anchors.len() == ANCHORS_MAX {
             break;
         }
-        let held = per_block.entry(block(candidate.ip)).or_default();
-        let is_full = *held >= PER_BLOCK_MAX && !rules.is_private_range(candidate.ip);
-        if !is_full && !anchors.contains(&candidate.peer) {
-            *held += 1;
-            anchors.push(candidate.peer);
+        let is_represented = anchors.iter().any(|anchor| {
+            anchor.peer == candidate.peer
+                || anchor.voice.is_some() && anchor.voice == candidate.voice
+        });
+        let is_block_full = candidate.ip.is_some_and(|ip| {
+            let of_block = anchors
+                .iter()
+                .filter(|anchor| anchor.ip.map(block) == Some(block(ip)));
+            of_block.count() >= PER_BLOCK_MAX && !rules.is_private_range(ip)
+        });
+        if !is_represented && !is_block_full {
+            anchors.push(candidate);
         }
     }
-    anchors
+    anchors.iter().map(|anchor| anchor.peer).collect()
 }
 
 pub(super) fn block(ip: IpAddr) -> IpAddr {
@@ -85,7 +97,9 @@ mod tests {
     fn candidate(number: u64, ip: &str, held_seconds: u64) -> Candidate {
         Candidate {
             peer: numbered(number),
-            ip: ip.parse().unwrap(),
+            ip: Some(ip.parse().unwrap()),
+            voice: None,
+            is_from_settings: false,
             is_anchor: false,
             held_seconds,
         }

@@ -1,9 +1,12 @@
 //! Decides which peer to dial next. No I/O.
 //!
-//! A node keeps a few outbound connections. It dials anchors first, at most one peer per second,
-//! with per-peer back-off, and skips peers that are already connected inbound. A node with no
-//! connections ignores back-off and tries all peers in turn, because its own uplink may have caused
-//! the failures.
+//! A node has ten slots for outbound connections if it publishes an address, and three otherwise.
+//! Most are for anchors. A visit takes no slot, nor does a peer from the settings that is no anchor.
+//!
+//! The node dials anchors first, at most one peer per second, with per-peer back-off, and skips peers
+//! that are already connected inbound. For the other slots the counties take turns, however many
+//! nodes each has. A node with no connections ignores back-off and tries all peers in turn, because
+//! its own uplink may have caused the failures.
 //!
 //! A peer that closes a connection immediately is assumed to be full. A node with enough outbound
 //! connections avoids that peer for a while, since an early retry would evict another node (see
@@ -13,13 +16,16 @@
 //! connections and enough known peers dials an additional peer only every minute or two.
 //!
 //! A node with all its connections still replaces one every few minutes. Otherwise the parts of a
-//! network that was cut for long would each fill their slots, and never meet again.
+//! network that was cut for long would each fill their slots, and never meet again. It dials
+//! first and closes afterwards, so it never trades a working peer for one that is down or full.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
 use kreisnetz_address::{Contact, ip_of};
+use kreisnetz_identity::Voice;
 use kreisnetz_protocol::Backoff;
 use kreisnetz_protocol::limits::{BACKOFF_MS_MAX, BACKOFF_MS_MIN};
 use libp2p::{Multiaddr, PeerId};
@@ -30,8 +36,27 @@ use super::clock::millis;
 use super::dial_failure::{DialFailure, DialOutcome, without_peer};
 use super::dial_rules::DialRules;
 
-/// Target number of outbound connections.
-pub const OUTBOUND_WANTED: usize = ANCHORS_MAX + 2;
+/// The outbound connections that a node keeps.
+#[derive(Clone, Copy, Debug)]
+struct Target {
+    slots: usize,
+    /// How many of the slots are for anchors. The others rotate.
+    anchors: usize,
+}
+
+impl Target {
+    /// For a node that publishes an address. These nodes hold the network together.
+    const REACHABLE: Self = Self {
+        slots: ANCHORS_MAX + 2,
+        anchors: ANCHORS_MAX,
+    };
+
+    /// For any other node. Each connection burdens its proxy and one of the few reachable nodes.
+    const HIDDEN: Self = Self {
+        slots: OUTBOUND_NEEDED,
+        anchors: 2,
+    };
+}
 
 /// Minimum number of outbound connections. Below this number, the node even redials peers that
 /// recently had no free connection slot.
@@ -101,6 +126,13 @@ enum Link {
     Outbound { since: Duration, ip: Option<IpAddr> },
 }
 
+/// A position in the dial order. The least recently tried comes first, and chance breaks a tie.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+struct Turn {
+    tried: Option<Duration>,
+    rank: u64,
+}
+
 #[derive(Debug)]
 struct Known {
     addresses: PeerAddresses,
@@ -155,6 +187,22 @@ impl Known {
             .retain(|occupied, _| current.contains(occupied));
     }
 
+    fn is_from_settings(&self) -> bool {
+        self.sources.contains(&AddressSource::Settings)
+    }
+
+    /// Whether the peer is always dialled, and exempt from rotation.
+    fn is_kept(&self) -> bool {
+        self.is_anchor || self.is_from_settings()
+    }
+
+    const fn turn(&self) -> Turn {
+        Turn {
+            tried: self.tried,
+            rank: self.rank,
+        }
+    }
+
     /// Whether the charter or the settings list `address` for this peer.
     fn is_configured(&self, address: &Multiaddr) -> bool {
         [AddressSource::Charter, AddressSource::Settings]
@@ -167,9 +215,17 @@ impl Known {
 #[derive(Debug)]
 pub struct Dialler {
     own: PeerId,
+    /// The sources that list an address of this node.
+    own_sources: BTreeSet<AddressSource>,
     rules: DialRules,
     contacts: BTreeMap<PeerId, Known>,
     links: BTreeMap<PeerId, Link>,
+    /// The peers that were dialled for a visit which has not ended yet.
+    visited: BTreeSet<PeerId>,
+    /// The county or partner of each member's node.
+    voices: BTreeMap<PeerId, Voice>,
+    /// Kept apart from the peers, so that a county gains no turn by listing new ones.
+    turns: BTreeMap<Voice, Turn>,
     /// Peers of long-inactive publishers. They are dialled last.
     silent: BTreeSet<PeerId>,
     backoff: Backoff<PeerId>,
@@ -178,8 +234,8 @@ pub struct Dialler {
     last_dial: Duration,
     /// Earliest time at which to dial an additional peer.
     seeks_from: Duration,
-    /// When to replace an outbound connection. `None` while a slot is free.
-    rotate_at: Option<Duration>,
+    /// Earliest time at which to dial an additional peer although no slot is free.
+    rotates_from: Duration,
 }
 
 impl Dialler {
@@ -187,16 +243,20 @@ impl Dialler {
     pub fn new(own: PeerId, rules: DialRules, now: Duration) -> Self {
         Self {
             own,
+            own_sources: BTreeSet::new(),
             rules,
             contacts: BTreeMap::new(),
             links: BTreeMap::new(),
+            visited: BTreeSet::new(),
+            voices: BTreeMap::new(),
+            turns: BTreeMap::new(),
             silent: BTreeSet::new(),
             backoff: Backoff::new(FAILED_PEERS_MAX),
             tokens: DIALS_AT_ONCE,
             refilled: now,
             last_dial: now,
             seeks_from: now,
-            rotate_at: None,
+            rotates_from: now + Duration::from_millis(ROTATE_EVERY_MS),
         }
     }
 
@@ -210,6 +270,9 @@ impl Dialler {
     ) {
         for contact in Contact::merged(contacts) {
             let peer = contact.peer();
+            if peer == self.own && !contact.addresses().is_empty() {
+                self.own_sources.insert(source);
+            }
             let has_room = self.contacts.len() < CONTACTS_MAX || self.contacts.contains_key(&peer);
             if peer == self.own || !has_room {
                 continue;
@@ -250,7 +313,23 @@ impl Dialler {
                 .iter()
                 .any(|source| *source != AddressSource::Reached)
         });
+        self.own_sources.remove(&source);
         self.learn(source, contacts, entropy);
+    }
+
+    /// Sets the county or partner that each member's node belongs to.
+    pub fn set_voices(
+        &mut self,
+        voices: BTreeMap<PeerId, Voice>,
+        mut entropy: impl FnMut() -> u64,
+    ) {
+        for voice in voices.values() {
+            self.turns.entry(*voice).or_insert_with(|| Turn {
+                tried: None,
+                rank: entropy(),
+            });
+        }
+        self.voices = voices;
     }
 
     /// Sets the peers of long-inactive publishers, which are dialled last.
@@ -270,7 +349,7 @@ impl Dialler {
     /// Returns the next dial if one is due, and marks it as in progress.
     pub fn next(&mut self, now: Duration, is_banned: impl Fn(&PeerId) -> bool) -> Option<Dial> {
         self.refill(now);
-        if self.tokens == 0 || self.outbound() >= OUTBOUND_WANTED {
+        if self.tokens == 0 {
             return None;
         }
         let peer = self
@@ -281,9 +360,17 @@ impl Dialler {
         known.tried = Some(now);
         self.tokens -= 1;
         self.last_dial = now;
-        if !known.is_anchor {
+        if !known.is_kept() {
             self.seeks_from = now + Duration::from_millis(jitter(known.rank)(SEEK_PAUSE_MS));
+            self.rotates_from = now + Duration::from_millis(jitter(known.rank)(ROTATE_EVERY_MS));
         }
+        if let Some(voice) = self.voices.get(&peer)
+            && let Some(turn) = self.turns.get_mut(voice)
+        {
+            turn.tried = Some(now);
+        }
+
+        self.visited.remove(&peer);
         self.links.insert(peer, Link::Dialling);
         Some(Dial { peer, addresses })
     }
@@ -319,9 +406,18 @@ impl Dialler {
             || connected.count() < OUTBOUND_NEEDED && self.contacts.iter().any(is_untried)
     }
 
-    /// Records a dial started outside the dialler, e.g. by the operator.
-    pub fn begun(&mut self, peer: PeerId) {
+    /// Records a dial started outside the dialler. It takes no slot until [`Self::visit_ended`].
+    pub fn visit_begun(&mut self, peer: PeerId) {
         self.links.entry(peer).or_insert(Link::Dialling);
+        if !self.contacts.get(&peer).is_some_and(Known::is_kept) {
+            self.visited.insert(peer);
+        }
+    }
+
+    /// Lets a visited peer take a free slot. If there is none, it becomes [surplus](Self::surplus).
+    pub fn visit_ended(&mut self, now: Duration, peer: &PeerId) {
+        self.visited.remove(peer);
+        self.choose_anchors(now);
     }
 
     pub fn failed(
@@ -340,8 +436,9 @@ impl Dialler {
         let Some(known) = self.contacts.get_mut(&peer) else {
             return;
         };
-        if !known.is_anchor {
+        if !known.is_kept() && !self.visited.contains(&peer) {
             self.seeks_from = self.seeks_from.min(now + SEEK_AGAIN_AFTER);
+            self.rotates_from = self.rotates_from.min(now + SEEK_AGAIN_AFTER);
         }
 
         let now_ms = millis(now);
@@ -380,6 +477,7 @@ impl Dialler {
             }
             DialOutcome::Aborted => self.backoff.defer(&peer, now_ms + BACKOFF_MS_MIN),
         }
+        self.choose_anchors(now);
     }
 
     /// Records that a peer is now connected. Only called for the first of its concurrent
@@ -405,7 +503,8 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Records that the last connection to a peer closed.
+    /// Records that the last connection to a peer closed. An anchor stays one for now, so that a
+    /// broken connection does not hand its place to the peer that happens to be in rotation.
     pub fn disconnected(&mut self, now: Duration, peer: PeerId, entropy: u64) {
         match self.links.remove(&peer) {
             Some(Link::Outbound { since, .. }) => self.outbound_closed(now, peer, since, entropy),
@@ -415,7 +514,6 @@ impl Dialler {
             }
             Some(Link::Inbound { .. } | Link::Dialling) | None => {}
         }
-        self.choose_anchors(now);
     }
 
     /// Decides when to redial a peer, from how long our connection to it has lasted.
@@ -490,58 +588,27 @@ impl Dialler {
         self.links.get(peer) == Some(&Link::Dialling)
     }
 
-    /// Returns whether the number of outbound connections exceeds the target.
-    pub fn has_enough(&self) -> bool {
-        self.outbound() > OUTBOUND_WANTED
-    }
+    /// Returns the outbound connections for which no slot is left. The caller closes them once they
+    /// are not in use.
+    ///
+    /// The slots go to the anchors, and then to the peers of other counties that were picked last.
+    pub fn surplus(&self, now: Duration) -> Vec<PeerId> {
+        // A peer that may still turn us away displaces nobody.
+        let is_settled = |link: &Link| matches!(link, Link::Outbound { since, .. } if *since + REJECTED_WITHIN <= now);
+        let settled = self.claimants().filter(|(_, link)| is_settled(link));
+        let mut peers: Vec<PeerId> = settled.map(|(peer, _)| *peer).collect();
 
-    /// Returns the unlisted peers that occupy an outbound slot, if no slot is free.
-    pub fn evictable(&self) -> impl Iterator<Item = PeerId> + '_ {
-        let is_full = self.outbound() >= OUTBOUND_WANTED;
-        self.links
-            .iter()
-            .filter(move |(_, link)| is_full && matches!(link, Link::Outbound { .. }))
-            .map(|(peer, _)| *peer)
-            .filter(|peer| !self.contacts.contains_key(peer))
-    }
-
-    /// Returns the connection to close if it is time to try another peer: the oldest that is no
-    /// anchor, not from the settings and not in use.
-    pub fn take_rotated(
-        &mut self,
-        now: Duration,
-        is_used: impl Fn(&PeerId) -> bool,
-        mut entropy: impl FnMut() -> u64,
-    ) -> Option<PeerId> {
-        if self.outbound() < OUTBOUND_WANTED {
-            self.rotate_at = None;
-            return None;
-        }
-        let next = || now + Duration::from_millis(jitter(entropy())(ROTATE_EVERY_MS));
-        if *self.rotate_at.get_or_insert_with(next) > now {
-            return None;
-        }
-        self.rotate_at = None;
-
-        let mut contacts = self.contacts.iter();
-        if !contacts.any(|(peer, known)| self.is_open(peer, known)) {
-            return None;
-        }
-        let replaceable = self.links.iter().filter_map(|(peer, link)| {
-            let known = self.contacts.get(peer)?;
-            let is_kept = known.is_anchor
-                || !known.addresses.of(AddressSource::Settings).is_empty()
-                || is_used(peer);
-            match link {
-                Link::Outbound { since, .. } if !is_kept => Some((*since, *peer)),
-                _ => None,
-            }
+        let anchored = self.voices_of(peers.iter().filter(|peer| self.is_anchor(peer)));
+        peers.sort_by_key(|peer| {
+            let known = self.contacts.get(peer);
+            (
+                known.is_none(),
+                !self.is_anchor(peer),
+                self.is_of_any(&anchored, peer),
+                Reverse(known.and_then(|known| known.tried)),
+            )
         });
-        let (_, oldest) = replaceable.min()?;
-
-        // All other peers come before this one.
-        self.contacts.get_mut(&oldest)?.tried = Some(now);
-        Some(oldest)
+        peers.into_iter().skip(self.target().slots).collect()
     }
 
     /// Returns the earliest time at which `peer` may be dialled, or zero if there is no back-off.
@@ -605,20 +672,22 @@ impl Dialler {
         let full = self.full_blocks();
         let outbound = self.outbound();
         let is_seeking = self.is_seeking(now);
+        let linked = self.voices_of(self.claimants().map(|(peer, _)| peer));
         self.contacts
             .iter()
             // Cheapest filter first: this runs every second, and usually only anchors pass.
-            .filter(|(_, known)| is_seeking || known.is_anchor)
+            .filter(|(_, known)| is_seeking || known.is_kept())
             .filter(|(peer, known)| self.is_open(peer, known) && !is_banned(peer))
             .filter(|(peer, known)| self.wait(peer, known, outbound) <= now)
             .min_by_key(|(peer, known)| {
                 (
                     self.silent.contains(peer),
                     !known.is_anchor,
-                    known.addresses.of(AddressSource::Settings).is_empty(),
+                    !known.is_from_settings(),
+                    self.is_of_any(&linked, peer),
                     self.is_in(&full, known),
-                    known.tried,
-                    known.rank,
+                    self.county_turn(peer).unwrap_or(known.turn()),
+                    known.turn(),
                     **peer,
                 )
             })
@@ -627,17 +696,74 @@ impl Dialler {
 
     /// Returns whether the dialler may try new peers now.
     fn is_seeking(&self, now: Duration) -> bool {
-        let dialling = self
-            .links
+        // A peer that is no longer listed keeps its slot only until another is found.
+        let taken = || {
+            self.claimants()
+                .filter(|(peer, _)| self.contacts.contains_key(peer))
+        };
+        let slots = self.target().slots;
+        if taken().count() >= slots {
+            return self.rotates_from <= now;
+        }
+        let established = taken().filter(|(_, link)| **link != Link::Dialling);
+        established.count() < OUTBOUND_NEEDED || self.seeks_from <= now || self.dialable() <= slots
+    }
+
+    fn target(&self) -> Target {
+        let is_published = [AddressSource::Entry, AddressSource::Charter]
+            .iter()
+            .any(|source| self.own_sources.contains(source));
+        if is_published {
+            Target::REACHABLE
+        } else {
+            Target::HIDDEN
+        }
+    }
+
+    /// Returns the dials and connections that need a slot.
+    fn claimants(&self) -> impl Iterator<Item = (&PeerId, &Link)> {
+        let is_on_top = |known: &Known| known.is_from_settings() && !known.is_anchor;
+        self.links
+            .iter()
+            .filter(|(peer, _)| !self.visited.contains(peer))
+            .filter(move |(peer, link)| match link {
+                Link::Dialling => true,
+                Link::Inbound { .. } => false,
+                Link::Outbound { .. } => !self.contacts.get(peer).is_some_and(is_on_top),
+            })
+    }
+
+    /// Counts the peers that have a usable address. Most members have none.
+    fn dialable(&self) -> usize {
+        self.contacts
             .values()
-            .filter(|link| **link == Link::Dialling)
-            .count();
-        self.outbound() - dialling < OUTBOUND_NEEDED
-            || self.contacts.len() <= OUTBOUND_WANTED
-            || self.seeks_from <= now
+            .filter(|known| known.is_dialable)
+            .count()
+    }
+
+    fn is_anchor(&self, peer: &PeerId) -> bool {
+        self.contacts.get(peer).is_some_and(|known| known.is_anchor)
+    }
+
+    fn voices_of<'a>(&self, peers: impl Iterator<Item = &'a PeerId>) -> BTreeSet<Voice> {
+        peers
+            .filter_map(|peer| self.voices.get(peer).copied())
+            .collect()
+    }
+
+    fn is_of_any(&self, voices: &BTreeSet<Voice>, peer: &PeerId) -> bool {
+        self.voices
+            .get(peer)
+            .is_some_and(|voice| voices.contains(voice))
+    }
+
+    fn county_turn(&self, peer: &PeerId) -> Option<Turn> {
+        self.turns.get(self.voices.get(peer)?).copied()
     }
 
     /// Returns the least recently dialled peer, if the node has no connections and a dial is due.
+    ///
+    /// This needs no free slot, since all may be taken by dials that are going to time out.
     fn least_recently_tried(
         &self,
         now: Duration,
@@ -649,7 +775,7 @@ impl Dialler {
         self.contacts
             .iter()
             .filter(|(peer, known)| self.is_open(peer, known) && !is_banned(peer))
-            .min_by_key(|(peer, known)| (known.tried, known.rank, **peer))
+            .min_by_key(|(peer, known)| (known.turn(), **peer))
             .map(|(peer, _)| *peer)
     }
 
@@ -694,7 +820,7 @@ impl Dialler {
             self.refilled = now;
         }
         // Allow no more bursts once start-up is over.
-        if self.links.len() >= OUTBOUND_WANTED {
+        if self.links.len() >= Target::REACHABLE.slots {
             self.tokens = self.tokens.min(1);
         }
     }
@@ -708,9 +834,7 @@ impl Dialler {
 
     fn longest_pause(&self, peer: &PeerId) -> u64 {
         // In a small network, treat every peer as an anchor.
-        let is_anchor = self.contacts.len() <= ANCHORS_MAX
-            || self.contacts.get(peer).is_some_and(|known| known.is_anchor);
-        if is_anchor {
+        if self.is_anchor(peer) || self.dialable() <= ANCHORS_MAX {
             ANCHOR_PAUSE_MS_MAX
         } else {
             BACKOFF_MS_MAX
@@ -749,8 +873,11 @@ impl Dialler {
             .iter()
             .filter_map(|(peer, link)| self.candidate(now, *peer, *link))
             .collect();
-        let chosen = anchors::choose(&candidates, &self.rules);
-        let missing = ANCHORS_MAX.saturating_sub(chosen.len());
+        let wanted = self.target().anchors;
+        let mut chosen = anchors::choose(&candidates, &self.rules);
+        chosen.truncate(wanted);
+
+        let missing = wanted.saturating_sub(chosen.len());
         let mut away: Vec<PeerId> = self
             .anchors()
             .map(|(peer, _)| peer)
@@ -765,17 +892,18 @@ impl Dialler {
 
     fn candidate(&self, now: Duration, peer: PeerId, link: Link) -> Option<Candidate> {
         let known = self.contacts.get(&peer)?;
-        let Link::Outbound {
-            since,
-            ip: Some(ip),
-        } = link
-        else {
-            return None;
+        let (since, ip) = match link {
+            Link::Outbound { since, ip } if !self.visited.contains(&peer) => (since, ip),
+            // Otherwise the peer that answers first after a restart would replace an anchor.
+            Link::Dialling if known.is_anchor => (now, None),
+            _ => return None,
         };
         let held = known.held + now.saturating_sub(since);
         Some(Candidate {
             peer,
             ip,
+            voice: self.voices.get(&peer).copied(),
+            is_from_settings: known.is_from_settings(),
             is_anchor: known.is_anchor,
             held_seconds: held.as_secs(),
         })
@@ -835,8 +963,16 @@ mod tests {
         .unwrap()
     }
 
-    fn dialler(contacts: u64) -> Dialler {
+    /// Creates the dialler of a node that publishes an address.
+    fn reachable() -> Dialler {
         let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
+        let own = Contact::new(peer(UELZEN), vec![address(120)]);
+        dialler.learn(AddressSource::Entry, [own], || 0);
+        dialler
+    }
+
+    fn dialler(contacts: u64) -> Dialler {
+        let mut dialler = reachable();
         let mut drawn = 0;
         dialler.learn(AddressSource::Charter, (0..contacts).map(contact), || {
             drawn += 1;
@@ -874,6 +1010,7 @@ mod tests {
         assert!(dialler.next(at(1), anyone).is_some());
         assert!(dialler.next(at(1), anyone).is_none());
         assert!(dialler.next(at(9), anyone).is_some());
+        dialler.connected(at(9), numbered(999), None);
         assert!(
             dialler.next(at(99), anyone).is_none(),
             "ten outbound links are wanted"
@@ -885,7 +1022,7 @@ mod tests {
         let mut dialler = dialler(30);
         let mut dialled = std::collections::BTreeSet::new();
         for second in 0..3_600 {
-            if let Some(peer) = dialler.take_rotated(at(second), anyone, || 0) {
+            for peer in dialler.surplus(at(second)) {
                 dialler.disconnected(at(second), peer, 0);
             }
             while let Some(dial) = dialler.next(at(second), anyone) {
@@ -893,7 +1030,10 @@ mod tests {
                 assert!(dialled.insert(dial.peer), "a peer was dialled twice");
             }
         }
-        assert!(dialled.len() >= super::OUTBOUND_WANTED + 6, "{dialled:?}");
+        assert!(
+            dialled.len() >= super::Target::REACHABLE.slots + 6,
+            "{dialled:?}"
+        );
     }
 
     #[test]
@@ -939,15 +1079,16 @@ mod tests {
     }
 
     #[test]
-    fn unlisted_peer_is_evictable_if_slots_are_full() {
-        let mut dialler = dialler(10);
-        for number in 0..9 {
+    fn unlisted_peer_is_replaced() {
+        let mut dialler = dialler(11);
+        for number in 0..10 {
             dialler.connected(at(0), numbered(number), Some(&address(number)));
         }
-        dialler.replace(AddressSource::Charter, (1..10).map(contact).collect(), || 0);
-        assert_eq!(dialler.evictable().count(), 0);
-        dialler.connected(at(0), numbered(9), Some(&address(9)));
-        assert_eq!(dialler.evictable().collect::<Vec<_>>(), [numbered(0)]);
+        dialler.replace(AddressSource::Charter, (1..11).map(contact).collect(), || 0);
+        assert_eq!(dialler.surplus(at(10)), []);
+        assert_eq!(dialler.next(at(10), anyone).unwrap().peer, numbered(10));
+        dialler.connected(at(10), numbered(10), Some(&address(10)));
+        assert_eq!(dialler.surplus(at(20)), [numbered(0)]);
     }
 
     #[test]
@@ -977,7 +1118,7 @@ mod tests {
 
     #[test]
     fn prefers_peers_from_different_subnets() {
-        let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), at(0));
+        let mut dialler = reachable();
         let crowd = (0..20).map(|number| {
             let text = format!("/ip4/84.200.0.{number}/tcp/4480");
             Contact::of(&numbered(number).to_string(), [text.as_str()]).unwrap()

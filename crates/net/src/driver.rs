@@ -238,6 +238,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
     for (source, contacts) in remembered.into_iter().chain(settings.contacts) {
         dialler.learn(source, contacts, &mut entropy);
     }
+    dialler.set_voices(settings.view.voices(), &mut entropy);
     dialler.restore_anchors(settings.memory.anchors());
 
     let (sender, commands) = mpsc::channel(COMMANDS_MAX);
@@ -401,8 +402,7 @@ impl Driver {
 
         self.repeat_visits();
         self.end_visits();
-        self.evict_unlisted_peer();
-        self.rotate_peer();
+        self.close_surplus();
         self.dial_due_peers();
     }
 
@@ -429,6 +429,7 @@ impl Driver {
     fn dial_ended(&mut self, peer: PeerId, end: DialOutcome) {
         self.dialler
             .failed(self.clocks.waiting.now(), peer, end, &mut self.entropy);
+        self.refresh_anchors();
     }
 
     /// Updates the connection limiter with the current set of long-term peers.

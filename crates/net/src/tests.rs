@@ -1,6 +1,7 @@
 //! Integration tests with real swarms over loopback.
 
 mod backing_off;
+mod choosing_peers;
 mod connecting;
 mod county;
 mod driving;

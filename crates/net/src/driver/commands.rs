@@ -29,6 +29,7 @@ impl Driver {
                 self.swarm.behaviour_mut().set_members(members);
                 self.peers
                     .set_owners(&view.owners, self.clocks.waiting.now());
+                self.dialler.set_voices(view.voices(), &mut self.entropy);
                 self.feed(Input::View(view));
                 let _ = done.send(());
             }
@@ -115,7 +116,7 @@ impl Driver {
         self.dialler
             .learn(AddressSource::ByHand, [contact.clone()], &mut self.entropy);
         match self.dial(peer, contact.addresses()) {
-            Ok(()) => self.dialler.begun(peer),
+            Ok(()) => self.visit_begun(peer),
             // Already connected or being dialled.
             Err(DialRefused::Swarm(DialError::DialPeerConditionFalse(_))) => {}
             Err(error) => return Err(DialFailure::from(&error)),

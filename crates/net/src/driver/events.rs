@@ -118,7 +118,6 @@ impl Driver {
         let entropy = (self.entropy)();
         self.dialler
             .disconnected(self.clocks.waiting.now(), peer, entropy);
-        self.refresh_anchors();
         self.subscriptions.cancel(&peer);
         self.peers.disconnected(&peer, self.clocks.waiting.now());
         self.emit(NetworkEvent::Disconnected { peer });

@@ -81,8 +81,7 @@ impl Driver {
         let addresses = if known.is_empty() { fallback } else { &known };
         match self.dial(peer, addresses) {
             Ok(()) => {
-                self.dialler.begun(peer);
-                self.visits.begun(now, peer);
+                self.visit_begun(peer);
                 true
             }
             Err(error) => {
@@ -90,6 +89,12 @@ impl Driver {
                 false
             }
         }
+    }
+
+    /// Records a dial that the dialler did not ask for.
+    pub(super) fn visit_begun(&mut self, peer: PeerId) {
+        self.dialler.visit_begun(peer);
+        self.visits.begun(self.clocks.waiting.now(), peer);
     }
 
     /// Retries failed temporary connections.
@@ -101,32 +106,21 @@ impl Driver {
         }
     }
 
-    /// If all outbound slots are taken, disconnects one unlisted peer that is not being visited.
-    pub(super) fn evict_unlisted_peer(&mut self) {
-        let is_unused = |peer: &PeerId| !self.visits.0.contains_key(peer);
-        let unused = self.dialler.evictable().find(is_unused);
-        if let Some(peer) = unused {
-            let _ = self.swarm.disconnect_peer_id(peer);
-        }
-    }
-
-    /// Closes one outbound connection now and then, so that the dialler tries another peer.
-    pub(super) fn rotate_peer(&mut self) {
-        let files = &self.swarm.behaviour().files;
-        let is_used = |peer: &PeerId| self.visits.0.contains_key(peer) || files.is_used(peer);
-        let now = self.clocks.waiting.now();
-        if let Some(peer) = self.dialler.take_rotated(now, is_used, &mut self.entropy) {
-            let _ = self.swarm.disconnect_peer_id(peer);
-        }
-    }
-
-    /// Closes expired temporary connections, provided that the node has enough other connections.
+    /// Hands the connections of expired visits to the dialler.
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();
         for peer in self.visits.take_expired(now, |peer| files.is_used(peer)) {
-            let is_anchor = self.dialler.anchors().any(|(anchor, _)| anchor == peer);
-            if self.dialler.has_enough() && !is_anchor {
+            self.dialler.visit_ended(now, &peer);
+            self.refresh_anchors();
+        }
+    }
+
+    /// Closes the connections that the dialler has no slot for, unless they are in use.
+    pub(super) fn close_surplus(&mut self) {
+        for peer in self.dialler.surplus(self.clocks.waiting.now()) {
+            let files = &self.swarm.behaviour().files;
+            if !self.visits.0.contains_key(&peer) && !files.is_used(&peer) {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
         }

@@ -24,7 +24,7 @@ fn dialler(contacts: u64) -> Dialler {
 
 /// Returns the back-off after a dial that ends with `end`.
 fn pause(dialler: &mut Dialler, end: DialOutcome, entropy: u64) -> Duration {
-    dialler.begun(numbered(0));
+    dialler.visit_begun(numbered(0));
     dialler.failed(START, numbered(0), end, || entropy);
     dialler.retry_at(&numbered(0)) - START
 }

@@ -62,14 +62,9 @@ impl Connector {
             .map(|dial| node_of(&dial.peer))
     }
 
-    /// Returns the peer to disconnect from, if it is time to try another.
-    pub(crate) fn take_rotated(
-        &mut self,
-        now: Micros,
-        entropy: impl FnMut() -> u64,
-    ) -> Option<NodeId> {
-        let peer = self.dialler.take_rotated(at(now), |_| false, entropy)?;
-        Some(node_of(&peer))
+    /// Returns the peers to disconnect from, because others have replaced them.
+    pub(crate) fn surplus(&self, now: Micros) -> Vec<NodeId> {
+        self.dialler.surplus(at(now)).iter().map(node_of).collect()
     }
 
     /// Records a dial timeout.

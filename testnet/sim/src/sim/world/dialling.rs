@@ -30,7 +30,7 @@ impl World {
             return false;
         };
         let now = self.now;
-        if let Some(peer) = connector.take_rotated(now, || self.rngs.peers.number()) {
+        for peer in connector.surplus(now) {
             self.disconnect(node, peer);
         }
 

@@ -1,0 +1,250 @@
+//! The connections that a node without an address keeps, among peers with host names.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use kreisnetz_address::Contact;
+use kreisnetz_identity::Voice;
+use libp2p::PeerId;
+
+use crate::addresses::AddressSource;
+use crate::dial_failure::DialOutcome;
+use crate::dial_rules::DialRules;
+use crate::dialler::Dialler;
+use crate::limits::HANDSHAKE_OUT_MAX;
+use crate::test_peers::{UELZEN, numbered, peer};
+
+const HOUR: u64 = 3_600;
+
+/// A dialler in virtual time.
+struct Node {
+    dialler: Dialler,
+    now: Duration,
+    connected: BTreeSet<PeerId>,
+    /// Every successful dial, in order.
+    reached: Vec<PeerId>,
+    /// The peers that do not answer.
+    down: BTreeSet<PeerId>,
+    /// When each unanswered dial times out.
+    pending: BTreeMap<PeerId, Duration>,
+}
+
+fn contact(number: u64) -> Contact {
+    let address = format!("/dns/netz.kreis-{number}.de/tcp/443/https");
+    Contact::new(numbered(number), vec![address.parse().unwrap()])
+}
+
+impl Node {
+    /// Creates a node among 150 members, of which the first `reachable` have an address.
+    fn among(reachable: u64) -> Self {
+        let mut dialler = Dialler::new(peer(UELZEN), DialRules::default(), Duration::ZERO);
+        let hidden = (reachable..149).map(numbered).chain([peer(UELZEN)]);
+        let hidden = hidden.map(|peer| Contact::new(peer, Vec::new()));
+        dialler.learn(AddressSource::Entry, hidden, || 0);
+        for number in 0..reachable {
+            dialler.learn(AddressSource::Entry, [contact(number)], || number);
+        }
+        Self {
+            dialler,
+            now: Duration::ZERO,
+            connected: BTreeSet::new(),
+            reached: Vec::new(),
+            down: BTreeSet::new(),
+            pending: BTreeMap::new(),
+        }
+    }
+
+    /// Puts the peers up to `last` into one county, and gives each other peer a county of its own.
+    fn with_large_county(mut self, last: u64) -> Self {
+        let voices = (0..149).map(|number: u64| {
+            let ags = format!("03{:03}", 100 + number.max(last));
+            (numbered(number), Voice::County(ags.parse().unwrap()))
+        });
+        self.dialler.set_voices(voices.collect(), || 0);
+        self
+    }
+
+    fn run(&mut self, seconds: u64) {
+        for _ in 0..seconds {
+            self.now += Duration::from_secs(1);
+            let now = self.now;
+            for (peer, _) in self.pending.extract_if(.., |_, until| *until <= now) {
+                self.dialler
+                    .failed(now, peer, DialOutcome::Failed(Vec::new()), || u64::MAX);
+            }
+            for peer in self.dialler.surplus(now) {
+                self.disconnect(peer);
+            }
+            while let Some(dial) = self.dialler.next(now, |_| false) {
+                if self.down.contains(&dial.peer) {
+                    self.pending.insert(dial.peer, now + HANDSHAKE_OUT_MAX);
+                } else {
+                    self.connect(&Contact::new(dial.peer, dial.addresses));
+                }
+            }
+        }
+    }
+
+    fn connect(&mut self, contact: &Contact) {
+        self.dialler
+            .connected(self.now, contact.peer(), contact.addresses().first());
+        self.connected.insert(contact.peer());
+        self.reached.push(contact.peer());
+    }
+
+    fn disconnect(&mut self, peer: PeerId) {
+        self.dialler.disconnected(self.now, peer, 0);
+        self.connected.remove(&peer);
+    }
+
+    fn anchors(&self) -> BTreeSet<PeerId> {
+        self.dialler.anchors().map(|(peer, _)| peer).collect()
+    }
+}
+
+fn peers(numbers: impl IntoIterator<Item = u64>) -> BTreeSet<PeerId> {
+    numbers.into_iter().map(numbered).collect()
+}
+
+#[test]
+fn keeps_two_anchors_and_rotates_a_third_peer() {
+    let mut node = Node::among(12);
+    node.run(60);
+    for third in (2..12).chain(2..12) {
+        assert_eq!(node.anchors(), peers(0..2));
+        assert_eq!(node.connected, peers([0, 1, third]));
+        node.run(300);
+    }
+}
+
+#[test]
+fn keeps_ten_connections_while_it_publishes_an_address() {
+    let mut node = Node::among(10);
+    let own = Contact::new(peer(UELZEN), contact(99).addresses().to_vec());
+    node.dialler
+        .replace(AddressSource::Charter, vec![own], || 0);
+    node.run(60);
+    assert_eq!(node.connected.len(), 10);
+    assert_eq!(node.anchors().len(), 8);
+
+    node.dialler
+        .replace(AddressSource::Charter, Vec::new(), || 0);
+    node.run(60);
+    assert_eq!(node.connected.len(), 3);
+    assert_eq!(node.anchors().len(), 2);
+}
+
+#[test]
+fn connects_to_three_different_counties() {
+    let mut node = Node::among(12).with_large_county(9);
+    node.run(60);
+    assert_eq!(node.connected, peers([0, 10, 11]));
+    node.run(HOUR);
+    assert_eq!(node.connected, peers([0, 10, 11]));
+}
+
+#[test]
+fn sole_county_gets_all_connections_but_one_anchor() {
+    let mut node = Node::among(12).with_large_county(11);
+    node.run(60);
+    assert_eq!(node.connected.len(), 3);
+    assert_eq!(node.anchors().len(), 1);
+}
+
+#[test]
+fn county_with_many_nodes_gets_one_turn() {
+    let mut node = Node::among(40).with_large_county(34);
+    node.dialler
+        .restore_anchors([38, 39].map(|number| (numbered(number), Duration::ZERO)));
+    node.run(HOUR);
+    let turns = [0, 35, 36, 37, 1, 35, 36, 37].map(numbered);
+    assert_eq!(node.reached[2..10], turns);
+}
+
+#[test]
+fn working_peer_is_not_traded_for_a_dead_one() {
+    let mut node = Node::among(12);
+    node.down = peers(3..12);
+    node.run(HOUR);
+    assert_eq!(node.connected, peers(0..3));
+    assert_eq!(node.reached.len(), 3);
+}
+
+#[test]
+fn visit_takes_no_slot_and_ends() {
+    let mut node = Node::among(12);
+    node.dialler.visit_begun(numbered(11));
+    node.connect(&contact(11));
+    node.run(60);
+    assert_eq!(node.connected, peers([0, 1, 2, 11]));
+
+    node.dialler.visit_ended(node.now, &numbered(11));
+    node.run(1);
+    assert_eq!(node.connected, peers(0..3));
+}
+
+#[test]
+fn configured_peers_do_not_stop_the_rotation() {
+    let mut node = Node::among(12);
+    node.dialler
+        .learn(AddressSource::Settings, (8..12).map(contact), || 0);
+    node.run(60);
+    assert_eq!(node.connected, peers([0, 8, 9, 10, 11]));
+    node.run(300);
+    assert_eq!(node.connected, peers([1, 8, 9, 10, 11]));
+}
+
+#[test]
+fn anchor_is_replaced_only_after_a_failed_dial() {
+    let mut node = Node::among(12);
+    node.run(100);
+    node.disconnect(numbered(0));
+    node.run(100);
+    assert_eq!(node.anchors(), peers(0..2));
+
+    node.down = peers([0]);
+    node.disconnect(numbered(0));
+    node.run(30);
+    assert_eq!(node.anchors(), peers(1..3));
+    assert_eq!(node.connected, peers(1..4));
+}
+
+#[test]
+fn slow_anchors_survive_a_restart() {
+    let mut node = Node::among(12);
+    node.dialler
+        .restore_anchors([10, 11].map(|number| (numbered(number), Duration::ZERO)));
+    node.down = peers(10..12);
+    node.run(5);
+    assert_eq!(node.connected, peers([0]));
+    assert_eq!(node.anchors(), peers(10..12));
+}
+
+#[test]
+fn soon_finds_the_only_node_that_is_back() {
+    for reachable in [3, 12] {
+        for survivor in 0..reachable {
+            let mut node = Node::among(reachable);
+            node.run(100);
+            node.down = peers(0..reachable);
+            for number in 0..3 {
+                node.disconnect(numbered(number));
+            }
+            node.run(600);
+
+            node.down.remove(&numbered(survivor));
+            node.run(90);
+            assert_eq!(node.connected, peers([survivor]));
+        }
+    }
+}
+
+#[test]
+fn few_reachable_nodes_are_retried_every_minute() {
+    let mut node = Node::among(3);
+    node.down = peers([2]);
+    node.run(HOUR);
+    node.down.clear();
+    node.run(HANDSHAKE_OUT_MAX.as_secs() + 60);
+    assert_eq!(node.connected, peers(0..3));
+}
