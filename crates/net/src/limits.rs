@@ -208,12 +208,12 @@ pub const NOTIFY_BUFFER: usize = 4;
 /// Capacity of the event queue from each connection to the behaviours.
 pub const EVENT_BUFFER: usize = 7;
 
-/// Ping interval on outbound connections.
+/// Ping interval on outbound TCP connections.
 pub const PING_EVERY: Duration = Duration::from_secs(25);
 
-/// Ping interval on inbound connections. It can be long, because the peer's own pings keep these
-/// connections alive.
-pub const PING_BACK_EVERY: Duration = Duration::from_secs(600);
+/// Ping interval on all other connections. It can be long, because the peer's pings or the long polls
+/// keep them alive.
+pub const RARE_PING_EVERY: Duration = Duration::from_secs(600);
 
 /// Ping timeout. Generous, because a ping may be queued behind file data.
 pub const PING_MAX: Duration = Duration::from_secs(40);

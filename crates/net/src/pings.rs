@@ -3,6 +3,9 @@
 //! Both sides close a TCP connection after receiving nothing for
 //! [`TCP_SILENCE_MAX`](super::limits::TCP_SILENCE_MAX). A ping and its reply reset both timers, so
 //! only the dialling side pings frequently.
+//!
+//! Over HTTPS the long polls already show each side that the other is there, and every ping would
+//! cost the proxy two or three more requests.
 
 use std::task::{Context, Poll};
 use std::time::Duration;
@@ -15,12 +18,13 @@ use libp2p::swarm::{
 };
 use libp2p::{Multiaddr, PeerId, ping};
 
-use super::limits::{PING_BACK_EVERY, PING_EVERY, PING_MAX};
+use super::limits::{PING_EVERY, PING_MAX, RARE_PING_EVERY};
+use super::translate::{Carrier, carrier};
 
-/// Pings frequently on outbound connections and rarely on inbound ones.
+/// Pings frequently on outbound TCP connections and rarely on all others.
 pub struct Pings {
-    dialled: ping::Behaviour,
-    accepted: ping::Behaviour,
+    frequent: ping::Behaviour,
+    rare: ping::Behaviour,
 }
 
 impl Pings {
@@ -33,10 +37,14 @@ impl Pings {
             )
         };
         Self {
-            dialled: every(PING_EVERY),
-            accepted: every(PING_BACK_EVERY),
+            frequent: every(PING_EVERY),
+            rare: every(RARE_PING_EVERY),
         }
     }
+}
+
+fn needs_keep_alive(dialled: &Multiaddr) -> bool {
+    carrier(dialled) != Carrier::Https
 }
 
 impl NetworkBehaviour for Pings {
@@ -50,7 +58,7 @@ impl NetworkBehaviour for Pings {
         local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        self.accepted
+        self.rare
             .handle_established_inbound_connection(connection, peer, local, remote)
     }
 
@@ -62,8 +70,12 @@ impl NetworkBehaviour for Pings {
         role: Endpoint,
         port: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        self.dialled
-            .handle_established_outbound_connection(connection, peer, address, role, port)
+        let pings = if needs_keep_alive(address) {
+            &mut self.frequent
+        } else {
+            &mut self.rare
+        };
+        pings.handle_established_outbound_connection(connection, peer, address, role, port)
     }
 
     fn on_swarm_event(&mut self, _event: FromSwarm) {}
@@ -75,7 +87,7 @@ impl NetworkBehaviour for Pings {
         connection: ConnectionId,
         event: THandlerOutEvent<Self>,
     ) {
-        self.dialled
+        self.frequent
             .on_connection_handler_event(peer, connection, event);
     }
 
@@ -83,6 +95,20 @@ impl NetworkBehaviour for Pings {
         &mut self,
         context: &mut Context<'_>,
     ) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
-        self.dialled.poll(context)
+        self.frequent.poll(context)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::needs_keep_alive;
+
+    #[test]
+    fn only_https_needs_no_keep_alive() {
+        let needs = ["4480", "4480/http", "443/https"].map(|end| {
+            let address = format!("/dns/netz.uelzen.de/tcp/{end}");
+            needs_keep_alive(&address.parse().unwrap())
+        });
+        assert_eq!(needs, [true, true, false]);
     }
 }
