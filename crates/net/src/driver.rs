@@ -13,7 +13,6 @@ mod files;
 mod member_responses;
 mod outputs;
 mod peers;
-mod subscriptions;
 mod visits;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -53,7 +52,6 @@ use connections::Connections;
 use dial_back::DialBacks;
 use member_responses::MemberResponses;
 use peers::PeerTable;
-use subscriptions::SubscriptionTimeouts;
 use visits::Visits;
 
 /// Interval for polling the dialler.
@@ -117,7 +115,6 @@ pub struct Driver {
     dials: BTreeMap<ConnectionId, PeerId>,
     peers: PeerTable,
     connections: Connections,
-    subscriptions: SubscriptionTimeouts,
     entropy: Box<dyn FnMut() -> u64 + Send>,
     clocks: Clocks,
     commands: mpsc::Receiver<Command>,
@@ -265,7 +262,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         dials: BTreeMap::new(),
         peers,
         connections: Connections::default(),
-        subscriptions: SubscriptionTimeouts::default(),
         entropy,
         clocks,
         commands,
@@ -298,11 +294,6 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
 }
 
 impl Driver {
-    #[cfg(test)]
-    pub(crate) fn set_subscription_timeout(&mut self, timeout: Duration) {
-        self.subscriptions.timeout = timeout;
-    }
-
     /// Runs until `stop` is cancelled or the last handle is dropped. Returns the state to persist
     /// for the next run.
     pub async fn run(mut self, stop: CancellationToken) -> Result<NetworkMemory, DriverError> {
@@ -392,10 +383,6 @@ impl Driver {
             self.swarm.behaviour_mut().refresh_scores();
         }
 
-        for silent in self.subscriptions.take_overdue(self.clocks.waiting.now()) {
-            tracing::info!(peer = %silent, event = "silent_peer_left", "peer sent no gossip subscriptions; reconnecting");
-            let _ = self.swarm.disconnect_peer_id(silent);
-        }
         for dead in self.connections.take_dead(self.clocks.waiting.now()) {
             self.swarm.close_connection(dead);
         }

@@ -33,6 +33,10 @@ use super::limits::{FLOOD_BAN_AFTER, FLOOD_BAN_DURATION, GossipRate};
 /// These packets carry the subscription, which gossipsub never resends.
 const FREE_PACKETS: u32 = 4;
 
+/// How often our subscription is repeated to a peer that stays connected. gossipsub queues
+/// subscriptions without a limit, and the peer may never read them.
+const RESUBSCRIPTIONS_MAX: u32 = 16;
+
 /// Maximum size of the control messages in one packet from a non-member.
 ///
 /// gossipsub copies message IDs from them into its send queue. Without a limit, the IDs would pile
@@ -79,6 +83,8 @@ pub struct MeteredGossip {
     blocks: BTreeMap<PeerId, IpBlock>,
     /// Number of control packets that each peer may still send before rate limiting applies.
     free: BTreeMap<PeerId, u32>,
+    /// How often our subscription was repeated to each connected peer.
+    resubscriptions: BTreeMap<PeerId, u32>,
     /// The token bucket of each connected member.
     of_members: BTreeMap<PeerId, Bucket>,
     /// The token bucket of each connected non-member in a private IP range.
@@ -107,6 +113,7 @@ impl MeteredGossip {
             clock,
             rules,
             free: BTreeMap::new(),
+            resubscriptions: BTreeMap::new(),
             members: Arc::default(),
             blocks: BTreeMap::new(),
             of_members: BTreeMap::new(),
@@ -232,6 +239,31 @@ impl MeteredGossip {
         false
     }
 
+    /// Sends our subscription again, to a peer that has lost one of several connections.
+    ///
+    /// gossipsub sends it only on the first connection. A peer that is back from a crash before we
+    /// have dropped its dead connection would never get it, and never gossip to us. It cannot be
+    /// sent earlier, because all connections share one queue and the dead one might take it.
+    fn resubscribe(&mut self, closed: &ConnectionClosed<'_>) {
+        let count = self.resubscriptions.entry(closed.peer_id).or_default();
+        if *count == RESUBSCRIPTIONS_MAX {
+            return;
+        }
+        *count += 1;
+
+        let mut endpoint = closed.endpoint.clone();
+        endpoint.set_remote_address(Multiaddr::empty());
+        let as_if_first = ConnectionEstablished {
+            peer_id: closed.peer_id,
+            connection_id: closed.connection_id,
+            endpoint: &endpoint,
+            failed_addresses: &[],
+            other_established: 0,
+        };
+        self.gossip
+            .on_swarm_event(FromSwarm::ConnectionEstablished(as_if_first));
+    }
+
     fn disconnect_guests(&mut self, block: IpBlock) {
         let guests = self
             .blocks
@@ -304,9 +336,11 @@ impl NetworkBehaviour for MeteredGossip {
             }) => {
                 self.blocks.remove(peer_id);
                 self.free.remove(peer_id);
+                self.resubscriptions.remove(peer_id);
                 self.of_members.remove(peer_id);
                 self.of_private_guests.remove(peer_id);
             }
+            FromSwarm::ConnectionClosed(closed) => self.resubscribe(closed),
             _ => {}
         }
         self.gossip.on_swarm_event(event);

@@ -7,6 +7,7 @@
 //! Over HTTPS the long polls already show each side that the other is there, and every ping would
 //! cost the proxy two or three more requests.
 
+use std::io;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -45,6 +46,15 @@ impl Pings {
 
 fn needs_keep_alive(dialled: &Multiaddr) -> bool {
     carrier(dialled) != Carrier::Https
+}
+
+/// Whether the peer was too slow to accept the stream for pings. libp2p then opens another.
+pub(super) fn is_negotiation_timeout(failure: &ping::Failure) -> bool {
+    let ping::Failure::Other { error } = failure else {
+        return false;
+    };
+    let error = error.downcast_ref::<io::Error>();
+    error.is_some_and(|error| error.kind() == io::ErrorKind::TimedOut)
 }
 
 impl NetworkBehaviour for Pings {
@@ -101,7 +111,18 @@ impl NetworkBehaviour for Pings {
 
 #[cfg(test)]
 mod tests {
-    use super::needs_keep_alive;
+    use super::*;
+
+    #[test]
+    fn reset_stream_is_not_mistaken_for_a_slow_peer() {
+        let failure = |kind: io::ErrorKind| ping::Failure::Other {
+            error: Box::new(io::Error::from(kind)),
+        };
+        assert!(is_negotiation_timeout(&failure(io::ErrorKind::TimedOut)));
+        assert!(!is_negotiation_timeout(&failure(
+            io::ErrorKind::ConnectionReset
+        )));
+    }
 
     #[test]
     fn only_https_needs_no_keep_alive() {

@@ -14,6 +14,7 @@ use crate::exchange::{self, TaskEvent};
 use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::NEGOTIATION_MAX;
+use crate::pings::is_negotiation_timeout;
 use crate::streams::{OpenId, StreamEvent, SyncStream, refuse};
 use crate::translate::{self, Direction};
 
@@ -109,16 +110,12 @@ impl Driver {
             peer,
             outbound: outbound.is_some(),
         });
-        if outbound.is_some() {
-            self.subscriptions.dialled(self.clocks.waiting.now(), peer);
-        }
     }
 
     fn disconnected(&mut self, peer: PeerId) {
         let entropy = (self.entropy)();
         self.dialler
             .disconnected(self.clocks.waiting.now(), peer, entropy);
-        self.subscriptions.cancel(&peer);
         self.peers.disconnected(&peer, self.clocks.waiting.now());
         self.emit(NetworkEvent::Disconnected { peer });
         self.feed(Input::Disconnected { peer });
@@ -136,7 +133,7 @@ impl Driver {
         self.dial_ended(peer, DialOutcome::from(error));
     }
 
-    /// Records the round-trip time, or closes the connection if the ping failed.
+    /// Records the round-trip time, or closes the connection if the peer has stopped answering.
     fn pinged(
         &mut self,
         ping::Event {
@@ -148,6 +145,10 @@ impl Driver {
         match result {
             Ok(round_trip) => self.peers.pinged(peer, round_trip),
             Err(ping::Failure::Unsupported) => {}
+            // libp2p gives up on the first ping after 20 s. An overloaded peer can need longer, and
+            // another handshake would add to its load. The transport notices if the peer is dead.
+            Err(error)
+                if is_negotiation_timeout(&error) && !self.peers.has_answered_ping(&peer) => {}
             Err(error) => {
                 tracing::debug!(%peer, %error, "ping failed; closing the connection");
                 self.swarm.close_connection(connection);
@@ -156,14 +157,13 @@ impl Driver {
     }
 
     fn gossip_event(&mut self, event: gossipsub::Event) {
-        match event {
-            gossipsub::Event::Message {
-                propagation_source,
-                message_id,
-                message,
-            } => self.gossiped(propagation_source, message_id, message.data),
-            gossipsub::Event::Subscribed { peer_id, .. } => self.subscriptions.cancel(&peer_id),
-            _ => {}
+        if let gossipsub::Event::Message {
+            propagation_source,
+            message_id,
+            message,
+        } = event
+        {
+            self.gossiped(propagation_source, message_id, message.data);
         }
     }
 

@@ -165,15 +165,6 @@ impl County {
         contacts: Vec<Contact>,
         memory: NetworkMemory,
     ) -> Self {
-        Self::start_adjusted(name, contacts, memory, |_| ())
-    }
-
-    pub(super) fn start_adjusted(
-        name: &'static str,
-        contacts: Vec<Contact>,
-        memory: NetworkMemory,
-        adjust: impl FnOnce(&mut crate::driver::Driver),
-    ) -> Self {
         let signer = signer(name);
         let memory_store = SharedStore::default();
         let since = std::time::Instant::now();
@@ -203,8 +194,7 @@ impl County {
             files: Arc::new(NoFiles),
             source: Arc::new(memory_store.clone()),
         };
-        let (handle, mut driver) = start(settings).unwrap();
-        adjust(&mut driver);
+        let (handle, driver) = start(settings).unwrap();
         let events = handle.events().unwrap();
         let stop = CancellationToken::new();
         let running = tokio::spawn(driver.run(stop.clone()));

@@ -129,19 +129,15 @@ async fn gossip_resumes_after_peer_crashes_and_restarts() {
     .await;
     coesfeld.connected().await;
 
-    // Add a second subscriber, so that gossipsub reports the announcement as sent.
-    let heidekreis = County::start("Heidekreis", Vec::new());
-    let contacts = vec![contact, heidekreis.contact().await];
-    let mut uelzen = County::start_adjusted("Uelzen", contacts, Default::default(), |driver| {
-        driver.set_subscription_timeout(std::time::Duration::from_secs(3));
-    });
-    for _ in 0..2 {
-        uelzen
-            .until(|event| matches!(event, NetworkEvent::Reconciled { .. }).then_some(()))
-            .await;
-    }
-    uelzen.publish(&["kuubu"], 300).await;
-    coesfeld.replicated(uelzen.publisher(), 1).await;
+    let mut after = Node::tcp("Uelzen");
+    after.dial(contact.peer(), &contact.addresses()[0]);
+    until(&mut [&mut after], |_, _, event| match event {
+        SwarmEvent::Behaviour(Event::Gossip(event)) => {
+            matches!(*event, libp2p::gossipsub::Event::Subscribed { .. }).then_some(())
+        }
+        _ => None,
+    })
+    .await;
     drop(before);
 }
 
