@@ -8,6 +8,8 @@ use std::sync::Arc;
 
 use kreisnetz_catalog::Ranked;
 use kreisnetz_identity::PublisherId;
+use kreisnetz_net::dial_failure::DialFailure;
+use kreisnetz_net::dialler::Unreached;
 use kreisnetz_net::handle::NetworkEvent;
 use kreisnetz_protocol::Reason;
 use kreisnetz_replica::derived::{Derived, last_contact};
@@ -43,18 +45,7 @@ async fn log_members(node: &Node) {
     let mut logged = BTreeSet::new();
     loop {
         let connected = node.assets.connected_members().await;
-        let derived = node.store_view.derived();
-        // A member's name arrives only after its first connection.
-        let mut named = connected.clone();
-        named.retain(|member| derived.publisher(member).is_some());
-        for member in named.difference(&logged) {
-            tracing::info!(event = "member_connected", county = %derived.slug_of(member), "a member is connected");
-        }
-        for member in logged.difference(&named) {
-            tracing::info!(event = "member_lost", county = %derived.slug_of(member), "a member is no longer connected");
-        }
-        logged = named;
-        drop(derived);
+        log_presence(node, &connected, &mut logged).await;
 
         let now = node.clock.now();
         let is_stale = |member| {
@@ -76,6 +67,43 @@ async fn log_members(node: &Node) {
         before = connected;
         sleep(node.timing.poll_interval).await;
     }
+}
+
+/// `logged` has the members that were logged as connected, and not as lost since.
+async fn log_presence(
+    node: &Node,
+    connected: &BTreeSet<PublisherId>,
+    logged: &mut BTreeSet<PublisherId>,
+) {
+    let reports = node.net.peers().await.unwrap_or_default();
+    let down = reports
+        .iter()
+        .filter(|report| is_down(report.unreached.as_ref()))
+        .map(|report| report.peer);
+    let down = node.book.members(&down.collect());
+
+    let derived = node.store_view.derived();
+    for member in connected {
+        // A member's name arrives only after its first connection.
+        if derived.publisher(member).is_some() && logged.insert(*member) {
+            tracing::info!(event = "member_connected", county = %derived.slug_of(member), "a member is connected");
+        }
+    }
+    for member in &down {
+        if !connected.contains(member) && logged.remove(member) {
+            tracing::info!(event = "member_lost", county = %derived.slug_of(member), "a member can no longer be reached");
+        }
+    }
+}
+
+/// Whether the last dial has shown that a peer cannot be reached.
+///
+/// A closed connection does not show that: either side closes one to rotate, or to end a visit.
+fn is_down(unreached: Option<&Unreached>) -> bool {
+    unreached.is_some_and(|unreached| match unreached.failure {
+        DialFailure::NoAddress | DialFailure::NotAllowed | DialFailure::OwnLimit => false,
+        failure => !failure.is_transient(),
+    })
 }
 
 async fn log_catalogs(node: &Node, mut before: Arc<Derived>) {

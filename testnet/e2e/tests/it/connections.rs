@@ -89,6 +89,32 @@ fn founders_reconnect_after_outage() {
     }
 }
 
+#[test]
+fn closed_connection_alone_is_no_lost_member() {
+    let mut town = Town::founded(3);
+    // Uelzen may dial nobody, so a member that stops looks like one that has turned to another node.
+    town.nodes[0]
+        .run(&["config", "set", "network.private_ranges", "[]"])
+        .ok();
+    let wait_connected = |node: &Node, member: &Node| {
+        wait_for("the member in the log", || {
+            let is_about_member =
+                |line: &str| line.contains("member_connected") && line.contains(member.slug);
+            node.log().lines().any(is_about_member)
+        });
+    };
+    town.nodes[..2].iter_mut().for_each(Node::start);
+    wait_connected(&town.nodes[0], &town.nodes[1]);
+
+    town.nodes[1].stop();
+    wait_for("the connection to close", || {
+        connected_peers(&town.nodes[0]).is_empty()
+    });
+    town.nodes[2].start();
+    wait_connected(&town.nodes[0], &town.nodes[2]);
+    assert!(!town.nodes[0].log().contains("member_lost"));
+}
+
 /// Suspends the peers to simulate a power loss, which leaves their connections open.
 #[test]
 fn unresponsive_peer_is_dropped_and_redialled() {
