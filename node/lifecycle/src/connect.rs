@@ -22,6 +22,10 @@ use crate::outbound;
 const PAGE_PATH: &str = "/invitation.txt";
 const PAGE_BYTES_MAX: u64 = 4096;
 
+/// A node stays connected to every saved contact. Two cost nothing, because they become its anchors.
+/// The catalogs have the addresses of the others.
+const SAVED_CONTACTS_MAX: usize = 2;
+
 /// Where an invitation came from.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Origin {
@@ -155,7 +159,7 @@ impl Network {
         loaded
     }
 
-    /// Saves the contacts' addresses in the settings, and allows the node to dial them. Each
+    /// Saves some contacts' addresses in the settings, and allows the node to dial them. Each
     /// contact replaces any saved contact with the same address.
     pub fn save(&self, loaded: &LoadedConfig) -> Result<(), Failure> {
         let set = |key: &str, items: &[String]| {
@@ -168,7 +172,7 @@ impl Network {
         }
 
         let mut bootstrap = settings.bootstrap.clone();
-        for contact in &self.contacts {
+        for contact in self.contacts.iter().take(SAVED_CONTACTS_MAX) {
             for address in contact.addresses() {
                 let prefix = format!("{address}/p2p/");
                 bootstrap.retain(|earlier| !earlier.starts_with(&prefix));
@@ -246,4 +250,50 @@ fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure>
 
 fn invalid_bundle(path: &Path) -> Failure {
     Failure::new(ErrorCode::ImportInvalid).with("file", path.display())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use kreisnetz_home::config::{Sources, find_home, load};
+    use kreisnetz_home::peer_id;
+    use kreisnetz_identity::NetworkId;
+    use kreisnetz_testkit::key;
+
+    use super::*;
+    use crate::init::test_home;
+
+    #[test]
+    fn saves_two_of_four_contacts() {
+        let folder = tempfile::TempDir::new().unwrap();
+        let home = test_home(folder.path(), "uelzen", None);
+        let loaded = || {
+            let system = folder.path().join("etc");
+            let variables = BTreeMap::new();
+            let location = find_home(Some(home.root()), &variables, &system);
+            load(Sources {
+                location,
+                system,
+                variables,
+            })
+            .unwrap()
+        };
+        let addresses = [1, 2, 3, 4].map(|number| {
+            let peer = peer_id(&key(number));
+            format!("/ip4/84.200.69.{number}/tcp/4480/p2p/{peer}")
+        });
+        let contacts = addresses
+            .iter()
+            .map(|address| Contact::parse(address).unwrap());
+        let network = Network {
+            charter: Chain::unfounded(NetworkId::production(), "kreisnetz"),
+            contacts: contacts.collect(),
+            private_ranges: Vec::new(),
+        };
+
+        network.save(&loaded()).unwrap();
+        assert_eq!(loaded().config.network.bootstrap, addresses[..2]);
+    }
 }
