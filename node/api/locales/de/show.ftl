@@ -9,7 +9,7 @@ show-copies =
         [one] 1 bestätigte Kopie
        *[other] { $count } bestätigte Kopien
     } ({ $day })
-show-copies-unknown = Kopien noch nicht geprüft
+show-copies-unknown = Kopien von hier aus nicht geprüft
 show-diff =
     Geändert seit der nachgenutzten Version: { $count ->
         [one] 1 Feld

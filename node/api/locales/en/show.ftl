@@ -9,7 +9,7 @@ show-copies =
         [one] 1 confirmed copy
        *[other] { $count } confirmed copies
     } ({ $day })
-show-copies-unknown = copies not checked yet
+show-copies-unknown = copies not checked by this node
 show-diff =
     Changed since the version that was adopted: { $count ->
         [one] 1 field

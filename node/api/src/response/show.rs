@@ -33,7 +33,7 @@ pub struct ShowData {
     /// The path that the entry lists as its first documentation, or the only one that it lists.
     #[serde(default)]
     pub first_file: Option<UntrustedText>,
-    /// Number of members that store the files; `null` if not checked in the last 30 days.
+    /// Number of members that store the files; `null` unless this node has checked in 30 days.
     pub copies: Option<crate::Copies>,
     /// The counties and municipalities that use the entry, counties first.
     pub adopters_list: Vec<Adopter>,

@@ -5,13 +5,12 @@
 //! lets files spread even from a holder that cannot be dialled. A steward that keeps failing is
 //! replaced by the next county on the shortlist.
 //!
-//! A node *watches* an asset if it stores the asset or is on the asset's shortlist. Watched assets
-//! are audited daily. All other assets are audited at a slow, fixed rate. Reading an entry never
-//! triggers an audit, so peers cannot learn what users view.
+//! A node *watches* an asset if it publishes or holds the files, or is on the asset's shortlist. It
+//! audits these assets daily, and keeps no results for any other. Reading an entry never triggers
+//! an audit, so peers cannot learn what users view.
 
 mod schedule;
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher, RandomState};
 use std::ops::Range;
@@ -27,11 +26,7 @@ use kreisnetz_net::handle::Link;
 use kreisnetz_net::streams::SyncStream;
 use tokio::time::{Instant, sleep, timeout};
 
-use self::schedule::{
-    AssetKey, ChallengeResults, DueAudit, Members, RENEW_SECONDS, ROUND_ASSETS_MAX, Schedule,
-    UnwatchedTimer, WatchedAsset,
-};
-use super::holders::WARM_UP;
+use self::schedule::{AssetKey, ChallengeResults, DueAudit, Members, Schedule, WatchedAsset};
 use super::retention::AssetCache;
 use super::{Assets, session};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
@@ -47,17 +42,6 @@ const ADOPTERS_MAX: usize = 8;
 /// Timeout for auditing one peer or fetching one manifest.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Returns the minimum interval between audits of an asset that this node is not responsible for.
-fn unwatched_renew_seconds(last: Option<&Audit>) -> u64 {
-    // Too few copies may only mean that the last audit reached nobody.
-    let is_low = last.is_some_and(|audit| audit.low_since.is_some());
-    if is_low {
-        RENEW_SECONDS
-    } else {
-        21 * RENEW_SECONDS
-    }
-}
-
 /// The assets to audit in one round. The two vectors are parallel.
 #[derive(Debug, Default)]
 struct Round {
@@ -68,15 +52,6 @@ struct Round {
 /// The published assets. If several entries of a publisher have the same files, they share one
 /// audit.
 type LiveAssets<'a> = BTreeMap<AssetKey, &'a AssetFiles>;
-
-/// An asset that this node does not watch, and whose last audit is too old.
-struct OverdueAsset<'a> {
-    files: &'a AssetFiles,
-    last_audit: Option<&'a Audit>,
-    /// Age of the last audit in seconds. The maximum if there is none.
-    age: u64,
-    adopters: usize,
-}
 
 /// The task that checks whether other nodes still have their copies of assets.
 #[derive(Debug, Default)]
@@ -89,16 +64,12 @@ struct Auditor {
     /// Whether the last round changed the set of excluded members for any asset. Other members keep
     /// the replicas in their place.
     has_substitutes: bool,
-    unwatched_timer: UnwatchedTimer,
 }
 
 /// Periodically checks which nodes have a copy of each asset. Runs until the node stops.
 pub(super) async fn run(assets: Assets) {
     let mut changes = assets.store_view.changes();
-    let mut auditor = Auditor {
-        unwatched_timer: UnwatchedTimer::new(Instant::from_std(assets.started + WARM_UP)),
-        ..Auditor::default()
-    };
+    let mut auditor = Auditor::default();
 
     sleep(assets.timing.audit_delay).await;
     loop {
@@ -131,51 +102,52 @@ impl Auditor {
     /// Plans the next audit round and replaces failing stewards. Blocking.
     fn plan(&mut self, assets: &Assets) -> Round {
         assets.refresh_cache(&mut self.known);
-        self.forget_removed(assets);
-        let files = self.known.values().flat_map(|(_, files)| files);
-        let live: LiveAssets<'_> = files.map(|asset| (asset.key(), asset)).collect();
-        let (watched, overdue) = assets.classify(&live, &self.audits);
+        self.load(assets);
 
-        let mut due = self.schedule.plan(&watched, Instant::now());
+        let held = assets.held_sets();
+        let mut files: Vec<_> = self.known.values().flat_map(|(_, files)| files).collect();
+        // Of several entries with the same files, the last is audited. It must be one that we hold.
+        files.sort_by_cached_key(|asset| held.contains(&asset.id()));
+        let live: LiveAssets<'_> = files
+            .into_iter()
+            .map(|asset| (asset.key(), asset))
+            .collect();
+        let watched = assets.watched_assets(&live, &held, &self.audits);
+
+        let due = self.schedule.plan(&watched, Instant::now());
         self.has_substitutes = assets.replace_stewards(&self.schedule, &watched, &live);
         if self.has_substitutes {
             assets.needs_round.notify_one();
         }
 
-        let membership = assets.store_view.membership();
-        let members = membership.admission.members().count();
-        let random = RandomState::new().hash_one(membership.own);
-        if overdue.is_empty() {
-            self.unwatched_timer.cancel();
-        } else if self.unwatched_timer.poll(Instant::now(), members, random) {
-            due.extend(assets.most_overdue(overdue));
-        }
-
-        Round {
+        let round = Round {
             assets: due.iter().map(|due| live[&due.key].clone()).collect(),
             due,
-        }
+        };
+        self.forget_unwatched(&watched);
+        round
     }
 
     /// Returns when the next round is due if nothing changes.
     fn next_round(&self) -> Instant {
         let latest = Instant::now() + ROUND_PAUSE_MAX;
-        let timers = [self.schedule.retry_at(), self.unwatched_timer.due()];
-        timers.into_iter().flatten().fold(latest, Instant::min)
+        self.schedule.retry_at().map_or(latest, |at| at.min(latest))
     }
 
-    /// Drops the saved audit results of assets that are no longer published.
-    fn forget_removed(&mut self, assets: &Assets) {
+    /// Reads the saved results of the publishers that are new to this task.
+    fn load(&mut self, assets: &Assets) {
         for (id, _) in self.known.iter().filter(|(_, (_, live))| !live.is_empty()) {
             let stored = || copies::read(&assets.store_view.reader, id);
             self.audits.entry(*id).or_insert_with(stored);
         }
+    }
 
+    /// Drops the results that no audit will renew, so that no query reports them.
+    fn forget_unwatched(&mut self, watched: &[WatchedAsset]) {
+        let watched: BTreeSet<AssetKey> = watched.iter().map(|asset| asset.key).collect();
         for (id, audits) in &mut self.audits {
-            let live = self.known.get(id).into_iter().flat_map(|(_, live)| live);
-            let live: BTreeSet<Digest> = live.map(|asset| asset.summary.digest).collect();
             let before = audits.len();
-            audits.retain(|digest, _| live.contains(digest));
+            audits.retain(|digest, _| watched.contains(&(*id, *digest)));
             if audits.len() < before {
                 self.unsaved.insert(*id);
             }
@@ -184,16 +156,11 @@ impl Auditor {
 
     fn record(&mut self, assets: &Assets, round: &[DueAudit], results: &[ChallengeResults]) {
         self.schedule.record(round, results, Instant::now());
-        for (due, results) in round.iter().zip(results) {
+        for due in round {
             let (publisher, digest) = due.key;
             let audits = self.audits.entry(publisher).or_default();
             let previous = audits.get(&digest);
-            let passed = results.iter().filter(|(_, has_passed)| **has_passed);
-            let mut holders = self.schedule.holders(&due.key);
-            holders.extend(passed.map(|(id, _)| *id));
-            // The schedule knows only the assets that this node watches.
-            let mut unknown = self.schedule.unknown(&due.key);
-            unknown.extend(due.members.iter().filter(|id| !results.contains_key(*id)));
+            let holders = self.schedule.holders(&due.key);
 
             // The files that this node lacks may just have come within reach.
             let own = assets.store_view.membership().own;
@@ -203,7 +170,7 @@ impl Auditor {
                 assets.needs_round.notify_one();
             }
             let mut audit = Audit::new(previous, holders, assets.clock.now());
-            audit.unknown = unknown;
+            audit.unknown = self.schedule.unknown(&due.key);
             // A retry must not make the earlier confirmations look fresh.
             if !due.is_full
                 && let Some(previous) = previous
@@ -247,45 +214,33 @@ impl Assets {
         nodes.into_keys().collect()
     }
 
-    /// Returns the assets that this node watches, and those of the others that need an audit.
-    fn classify<'a>(
+    /// Returns the ids of the file sets that this node has published, or has received in full.
+    fn held_sets(&self) -> BTreeSet<Digest> {
+        let mut sets = self.store.kept();
+        sets.retain(|_, kept| kept.valid == Some(true) || kept.retention.purpose == Purpose::Own);
+        sets.into_keys().collect()
+    }
+
+    fn watched_assets(
         &self,
-        live: &LiveAssets<'a>,
-        audits: &'a BTreeMap<PublisherId, Audits>,
-    ) -> (Vec<WatchedAsset>, Vec<OverdueAsset<'a>>) {
+        live: &LiveAssets<'_>,
+        held: &BTreeSet<Digest>,
+        audits: &BTreeMap<PublisherId, Audits>,
+    ) -> Vec<WatchedAsset> {
         let own = self.store_view.membership().own;
-        let now = self.clock.now();
-        let derived = self.store_view.derived();
-        let kept_sets = self.store.kept();
         self.update_candidates();
-        let is_ranking_incomplete = self.is_ranking_incomplete();
+        let can_rank = !self.is_ranking_incomplete();
 
         let mut watched = Vec::new();
-        let mut overdue = Vec::new();
-        for ((publisher, digest), &asset) in live {
-            let kept = kept_sets.get(&asset.id());
-            let is_stored_or_own = *publisher == own || kept.is_some();
-            if is_ranking_incomplete && !is_stored_or_own {
-                continue;
-            }
-
-            let last_audit = audits.get(publisher).and_then(|all| all.get(digest));
-            let age = last_audit.map_or(u64::MAX, |audit| audit.age(now));
-            if is_stored_or_own || self.stewardship().is_shortlisted(asset, own) {
-                let is_held = kept.is_some_and(|kept| {
-                    kept.valid == Some(true) || kept.retention.purpose == Purpose::Own
-                });
+        for ((publisher, digest), asset) in live {
+            let is_held = held.contains(&asset.id());
+            let is_shortlisted = can_rank && self.stewardship().is_shortlisted(asset, own);
+            if *publisher == own || is_held || is_shortlisted {
+                let last_audit = audits.get(publisher).and_then(|all| all.get(digest));
                 watched.push(self.watched_asset(asset, last_audit, is_held));
-            } else if age > unwatched_renew_seconds(last_audit) {
-                overdue.push(OverdueAsset {
-                    files: asset,
-                    last_audit,
-                    age,
-                    adopters: derived.adoptions_of(&asset.subject).len(),
-                });
             }
         }
-        (watched, overdue)
+        watched
     }
 
     /// Excludes the members that keep failing from the stewards. Returns whether that changed
@@ -304,22 +259,6 @@ impl Assets {
             has_changed |= self.stewardship().set_excluded(live[key], excluded);
         }
         has_changed
-    }
-
-    /// Returns one round of full audits, for the assets that have waited longest.
-    fn most_overdue(&self, mut overdue: Vec<OverdueAsset<'_>>) -> Vec<DueAudit> {
-        overdue.sort_by_key(|asset| Reverse((asset.age, asset.adopters)));
-        overdue
-            .into_iter()
-            .take(ROUND_ASSETS_MAX)
-            .map(|asset| DueAudit {
-                key: asset.files.key(),
-                members: self
-                    .watched_asset(asset.files, asset.last_audit, false)
-                    .targets,
-                is_full: true,
-            })
-            .collect()
     }
 
     /// Determines who should have a copy of `asset`. This node is among them only if it `is_held`

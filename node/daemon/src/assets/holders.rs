@@ -23,8 +23,8 @@ use kreisnetz_replica::files::AssetFiles;
 const DEFAULT_PLEDGE_GIB: u64 = 1;
 
 /// Grace period after startup. During it, members whose catalogs have not arrived yet still count
-/// as possible stewards, and large networks postpone audits of unwatched assets.
-pub(super) const WARM_UP: Duration = Duration::from_secs(600);
+/// as possible stewards.
+const WARM_UP: Duration = Duration::from_secs(600);
 
 /// How long to wait for a holder's answer before also asking the next one.
 const HEDGE_DELAY: Duration = Duration::from_secs(1);

@@ -354,6 +354,35 @@ fn full_node_warns_while_no_other_steward_has_the_files() {
 }
 
 #[test]
+fn only_holders_and_the_shortlist_count_copies() {
+    let mut town = Town::founded(2);
+    set(&town.nodes[1], "assets.steward", "false");
+    start(&mut town.nodes);
+    let [publisher, other] = &town.nodes[..] else {
+        unreachable!()
+    };
+    publish(publisher, "kuubu", BYTES);
+    wait_copies(other, 1);
+
+    // A county that offers no space is on no shortlist.
+    other.publish();
+    let entry = other
+        .text_of("node")
+        .replace("peer_id =", "storage_gib = 0, peer_id =");
+    other.write_draft("node", &entry);
+    other.publish();
+    wait_for("the count to be dropped", || {
+        other.run(&["show", ASSET, "--json"]).ok().json()["data"]["copies"].is_null()
+    });
+
+    // Another entry with the same files must not hide that the node holds them.
+    publish(publisher, "zwilling", BYTES);
+    wait_version(other, "uelzen/zwilling", "2.1.0");
+    other.run(&["adopt", ASSET, "--yes"]).ok();
+    wait_copies(other, 2);
+}
+
+#[test]
 fn log_status_and_peers_tell_who_came_and_went() {
     let mut town = Town::started(2);
     publish(&town.nodes[0], "kuubu", BYTES);

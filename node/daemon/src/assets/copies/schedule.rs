@@ -17,9 +17,9 @@ use tokio::time::Instant;
 
 /// Maximum number of assets audited per round. This keeps the requests within the rate limit of
 /// peers.
-pub(super) const ROUND_ASSETS_MAX: usize = 12;
+const ROUND_ASSETS_MAX: usize = 12;
 /// Age in seconds at which the copies of an asset are checked again.
-pub(super) const RENEW_SECONDS: u64 = 24 * 60 * 60;
+const RENEW_SECONDS: u64 = 24 * 60 * 60;
 /// Average interval between rounds of rechecking asset copies. At this rate, up to 8,640 assets are
 /// rechecked per day.
 const RENEW_PAUSE: Duration = Duration::from_secs(2 * 60);
@@ -33,11 +33,6 @@ const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 const UNREACHABLE_GRACE: Duration = Duration::from_secs(60);
 /// Time that a steward has to obtain the files before another holder is chosen.
 const MISSING_FILES_GRACE: Duration = Duration::from_secs(15 * 60);
-/// Minimum interval between audits of assets that this node is not responsible for.
-const UNWATCHED_INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// In networks with at most this many members, a node audits a new asset without a random delay. In
-/// larger networks, the maximum delay grows by one second per additional member.
-const UNWATCHED_BURST: usize = 32;
 
 /// An asset's publisher and manifest digest.
 pub(super) type AssetKey = (PublisherId, Digest);
@@ -67,69 +62,6 @@ pub(super) struct DueAudit {
     /// Whether this audit covers all copies of the asset. The result of a full audit replaces the
     /// saved result. Other results are merged into it.
     pub(super) is_full: bool,
-}
-
-/// Timer that delays audits of assets for which this node is not responsible.
-///
-/// Without a delay, all nodes would dial the holders of a new asset at once. The delay is random,
-/// up to about one second per member. It never exceeds [`UNWATCHED_INTERVAL`], so it does not reduce
-/// the number of audits per day.
-///
-/// In a large network, one round dials about 60 peers. The random delay therefore starts only after
-/// the node's warm-up, so that the audits do not compete with catching up.
-#[derive(Debug, Default)]
-pub(super) struct UnwatchedTimer {
-    warm_up_end: Option<Instant>,
-    last_audit: Option<Instant>,
-    due: Option<Instant>,
-}
-
-impl UnwatchedTimer {
-    pub(super) fn new(warm_up_end: Instant) -> Self {
-        Self {
-            warm_up_end: Some(warm_up_end),
-            ..Self::default()
-        }
-    }
-
-    /// Returns whether the timer has expired, starting it first if it is not running. Call this
-    /// only while an audit is pending.
-    pub(super) fn poll(&mut self, now: Instant, members: usize, random: u64) -> bool {
-        let due = self
-            .due
-            .unwrap_or_else(|| self.next_due(now, members, random));
-        if due > now {
-            self.due = Some(due);
-            return false;
-        }
-
-        self.last_audit = Some(now);
-        self.due = None;
-        true
-    }
-
-    fn next_due(&self, now: Instant, members: usize, random: u64) -> Instant {
-        let spread = members.saturating_sub(UNWATCHED_BURST) as u64;
-        let spread = spread.min(UNWATCHED_INTERVAL.as_secs());
-        let delay = Duration::from_secs(random % (spread + 1));
-
-        let earliest = self.last_audit.map_or(now, |at| at + UNWATCHED_INTERVAL);
-        let start = match self.warm_up_end {
-            Some(end) if members > UNWATCHED_BURST => end.max(now),
-            _ => now,
-        };
-        earliest.max(start + delay)
-    }
-
-    /// Returns the expiry time, if the timer is running.
-    pub(super) const fn due(&self) -> Option<Instant> {
-        self.due
-    }
-
-    /// Stops the timer, so that the next asset gets a new random delay.
-    pub(super) const fn cancel(&mut self) {
-        self.due = None;
-    }
 }
 
 #[derive(Debug, Default)]
@@ -515,50 +447,6 @@ mod tests {
     const DEAD: PublisherId = PublisherId::from_bytes([3; 32]);
     const MINUTE: Duration = Duration::from_secs(60);
     const HOUR: Duration = Duration::from_secs(60 * 60);
-
-    #[test]
-    fn background_audits_are_staggered_in_large_networks() {
-        let start = Instant::now();
-        let delay = |members, random| {
-            let mut timer = UnwatchedTimer::default();
-            (0..).find(|at| timer.poll(start + Duration::from_secs(*at), members, random))
-        };
-        assert!((0..400).all(|random| delay(7, random) == Some(0)));
-        let delays: BTreeSet<_> = (0..400).map(|random| delay(400, random)).collect();
-        assert!(delays.len() > 250 && delays.last() <= Some(&Some(300)));
-    }
-
-    #[test]
-    fn background_audits_wait_for_warm_up_in_large_networks() {
-        let start = Instant::now();
-        let first_minute = |pending_since: u32, members, random| {
-            let mut timer = UnwatchedTimer::new(start + 10 * MINUTE);
-            (pending_since..60).find(|at| timer.poll(start + *at * MINUTE, members, random))
-        };
-        assert_eq!(first_minute(0, UNWATCHED_BURST, 120), Some(0));
-        assert_eq!(first_minute(0, 400, 0), Some(10));
-        assert_eq!(first_minute(0, 400, 120), Some(12));
-        assert_eq!(first_minute(30, 400, 120), Some(32));
-    }
-
-    #[test]
-    fn replication_checks_run_every_five_minutes() {
-        let mut timer = UnwatchedTimer::default();
-        let start = Instant::now();
-        let audits = (0..12).filter(|at| timer.poll(start + *at * MINUTE, 7, 0));
-        assert_eq!(audits.collect::<Vec<_>>(), [0, 5, 10]);
-    }
-
-    #[test]
-    fn audit_rate_does_not_depend_on_network_size() {
-        let audits = |members| {
-            let mut timer = UnwatchedTimer::default();
-            let start = Instant::now();
-            let is_due = |at: &u32| timer.poll(start + *at * MINUTE, members, 7_000);
-            (0..600).filter(is_due).count()
-        };
-        assert_eq!(audits(11_000), audits(7));
-    }
 
     /// Runs a `Schedule` in simulated time with three members.
     struct Auditor {
