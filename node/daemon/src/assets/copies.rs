@@ -27,6 +27,7 @@ use kreisnetz_net::streams::SyncStream;
 use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{AssetKey, ChallengeResults, DueAudit, Members, Schedule, WatchedAsset};
+use super::holders::Holder;
 use super::retention::AssetCache;
 use super::{Assets, session};
 use kreisnetz_replica::derived::copies::{self, Audit, Audits};
@@ -313,27 +314,43 @@ impl Assets {
             return outcomes;
         }
 
-        let sampling = round.assets.iter().map(|asset| self.sample(asset));
+        let own = self.store_view.membership().own;
+        let members = round.due.iter().flat_map(|due| &due.members);
+        let nodes = self
+            .reachable_nodes(members.copied().collect(), false)
+            .await;
+        let within_reach: Members = nodes
+            .iter()
+            .map(|node| node.publisher)
+            .chain([own])
+            .collect();
+
+        // A sample may cost a download of the manifest. Most retries are for members that accept no
+        // connections, and need none.
+        let mut sampling = Vec::new();
+        for (index, (due, asset)) in round.due.iter().zip(&round.assets).enumerate() {
+            if !due.members.is_disjoint(&within_reach) {
+                sampling.push(async move { (index, self.sample(asset).await) });
+            }
+        }
         let samples = futures::future::join_all(sampling).await;
 
         let mut challenges: BTreeMap<PublisherId, Vec<(usize, &Sample)>> = BTreeMap::new();
-        let own = self.store_view.membership().own;
-        for (index, (due, sample)) in round.due.iter().zip(&samples).enumerate() {
-            for id in &due.members {
+        for (index, sample) in &samples {
+            for id in &round.due[*index].members {
                 if *id == own {
-                    outcomes[index].insert(own, self.verify_local_copy(sample).await);
+                    outcomes[*index].insert(own, self.verify_local_copy(sample).await);
                 } else {
-                    challenges.entry(*id).or_default().push((index, sample));
+                    challenges.entry(*id).or_default().push((*index, sample));
                 }
             }
         }
 
-        let nodes = self.nodes();
         let mut probes = Vec::new();
-        for (id, challenges) in &challenges {
-            for node in nodes.get(id).into_iter().flatten() {
+        for Holder { publisher, contact } in &nodes {
+            if let Some(challenges) = challenges.get(publisher) {
                 probes.push(
-                    async move { (*id, self.challenge_node(&node.contact, challenges).await) },
+                    async move { (*publisher, self.challenge_node(contact, challenges).await) },
                 );
             }
         }

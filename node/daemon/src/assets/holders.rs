@@ -121,7 +121,7 @@ impl Assets {
     }
 
     /// Returns the connected or dialable nodes of `members`, connected ones first.
-    async fn reachable_nodes(
+    pub(super) async fn reachable_nodes(
         &self,
         members: Vec<PublisherId>,
         include_connected: bool,
