@@ -468,10 +468,7 @@ pub(super) fn silent_members(
 ) -> String {
     let language = screen.language;
     let names = silent.iter().map(|member| {
-        let when = member.last_heard.map_or_else(
-            || language.say("status-silent-never"),
-            |at| ago(language, at, screen.now),
-        );
+        let when = ago(language, member.last_heard, screen.now);
         format!("{} ({when})", member.publisher.slug)
     });
     let names = kreisnetz_wording::text::format_list(language, names, limit);

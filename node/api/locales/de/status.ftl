@@ -80,7 +80,6 @@ status-silent-names =
         [one] 1 Mitglied
        *[other] { $count } Mitglieder
     }, zuletzt: { $names }
-status-silent-never = nie
 status-sole-trustee = Aufnahme
 status-sole-trustee-decides = { $name } kann allein Mitglieder aufnehmen und diejenigen ausschließen, für die sonst niemand bürgt
 status-state = Status

@@ -84,7 +84,6 @@ status-silent-names =
         [one] 1 member
        *[other] { $count } members
     }, last heard of: { $names }
-status-silent-never = never
 status-sole-trustee = Admission
 status-sole-trustee-decides = { $name } alone can admit members, and expel those that only it vouches for
 status-state = State

@@ -182,12 +182,12 @@ pub struct Members {
     pub sole_supports: Vec<Publisher>,
 }
 
-/// A member that is not connected, and has not answered or has missed its weekly renewal.
+/// A member that has neither signed nor been connected for nine days.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SilentMember {
     pub publisher: Publisher,
-    /// Its last connection or signature; `null` if there was none.
-    pub last_heard: Option<Moment>,
+    /// Its last connection or signature.
+    pub last_heard: Moment,
 }
 
 /// The file sets that this node keeps. A set is the files of one version of an entry.

@@ -238,12 +238,12 @@ fn add_members(scrape: &mut Scrape, data: &StatusData) {
     let silent = &data.members.silent;
     scrape.add(
         "silent_members",
-        "Members that do not answer, or have missed their renewal",
+        "Members without a signature or a connection for nine days",
         saturating_i64(silent.len() as u64),
     );
     let times = silent
         .iter()
-        .filter_map(|member| Some((member.publisher.slug.clone(), member.last_heard?.unix())));
+        .map(|member| (member.publisher.slug.clone(), member.last_heard.unix()));
     scrape.add_family(
         "silent_member_last_heard_timestamp_seconds",
         "When a silent member was last heard of",

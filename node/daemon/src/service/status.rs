@@ -10,7 +10,6 @@ use kreisnetz_api::{PeerItem, Publisher, TrafficStatus};
 use kreisnetz_catalog::Position;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_lifecycle::outbound::unpublishable_addresses;
-use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{Link, NetworkStatus, PeerReport};
 use kreisnetz_protocol::NodeOwners;
 use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RunningNode, RuntimeStatus};
@@ -99,29 +98,17 @@ impl NodeState {
     }
 }
 
-/// Whether the last dial of `peer` has failed. A peer that cannot be dialled may be well.
-fn is_unreached(peer: &PeerReport) -> bool {
-    peer.unreached.as_ref().is_some_and(|unreached| {
-        !matches!(
-            unreached.failure,
-            DialFailure::NoAddress | DialFailure::NotAllowed
-        )
-    })
-}
-
 fn connectivity(
     network: NetworkStatus,
     peers: &[PeerReport],
     owners: &NodeOwners<PeerId>,
 ) -> Connectivity {
-    let members = |is_selected: fn(&PeerReport) -> bool| {
-        peers
-            .iter()
-            .filter(|peer| is_selected(peer))
-            .flat_map(|peer| owners.of(&peer.peer))
-            .copied()
-            .collect()
-    };
+    let connected_members = peers
+        .iter()
+        .filter(|peer| matches!(peer.link, Link::Connected { .. }))
+        .flat_map(|peer| owners.of(&peer.peer))
+        .copied()
+        .collect();
     let failed_dials = network.unreached.iter().map(|peer| FailedDial {
         address: peer.address.as_ref().map(display_address),
         cause: peer.failure.as_str(),
@@ -131,8 +118,7 @@ fn connectivity(
         known: network.known,
         left_out: network.left_out,
         behind: network.behind,
-        connected_members: members(|peer| matches!(peer.link, Link::Connected { .. })),
-        unreached_members: members(is_unreached),
+        connected_members,
         on_other_charter: network.on_other_charter,
         is_short_of_memory: network.is_short_of_memory,
         is_short_of_slots: network.is_short_of_slots,

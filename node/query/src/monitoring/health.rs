@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use kreisnetz_api::health::{CheckId, Checks, Component};
 use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
-use kreisnetz_api::{KeysStatus, SilentMember, moment_of};
+use kreisnetz_api::{KeysStatus, moment_of};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
 use kreisnetz_home::config::Size;
@@ -144,13 +144,7 @@ impl QueryView {
             );
         }
 
-        let silent = self.silent_members(Some(network));
-        let is_lasting = |member: &&SilentMember| {
-            member.last_heard.is_some_and(|at| {
-                at.unix().abs_diff(moment_of(self.now).unix()) >= NO_PEERS_AFTER.as_secs()
-            })
-        };
-        if let count @ 1.. = silent.iter().filter(is_lasting).count() {
+        if let count @ 1.. = self.silent_members(Some(network)).len() {
             checks.report(CheckId::MembersSilent, &args!["count" => count]);
         }
         if !node.stale_addresses.is_empty() {

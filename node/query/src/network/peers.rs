@@ -26,7 +26,10 @@ impl Query for PeersRequest {
 }
 
 impl QueryView {
-    /// Returns the members that do not answer or have missed a renewal, the most recently heard first.
+    /// Returns the members that have neither signed nor been connected for a long time, the most
+    /// recently heard first.
+    ///
+    /// A failed dial proves nothing, because a firewall on either side looks the same.
     pub(crate) fn silent_members(&self, network: Option<&Connectivity>) -> Vec<SilentMember> {
         // A stopped node hears of nobody.
         let Some(network) = network else {
@@ -43,12 +46,12 @@ impl QueryView {
                 continue;
             }
             let last_heard = known.last_signed().max(contacts.get(id).copied());
-            if network.unreached_members.contains(id)
-                || last_heard.is_some_and(|at| self.now.since(at) > UNHEARD_SECONDS_MAX)
+            if let Some(at) = last_heard
+                && self.now.since(at) > UNHEARD_SECONDS_MAX
             {
                 silent.push(SilentMember {
                     publisher: self.membership.publisher(known),
-                    last_heard: last_heard.map(moment_of),
+                    last_heard: moment_of(at),
                 });
             }
         }

@@ -87,8 +87,6 @@ pub struct Connectivity {
     pub behind: Behind,
     /// The members with a connected node.
     pub connected_members: BTreeSet<PublisherId>,
-    /// The members with a node that did not answer its last dial.
-    pub unreached_members: BTreeSet<PublisherId>,
     /// The members whose connected nodes follow another charter.
     pub on_other_charter: BTreeSet<PublisherId>,
     pub is_short_of_memory: bool,

@@ -213,6 +213,29 @@ fn warns_of_sync_lag_and_inactivity() {
 }
 
 #[test]
+fn silence_goes_by_the_last_signature_or_contact() {
+    use kreisnetz_replica::derived::last_contact;
+
+    let mut world = World::with_kuubu();
+    let last_heard = |world: &World, days| -> Vec<_> {
+        let silent = status(world, &world.view(days), Some(&running()))
+            .members
+            .silent;
+        silent.iter().map(|member| member.last_heard).collect()
+    };
+    assert_eq!(last_heard(&world, 9), []);
+    assert_eq!(last_heard(&world, 10), [at(0)]);
+
+    let contacts = [(world.id(UELZEN), START.plus(5 * DAY))].into();
+    world
+        .store
+        .put_peer_state(last_contact::STORE_KEY, &last_contact::encode(&contacts))
+        .unwrap();
+    assert_eq!(last_heard(&world, 14), []);
+    assert_eq!(last_heard(&world, 15), [at(5)]);
+}
+
+#[test]
 fn warns_while_membership_is_pending() {
     let world = World::new(COESFELD, &[UELZEN]);
     let status = status(&world, &world.view(0), Some(&running()));

@@ -7,7 +7,7 @@ use std::os::unix::fs::FileExt;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::assets::{DRAFT, random_bytes};
 use crate::compromised_keys::{publish_asset, retained_for, wait_version};
@@ -401,6 +401,16 @@ fn log_status_and_peers_tell_who_came_and_went() {
 
     let node = &town.nodes[1];
     wait_logged(node, "member_lost");
+    wait_for("a failed dial", || {
+        let peers = node.run(&["peers", "--json"]).json();
+        peers["data"]["items"][0]["unreached"].is_object()
+    });
+    assert_eq!(node.status()["members"]["silent"], json!([]));
+
+    stop(&mut town.nodes[1..]);
+    town.advance_days(10);
+    start(&mut town.nodes[1..]);
+    let node = &town.nodes[1];
     let is_uelzen = |silent: &Value| {
         silent["publisher"]["slug"] == "uelzen" && silent["last_heard"].is_string()
     };
