@@ -83,11 +83,13 @@ error-expectation_failed-recover = Der neue Katalog wurde nicht signiert: { $why
 error-expectation_failed-shown = Der Inhalt hat sich seit der Vorschau geändert; es wurde nichts signiert
 
 error-files_incomplete = Die Dateien sind noch nicht vollständig geladen; es wurde nichts signiert
+error-files_incomplete-asked = Erst { $held_bytes } von { $total_bytes } Bytes sind geladen; sie bleiben gespeichert. Es wurde nichts signiert. Angefragt bei: { $asked }
 error-files_incomplete-held_bytes = Erst { $held_bytes } von { $total_bytes } Bytes sind geladen; sie bleiben gespeichert. Es wurde nichts signiert
 error-files_incomplete-not_held = Eine Datei fehlt auf diesem Knoten oder ist beschädigt
 
 error-hash_mismatch = Der Inhalt weicht vom signierten ab
 error-hash_mismatch-absent_entry = Der Katalog in { $file } nennt den Eintrag { $slug }, aber dessen Inhalt fehlt
+error-hash_mismatch-asked = Der Inhalt weicht vom signierten ab. Angefragt bei: { $asked }
 error-hash_mismatch-backup = Die Sicherung { $path } ist beschädigt oder unvollständig
 error-hash_mismatch-catalog = Die Echtheit des Katalogs in { $file } lässt sich nicht bestätigen
 error-hash_mismatch-checksum = Die Dateiliste des Herausgebers nennt eine falsche Prüfsumme (SHA-256); die Dateien werden nicht herausgegeben
@@ -172,8 +174,9 @@ error-network_mismatch-event = Das Ereignis gehört zum Netz { $found }, der Ord
 error-network_mismatch-file = { $file } ist die Datei eines anderen Netzes
 error-network_mismatch-found = Die Satzung hat die Kennung { $found }, der Ordner gehört zu { $expected }
 
-error-no_holder = Kein verbundener Knoten hat die Datei
 
+error-no_holder = Von hier aus ist kein Mitglied erreichbar, das die Dateien hat
+error-no_holder-asked = Die Dateien wurden nicht geliefert. Angefragt bei: { $asked }
 error-node_busy = Der Knoten ist ausgelastet
 error-node_busy-index = Der Suchindex ist nicht benutzbar; der Knoten legt ihn neu an
 

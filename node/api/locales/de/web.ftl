@@ -74,6 +74,7 @@ web-details = Angaben
 
 web-download-all = Alle Dateien anzeigen
 web-download-archive = Alle Dateien als ZIP-Archiv herunterladen
+web-download-asked = Angefragt bei: { $value }
 web-download-back = Zurück zum Eintrag
 web-download-text-list = Dateien, die noch nicht im Haus sind, werden bei anderen Kreisen abgerufen. Das kann einen Moment dauern. Sie erhalten sie so, wie sie veröffentlicht wurden, ohne Virenprüfung.
 web-download-text-none = Möglicherweise nennt der Eintrag eine Internetseite oder einen Kontakt.

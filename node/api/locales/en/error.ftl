@@ -83,11 +83,13 @@ error-expectation_failed-recover = the new catalog was not signed: { $why }
 error-expectation_failed-shown = what would be signed is no longer what was shown; nothing was signed
 
 error-files_incomplete = not all files are here; nothing was signed
+error-files_incomplete-asked = { $held_bytes } of { $total_bytes } bytes are here and are kept; nothing was signed; asked: { $asked }
 error-files_incomplete-held_bytes = { $held_bytes } of { $total_bytes } bytes are here and are kept; nothing was signed
 error-files_incomplete-not_held = a file is missing or damaged on this node
 
 error-hash_mismatch = the bytes are not those that were signed
 error-hash_mismatch-absent_entry = the catalog in { $file } lists the entry { $slug }, but its content is missing
+error-hash_mismatch-asked = the bytes are not those that were signed; asked: { $asked }
 error-hash_mismatch-backup = the backup { $path } is damaged or incomplete
 error-hash_mismatch-catalog = the catalog in { $file } fails verification
 error-hash_mismatch-checksum = the publisher's list of files has an incorrect SHA-256; the files are refused
@@ -172,8 +174,9 @@ error-network_mismatch-event = the event belongs to the network { $found }, the 
 error-network_mismatch-file = { $file } is the file of another network
 error-network_mismatch-found = the charter has the id { $found }, the home belongs to { $expected }
 
-error-no_holder = no connected node holds the file
 
+error-no_holder = no holder of the files can be reached from here
+error-no_holder-asked = the files were not delivered; asked: { $asked }
 error-node_busy = the node is too busy
 error-node_busy-index = the search index cannot be used; the node rebuilds it
 

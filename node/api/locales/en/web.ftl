@@ -74,6 +74,7 @@ web-details = Details
 
 web-download-all = Show all files
 web-download-archive = Download all files as a zip archive
+web-download-asked = Asked: { $value }
 web-download-back = Back to the entry
 web-download-text-list = Files that are not here yet are fetched from other counties, which can take a moment. They arrive as they were published; they are not scanned for viruses.
 web-download-text-none = The entry may name a website or somebody to ask.

@@ -371,6 +371,7 @@ impl Assets {
         let manifest = found
             .ok()
             .and_then(Result::ok)
+            .flatten()
             .map(|(manifest, _)| manifest);
         Sample::new(asset.id(), manifest.as_ref())
     }

@@ -17,7 +17,7 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
 use super::download::{Download, Missing};
-use super::holders::first_answer;
+use super::holders::{Asked, first_answer};
 use super::session::PeerError;
 use super::{Assets, session};
 use kreisnetz_replica::derived::{KnownPublisher, copies};
@@ -99,6 +99,7 @@ pub(crate) struct FetchPlan {
 /// What the holders have sent during one download.
 #[derive(Debug, Default)]
 struct Senders {
+    asked: Asked,
     /// The members whose nodes sent valid data.
     valid: BTreeSet<PublisherId>,
     /// The nodes that sent corrupt data. They are not asked again.
@@ -376,7 +377,8 @@ impl Assets {
             if stalled_rounds >= STALLED_ROUNDS_MIN
                 && last_progress.elapsed() >= self.timing.fetch_timeout
             {
-                return Err(senders.stall_failure(total - missing, total));
+                let failure = senders.stall_failure(total - missing, total);
+                return Err(senders.asked.name_in(failure, &self.store_view.derived()));
             }
             sleep(RETRY_INTERVAL).await;
         }
@@ -398,6 +400,7 @@ impl Assets {
 
         let mut holders = self.all_holders(asset).await;
         holders.retain(|holder| !senders.corrupt.contains(&holder.contact.peer()));
+        senders.asked.add(&holders);
 
         let mut missing = download.missing_bytes();
         while missing > 0

@@ -6,6 +6,7 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use kreisnetz_address::Contact;
+use kreisnetz_api::failure::Failure;
 use kreisnetz_catalog::{Candidate, shortlist, stewards};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{Class, PublisherId};
@@ -16,7 +17,7 @@ use tokio::time::sleep;
 
 use super::Assets;
 use kreisnetz_replica::address_book::MemberNode;
-use kreisnetz_replica::derived::copies;
+use kreisnetz_replica::derived::{Derived, copies};
 use kreisnetz_replica::files::AssetFiles;
 
 /// Default storage space that a member offers for replicas, in GiB.
@@ -30,12 +31,43 @@ const WARM_UP: Duration = Duration::from_secs(600);
 const HEDGE_DELAY: Duration = Duration::from_secs(1);
 /// Maximum number of holders that are asked at once. Each answer can be a manifest.
 const IN_FLIGHT_MAX: usize = 8;
+/// Maximum number of members that a failure names. A node asks all its neighbours, and may have
+/// hundreds.
+const NAMED_MAX: usize = 16;
 
 /// A node that may hold files.
 #[derive(Clone, Debug)]
 pub(super) struct Holder {
     pub(super) publisher: PublisherId,
     pub(super) contact: Contact,
+}
+
+/// The members that were asked for files, in that order, so the likely holders come first.
+#[derive(Debug, Default)]
+pub(super) struct Asked(Vec<PublisherId>);
+
+impl Asked {
+    pub(super) fn add(&mut self, holders: &[Holder]) {
+        for holder in holders {
+            if !self.0.contains(&holder.publisher) {
+                self.0.push(holder.publisher);
+            }
+        }
+    }
+
+    /// Adds the names of the members to `failure`.
+    pub(super) fn name_in(&self, failure: Failure, derived: &Derived) -> Failure {
+        if self.0.is_empty() {
+            return failure;
+        }
+
+        let named = self.0.iter().take(NAMED_MAX);
+        let mut names: Vec<String> = named.map(|id| derived.slug_of(id)).collect();
+        if self.0.len() > NAMED_MAX {
+            names.push("…".to_owned());
+        }
+        failure.with("asked", names.join(", "))
+    }
 }
 
 /// Asks `holders` in order, and returns the first for which `ask` returns `Some`. Removes those that

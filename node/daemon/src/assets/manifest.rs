@@ -11,7 +11,7 @@ use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
 use tokio::time::timeout;
 
-use super::holders::{Holder, first_answer};
+use super::holders::{Asked, Holder, first_answer};
 use super::{Assets, session};
 use kreisnetz_replica::files::{AssetFiles, checksum_mismatch, write_failure};
 
@@ -38,25 +38,30 @@ impl Assets {
         &self,
         asset: &AssetFiles,
     ) -> Result<(Manifest, Option<Holder>), Failure> {
-        match self.manifest(asset, self.all_holders(asset).await).await {
-            // Dialling the others takes seconds. A connected node may have been busy or just
-            // reconnecting when it was asked.
-            Err(failure) if failure.code() == ErrorCode::NoHolder => {
-                self.manifest(asset, self.connected_nodes().await).await
-            }
-            found => found,
+        let mut asked = Asked::default();
+        let holders = self.all_holders(asset).await;
+        asked.add(&holders);
+        if let Some(found) = self.manifest(asset, holders).await? {
+            return Ok(found);
         }
+
+        // Dialling the others takes seconds. A connected node may have been busy or just
+        // reconnecting when it was asked.
+        let connected = self.connected_nodes().await;
+        asked.add(&connected);
+        let found = self.manifest(asset, connected).await?;
+        found.ok_or_else(|| asked.name_in(ErrorCode::NoHolder.into(), &self.store_view.derived()))
     }
 
     /// Loads an asset's manifest from the store or from one of `holders`. Also returns the sender,
-    /// if any.
+    /// if any. Returns `None` if nobody has sent it.
     ///
     /// A received manifest is verified against the catalog entry.
     pub(super) async fn manifest(
         &self,
         asset: &AssetFiles,
         mut holders: Vec<Holder>,
-    ) -> Result<(Manifest, Option<Holder>), Failure> {
+    ) -> Result<Option<(Manifest, Option<Holder>)>, Failure> {
         let store = self.store.clone();
         let id = asset.id();
         if store.is_valid(&id) == Some(false) {
@@ -67,17 +72,17 @@ impl Assets {
             .await
             .map_err(Failure::internal)?;
         if let Some(manifest) = stored.map_err(|error| write_failure(&error))? {
-            return Ok((manifest, None));
+            return Ok(Some((manifest, None)));
         }
 
         let ask = |contact: Contact| self.ask_for_manifest(contact, asset);
         match first_answer(&mut holders, ask).await {
-            Some((sender, Ok(manifest))) => Ok((manifest, Some(sender))),
+            Some((sender, Ok(manifest))) => Ok(Some((manifest, Some(sender)))),
             Some((_, Err(refused))) => Err(Failure::new(ErrorCode::EncodingInvalid)
                 .detail("manifest")
                 .with("reason", refused.code())
                 .with("why", refused)),
-            None => Err(Failure::new(ErrorCode::NoHolder)),
+            None => Ok(None),
         }
     }
 

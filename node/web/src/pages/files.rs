@@ -7,7 +7,8 @@ use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::size;
 use kreisnetz_api::{Entry, FetchData, File, ShowData};
 use kreisnetz_entries::path::PICTURE_COPIES;
-use kreisnetz_wording::text::line;
+use kreisnetz_wording::labels;
+use kreisnetz_wording::text::{join_nonempty, line};
 
 use super::error;
 use crate::exchange::{Response, TextFile};
@@ -206,6 +207,17 @@ fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
     Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join"))
 }
 
+/// Names the members that a failed download has asked.
+fn asked_members(ui: &Ui<'_>, failure: &Failure) -> Option<String> {
+    let slugs = failure.context().get("asked")?.split(", ");
+    let name = |slug: &str| {
+        ui.member(slug)
+            .map_or_else(|| "…".to_owned(), labels::full_name)
+    };
+    let names: Vec<String> = slugs.map(name).collect();
+    Some(ui.fill("web-download-asked", names.join(", ")))
+}
+
 pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {
     let (status, case) = match &list {
         Ok(list) if list.files.is_empty() => (404, "none"),
@@ -223,10 +235,15 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     let reference = reference_in(&ui.path);
     let entry = ui.entry_link(&reference);
     let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
+    let explanation = ui.say(&format!("web-download-text-{case}"));
+    let asked = list
+        .as_ref()
+        .err()
+        .and_then(|failure| asked_members(ui, failure));
     let page = Page {
         ui,
         title: ui.fill(&format!("web-download-title-{case}"), name),
-        text: ui.say(&format!("web-download-text-{case}")),
+        text: join_nonempty([Some(explanation), asked], " "),
         entry,
         files: list
             .ok()

@@ -282,7 +282,30 @@ fn download_fails_if_the_holder_has_only_the_manifest() {
         }
     }
     adopt(&town.nodes[1], &["--dry-run"]).ok();
-    adopt(&town.nodes[1], &[]).fails(30, "no_holder");
+    let failed = adopt(&town.nodes[1], &[]).fails(30, "no_holder");
+    assert_eq!(
+        failed["error"]["message"],
+        "the files were not delivered; asked: uelzen"
+    );
+}
+
+#[test]
+fn failed_download_names_who_was_asked() {
+    let mut town = town(3, "none");
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    town.nodes[2].publish_service("bus", "Rufbus");
+    town.nodes[1].wait_title("coesfeld/bus", "Rufbus");
+    write_asset(&town.nodes[0], 5, 300_000);
+    town.nodes[0].publish();
+    wait_known(&[&town.nodes[1]]);
+    town.nodes[0].stop();
+
+    let failed = adopt(&town.nodes[1], &[]).fails(30, "no_holder");
+    let asked = failed["error"]["context"]["asked"].as_str().unwrap();
+    let mut asked: Vec<&str> = asked.split(", ").collect();
+    asked.sort_unstable();
+    assert_eq!(asked, ["coesfeld", "uelzen"]);
 }
 
 #[test]

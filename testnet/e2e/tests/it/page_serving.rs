@@ -261,6 +261,12 @@ fn downloads_files_hosted_by_other_nodes() {
         "{}",
         away.text()
     );
+    let text = away.text();
+    let (_, asked) = text.split_once("Asked: ").unwrap();
+    assert!(
+        asked.lines().next().unwrap().contains("Landkreis Uelzen"),
+        "{text}"
+    );
 }
 
 #[test]
