@@ -34,10 +34,10 @@ pub(crate) enum Command {
     /// Measures the time from an invitation to the first search result. Compares with `git clone`
     /// and SQLite FTS5.
     Connect(Country),
-    /// Measures the initial sync through a link with 50 ms of delay. Compares with `git clone`.
+    /// Measures `connect` through a link of 20 Mbit/s and 50 ms. Compares with `git clone`.
     Delay(Country),
-    /// Measures the download of real software, and of its next release, through a link with 50 ms of
-    /// delay. Compares with `git clone --depth 1` and `git fetch`.
+    /// Measures the download of real software, and of its next release, through a link of 20 Mbit/s
+    /// and 50 ms. Compares with `git clone --depth 1` and `git fetch`.
     Software(crate::software::Software),
     /// Internal subcommands that this program runs in child processes.
     #[command(name = "beside", hide = true, subcommand)]

@@ -8,6 +8,7 @@ use std::time::Instant;
 
 use anyhow::{Context, ensure};
 use kreisnetz_address::{Contact, Invitation};
+use kreisnetz_catalog::Chain;
 use rusqlite::Connection;
 use serde::Serialize;
 use serde_json::Value;
@@ -44,7 +45,8 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     let folder = folder.path();
     let sizes = given.sizes()?;
     let git = GitServer::start(folder, &sizes)?;
-    let (_node, invitation) = serve(folder, &sizes)?;
+    let (node, charter) = serve(folder, &sizes)?;
+    let invitation = invitation(&charter, node.port)?;
     let query = entries::title_words(1, 0, 0);
     let [_, task] = entries::extreme_tasks();
     let mut rows = Vec::new();
@@ -93,8 +95,8 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     })
 }
 
-/// Starts a node that stores all catalogs. Returns the node and an invitation for connecting to it.
-fn serve(folder: &Path, sizes: &Sizes) -> anyhow::Result<(Node, String)> {
+/// Starts a node that stores all catalogs. Returns the node and its charter.
+pub(crate) fn serve(folder: &Path, sizes: &Sizes) -> anyhow::Result<(Node, Chain)> {
     let home = home::make(folder, COUNTY)?;
     let (publishers, _) = beside::filled(folder, sizes, &[COUNTY], 0)?;
     let charter = home::charter([home::own(&home)?].into_iter().chain(publishers))?;
@@ -104,11 +106,16 @@ fn serve(folder: &Path, sizes: &Sizes) -> anyhow::Result<(Node, String)> {
     node.call(&["config", "set", "network.listen", &address])?;
     node.start()?;
     node.wait_indexed(sizes)?;
+    Ok((node, charter))
+}
+
+/// Returns an invitation that leads to `port` on loopback.
+pub(crate) fn invitation(charter: &Chain, port: u16) -> anyhow::Result<String> {
     // Invitations carry no peer IDs, so any valid one will do.
     let peer = "12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN";
-    let contact = Contact::parse(&format!("{address}/p2p/{peer}"))?;
-    let invitation = Invitation::new(&charter, [vec![contact]]).context("an invitation")?;
-    Ok((node, invitation.to_string()))
+    let contact = Contact::parse(&format!("/ip4/127.0.0.1/tcp/{port}/p2p/{peer}"))?;
+    let invitation = Invitation::new(charter, [vec![contact]]).context("an invitation")?;
+    Ok(invitation.to_string())
 }
 
 /// Loads all files of a clone into a new FTS5 table in one transaction, and searches it once.

@@ -1,5 +1,5 @@
-//! `cargo compare delay`: measures the initial sync through a link with a round trip of 50 ms, beside
-//! `git clone` of the same entries as files.
+//! `cargo compare delay`: measures `kreisnetz connect` through a link of 20 Mbit/s with a round trip
+//! of 50 ms, beside `git clone` of the same entries as files.
 //!
 //! The link is a TCP relay on loopback. It delays the bytes, but not TCP's own handshake and
 //! acknowledgements, so neither side pays for slow start.
@@ -11,22 +11,26 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use anyhow::Context;
-use kreisnetz_address::Contact;
+use anyhow::ensure;
 use serde::Serialize;
 
 use crate::args::Country;
-use crate::county::County;
+use crate::connect::{invitation, serve};
 use crate::git::GitServer;
-use crate::sync;
+use crate::memory::timed;
+use crate::node::Node;
 
 const ONE_WAY: Duration = Duration::from_millis(25);
+/// The rate of a connection in each direction.
+const BITS_PER_SECOND: f64 = 20e6;
+/// The bytes of one read are delivered together, so a large buffer would add to the delay.
+const BUFFER_BYTES: usize = 4 * 1024;
 
 /// One run of each side.
 #[derive(Debug, Serialize)]
 struct Row {
-    sync_seconds: f64,
-    sync_mb: f64,
+    connect_seconds: f64,
+    connect_mb: f64,
     clone_seconds: f64,
     clone_mb: f64,
 }
@@ -42,30 +46,34 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     let sizes = given.sizes()?;
     let folder = folder.path();
     let git = GitServer::start(folder, &sizes)?;
-    let (source, charter) = sync::source(folder, &sizes)?;
-    let contact = source.contact()?;
-    let address = contact.addresses()[0].to_string();
-    let (host, port) = address.rsplit_once('/').context("a TCP address")?;
-    let (ours, theirs) = (Link::to(port.parse()?)?, Link::to(git.port)?);
-    let contact = Contact::parse(&format!("{host}/{}/p2p/{}", ours.port, contact.peer()))?;
+    let (source, charter) = serve(folder, &sizes)?;
+    let ours = Link::to(source.port)?;
+    let theirs = Link::to(git.port)?;
+    let invitation = invitation(&charter, ours.port)?;
+
     let mut rows = Vec::new();
     for run in 1..=given.runs {
-        thread::sleep(sync::QUOTAS_FULL);
-        let county = County::start(&sync::second_home(folder, run)?, &charter)?;
-        let sync = sync::pull(&county, contact.clone(), sizes.count())?;
-        county.stop()?;
+        // `connect` syncs its store, and must not pay for what the last clone has written.
+        rustix::fs::sync();
+        let reader = Node::at(folder.join(format!("reader-{run}")));
+        let (connect_seconds, _) = timed(reader.command(&["connect", &invitation]))?;
+        let total = reader.call(&["status"])?["replica"]["records"].as_u64();
+        ensure!(
+            total == Some(given.entries() as u64),
+            "found {total:?} entries"
+        );
         rows.push(Row {
-            sync_seconds: sync.time.as_secs_f64(),
-            sync_mb: ours.take_megabytes(),
+            connect_seconds,
+            connect_mb: ours.take_megabytes(),
             clone_seconds: git.clone_from(theirs.port, &folder.join(format!("clone-{run}")))?,
             clone_mb: theirs.take_megabytes(),
         });
     }
-    source.stop()?;
+
     given.print(&rows, |row| {
         format!(
-            "sync {:.2} s, {:.1} MB | git clone {:.2} s, {:.1} MB",
-            row.sync_seconds, row.sync_mb, row.clone_seconds, row.clone_mb
+            "connect {:.2} s, {:.2} MB | git clone {:.2} s, {:.2} MB",
+            row.connect_seconds, row.connect_mb, row.clone_seconds, row.clone_mb
         )
     })
 }
@@ -79,7 +87,10 @@ impl Link {
         thread::spawn(move || -> io::Result<()> {
             loop {
                 let (client, _) = listener.accept()?;
-                let server = TcpStream::connect(("127.0.0.1", target))?;
+                // The node behind the link may not have started yet.
+                let Ok(server) = TcpStream::connect(("127.0.0.1", target)) else {
+                    continue;
+                };
                 forward(client.try_clone()?, server.try_clone()?, &counter)?;
                 forward(server, client, &counter)?;
             }
@@ -93,16 +104,19 @@ impl Link {
     }
 }
 
-/// Writes every byte of `from` to `to`, [`ONE_WAY`] after it has arrived.
+/// Writes every byte of `from` to `to`, [`ONE_WAY`] after the link has had time to send it.
 fn forward(mut from: TcpStream, mut to: TcpStream, counter: &Arc<AtomicU64>) -> io::Result<()> {
     to.set_nodelay(true)?;
     let (sender, receiver) = mpsc::channel();
     let counter = Arc::clone(counter);
     thread::spawn(move || {
-        let mut buffer = vec![0; 1 << 16];
+        let mut buffer = vec![0; BUFFER_BYTES];
+        let mut sent_at = Instant::now();
         while let Ok(length @ 1..) = from.read(&mut buffer) {
             counter.fetch_add(length as u64, Ordering::Relaxed);
-            let _ = sender.send((Instant::now() + ONE_WAY, buffer[..length].to_vec()));
+            let sending = Duration::from_secs_f64(8.0 * length as f64 / BITS_PER_SECOND);
+            sent_at = sent_at.max(Instant::now()) + sending;
+            let _ = sender.send((sent_at + ONE_WAY, buffer[..length].to_vec()));
         }
     });
     thread::spawn(move || {

@@ -101,7 +101,7 @@ fn run_once(given: &Software, folder: &Path) -> anyhow::Result<()> {
             );
         } else {
             println!(
-                "{version}: download {seconds:.2} s, {mb:.1} MB | git {git_seconds:.2} s, {git_mb:.1} MB"
+                "{version}: download {seconds:.2} s, {mb:.2} MB | git {git_seconds:.2} s, {git_mb:.2} MB"
             );
         }
     }

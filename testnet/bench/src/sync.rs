@@ -21,7 +21,7 @@ use crate::report::{Document, Row};
 use crate::{beside, entries, home, iroh_docs, quiet, table};
 
 /// Pause between two runs, so that the rate limit `DELTAS_PER_TEN_SECONDS` resets.
-pub(crate) const QUOTAS_FULL: Duration = Duration::from_secs(10);
+const QUOTAS_FULL: Duration = Duration::from_secs(10);
 
 /// Results of one run between two kreisnetz nodes.
 #[derive(Clone, Copy, Debug)]
@@ -160,7 +160,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
 }
 
 /// Starts a node that holds all catalogs. Returns it with the charter of its network.
-pub(crate) fn source(folder: &Path, sizes: &Sizes) -> anyhow::Result<(County, Chain)> {
+fn source(folder: &Path, sizes: &Sizes) -> anyhow::Result<(County, Chain)> {
     let first = home::make(folder, "uelzen")?;
     let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
     let own = [home::own(&first)?, home::own(&second_home(folder, 0)?)?];
@@ -173,12 +173,12 @@ pub(crate) fn source(folder: &Path, sizes: &Sizes) -> anyhow::Result<(County, Ch
 }
 
 /// Creates an empty home for the member that pulls from [`source`].
-pub(crate) fn second_home(folder: &Path, run: usize) -> anyhow::Result<Home> {
+fn second_home(folder: &Path, run: usize) -> anyhow::Result<Home> {
     home::make(&folder.join(format!("second-{run}")), "coesfeld")
 }
 
 /// Measures the time from dialling `contact` until `county` has verified and stored all catalogs.
-pub(crate) fn pull(county: &County, contact: Contact, catalogs: usize) -> anyhow::Result<Cost> {
+fn pull(county: &County, contact: Contact, catalogs: usize) -> anyhow::Result<Cost> {
     let mut events = county.events()?;
     let mark = Mark::now()?;
     county.dial(contact)?;
