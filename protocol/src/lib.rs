@@ -52,6 +52,7 @@ mod backoff;
 mod buckets;
 mod check;
 mod clocks;
+pub mod compression;
 mod config;
 mod engine;
 mod followed;

@@ -27,6 +27,9 @@ pub const RELAY_AT_ONCE_PEERS: usize = 3;
 pub const RELAY_DELAY_MS_MAX: u64 = 250;
 /// Maximum size of a frame, excluding its four-byte length prefix.
 pub const FRAME_BYTES_MAX: usize = 256 * 1024;
+/// Maximum ratio of a response's size after inflating to its size on the line. DEFLATE allows about
+/// 1,000, with which a peer on a slow line could keep a node busy, as sender or as receiver.
+pub const INFLATION_MAX: usize = 16;
 /// Maximum number of single entries in one request.
 pub const ENTRIES_PER_REQUEST: usize = 64;
 /// Maximum size of a request. It must leave room for one signed head.

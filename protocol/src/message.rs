@@ -147,6 +147,8 @@ messages! {
         17 => Batch(parts: Vec<BatchPart>), if parts.len() <= BATCH_CATALOGS_MAX;
         /// Signed versions of the charter.
         20 => Charters(versions: Vec<Vec<u8>>), if versions.len() <= CHARTERS_PER_FRAME;
+        /// Another frame, [compressed](crate::compression).
+        22 => Deflated(deflated: Vec<u8>);
     }
 }
 

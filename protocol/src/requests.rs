@@ -9,6 +9,7 @@ use kreisnetz_catalog::Head;
 use kreisnetz_identity::{PublisherId, Verified};
 
 use crate::RequestId;
+use crate::compression::Dictionary;
 use crate::limits::{IDLE_MS_MAX, LATE_MS, REQUEST_MS_MAX, SMALL_REQUESTS_PER_PEER};
 use crate::need::Need;
 use crate::pull::Pull;
@@ -102,6 +103,11 @@ impl Purpose {
         }
     }
 
+    /// Whether the request asks for compression. Other responses are small, or mostly hashes.
+    pub(crate) const fn asks_for_compression(&self) -> bool {
+        matches!(self, Self::Delta(_) | Self::Batch(_) | Self::Loser { .. })
+    }
+
     /// Returns the publisher that the request is about, if there is exactly one.
     pub(crate) fn publisher(&self) -> Option<PublisherId> {
         match self {
@@ -135,6 +141,7 @@ pub(crate) struct Pending<P> {
     pub(crate) purpose: Purpose,
     /// Deadline for the next frame.
     pub(crate) deadline: u64,
+    pub(crate) dictionary: Dictionary,
 }
 
 /// The requests that await a response. They can be looked up by ID, deadline or pool.
@@ -165,6 +172,7 @@ impl<P: Clone + Ord> Requests<P> {
             sent: sent.clone(),
             purpose,
             deadline: sent.first_frame_deadline(),
+            dictionary: Dictionary::default(),
         });
         sent
     }

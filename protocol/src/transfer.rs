@@ -35,6 +35,8 @@ pub enum TransferRequest {
 pub enum TransferResponse {
     /// This many bytes of data follow.
     Follows(u64),
+    /// This many bytes of [compressed](crate::compression) data follow.
+    Deflated(u64),
     Have(Have),
     /// The peer does not have the manifest or the complete file.
     Absent,
@@ -57,6 +59,7 @@ mod kind {
     pub(super) const GROUPS: u64 = 2;
     pub(super) const ABSENT: u64 = 3;
     pub(super) const BUSY: u64 = 4;
+    pub(super) const DEFLATED: u64 = 5;
 }
 
 const NOTHING: [u64; 0] = [];
@@ -110,6 +113,7 @@ impl TransferResponse {
     pub fn encode(&self) -> Vec<u8> {
         match self {
             Self::Follows(bytes) => kreisnetz_cbor::encode(&(kind::GROUPS, bytes)),
+            Self::Deflated(bytes) => kreisnetz_cbor::encode(&(kind::DEFLATED, bytes)),
             Self::Have(have) => kreisnetz_cbor::encode(&(kind::HAVE, (have.files, have.bytes))),
             Self::Absent => kreisnetz_cbor::encode(&(kind::ABSENT, NOTHING)),
             Self::Busy => kreisnetz_cbor::encode(&(kind::BUSY, NOTHING)),
@@ -119,12 +123,8 @@ impl TransferResponse {
     pub fn decode(bytes: &[u8]) -> Result<Self, MessageError> {
         let limit = TRANSFER_FRAME_BYTES_MAX;
         match peek(bytes, limit)? {
-            kind::GROUPS => match body(bytes, limit)? {
-                bytes if bytes <= MANIFEST_BYTES_MAX as u64 => Ok(Self::Follows(bytes)),
-                bytes => Err(MessageError::Malformed(format!(
-                    "response of {bytes} bytes exceeds the limit"
-                ))),
-            },
+            kind::GROUPS => announced_length(bytes).map(Self::Follows),
+            kind::DEFLATED => announced_length(bytes).map(Self::Deflated),
             kind::HAVE => {
                 body(bytes, limit).map(|(files, bytes)| Self::Have(Have { files, bytes }))
             }
@@ -132,6 +132,15 @@ impl TransferResponse {
             kind::BUSY => body::<[u64; 0]>(bytes, limit).map(|_| Self::Busy),
             unknown => Err(MessageError::UnknownType(unknown)),
         }
+    }
+}
+
+fn announced_length(header: &[u8]) -> Result<u64, MessageError> {
+    match body(header, TRANSFER_FRAME_BYTES_MAX)? {
+        bytes if bytes <= MANIFEST_BYTES_MAX as u64 => Ok(bytes),
+        bytes => Err(MessageError::Malformed(format!(
+            "response of {bytes} bytes exceeds the limit"
+        ))),
     }
 }
 
@@ -156,6 +165,7 @@ mod tests {
         }
         for response in [
             TransferResponse::Follows(2 << 20),
+            TransferResponse::Deflated(2 << 20),
             TransferResponse::Have(Have { files: 3, bytes: 9 }),
             TransferResponse::Absent,
             TransferResponse::Busy,

@@ -36,16 +36,17 @@ use tokio_util::sync::CancellationToken;
 use super::addresses::AddressSource;
 use super::behaviour::{Behaviour, Event};
 use super::clock::Clock;
+use super::compressors::Compressors;
 use super::dial_failure::DialOutcome;
 use super::dial_rules::DialRules;
 use super::dialler::Dialler;
-use super::exchange::{TASK_EVENTS_MAX, TaskEvent};
+use super::exchange::{FrameSink, TASK_EVENTS_MAX, TaskEvent};
 use super::handle::{COMMANDS_MAX, Command, EVENTS_MAX, NetworkEvent, NetworkHandle};
 use super::limits::{LARGE_RESPONSES_TO_GUESTS_MAX, SERVED_FILE_STREAMS_MAX};
 use super::memory::NetworkMemory;
 use super::slots::Slots;
 use super::storing::{FileSource, StoreJob, StoreSource};
-use super::streams::{OpenId, SyncStream};
+use super::streams::OpenId;
 use super::swarm::{DialRefused, NetworkSettings, StartError, build, dial_rules};
 use arrivals::Arrivals;
 use connections::Connections;
@@ -138,7 +139,8 @@ pub struct Driver {
     opening_direct: BTreeMap<OpenId, files::Waiting>,
     in_flight: BTreeMap<RequestId, AbortHandle>,
     /// Inbound streams awaiting the engine's response.
-    waiting: BTreeMap<StreamToken, (PeerId, SyncStream)>,
+    waiting: BTreeMap<StreamToken, (PeerId, FrameSink)>,
+    compressors: Compressors,
     member_responses: MemberResponses,
     guest_responses: Arc<Slots>,
     /// Limits how many file streams non-members may open from each IP block.
@@ -280,6 +282,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         opening_direct: BTreeMap::new(),
         in_flight: BTreeMap::new(),
         waiting: BTreeMap::new(),
+        compressors: Compressors::new(),
         member_responses: MemberResponses::default(),
         guest_responses: Slots::new(LARGE_RESPONSES_TO_GUESTS_MAX, LARGE_RESPONSES_TO_GUESTS_MAX),
         guest_file_streams: Slots::new(usize::MAX, SERVED_FILE_STREAMS_MAX),

@@ -6,11 +6,12 @@
 use std::time::Duration;
 
 use kreisnetz_protocol::limits::{FRAME_BYTES_MAX, IDLE_MS_MAX, REQUEST_BYTES_MAX, REQUEST_MS_MAX};
-use kreisnetz_protocol::{Failure, Offence, RequestId};
+use kreisnetz_protocol::{Failure, Offence, RequestId, Response};
 use libp2p::PeerId;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
+use super::compressors::{Encoded, Encoder};
 use super::frames::{self, FrameError};
 use super::streams::{Duplex, SyncStream};
 use super::translate;
@@ -117,13 +118,9 @@ pub async fn read_request(mut stream: SyncStream, peer: PeerId, events: mpsc::Se
 /// # Errors
 ///
 /// See [`FrameError`]. Errors can be ignored, since the peer will retry.
-pub async fn respond(
-    stream: impl Duplex + 'static,
-    response: Vec<Vec<u8>>,
-) -> Result<(), FrameError> {
-    let mut sink = FrameSink::new(stream);
+pub async fn respond(mut sink: FrameSink, response: Vec<Vec<u8>>) -> Result<(), FrameError> {
     for frame in response {
-        sink.send(&frame).await?;
+        sink.send(frame).await?;
     }
     sink.finish().await
 }
@@ -131,6 +128,8 @@ pub async fn respond(
 /// Writes the frames of a response, with backpressure from the peer.
 pub struct FrameSink {
     stream: Box<dyn Duplex>,
+    /// Present if the peer has asked for compression.
+    encoder: Option<Encoder>,
     deadline: Instant,
 }
 
@@ -142,9 +141,10 @@ impl std::fmt::Debug for FrameSink {
 
 impl FrameSink {
     /// Wraps a stream for sending a response. The timeout is 15 s per frame and 120 s in total.
-    pub fn new(stream: impl Duplex + 'static) -> Self {
+    pub fn new(stream: impl Duplex + 'static, encoder: Option<Encoder>) -> Self {
         Self {
             stream: Box::new(stream),
+            encoder,
             deadline: Instant::now() + Duration::from_millis(REQUEST_MS_MAX),
         }
     }
@@ -154,10 +154,16 @@ impl FrameSink {
     /// # Errors
     ///
     /// See [`FrameError`]. The sink is unusable after an error.
-    pub async fn send(&mut self, frame: &[u8]) -> Result<(), FrameError> {
+    pub async fn send(&mut self, mut frame: Vec<u8>) -> Result<(), FrameError> {
+        if let Some(encoder) = &mut self.encoder {
+            frame = match encoder.encode(frame).await? {
+                Encoded::Raw(frame) => frame,
+                Encoded::Deflated(deflated) => Response::Deflated(deflated).encode(),
+            };
+        }
         frames::write(
             &mut self.stream,
-            frame,
+            &frame,
             FRAME_BYTES_MAX,
             idle(self.deadline),
         )

@@ -17,6 +17,7 @@ pub mod client;
 pub mod clock;
 mod close_timeout;
 mod coalescing;
+pub mod compressors;
 mod connection_limits;
 pub mod dial_failure;
 mod dial_filter;

@@ -50,6 +50,10 @@ pub const LARGE_RESPONSES_TO_MEMBERS_MAX: usize = 64;
 /// limit.
 pub const SMALL_RESPONSE_BYTES_MAX: usize = 32 * 1024;
 
+/// Maximum number of bodies that are compressed at a time, for all peers together. A first sync
+/// keeps this many requests in flight.
+pub const COMPRESSORS_MAX: usize = kreisnetz_protocol::limits::DELTAS_PER_PEER;
+
 /// Maximum number of concurrent BUSY responses per connection. Further streams are reset.
 pub const BUSY_STREAMS_MAX: usize = 3;
 

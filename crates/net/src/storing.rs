@@ -9,6 +9,7 @@ use kreisnetz_protocol::{Offence, StoreOutcome, StoreRead};
 use libp2p::PeerId;
 use tokio::sync::oneshot;
 
+use super::compressors::Encoder;
 use super::exchange::FrameSink;
 use super::frames::FrameError;
 use super::streams::SyncStream;
@@ -82,6 +83,7 @@ pub trait FileSource: Send + Sync {
         peer: PeerId,
         is_member: bool,
         stream: SyncStream,
+        encoder: Encoder,
     ) -> BoxFuture<'static, Option<Offence>>;
 }
 
@@ -90,7 +92,13 @@ pub trait FileSource: Send + Sync {
 pub struct NoFiles;
 
 impl FileSource for NoFiles {
-    fn serve(&self, _: PeerId, _: bool, _: SyncStream) -> BoxFuture<'static, Option<Offence>> {
+    fn serve(
+        &self,
+        _: PeerId,
+        _: bool,
+        _: SyncStream,
+        _: Encoder,
+    ) -> BoxFuture<'static, Option<Offence>> {
         Box::pin(std::future::ready(None))
     }
 }

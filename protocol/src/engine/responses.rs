@@ -3,7 +3,8 @@
 
 use super::Engine;
 use crate::backoff::Pace;
-use crate::limits::{BUSY_MS_MAX, BUSY_MS_MIN};
+use crate::compression;
+use crate::limits::{BUSY_MS_MAX, BUSY_MS_MIN, FRAME_BYTES_MAX};
 use crate::need::Need;
 use crate::requests::{Pending, Purpose, Sent};
 use crate::{Failure, MessageError, Notice, Output, Reason, Request, RequestId, Response};
@@ -35,13 +36,25 @@ impl Flow {
     }
 }
 
+fn reason_for(error: MessageError) -> Reason {
+    match error {
+        MessageError::UnknownType(_) => Reason::UnknownVersion,
+        MessageError::Malformed(_) => Reason::Malformed,
+    }
+}
+
 impl<P: Clone + Ord> Engine<P> {
     pub(super) fn send(&mut self, peer: &P, request: &Request, purpose: Purpose) -> Sent<P> {
+        let mut bytes = request.encode();
+        if purpose.asks_for_compression() {
+            bytes = compression::ask(bytes);
+        }
+
         let sent = self.requests.start(peer.clone(), purpose, self.now.millis);
         self.out(Output::Request {
             peer: peer.clone(),
             request: sent.id,
-            bytes: request.encode(),
+            bytes,
         });
         sent
     }
@@ -64,8 +77,9 @@ impl<P: Clone + Ord> Engine<P> {
             return;
         };
 
-        let Pending { sent, purpose, .. } = &mut pending;
-        match self.handle_frame(sent, purpose, frame) {
+        let handled = self.handle_frame(&mut pending, frame);
+        let Pending { sent, purpose, .. } = &pending;
+        match handled {
             Ok(Flow::Continue(deadline)) => self.requests.insert(Pending {
                 deadline,
                 ..pending
@@ -84,21 +98,29 @@ impl<P: Clone + Ord> Engine<P> {
         }
     }
 
-    fn handle_frame(&mut self, sent: &Sent<P>, purpose: &mut Purpose, frame: &[u8]) -> Handled {
+    fn handle_frame(&mut self, pending: &mut Pending<P>, frame: &[u8]) -> Handled {
+        let sent = &pending.sent;
+        let purpose = &mut pending.purpose;
         // Congestion control counts every frame, valid or not.
         self.pulls.window.responded(sent.id, sent.late_at());
 
-        let response = Response::decode(frame).map_err(|error| match error {
-            MessageError::UnknownType(_) => Reason::UnknownVersion,
-            MessageError::Malformed(_) => Reason::Malformed,
-        })?;
+        let (response, inflated_bytes) = match Response::decode(frame).map_err(reason_for)? {
+            Response::Deflated(deflated) if purpose.asks_for_compression() => {
+                let inflated = pending.dictionary.inflate(&deflated, FRAME_BYTES_MAX);
+                let inflated = inflated.map_err(reason_for)?;
+                let response = Response::decode(&inflated).map_err(reason_for)?;
+                (response, inflated.len())
+            }
+            response => (response, frame.len()),
+        };
 
         let peer = &sent.peer;
         match purpose {
             Purpose::Greeting => self.greeting_response(sent, &response),
             Purpose::List(list) => self.list_response(peer, list, response),
+            // The minimum rate counts bytes on the line, or a trickle could keep a pull open.
             Purpose::Delta(state) => self.delta_response(sent, state, response, frame.len()),
-            Purpose::Batch(batch) => self.batch_response(sent, batch, response, frame.len()),
+            Purpose::Batch(batch) => self.batch_response(sent, batch, response, inflated_bytes),
             Purpose::Loser { head, pull } => self.loser_response(sent, head, pull, response),
             Purpose::Inquiry(need) => self.inquiry_response(peer, *need, response),
             Purpose::Clock => self.clock_response(sent, &response),

@@ -6,6 +6,7 @@ mod behaviour;
 mod boundary;
 mod charter;
 mod clocks;
+mod compression;
 mod delivery;
 mod documentation;
 mod forks;

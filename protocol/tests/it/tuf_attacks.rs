@@ -32,7 +32,7 @@ fn gossip_at(engine: &mut Engine<usize>, millis: u64, bytes: &[u8]) -> Verdict {
 }
 
 /// Starts a pull for `head` and returns its request ID.
-fn pulling(engine: &mut Engine<usize>, head: &Verified<Head>) -> RequestId {
+pub(crate) fn pulling(engine: &mut Engine<usize>, head: &Verified<Head>) -> RequestId {
     outputs_at(
         engine,
         0,
@@ -61,7 +61,7 @@ fn pulling(engine: &mut Engine<usize>, head: &Verified<Head>) -> RequestId {
         .unwrap()
 }
 
-fn blamed(outputs: &[Output<usize>]) -> Option<Offence> {
+pub(crate) fn blamed(outputs: &[Output<usize>]) -> Option<Offence> {
     outputs.iter().find_map(|output| {
         if let Output::Offence {
             peer: LOERRACH,

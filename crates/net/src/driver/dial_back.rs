@@ -68,9 +68,9 @@ impl Driver {
             }
         };
 
-        if let Some((_, stream)) = self.waiting.remove(&stream) {
+        if let Some((_, sink)) = self.waiting.remove(&stream) {
             self.tasks
-                .spawn(exchange::respond(stream, response).map(drop));
+                .spawn(exchange::respond(sink, response).map(drop));
         }
     }
 

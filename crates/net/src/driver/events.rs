@@ -1,6 +1,6 @@
 //! Handles swarm and stream events.
 
-use kreisnetz_protocol::{Failure, Input, RequestId, StreamToken};
+use kreisnetz_protocol::{Failure, Input, RequestId, StreamToken, compression};
 use libp2p::core::ConnectedPoint;
 use libp2p::gossipsub::{self, MessageId};
 use libp2p::swarm::{ConnectionId, DialError, SwarmEvent};
@@ -10,7 +10,7 @@ use tokio::time::Instant;
 use super::Driver;
 use crate::behaviour::Event;
 use crate::dial_failure::DialOutcome;
-use crate::exchange::{self, TaskEvent};
+use crate::exchange::{self, FrameSink, TaskEvent};
 use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::NEGOTIATION_MAX;
@@ -246,7 +246,9 @@ impl Driver {
     fn requested(&mut self, peer: PeerId, request: Vec<u8>, stream: SyncStream) {
         let token = StreamToken(self.number());
         self.swarm.behaviour_mut().limits.active(&peer);
-        self.waiting.insert(token, (peer, stream));
+        let encoder = compression::is_asked(&request).then(|| self.compressors.encoder());
+        let sink = FrameSink::new(stream, encoder);
+        self.waiting.insert(token, (peer, sink));
         self.feed(Input::Requested {
             peer,
             stream: token,

@@ -56,7 +56,8 @@ impl Driver {
             }
         }
 
-        let serving = self.files.serve(peer, is_member, stream);
+        let encoder = self.compressors.encoder();
+        let serving = self.files.serve(peer, is_member, stream, encoder);
         let events = self.task_sender.clone();
         self.tasks.spawn(async move {
             let _slot = slot;

@@ -22,7 +22,6 @@ use crate::handle::NetworkEvent;
 use crate::ip_block::IpBlock;
 use crate::limits::SMALL_RESPONSE_BYTES_MAX;
 use crate::storing::{Examined, StoreJob};
-use crate::streams::SyncStream;
 use crate::translate;
 
 impl Driver {
@@ -50,13 +49,11 @@ impl Driver {
             Output::Respond { stream, frames } => {
                 let bytes: usize = frames.iter().map(Vec::len).sum();
                 let is_large = bytes > SMALL_RESPONSE_BYTES_MAX;
-                self.respond(stream, is_large, |stream| exchange::respond(stream, frames));
+                self.respond(stream, is_large, |sink| exchange::respond(sink, frames));
             }
             Output::Serve { stream, reading } => {
                 let source = Arc::clone(&self.source);
-                self.respond(stream, true, |stream| {
-                    source.serve(reading, FrameSink::new(stream))
-                });
+                self.respond(stream, true, |sink| source.serve(reading, sink));
             }
             Output::DialBack { peer, stream } => self.dial_back(peer, stream),
             Output::StoreIdentity { identity } => self.store(StoreJob::Identity { identity }),
@@ -121,24 +118,24 @@ impl Driver {
     }
 
     /// Sends a response. Large responses are subject to a concurrency limit.
-    fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(SyncStream) -> F)
+    fn respond<F>(&mut self, token: StreamToken, is_large: bool, send: impl FnOnce(FrameSink) -> F)
     where
         F: Future<Output = Result<(), FrameError>> + Send + 'static,
     {
-        let Some((peer, stream)) = self.waiting.remove(&token) else {
+        let Some((peer, sink)) = self.waiting.remove(&token) else {
             return;
         };
         if !is_large {
-            self.tasks.spawn(send(stream).map(drop));
+            self.tasks.spawn(send(sink).map(drop));
             return;
         }
 
         let Some(evicted) = self.response_slot(peer) else {
-            let busy = exchange::respond(stream, ResponseFrames::busy(SLOT_BUSY_MS));
+            let busy = exchange::respond(sink, ResponseFrames::busy(SLOT_BUSY_MS));
             self.tasks.spawn(busy.map(drop));
             return;
         };
-        let sending = send(stream);
+        let sending = send(sink);
         self.tasks.spawn(async move {
             tokio::select! {
                 () = evicted => {}

@@ -39,6 +39,7 @@ struct MemoryStore {
     held: BTreeMap<PublisherId, (Verified<Head>, Vec<Leaf>)>,
     identities: BTreeMap<PublisherId, Arc<Identity>>,
     entries: BTreeMap<Digest, Vec<u8>>,
+    served_pulls: usize,
 }
 
 impl MemoryStore {
@@ -68,7 +69,8 @@ impl MemoryStore {
         );
     }
 
-    fn frames(&self, publisher: &PublisherId, since: Since) -> Vec<Vec<u8>> {
+    fn frames(&mut self, publisher: &PublisherId, since: Since) -> Vec<Vec<u8>> {
+        self.served_pulls += 1;
         let Some((head, leaves)) = self.held.get(publisher) else {
             return ResponseFrames::absent();
         };
@@ -106,7 +108,7 @@ impl StoreSource for SharedStore {
         };
         async move {
             for frame in frames {
-                sink.send(&frame).await?;
+                sink.send(frame).await?;
             }
             sink.finish().await
         }
@@ -309,6 +311,10 @@ impl County {
             _ => None,
         })
         .await;
+    }
+
+    pub(super) fn served_pulls(&self) -> usize {
+        self.memory_store.0.lock().unwrap().served_pulls
     }
 
     /// Returns the stored entries of `publisher`, excluding withdrawn ones.

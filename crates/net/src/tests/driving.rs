@@ -4,16 +4,19 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use kreisnetz_address::Contact;
+use kreisnetz_protocol::{Request, Response};
 use libp2p::swarm::SwarmEvent;
 use tokio::time::{Instant, timeout};
 
 use super::county::County;
-use super::swarms::{Node, PATIENCE, peer_of, run_for, topic, until};
+use super::swarms::{Node, PATIENCE, peer_of, run_for, settings, topic, until};
 use crate::behaviour::Event;
+use crate::client::Client;
 use crate::frames;
 use crate::handle::{Link, NetworkEvent};
 use crate::memory::NetworkMemory;
 use crate::streams::{StreamEvent, SyncStream};
+use crate::swarm::dial_rules;
 
 #[tokio::test]
 async fn replicates_published_catalog() {
@@ -29,6 +32,29 @@ async fn replicates_published_catalog() {
     coesfeld.replicated(uelzen.publisher(), 2).await;
     assert_eq!(coesfeld.holds(&uelzen.publisher()).len(), 2);
     assert_eq!(coesfeld.handle.status().await.unwrap().publishers, 1);
+}
+
+#[tokio::test]
+async fn compresses_only_for_a_peer_that_asks() {
+    let uelzen = County::start("Uelzen", Vec::new());
+    uelzen.publish(&["kuubu"], 30_000).await;
+    let publisher = uelzen.publisher();
+    let contact = uelzen.contact().await;
+    let mut coesfeld = County::start("Coesfeld", vec![contact.clone()]);
+    coesfeld.replicated(publisher, 1).await;
+    let traffic = coesfeld.handle.status().await.unwrap().traffic;
+    assert!(traffic.stream_in < 10_000, "{traffic:?}");
+
+    let rules = dial_rules(&settings("Rostock", &[]));
+    let mut client = Client::connect(&rules, contact.addresses()).await.unwrap();
+    let request = Request::Delta {
+        publisher,
+        since: None,
+    };
+    let (_head, mut stream) = client.ask(&request.encode()).await.unwrap();
+    let _leaves = client.next_frame(&mut stream).await.unwrap();
+    let entries = client.next_frame(&mut stream).await.unwrap();
+    assert_eq!(entries, Response::Entries(uelzen.holds(&publisher)));
 }
 
 #[tokio::test]
@@ -364,8 +390,8 @@ async fn small_change_arrives_by_gossip() {
     uelzen.publish(&["kuubu"], 300).await;
     let mut coesfeld = County::start("Coesfeld", vec![uelzen.contact().await]);
     coesfeld.replicated(uelzen.publisher(), 1).await;
+    let pulls_before = uelzen.served_pulls();
     uelzen.publish(&["mobil"], 2_400).await;
     coesfeld.replicated(uelzen.publisher(), 2).await;
-    let traffic = coesfeld.handle.status().await.unwrap().traffic;
-    assert!(traffic.stream_in < 2_400, "it was pulled: {traffic:?}");
+    assert_eq!(uelzen.served_pulls(), pulls_before);
 }

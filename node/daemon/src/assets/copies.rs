@@ -23,7 +23,6 @@ use kreisnetz_entries::manifest::{Manifest, group_count};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_identity::{Digest, PublisherId};
 use kreisnetz_net::handle::Link;
-use kreisnetz_net::streams::SyncStream;
 use tokio::time::{Instant, sleep, timeout};
 
 use self::schedule::{AssetKey, ChallengeResults, DueAudit, Members, Schedule, WatchedAsset};
@@ -458,7 +457,7 @@ fn random_group(manifest: &Manifest, random: u64) -> Option<(Blob, Range<u64>)> 
 }
 
 /// Returns whether the peer can prove that it has an asset's files, or `None` if the stream fails.
-pub(super) async fn challenge(stream: &mut SyncStream, sample: &Sample) -> Option<bool> {
+pub(super) async fn challenge(stream: &mut session::FileStream, sample: &Sample) -> Option<bool> {
     let have = session::have(stream, sample.set).await?;
     if Some(have.files) != sample.files {
         return Some(false);

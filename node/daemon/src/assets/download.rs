@@ -19,7 +19,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 
-use super::session::{self, PeerError};
+use super::session::{self, FileStream, PeerError};
 
 /// Number of groups in one request: 256 KiB, which take 32 seconds at the minimum rate.
 const REQUEST_GROUPS: u64 = 16;
@@ -74,7 +74,7 @@ impl Pipeline {
     /// Sends queued requests until [`IN_FLIGHT_GROUPS`] are unanswered.
     async fn fill(
         &mut self,
-        stream: &mut (impl AsyncWrite + Unpin),
+        stream: &mut FileStream<impl AsyncWrite + Unpin>,
         set: Digest,
         files: &[Missing],
     ) -> Result<(), PeerError> {
@@ -148,7 +148,7 @@ impl<'a> Download<'a> {
     /// outer one is local, such as a full disk.
     pub(super) async fn receive_from(
         &mut self,
-        stream: &mut (impl AsyncRead + AsyncWrite + Unpin),
+        stream: &mut FileStream<impl AsyncRead + AsyncWrite + Unpin>,
     ) -> Result<Result<(), PeerError>, Failure> {
         let groups_max = if self.is_stalled { 1 } else { REQUEST_GROUPS };
         let mut pipeline = Pipeline::new(&self.files, groups_max);
@@ -251,12 +251,14 @@ impl<'a> Download<'a> {
 
 #[cfg(test)]
 mod tests {
+    use std::cell::RefCell;
     use std::io;
     use std::pin::Pin;
     use std::task::{Context, Poll};
 
     use kreisnetz_blobs::Limits;
     use kreisnetz_net::frames::LENGTH_BYTES;
+    use kreisnetz_protocol::compression::Dictionary;
     use kreisnetz_protocol::{TransferRequest, TransferResponse};
     use tempfile::TempDir;
 
@@ -278,6 +280,11 @@ mod tests {
 
     fn follows(slice: Vec<u8>) -> Answer {
         Some((TransferResponse::Follows(slice.len() as u64), slice))
+    }
+
+    fn deflated(dictionary: &mut Dictionary, slice: &[u8]) -> Answer {
+        let body = dictionary.deflate(slice).unwrap();
+        Some((TransferResponse::Deflated(body.len() as u64), body))
     }
 
     fn absent() -> Answer {
@@ -380,14 +387,17 @@ mod tests {
         (result.unwrap(), done)
     }
 
-    fn holder<F: Fn(usize, Vec<u8>) -> Answer>(store: &BlobStore, answer: F) -> Holder<'_, F> {
-        Holder {
+    fn holder<F: Fn(usize, Vec<u8>) -> Answer>(
+        store: &BlobStore,
+        answer: F,
+    ) -> FileStream<Holder<'_, F>> {
+        FileStream::new(Holder {
             store,
             answer,
             requests: 0,
             written: Vec::new(),
             unread: VecDeque::new(),
-        }
+        })
     }
 
     #[tokio::test]
@@ -401,6 +411,27 @@ mod tests {
         assert_eq!(flipped.await, (Err(PeerError::Corrupt), 2 * REQUEST_BYTES));
         let too_short = download(|_, slice| follows(slice[1..].to_vec()));
         assert_eq!(too_short.await, (Err(PeerError::Corrupt), 0));
+    }
+
+    #[tokio::test]
+    async fn compressed_and_raw_responses_may_alternate() {
+        let dictionary = RefCell::new(Dictionary::default());
+        let mixed = download(|number, slice| match number % 2 {
+            0 => follows(slice),
+            _ => deflated(&mut dictionary.borrow_mut(), &slice),
+        });
+        assert_eq!(mixed.await, (Ok(()), 20 * REQUEST_BYTES + 101));
+    }
+
+    #[tokio::test]
+    async fn size_is_limited_before_and_after_inflating() {
+        let before = download(|_, slice| {
+            let header = TransferResponse::Deflated(slice.len() as u64 + 1);
+            Some((header, Vec::new()))
+        });
+        assert_eq!(before.await, (Err(PeerError::Corrupt), 0));
+        let after = download(|_, slice| deflated(&mut Dictionary::default(), &slice.repeat(2)));
+        assert_eq!(after.await, (Err(PeerError::Corrupt), 0));
     }
 
     #[tokio::test]

@@ -185,7 +185,8 @@ impl Assets {
     ) -> Vec<Probe> {
         let mut probes = Vec::new();
         let exchange = async {
-            let mut stream = self.net.open_files(node.peer()).await.ok()?.ok()?;
+            let stream = self.net.open_files(node.peer()).await.ok()?.ok()?;
+            let mut stream = session::FileStream::new(stream);
             for &index in indices {
                 let manifest = &uploads[index].manifest;
                 let set = uploads[index].asset.id();

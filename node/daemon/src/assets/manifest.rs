@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use futures::AsyncReadExt;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
-use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
+use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_protocol::{Offence, Reason, TransferRequest, TransferResponse};
+use kreisnetz_protocol::{Offence, Reason};
 use tokio::time::timeout;
 
 use super::holders::{Asked, Holder, first_answer};
@@ -109,21 +108,6 @@ impl Assets {
 
     async fn request_manifest(&self, contact: &Contact, asset: &AssetFiles) -> Option<Vec<u8>> {
         let mut stream = session::open(self, contact).await?;
-        let set = asset.id();
-        let response = session::round_trip(&mut stream, &TransferRequest::Manifest { set }).await?;
-        let TransferResponse::Follows(bytes) = response else {
-            return None;
-        };
-
-        let bytes = usize::try_from(bytes)
-            .ok()
-            .filter(|bytes| *bytes <= MANIFEST_BYTES_MAX)?;
-        let mut document = Vec::new();
-        stream
-            .take(bytes as u64)
-            .read_to_end(&mut document)
-            .await
-            .ok()?;
-        (document.len() == bytes).then_some(document)
+        session::manifest(&mut stream, asset.id()).await
     }
 }

@@ -13,11 +13,13 @@ use kreisnetz_blobs::{Blob, BlobStore, SliceError};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_identity::Digest;
+use kreisnetz_net::compressors::{Encoded, Encoder};
 use kreisnetz_net::frames::{self, FrameError};
 use kreisnetz_net::limits::{FILE_RESPONSES_MAX, FILE_RESPONSES_TO_GUESTS_MAX};
 use kreisnetz_net::storing::FileSource;
 use kreisnetz_net::streams::SyncStream;
 use kreisnetz_net::translate;
+use kreisnetz_protocol::compression;
 use kreisnetz_protocol::limits::{TRANSFER_FRAME_BYTES_MAX, TRANSFER_LISTS_PER_TEN_SECONDS};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use libp2p::PeerId;
@@ -76,11 +78,13 @@ impl FileSource for FileServer {
         peer: PeerId,
         is_member: bool,
         stream: SyncStream,
+        encoder: Encoder,
     ) -> BoxFuture<'static, Option<Offence>> {
         let server = self.clone();
         async move {
             let guest = if is_member { None } else { Some(peer) };
-            let Err(StreamError::Offence(offence)) = server.serve_stream(guest, stream).await
+            let Err(StreamError::Offence(offence)) =
+                server.serve_stream(guest, stream, encoder).await
             else {
                 return None;
             };
@@ -108,6 +112,20 @@ impl Response {
         Self {
             header,
             body: Vec::new(),
+        }
+    }
+
+    async fn compress(self, encoder: &mut Encoder) -> Result<Self, StreamError> {
+        match encoder.encode(self.body).await {
+            Ok(Encoded::Raw(body)) => Ok(Self {
+                header: self.header,
+                body,
+            }),
+            Ok(Encoded::Deflated(body)) => Ok(Self {
+                header: TransferResponse::Deflated(body.len() as u64),
+                body,
+            }),
+            Err(_) => Err(StreamError::Closed),
         }
     }
 }
@@ -153,15 +171,18 @@ impl FileServer {
         &self,
         guest: Option<PeerId>,
         stream: SyncStream,
+        mut encoder: Encoder,
     ) -> Result<(), StreamError> {
         let (mut reader, mut writer) = stream.split();
         let mut limiter = RequestLimiter::default();
-        let mut response = self.prepare_next(guest, &mut reader, &mut limiter).await?;
+        let mut response = self
+            .prepare_next(guest, &mut reader, &mut limiter, &mut encoder)
+            .await?;
         while let Some(ready) = response {
-            // Read the next response from disk while sending this one.
+            // Read and compress the next response while sending this one.
             let (sent, next) = tokio::join!(
                 self.send(&mut writer, ready),
-                self.prepare_next(guest, &mut reader, &mut limiter)
+                self.prepare_next(guest, &mut reader, &mut limiter, &mut encoder)
             );
             sent?;
             response = next?;
@@ -174,6 +195,7 @@ impl FileServer {
         guest: Option<PeerId>,
         reader: &mut (impl futures::AsyncRead + Unpin),
         limiter: &mut RequestLimiter,
+        encoder: &mut Encoder,
     ) -> Result<Option<PreparedResponse>, StreamError> {
         let Some(frame) = frames::read(reader, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?
         else {
@@ -192,9 +214,19 @@ impl FileServer {
         };
 
         let store = Arc::clone(&self.store);
-        let response = spawn_blocking(move || build_response(&store, guest.is_none(), &request))
-            .await
-            .map_err(|_| StreamError::Closed)?;
+        let mut response =
+            spawn_blocking(move || build_response(&store, guest.is_none(), &request))
+                .await
+                .map_err(|_| StreamError::Closed)?;
+        if self.sends_corrupt_data
+            && let Some(last) = response.body.last_mut()
+        {
+            *last ^= 1;
+        }
+
+        if compression::is_asked(&frame) {
+            response = response.compress(encoder).await?;
+        }
         Ok(Some(PreparedResponse {
             response,
             _slot: Some(slot),
@@ -230,16 +262,7 @@ impl FileServer {
         writer: &mut (impl AsyncWrite + Unpin),
         ready: PreparedResponse,
     ) -> Result<(), StreamError> {
-        let PreparedResponse {
-            mut response,
-            _slot,
-        } = ready;
-        if self.sends_corrupt_data
-            && let Some(last) = response.body.last_mut()
-        {
-            *last ^= 1;
-        }
-
+        let PreparedResponse { response, _slot } = ready;
         self.upload_limiter.wait(response.body.len()).await;
         frames::write(
             writer,

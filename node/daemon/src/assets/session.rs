@@ -6,9 +6,11 @@ use std::time::Duration;
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite};
 use kreisnetz_address::Contact;
 use kreisnetz_blobs::Blob;
+use kreisnetz_entries::manifest::MANIFEST_BYTES_MAX;
 use kreisnetz_identity::Digest;
 use kreisnetz_net::frames::{self, FrameError};
 use kreisnetz_net::streams::{OpenError, SyncStream};
+use kreisnetz_protocol::compression::{self, Dictionary};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
 use tokio::time::{Instant, sleep, timeout_at};
@@ -22,6 +24,21 @@ pub(super) const IDLE_TIMEOUT: Duration = Duration::from_millis(IDLE_MS_MAX);
 const REDIAL_INTERVAL: Duration = Duration::from_secs(2);
 /// Interval for polling the connection while dialling.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// A stream to a holder, and what is needed to inflate its next response.
+pub(super) struct FileStream<S = SyncStream> {
+    io: S,
+    dictionary: Dictionary,
+}
+
+impl<S> FileStream<S> {
+    pub(super) fn new(io: S) -> Self {
+        Self {
+            io,
+            dictionary: Dictionary::default(),
+        }
+    }
+}
 
 /// Why a stream can no longer be used.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -53,7 +70,7 @@ impl From<FrameError> for PeerError {
 }
 
 /// Opens a file transfer stream, dialling the peer first if necessary.
-pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<SyncStream> {
+pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<FileStream> {
     let net = &assets.net;
     let deadline = Instant::now() + assets.timing.dial_timeout;
     let mut dialled: Option<Instant> = None;
@@ -61,7 +78,7 @@ pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<SyncStrea
     loop {
         let opened = timeout_at(deadline, net.open_files(contact.peer())).await;
         match opened.ok()?.ok()? {
-            Ok(stream) => return Some(stream),
+            Ok(stream) => return Some(FileStream::new(stream)),
             Err(OpenError::NotConnected) if Instant::now() < deadline => {
                 if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
                     dialled = Some(Instant::now());
@@ -80,24 +97,24 @@ pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<SyncStrea
     }
 }
 
-/// Sends one request and returns the response header.
-pub(super) async fn round_trip(
-    stream: &mut SyncStream,
-    request: &TransferRequest,
-) -> Option<TransferResponse> {
-    write(stream, request).await.ok()?;
-    read_header(stream, idle_deadline()).await.ok()
+/// Requests the manifest of `set`, and returns it without verifying it.
+pub(super) async fn manifest(stream: &mut FileStream, set: Digest) -> Option<Vec<u8>> {
+    let request = TransferRequest::Manifest { set };
+    write(stream, &request).await.ok()?;
+    let body = read_body(stream, MANIFEST_BYTES_MAX, IDLE_TIMEOUT).await;
+    body.ok()?
 }
 
-pub(super) async fn have(stream: &mut SyncStream, set: Digest) -> Option<Have> {
-    match round_trip(stream, &TransferRequest::Have { set }).await? {
+pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Have> {
+    write(stream, &TransferRequest::Have { set }).await.ok()?;
+    match read_header(&mut stream.io, idle_deadline()).await.ok()? {
         TransferResponse::Have(have) => Some(have),
         _ => None,
     }
 }
 
 pub(super) async fn request_slice(
-    stream: &mut (impl AsyncWrite + Unpin),
+    stream: &mut FileStream<impl AsyncWrite + Unpin>,
     set: Digest,
     blob: &Blob,
     groups: &Range<u64>,
@@ -114,40 +131,69 @@ pub(super) async fn request_slice(
 /// Reads the response to [`request_slice`] without verifying it. Returns `None` if the peer does
 /// not have the file.
 pub(super) async fn read_slice(
-    stream: &mut (impl AsyncRead + Unpin),
+    stream: &mut FileStream<impl AsyncRead + Unpin>,
     blob: &Blob,
     groups: &Range<u64>,
     idle_timeout: Duration,
 ) -> Result<Option<Vec<u8>>, PeerError> {
-    let bytes = blob.slice_bytes(groups);
-    let idle_deadline = || Instant::now() + idle_timeout;
-    match read_header(stream, idle_deadline()).await? {
-        TransferResponse::Follows(announced) if announced == bytes => {}
-        TransferResponse::Absent => return Ok(None),
-        TransferResponse::Busy => return Err(PeerError::Unavailable),
-        _ => return Err(PeerError::Corrupt),
+    let bytes = blob.slice_bytes(groups) as usize;
+    match read_body(stream, bytes, idle_timeout).await? {
+        Some(slice) if slice.len() != bytes => Err(PeerError::Corrupt),
+        slice => Ok(slice),
     }
+}
 
+/// Reads a response of at most `limit` bytes, both on the line and after inflating. Returns `None`
+/// if the peer does not have it.
+async fn read_body(
+    stream: &mut FileStream<impl AsyncRead + Unpin>,
+    limit: usize,
+    idle_timeout: Duration,
+) -> Result<Option<Vec<u8>>, PeerError> {
+    let FileStream { io, dictionary } = stream;
+    match read_header(io, Instant::now() + idle_timeout).await? {
+        TransferResponse::Follows(bytes) if bytes <= limit as u64 => {
+            read_bytes(io, bytes, idle_timeout).await.map(Some)
+        }
+        TransferResponse::Deflated(bytes) if bytes <= limit as u64 => {
+            let deflated = read_bytes(io, bytes, idle_timeout).await?;
+            let body = dictionary.inflate(&deflated, limit);
+            body.map(Some).map_err(|_| PeerError::Corrupt)
+        }
+        TransferResponse::Absent => Ok(None),
+        TransferResponse::Busy => Err(PeerError::Unavailable),
+        _ => Err(PeerError::Corrupt),
+    }
+}
+
+/// Reads exactly `bytes` bytes, which must arrive at the minimum rate.
+async fn read_bytes(
+    stream: &mut (impl AsyncRead + Unpin),
+    bytes: u64,
+    idle_timeout: Duration,
+) -> Result<Vec<u8>, PeerError> {
+    let idle_deadline = || Instant::now() + idle_timeout;
     let deadline = idle_deadline() + Duration::from_secs(bytes / TRANSFER_RATE_MIN);
-    let mut slice = vec![0; bytes as usize];
+    let mut body = vec![0; bytes as usize];
     let mut filled = 0;
-    while filled < slice.len() {
-        let read = stream.read(&mut slice[filled..]);
+    while filled < body.len() {
+        let read = stream.read(&mut body[filled..]);
         match timeout_at(deadline.min(idle_deadline()), read).await {
             Ok(Ok(read @ 1..)) => filled += read,
             Ok(_) => return Err(PeerError::Unavailable),
             Err(_) => return Err(PeerError::Stalled),
         }
     }
-    Ok(Some(slice))
+    Ok(body)
 }
 
 async fn write(
-    stream: &mut (impl AsyncWrite + Unpin),
+    stream: &mut FileStream<impl AsyncWrite + Unpin>,
     request: &TransferRequest,
 ) -> Result<(), PeerError> {
-    let frame = request.encode();
-    Ok(frames::write(stream, &frame, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?)
+    let frame = compression::ask(request.encode());
+    let io = &mut stream.io;
+    Ok(frames::write(io, &frame, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?)
 }
 
 async fn read_header(

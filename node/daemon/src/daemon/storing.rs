@@ -356,7 +356,7 @@ impl StoreSource for CatalogServer {
             let (sender, mut frames) = mpsc::channel(FRAMES_AHEAD);
             let request = spawn_blocking(move || source.read(request, &sender));
             while let Some(frame) = frames.recv().await {
-                sink.send(&frame).await?;
+                sink.send(frame).await?;
             }
             if let Err(error) = request.await {
                 tracing::error!(%error, "reading for a peer failed");

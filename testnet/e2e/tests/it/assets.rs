@@ -265,6 +265,34 @@ fn download_completes_despite_bad_peers_and_a_crash() {
 }
 
 #[test]
+fn similar_files_travel_compressed() {
+    let mut town = town(2, "none");
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    let [publisher, adopter] = &town.nodes[..] else {
+        unreachable!()
+    };
+
+    // Each of these files alone would shrink only to half.
+    write_asset(publisher, 4, 10_000);
+    let shared = hex::encode(random_bytes(0, 5_000));
+    for number in 0..50 {
+        let file = format!("drafts/kuubu/daten/{number}.txt");
+        fs::write(publisher.home.join(file), format!("{number} {shared}")).unwrap();
+    }
+    publisher.publish();
+    wait_known(&[adopter]);
+
+    let folder = tempfile::tempdir().unwrap();
+    let to = folder.path().join("kuubu");
+    adopt(adopter, &["--to", &to.to_string_lossy()]).ok();
+    assert_saved(publisher, &to);
+    let status = adopter.run(&["status", "--json"]).json();
+    let received = u64_field(&status["data"]["traffic"], "stream_received_bytes");
+    assert!(received < 125_000, "{received} bytes for 510 kB");
+}
+
+#[test]
 fn download_fails_if_the_holder_has_only_the_manifest() {
     let mut town = town(2, "none");
     town.nodes[1].timing.fetch_timeout = Duration::ZERO;
