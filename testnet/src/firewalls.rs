@@ -163,10 +163,11 @@ fn measure(
         }
     };
 
-    let counts = scenario.network.publish(&scenario.network.all(), |draft| {
-        !draft.has_foreign_references()
-    })?;
-    scenario.network.wait_for_entries(&counts)?;
+    let all = scenario.network.all();
+    let counts = scenario
+        .network
+        .publish(terminal, &all, |draft| !draft.has_foreign_references())?;
+    scenario.network.wait_for_entries(terminal, &all, &counts)?;
     let last = arrival_times::print(terminal, scenario)?;
     report(Measurement::time(
         "all catalogs replicated",

@@ -13,7 +13,9 @@ use crate::content::{self, Draft};
 use crate::failure::Failure;
 use crate::node::{CallError, Node};
 use crate::process::ProcessId;
+use crate::progress::Progress;
 use crate::state::{Folder, Member, Testnet};
+use crate::terminal::Terminal;
 use crate::wait::{STALL_MAX, retry};
 use crate::{binary, conditions, parallel, ports};
 
@@ -82,17 +84,25 @@ impl Network {
         indices: &[usize],
         variables: &[(&str, &str)],
     ) -> Result<(), Failure> {
-        for index in indices {
-            let member = &self.testnet.nodes[*index];
-            wait_for_port(member)?;
-            let mut command = self.node(member).command(["run"]);
-            command.envs(variables.iter().copied());
-            log_start(&member.log(), variables).map_err(Failure::at_file(member.log()))?;
-            let started = ProcessId::spawn(command, &member.log());
-            self.testnet.nodes[*index].process = Some(started?);
-            self.folder.save(&self.testnet)?;
-        }
+        let spawned = indices
+            .iter()
+            .try_for_each(|index| self.spawn(*index, variables));
+        // Also after an error, so that `down` finds the processes that did start.
+        self.folder.save(&self.testnet)?;
+        spawned?;
         self.for_each(indices, wait_until_ready).map(|_| ())
+    }
+
+    fn spawn(&mut self, index: usize, variables: &[(&str, &str)]) -> Result<(), Failure> {
+        let member = &self.testnet.nodes[index];
+        wait_for_port(member)?;
+        let mut command = self.node(member).command(["run"]);
+        command.envs(variables.iter().copied());
+
+        log_start(&member.log(), variables).map_err(Failure::at_file(member.log()))?;
+        let process = ProcessId::spawn(command, &member.log())?;
+        self.testnet.nodes[index].process = Some(process);
+        Ok(())
     }
 
     /// Applies `change` to the testnet and restarts the running nodes.
@@ -141,14 +151,16 @@ impl Network {
     }
 
     /// Publishes all example content. Drafts that refer to other counties come last.
-    pub(crate) fn publish_content(&self) -> Result<(), Failure> {
+    pub(crate) fn publish_content(&self, terminal: Terminal) -> Result<(), Failure> {
         if let Some(first) = self.testnet.nodes.first() {
             self.node(first)
                 .json_retrying(&["publish", "--starter", "--yes"], STALL_MAX)?;
         }
 
-        let mut counts = self.publish(&self.all(), |draft| !draft.has_foreign_references())?;
-        self.wait_for_entries(&counts)?;
+        let mut counts = self.publish(terminal, &self.all(), |draft| {
+            !draft.has_foreign_references()
+        })?;
+        self.wait_for_entries(terminal, &self.all(), &counts)?;
 
         let mut referring = Vec::new();
         for (index, member) in self.testnet.nodes.iter().enumerate() {
@@ -157,11 +169,11 @@ impl Network {
                 referring.push(index);
             }
         }
-        let updated = self.publish(&referring, Draft::has_foreign_references)?;
+        let updated = self.publish(terminal, &referring, Draft::has_foreign_references)?;
         for (index, count) in referring.into_iter().zip(updated) {
             counts[index] = count;
         }
-        self.wait_for_entries(&counts)
+        self.wait_for_entries(terminal, &self.all(), &counts)
     }
 
     /// Waits until every node has the entries of all others. Returns the number of entries.
@@ -177,7 +189,7 @@ impl Network {
             statuses
                 .iter()
                 .try_for_each(|status| check_entry_count(status, total))
-                .map_err(|reason| Failure::StepsFailed(format!("{reason}; convergence")))?;
+                .map_err(|reason| Failure::StepsFailed(format!("a node {reason}; convergence")))?;
             Ok(total)
         };
         retry(STALL_MAX, |_| true, compare)
@@ -187,11 +199,13 @@ impl Network {
     /// catalog's entry count.
     pub(crate) fn publish(
         &self,
+        terminal: Terminal,
         indices: &[usize],
         filter: impl Fn(&Draft) -> bool + Sync,
     ) -> Result<Vec<u64>, Failure> {
         // With hundreds of nodes, publishing competes for CPU with the other nodes' pulls.
         let timeout = STALL_MAX + self.testnet.nodes.len() as u32 * TIMEOUT_PER_NODE;
+        let progress = Progress::start(terminal, "Publishing", indices.len() as u64);
         let publish = |member: &Member| {
             for draft in content::load_drafts(&member.slug)?
                 .iter()
@@ -199,7 +213,13 @@ impl Network {
             {
                 draft.copy_to(&member.home.join(crate::node::DRAFTS))?;
             }
-            let response = self.node(member).publish(timeout)?;
+
+            // A node that waits for a first holder greets all its peers every second.
+            let node = self.node(member);
+            let drafts = node.drafts(None);
+            let arguments = ["publish", &drafts, "--wait", "0", "--yes", "--no-input"];
+            let response = node.json_retrying(&arguments, timeout)?;
+            progress.advance(&member.slug);
             response["count"].as_u64().ok_or(Failure::MissingField {
                 command: "publish",
                 field: "count",
@@ -208,24 +228,42 @@ impl Network {
 
         // Use one worker per node. With fewer, the measured convergence time would be dominated by
         // our own queue.
-        parallel::with_workers(indices.len(), indices, |index| {
+        let counts = parallel::with_workers(indices.len(), indices, |index| {
             let member = &self.testnet.nodes[*index];
             publish(member).map_err(|failure| failure.at_node(&member.slug))
-        })
+        })?;
+        progress.finish();
+        Ok(counts)
     }
 
-    /// Waits until each node's entry count equals the sum of `counts`.
-    pub(crate) fn wait_for_entries(&self, counts: &[u64]) -> Result<(), Failure> {
+    /// Waits until the entry count of each node at `indices` equals the sum of `counts`.
+    pub(crate) fn wait_for_entries(
+        &self,
+        terminal: Terminal,
+        indices: &[usize],
+        counts: &[u64],
+    ) -> Result<(), Failure> {
         let total: u64 = counts.iter().sum();
         // Every node pulls from every other, so the time grows with the number of nodes.
         let timeout = STALL_MAX + self.testnet.nodes.len() as u32 * TIMEOUT_PER_NODE;
-        self.for_each(&self.all(), |_, node| {
-            let result = node.poll_until(&["status"], timeout, |status| {
+        let progress = Progress::start(terminal, "Syncing", indices.len() as u64);
+        let wait = |member: &Member, node: &Node| {
+            node.poll_until(&["status"], timeout, |status| {
                 check_entry_count(status, total)
-            });
-            result.map_err(Failure::from)
-        })
-        .map(|_| ())
+                    .inspect_err(|state| progress.show(&format!("{} {state}", member.slug)))
+            })?;
+            progress.advance(&member.slug);
+            Ok(())
+        };
+
+        // For each `status`, a node counts all its entries. The nodes finish at about the same
+        // time, so only one is polled until then.
+        if let Some((first, others)) = indices.split_first() {
+            self.for_each(&[*first], wait)?;
+            self.for_each(others, wait)?;
+        }
+        progress.finish();
+        Ok(())
     }
 
     /// Stops all nodes and removes the directory. Returns the number of nodes stopped.
@@ -337,7 +375,7 @@ fn check_entry_count(status: &Value, total: u64) -> Result<(), String> {
     if replica == total {
         return Ok(());
     }
-    Err(format!("expected {total} records, found {replica}"))
+    Err(format!("holds {replica} of {total} records"))
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ pub struct Terminal {
     colour: bool,
     tables: bool,
     bars: bool,
+    progress: bool,
     german: bool,
 }
 
@@ -48,6 +49,7 @@ impl Terminal {
             colour: stdout && !plain && !set("NO_COLOR"),
             tables: stdout && !plain,
             bars: io::stderr().is_terminal() && !plain,
+            progress: true,
             german: false,
         }
     }
@@ -68,6 +70,18 @@ impl Terminal {
     /// Returns `english` or `german`, depending on the terminal's language.
     pub(crate) fn text<T>(self, english: T, german: T) -> T {
         if self.german { german } else { english }
+    }
+
+    /// Hides all progress, for a caller that reports its own.
+    pub(crate) fn without_progress(self) -> Self {
+        Self {
+            progress: false,
+            ..self
+        }
+    }
+
+    pub(crate) fn shows_progress(self) -> bool {
+        self.progress
     }
 
     /// Returns whether progress bars may be drawn on stderr.

@@ -1,7 +1,6 @@
 //! Starts a network: reserves ports, creates the homes and a shared charter, and spawns the nodes.
 
 use std::fs;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use kreisnetz_identity::PublisherId;
@@ -62,19 +61,12 @@ fn ensure_not_running(folder: &Folder) -> Result<(), Failure> {
 
 fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> Result<(), Failure> {
     // Two steps per node: creating its home and starting it.
-    let progress = Mutex::new(Progress::start(
-        terminal,
-        terminal.text("Starting", "Starten"),
-        2 * counties.len() as u64,
-    ));
-    let advance = |county: &str| {
-        progress
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .advance(county)
-    };
+    let steps = 2 * counties.len() as u64;
+    let progress = Progress::start(terminal, terminal.text("Starting", "Starten"), steps);
 
-    found_network(network, counties, Vec::new(), &advance)?;
+    found_network(network, counties, Vec::new(), &|slug| {
+        progress.advance(slug)
+    })?;
 
     for member in network.testnet.nodes.iter_mut().take(PAGES_MAX) {
         member.page_port = Some(ReservedPort::any().map_err(Failure::NoFreePort)?.number());
@@ -91,13 +83,10 @@ fn bring_up(network: &mut Network, terminal: Terminal, counties: &[County]) -> R
         // Staggered, so that a few hundred nodes do not all start at once on two cores.
         network.start(group)?;
         for index in group {
-            advance(&counties[*index].slug);
+            progress.advance(&counties[*index].slug);
         }
     }
-    progress
-        .into_inner()
-        .unwrap_or_else(PoisonError::into_inner)
-        .finish();
+    progress.finish();
     Ok(())
 }
 

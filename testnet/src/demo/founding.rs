@@ -72,7 +72,8 @@ fn admit_others(story: &mut Story) -> Result<String, StepError> {
         trustees::vouch(story, AUTHOR, county)?;
         trustees::wait_until_admitted(story, county)?;
     }
-    story.network.publish_content()?;
+    let terminal = story.terminal.without_progress();
+    story.network.publish_content(terminal)?;
 
     let [first, second] = OTHER_TRUSTEES;
     trustees::change_charter(story, &["--trustee", first, "--trustee", second], &[AUTHOR])?;

@@ -59,7 +59,7 @@ impl Propagation {
         let count = network.testnet.nodes.len();
         let before = Traffic::sample(network)?;
 
-        let mut progress = Progress::start(terminal, "Changes", rounds as u64);
+        let progress = Progress::start(terminal, "Changes", rounds as u64);
         let mut changes = Vec::new();
         for round in 0..rounds {
             // Vary the publisher so that results do not depend on one node's position in the
@@ -72,7 +72,7 @@ impl Propagation {
         progress.finish();
         let traffic = Traffic::sample(network)?.since(&before);
 
-        let mut progress = Progress::start(terminal, "Querying", rounds as u64);
+        let progress = Progress::start(terminal, "Querying", rounds as u64);
         let mut head = Vec::new();
         let mut entry = Vec::new();
         let mut everywhere = Vec::new();
@@ -224,7 +224,7 @@ pub(crate) fn sleep_with_progress(
     phase: &'static str,
     duration: Duration,
 ) -> Result<(), Failure> {
-    let mut progress = Progress::start(terminal, phase, duration.as_secs());
+    let progress = Progress::start(terminal, phase, duration.as_secs());
     for _ in 0..duration.as_secs() {
         sleep(Duration::from_secs(1))?;
         progress.advance("");

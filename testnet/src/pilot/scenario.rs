@@ -76,8 +76,8 @@ impl Scenario {
         }
 
         scenario.log("waiting for the first catalogs");
-        let counts = scenario.network.publish(&all, |_| false)?;
-        scenario.network.wait_for_entries(&counts)?;
+        let counts = scenario.network.publish(terminal, &all, |_| false)?;
+        scenario.network.wait_for_entries(terminal, &all, &counts)?;
         Ok(scenario)
     }
 
