@@ -23,7 +23,7 @@ use clap::Args;
 use crate::failure::Failure;
 use crate::interrupt;
 use crate::measure::propagation;
-use crate::measurement::Measurement;
+use crate::measurement::{IDLE_REQUESTS_PER_MINUTE_MAX, Measurement};
 use crate::terminal::{Terminal, Tone};
 use crate::wait::STALL_MAX;
 use scenario::Scenario;
@@ -36,10 +36,8 @@ const HEAD_LATENCY_MAX: Duration = Duration::from_secs(5);
 const HEAD_SAMPLES: usize = 5;
 /// Time to wait for traffic to die down before measuring.
 const SETTLE_TIME: Duration = Duration::from_secs(30);
-/// How long to count requests while a session is idle. Equal to the long-poll timeout.
-const IDLE_TIME: Duration = Duration::from_secs(25);
-/// Maximum number of requests per minute in an idle session. Keep-alives account for about 10.
-const REQUESTS_PER_MINUTE_MAX: u64 = 60;
+/// How long to count the requests of an idle node. It covers two greetings and two long polls.
+const IDLE_TIME: Duration = Duration::from_secs(60);
 
 /// Arguments of the `firewalls` command.
 #[derive(Args, Clone, Copy, Debug)]
@@ -197,17 +195,17 @@ fn measure(
     let per_minute = idle_requests_per_minute(terminal, scenario)?;
     report(Measurement::non_zero(
         "requests through the proxy",
-        scenario.proxy.requests()?.count(),
+        scenario.proxy.requests()?,
     ));
     report(Measurement::at_most(
         "idle requests per minute",
         per_minute,
-        REQUESTS_PER_MINUTE_MAX,
+        IDLE_REQUESTS_PER_MINUTE_MAX,
     ));
     Ok(failed)
 }
 
-/// Counts the requests of a session through the proxy while no node receives files.
+/// Counts the requests of the node behind the proxy while no node receives files.
 ///
 /// Stewards go on copying files for minutes after a publication, with pauses in between. A period in
 /// which they did is not idle, however many requests it had.
@@ -222,7 +220,7 @@ fn idle_requests_per_minute(terminal: Terminal, scenario: &Scenario) -> Result<u
         let after = scenario.proxy.requests()?;
 
         if files::stored_bytes(&scenario.network)? == stored_before {
-            return Ok(after.per_session_since(&before) * 60 / IDLE_TIME.as_secs());
+            return Ok((after - before) * 60 / IDLE_TIME.as_secs());
         }
         if Instant::now() >= deadline {
             return Err(Failure::StepsFailed(

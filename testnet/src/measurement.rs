@@ -3,6 +3,9 @@
 use std::fmt;
 use std::time::Duration;
 
+/// Limit for the requests that an idle node sends through its proxy, on all connections together.
+pub(crate) const IDLE_REQUESTS_PER_MINUTE_MAX: u64 = 60;
+
 /// A measured value and its limit.
 #[derive(Clone, Debug)]
 pub struct Measurement {

@@ -1,6 +1,5 @@
 //! A Squid proxy that intercepts all TLS connections of a firewalled county.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::{MetadataExt, chown};
 use std::os::unix::process::CommandExt;
@@ -93,39 +92,18 @@ impl Proxy {
         Ok(())
     }
 
-    /// Parses the access log.
-    pub(super) fn requests(&self) -> Result<Requests, Failure> {
+    /// Returns the number of requests so far. Only one node uses the proxy.
+    pub(super) fn requests(&self) -> Result<u64, Failure> {
         let log = self.folder.join("access.log");
         let text = fs::read_to_string(&log).map_err(Failure::at_file(log))?;
-        Ok(Requests::parse(&text))
+        Ok(count_requests(&text))
     }
 }
 
-/// The session id of each request that passed through the proxy.
-#[derive(Clone, Debug, Default, Eq, PartialEq)]
-pub(super) struct Requests(Vec<String>);
-
-impl Requests {
-    /// Extracts session ids from log lines such as `1798004984.893 2 46.7.0.1 TCP_MISS/200 427 POST
-    /// https://…/kreisnetz/1/SESSION/up - …`.
-    fn parse(log: &str) -> Self {
-        let session = |line: &str| {
-            let (_, path) = line.split_once(" POST https://")?;
-            path.split('/').nth(3).map(str::to_owned)
-        };
-        Self(log.lines().filter_map(session).collect())
-    }
-
-    pub(super) fn count(&self) -> u64 {
-        self.0.len() as u64
-    }
-
-    /// Returns the average number of requests per active session since `before`, rounded up.
-    pub(super) fn per_session_since(&self, before: &Self) -> u64 {
-        let new = self.0.get(before.0.len()..).unwrap_or_default();
-        let sessions: BTreeSet<&String> = new.iter().collect();
-        (new.len() as u64).div_ceil(sessions.len().max(1) as u64)
-    }
+/// Counts log lines such as `1798004984.893 2 46.7.0.1 TCP_MISS/200 427 POST
+/// https://…/kreisnetz/1/SESSION/up - …`.
+fn count_requests(log: &str) -> u64 {
+    log.matches(" POST https://").count() as u64
 }
 
 /// Firewall rules that answer 1% of outbound HTTPS packets with a TCP reset.
@@ -193,24 +171,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn computes_average_requests_per_session() {
+    fn counts_the_requests_of_all_sessions() {
         let line = |session: &str| {
             format!(
                 "1.2 2 46.7.0.1 TCP_MISS/200 42 POST https://kreisnetz.landkreis-x.de/kreisnetz/1/{session}/up - HIER_DIRECT/46.1.0.1 -\n"
             )
         };
         let connect = "1.1 2 46.7.0.1 NONE_NONE/200 0 CONNECT kreisnetz.landkreis-x.de:443 - HIER_DIRECT/46.1.0.1 -\n";
-        let before = format!("{connect}{}", line("a"));
-        let after = format!(
-            "{before}{connect}{}{}{}{}",
-            line("a"),
-            line("b"),
-            line("b"),
-            line("a")
-        );
-        assert_eq!(
-            Requests::parse(&after).per_session_since(&Requests::parse(&before)),
-            2
-        );
+        let log = format!("{connect}{}{}{}", line("a"), line("b"), line("a"));
+        assert_eq!(count_requests(&log), 3);
     }
 }
