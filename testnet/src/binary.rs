@@ -41,6 +41,11 @@ pub(crate) fn find_or_build() -> Result<PathBuf, BuildError> {
     find_or_build_with(&[])
 }
 
+/// Whether the environment names the binary.
+pub(crate) fn is_given() -> bool {
+    std::env::var_os(BINARY_VARIABLE).is_some()
+}
+
 /// Returns the path of the binary. If it must be built, it gets these Cargo `features`.
 pub fn find_or_build_with(features: &[&str]) -> Result<PathBuf, BuildError> {
     match std::env::var_os(BINARY_VARIABLE) {

@@ -39,7 +39,7 @@ pub(crate) enum Command {
     Exec(Exec),
     /// Send a signal to a node's process (default: SIGKILL).
     Kill(Kill),
-    /// Restart a node, stopping it gracefully first if it is running.
+    /// Rebuild the program and restart a node, stopping it gracefully first if it is running.
     Restart(Restart),
     /// Start a node for one more county. The county becomes a member once three counties vouch for
     /// it.

@@ -8,7 +8,6 @@ use rustix::process::Signal;
 
 use crate::failure::Failure;
 use crate::network::Network;
-use crate::parallel::WORKERS;
 use crate::state::Folder;
 use crate::terminal::Terminal;
 use crate::{cli, counties, join, logs, status, up};
@@ -87,17 +86,14 @@ pub(crate) fn kill(terminal: Terminal, node: &str, signal: i32) -> Result<(), Fa
     Ok(())
 }
 
-/// Restarts one node, or all nodes if `node` is `None`.
+/// Rebuilds the program and restarts one node, or all nodes if `node` is `None`.
 pub(crate) fn restart(terminal: Terminal, node: Option<&str>) -> Result<(), Failure> {
     let mut network = Network::load()?;
     let indices = match node {
         Some(node) => vec![network.find(node)?],
         None => network.all(),
     };
-    network.stop(&indices)?;
-    for group in indices.chunks(WORKERS) {
-        network.start(group)?;
-    }
+    network.rebuild_and_restart(&indices)?;
     status::print_table(terminal, &network)
 }
 

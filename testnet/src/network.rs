@@ -105,6 +105,16 @@ impl Network {
         Ok(())
     }
 
+    /// Restarts the nodes at `indices` with a fresh build. They keep running if the build fails.
+    pub(crate) fn rebuild_and_restart(&mut self, indices: &[usize]) -> Result<(), Failure> {
+        self.testnet.renew_binary()?;
+        self.stop(indices)?;
+        for group in indices.chunks(parallel::WORKERS) {
+            self.start(group)?;
+        }
+        Ok(())
+    }
+
     /// Applies `change` to the testnet and restarts the running nodes.
     fn restart_with(&mut self, change: impl FnOnce(&mut Testnet)) -> Result<(), Failure> {
         let running = self.running();

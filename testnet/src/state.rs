@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use crate::binary::{self, BuildError};
 use crate::counties;
 use crate::process::ProcessId;
 
@@ -31,6 +32,9 @@ pub struct Testnet {
     pub(crate) seed: u64,
     /// The kreisnetz binary that the nodes run.
     pub(crate) binary: PathBuf,
+    /// Whether the user has named `binary`. The launcher then never replaces it with its own build.
+    #[serde(default)]
+    is_binary_given: bool,
     pub nodes: Vec<Member>,
     /// Time taken to start all nodes.
     #[serde(default)]
@@ -93,11 +97,21 @@ impl Testnet {
             schema: SCHEMA.to_owned(),
             seed,
             binary,
+            is_binary_given: binary::is_given(),
             nodes: Vec::new(),
             up_ms: None,
             converged_ms: None,
             days_ahead: 0,
         }
+    }
+
+    /// Builds the binary from the current sources, unless the user names one or has done so.
+    pub(crate) fn renew_binary(&mut self) -> Result<(), BuildError> {
+        if binary::is_given() || !self.is_binary_given {
+            self.binary = binary::find_or_build()?;
+            self.is_binary_given = binary::is_given();
+        }
+        Ok(())
     }
 
     /// Finds a node by slug, AGS or name.

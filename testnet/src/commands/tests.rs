@@ -84,3 +84,19 @@ fn county_joins_and_catches_up_after_partition() {
     let first_start = log.find("heidekreis ").unwrap();
     assert!(log[first_start..].contains("\nuelzen "), "{log}");
 }
+
+#[test]
+fn restart_runs_a_fresh_build() {
+    let temporary = tempfile::tempdir().unwrap();
+    let folder = Folder::at(temporary.path());
+    let (network, _) = up::start(Terminal::detect(), folder, &counties::first(1), 8).unwrap();
+    let network = &mut Running(network).0;
+    let before = network.testnet.running();
+
+    network.testnet.binary = temporary.path().join("outdated");
+    network.rebuild_and_restart(&[0]).unwrap();
+
+    let after = network.folder.load().unwrap().running();
+    assert_eq!(after.len(), 1);
+    assert_ne!(after, before);
+}
