@@ -59,8 +59,8 @@ pub(crate) enum Command {
     Attack(Attack),
     /// Run seven counties behind realistic data centre firewalls and proxies. Requires root.
     Firewalls(firewalls::Arguments),
-    /// Run 20 counties over delayed links with restarts and outages, and check that every change
-    /// arrives within a minute.
+    /// Run counties over delayed links with restarts and outages. Check that changes and a recall
+    /// arrive in time, and what an idle node costs.
     Pilot(pilot::Arguments),
     /// Measure a running network: convergence time, propagation latency, and each node's memory and
     /// traffic.
@@ -226,6 +226,7 @@ mod tests {
             "firewalls --cut-answers --web-firewall",
             "firewalls --all",
             "pilot",
+            "pilot --reachable 3 --hidden 0 --proxied 150 --minutes 0",
             "pilot --minutes 3 --seed 7 --idle 30",
             "down",
         ] {
@@ -255,7 +256,8 @@ mod tests {
             "attack",
             "attack idle-guests --seconds 0",
             "firewalls --all --cut-answers",
-            "pilot --minutes 0",
+            "pilot --reachable 1",
+            "pilot --proxied 0",
         ] {
             let error = parse(line).expect_err(line);
             assert_ne!(error.kind(), ErrorKind::DisplayHelp, "{line}");

@@ -22,6 +22,8 @@ pub enum Failure {
     UnknownNode { name: String, known: Vec<String> },
     #[error("{0:?} does not name exactly one county")]
     UnknownCounty(String),
+    #[error("there are only {0} counties")]
+    TooManyNodes(usize),
     #[error("{0} is already in this testnet")]
     AlreadyAdded(String),
     #[error("no node is reachable that could invite the county")]
@@ -119,6 +121,7 @@ impl Failure {
         match self {
             Self::UnknownSignal(_)
             | Self::UnknownAttack(_)
+            | Self::TooManyNodes(_)
             | Self::Build(BuildError::Missing(_)) => 2,
             Self::UnknownNode { .. } | Self::UnknownCounty(_) => 4,
             Self::State(StateError::AlreadyUp(_) | StateError::NotUp | StateError::NotOurs(_))

@@ -21,11 +21,11 @@ use std::time::{Duration, Instant};
 use clap::Args;
 
 use crate::failure::Failure;
-use crate::interrupt;
 use crate::measure::propagation;
 use crate::measurement::{IDLE_REQUESTS_PER_MINUTE_MAX, Measurement};
 use crate::terminal::{Terminal, Tone};
 use crate::wait::STALL_MAX;
+use crate::{assets, interrupt};
 use scenario::Scenario;
 
 /// Time limit for all catalogs to reach all counties, measured from the last node's start.
@@ -214,12 +214,12 @@ fn idle_requests_per_minute(terminal: Terminal, scenario: &Scenario) -> Result<u
 
     let deadline = Instant::now() + STALL_MAX;
     loop {
-        let stored_before = files::stored_bytes(&scenario.network)?;
+        let stored_before = assets::stored_bytes(&scenario.network)?;
         let before = scenario.proxy.requests()?;
         propagation::sleep_with_progress(terminal, "Idle", IDLE_TIME)?;
         let after = scenario.proxy.requests()?;
 
-        if files::stored_bytes(&scenario.network)? == stored_before {
+        if assets::stored_bytes(&scenario.network)? == stored_before {
             return Ok((after - before) * 60 / IDLE_TIME.as_secs());
         }
         if Instant::now() >= deadline {

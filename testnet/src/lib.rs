@@ -6,6 +6,7 @@
 //! The simulator (`testnet/sim`) and the attacks (`testnet/attacks`) are separate packages, to which
 //! the launcher hands `sim` and `attack` over. Only what they use is public.
 
+mod assets;
 pub mod binary;
 pub mod cli;
 mod commands;

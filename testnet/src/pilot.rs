@@ -1,9 +1,13 @@
 //! The `pilot` command: runs a network like that of a pilot, disturbs it, and checks that every
-//! change reaches every node in time.
+//! change reaches every node in time. It then measures the idle network, before and after the loss
+//! of all reachable nodes but one.
 //!
 //! Everything runs on loopback and needs no root. The launcher itself is the network between the
 //! nodes: see [`links`].
 
+mod blackout;
+mod checks;
+mod idle;
 mod ledger;
 mod links;
 mod proxy;
@@ -12,39 +16,38 @@ mod scenario;
 mod schedule;
 mod setup;
 
-use std::ops::Range;
 use std::time::{Duration, Instant};
 
 use clap::Args;
 
-use self::links::Line;
-use self::roles::{HIDDEN, NODES, PROXIED, REACHABLE};
+use self::checks::Checks;
+use self::roles::Roles;
 use self::scenario::Scenario;
 use self::schedule::Schedule;
 use crate::failure::Failure;
-use crate::measure::propagation::{sleep, sleep_with_progress};
+use crate::measure::propagation::sleep;
 use crate::measure::samples::Samples;
 use crate::measurement::Measurement;
 use crate::terminal::{Terminal, Tone};
 
 /// Time limit for a change to reach a node that has a path to its author.
 const LATENCY_MAX: Duration = Duration::from_secs(60);
-/// Time for the nodes to reconnect and become quiet before idle traffic is measured.
-const SETTLE_TIME: Duration = Duration::from_secs(30);
 /// Maximum number of late arrivals that are listed.
 const LISTED_MAX: usize = 10;
 
 /// Arguments of the `pilot` command.
 #[derive(Args, Debug)]
 pub(crate) struct Arguments {
-    /// How long to make changes and cause faults.
-    #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=1440))]
+    #[command(flatten)]
+    roles: Roles,
+    /// How long to make changes and cause random faults, or 0 to skip that.
+    #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(0..=1440))]
     minutes: u64,
     /// Seed for the sequence of changes and faults.
     #[arg(long, default_value_t = 42)]
     seed: u64,
-    /// How long to measure idle traffic at the end.
-    #[arg(long, default_value_t = 60, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=3600))]
+    /// How long to measure the idle network, each of the two times.
+    #[arg(long, default_value_t = 300, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..=3600))]
     idle: u64,
 }
 
@@ -52,22 +55,46 @@ pub(crate) struct Arguments {
 ///
 /// # Errors
 ///
-/// Fails if a testnet is already up, if a node fails, or if a change arrives late or not at all
+/// Fails if a testnet is already up, if a node fails, or if a measurement misses its limit
 /// (exit code 50).
 pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failure> {
+    let roles = arguments.roles;
     let title = format!(
-        "{NODES} counties for {} minutes: {} reachable, {} hidden, {} behind a proxy; seed {}",
+        "{} counties: {} reachable, {} hidden, {} behind a proxy; {} minutes of faults, seed {}",
+        roles.count(),
+        roles.reachable().len(),
+        roles.hidden().len(),
+        roles.proxied().len(),
         arguments.minutes,
-        REACHABLE.len(),
-        HIDDEN.len(),
-        PROXIED.len(),
         arguments.seed
     );
     terminal.line(&terminal.paint(Tone::Strong, &title));
-    let mut scenario = Scenario::start(terminal)?;
+    let mut scenario = Scenario::start(terminal, roles)?;
+    scenario.publish_files()?;
 
+    let mut checks = Checks::new(terminal);
+    if arguments.minutes > 0 {
+        disturb(&mut scenario, arguments)?;
+        report_latencies(terminal, &scenario, &mut checks);
+    }
+
+    let idle_time = Duration::from_secs(arguments.idle);
+    idle::measure(&scenario, idle_time, &mut checks)?;
+
+    terminal.line(&terminal.paint(Tone::Strong, "With one reachable node left"));
+    blackout::run(&mut scenario, &mut checks)?;
+    idle::print_reachable_nodes(&scenario);
+    idle::measure(&scenario, idle_time, &mut checks)?;
+
+    checks.finish()?;
+    scenario.finish();
+    Ok(())
+}
+
+/// Makes changes and causes faults, then waits for the last changes to arrive.
+fn disturb(scenario: &mut Scenario, arguments: &Arguments) -> Result<(), Failure> {
     // An episode is always completed, so that no fault outlasts the run.
-    let mut schedule = Schedule::new(arguments.seed);
+    let mut schedule = Schedule::new(arguments.roles, arguments.seed);
     let end = Instant::now() + Duration::from_secs(60 * arguments.minutes);
     while Instant::now() < end {
         for step in schedule.next_episode() {
@@ -75,19 +102,11 @@ pub(crate) fn run(terminal: Terminal, arguments: &Arguments) -> Result<(), Failu
             scenario.perform(step.action)?;
         }
     }
-    scenario.wait_for_arrivals()?;
-
-    let failed = report_latencies(terminal, &scenario);
-    report_idle_traffic(terminal, &scenario, arguments.idle)?;
-    if !failed.is_empty() {
-        return Err(Failure::StepsFailed(failed.join(", ")));
-    }
-    scenario.finish();
-    Ok(())
+    scenario.wait_for_arrivals()
 }
 
-/// Prints how long the changes took. Returns the labels of the measurements that failed.
-fn report_latencies(terminal: Terminal, scenario: &Scenario) -> Vec<&'static str> {
+/// Prints how long the changes took.
+fn report_latencies(terminal: Terminal, scenario: &Scenario, checks: &mut Checks) {
     let arrivals = scenario.ledger.arrivals();
     let samples: Samples = arrivals.iter().map(|arrival| arrival.latency_ms).collect();
     terminal.line(&format!(
@@ -112,54 +131,14 @@ fn report_latencies(terminal: Terminal, scenario: &Scenario) -> Vec<&'static str
         ));
     }
 
-    let expected = scenario.ledger.change_count() * (NODES - 1);
+    let expected = scenario.ledger.change_count() * (scenario.roles.count() - 1);
     let slowest = Duration::from_millis(samples.max());
-    let mut failed = Vec::new();
-    for measurement in [
-        Measurement::succeeded("arrivals", arrivals.len(), expected),
-        Measurement::time("slowest arrival", Some(slowest), LATENCY_MAX),
-    ] {
-        let mark = if measurement.passes() {
-            terminal.paint(Tone::Good, "✓")
-        } else {
-            failed.push(measurement.label());
-            terminal.paint(Tone::Bad, "✗")
-        };
-        terminal.line(&format!("{mark} {measurement}"));
-    }
-    failed
-}
-
-/// Measures and prints the average traffic of a node while nothing changes.
-fn report_idle_traffic(
-    terminal: Terminal,
-    scenario: &Scenario,
-    idle_seconds: u64,
-) -> Result<(), Failure> {
-    let total = |nodes: Range<usize>, counter: fn(&Line) -> u64| -> u64 {
-        nodes.map(|node| counter(scenario.links.line(node))).sum()
-    };
-
-    sleep_with_progress(terminal, "Settling", SETTLE_TIME)?;
-    let bytes_before = total(HIDDEN, Line::bytes);
-    let requests_before = total(PROXIED, Line::requests);
-    let started = Instant::now();
-    sleep_with_progress(terminal, "Idle", Duration::from_secs(idle_seconds))?;
-    let minutes = started.elapsed().as_secs_f64() / 60.0;
-    let bytes = total(HIDDEN, Line::bytes) - bytes_before;
-    let requests = total(PROXIED, Line::requests) - requests_before;
-
-    // A node that has exited would lower the averages.
-    scenario.check_running()?;
-    terminal.line(&format!(
-        "An idle hidden node: {:.0} bytes per minute, sent and received, without TCP/IP headers",
-        bytes as f64 / HIDDEN.len() as f64 / minutes
+    checks.report(Measurement::succeeded("arrivals", arrivals.len(), expected));
+    checks.report(Measurement::time(
+        "slowest arrival",
+        Some(slowest),
+        LATENCY_MAX,
     ));
-    terminal.line(&format!(
-        "An idle node behind a proxy: {:.1} requests per minute",
-        requests as f64 / PROXIED.len() as f64 / minutes
-    ));
-    Ok(())
 }
 
 fn seconds(milliseconds: u64) -> f64 {

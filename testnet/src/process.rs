@@ -20,6 +20,9 @@ use crate::wait::STALL_MAX;
 /// Polling interval while waiting for a process to exit.
 const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
+/// The unit of times in `/proc`, which Linux fixes as `USER_HZ`.
+const TICK_MS: u64 = 10;
+
 /// Identifies a process even if its pid is reused.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub struct ProcessId {
@@ -80,6 +83,11 @@ impl ProcessId {
 
     pub(crate) fn is_running(self) -> bool {
         stat(self.pid).is_some_and(|stat| stat.start_time == self.start_time && !stat.is_zombie)
+    }
+
+    /// Returns the processor time that all threads have used so far, in user and kernel mode.
+    pub(crate) fn processor_time(self) -> Option<Duration> {
+        stat(self.pid).map(|stat| stat.processor_time)
     }
 
     /// Sends `signal`. Returns `false` if the process has already exited.
@@ -165,6 +173,7 @@ impl ProcessId {
 
 struct Stat {
     is_zombie: bool,
+    processor_time: Duration,
     start_time: u64,
 }
 
@@ -177,9 +186,12 @@ fn parse_stat(line: &str) -> Option<Stat> {
     let (_, rest) = line.rsplit_once(')')?;
     let mut fields = rest.split_ascii_whitespace();
     let state = fields.next()?;
-    let start_time = fields.nth(18)?.parse().ok()?;
+    let user_ticks: u64 = fields.nth(10)?.parse().ok()?;
+    let kernel_ticks: u64 = fields.next()?.parse().ok()?;
+    let start_time = fields.nth(6)?.parse().ok()?;
     Some(Stat {
         is_zombie: matches!(state, "Z" | "X"),
+        processor_time: Duration::from_millis((user_ticks + kernel_ticks) * TICK_MS),
         start_time,
     })
 }
@@ -247,6 +259,7 @@ mod tests {
         let numbers: Vec<String> = (4..=25).map(|field| field.to_string()).collect();
         let stat = parse_stat(&format!("7 (a) b (c) S {}", numbers.join(" "))).unwrap();
         assert_eq!((stat.start_time, stat.is_zombie), (22, false));
+        assert_eq!(stat.processor_time, Duration::from_millis(140 + 150));
     }
 
     #[test]

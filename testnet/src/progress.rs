@@ -66,6 +66,12 @@ impl Progress {
         self.show(label);
     }
 
+    /// Sets the number of completed steps.
+    pub(crate) fn set(&self, done: u64) {
+        self.bar.set_position(done);
+        self.show("");
+    }
+
     /// Shows how far the current step has got.
     pub(crate) fn show(&self, label: &str) {
         self.bar.set_message(label.to_owned());

@@ -1,26 +1,18 @@
 //! Transfers large assets between firewalled counties. Neither can dial the other, so the files
 //! pass through stewards.
 
-use std::fs::{self, File};
-use std::io::{self, Read};
-use std::os::unix::fs::MetadataExt;
-use std::path::Path;
 use std::thread;
 use std::time::{Duration, Instant};
 
 use super::scenario::Scenario;
 use super::sites::Access;
-use crate::content;
+use crate::assets::publish;
 use crate::failure::Failure;
 use crate::measurement::Measurement;
 use crate::network::Network;
 use crate::node::CallError;
 use crate::terminal::Terminal;
 
-/// The asset's draft. Its files are generated in the `MATERIAL` directory.
-const DRAFT: &str = "carry/uelzen";
-const SLUG: &str = "heidehelfer-schulung";
-const MATERIAL: &str = "material";
 const BYTES: u64 = 50_000_000;
 const LARGE_BYTES: u64 = 200_000_000;
 /// Maximum time between publishing an asset and completing its adoption.
@@ -57,37 +49,6 @@ pub(super) fn transfer(
         Measurement::time("50 MB out through the proxy", outbound, ADOPT_TIMEOUT),
         Measurement::time(label, inbound, ADOPT_TIMEOUT),
     ])
-}
-
-/// Returns the disk space of all files that the nodes have received in full or in part, in bytes.
-pub(super) fn stored_bytes(network: &Network) -> Result<u64, Failure> {
-    const BLOCK_BYTES: u64 = 512;
-
-    let mut blocks = 0;
-    for member in &network.testnet.nodes {
-        for part in ["files", "partial"] {
-            let folder = member.home.join("blobs").join(part);
-            let files = fs::read_dir(&folder).map_err(Failure::at_file(&folder))?;
-            // A file vanishes from `partial` when it is complete.
-            let present = files.filter_map(|file| file.ok()?.metadata().ok());
-            blocks += present.map(|metadata| metadata.blocks()).sum::<u64>();
-        }
-    }
-    Ok(blocks * BLOCK_BYTES)
-}
-
-/// Publishes an asset with one file of random bytes and returns its reference.
-fn publish(network: &Network, county: usize, bytes: u64) -> Result<String, Failure> {
-    let member = &network.testnet.nodes[county];
-    let drafts = member.home.join(crate::node::DRAFTS);
-    for draft in content::load_drafts(DRAFT)? {
-        draft.copy_to(&drafts)?;
-    }
-    let material = drafts.join(SLUG).join(MATERIAL);
-    write_random(&material, bytes).map_err(Failure::at_file(&material))?;
-    let published = network.node(member).publish(ADOPT_TIMEOUT);
-    published.map_err(|error| Failure::from(error).at_node(&member.slug))?;
-    Ok(format!("{}/{SLUG}", member.slug))
 }
 
 /// Adopts an asset and its files. Returns the duration, or `None` if adoption failed.
@@ -133,10 +94,4 @@ fn wait_for_a_third(
             }
         });
     result.map_err(|error| Failure::from(error).at_node(&member.slug))
-}
-
-fn write_random(folder: &Path, bytes: u64) -> io::Result<()> {
-    fs::create_dir_all(folder)?;
-    let mut random = File::open("/dev/urandom")?.take(bytes);
-    io::copy(&mut random, &mut File::create(folder.join("film.bin"))?).map(drop)
 }

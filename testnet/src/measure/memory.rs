@@ -33,15 +33,18 @@ impl Memory {
 
 /// Parses `RssAnon` + `RssShmem` from the contents of `/proc/<pid>/status`.
 pub fn resident_kib(status: &str) -> Option<u64> {
-    let field = |name: &str| -> Option<u64> {
-        let line = status.lines().find_map(|line| line.strip_prefix(name))?;
-        line.trim_start_matches(':')
-            .split_whitespace()
-            .next()?
-            .parse()
-            .ok()
-    };
-    Some(field("RssAnon")? + field("RssShmem")?)
+    Some(field_kib(status, "RssAnon")? + field_kib(status, "RssShmem")?)
+}
+
+/// Parses the highest resident size so far. It includes mapped files, such as the program.
+pub(crate) fn peak_kib(status: &str) -> Option<u64> {
+    field_kib(status, "VmHWM")
+}
+
+fn field_kib(status: &str, name: &str) -> Option<u64> {
+    let line = status.lines().find_map(|line| line.strip_prefix(name))?;
+    let number = line.trim_start_matches(':').split_whitespace().next()?;
+    number.parse().ok()
 }
 
 #[cfg(test)]

@@ -5,13 +5,18 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use super::roles::NODES;
-
 /// A head that a node holds.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) struct StoredHead {
     pub(super) seq: u64,
     pub(super) stored_ms: u64,
+}
+
+/// Returns when the node that holds `heads` stored the change `seq`.
+pub(super) fn arrival_ms(heads: &[StoredHead], seq: u64) -> Option<u64> {
+    // A node may skip to a later head, which also contains the change.
+    let containing = heads.iter().filter(|head| head.seq >= seq);
+    containing.map(|head| head.stored_ms).min()
 }
 
 /// A change that has reached a node other than its author.
@@ -28,7 +33,7 @@ struct Change {
     author: usize,
     seq: u64,
     /// When each node stored this or a later head. The author's time is when the change was made.
-    stored_ms: [Option<u64>; NODES],
+    stored_ms: Vec<Option<u64>>,
 }
 
 /// A period in which a node had no path to the others.
@@ -40,19 +45,28 @@ struct Interruption {
 }
 
 /// The changes and interruptions of a run.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Ledger {
+    nodes: usize,
     changes: Vec<Change>,
     /// In chronological order. They do not overlap.
     interruptions: Vec<Interruption>,
 }
 
 impl Ledger {
+    pub(super) fn new(nodes: usize) -> Self {
+        Self {
+            nodes,
+            changes: Vec::new(),
+            interruptions: Vec::new(),
+        }
+    }
+
     pub(super) fn add_change(&mut self, author: usize, seq: u64) {
         self.changes.push(Change {
             author,
             seq,
-            stored_ms: [None; NODES],
+            stored_ms: vec![None; self.nodes],
         });
     }
 
@@ -76,10 +90,7 @@ impl Ledger {
     pub(super) fn observe(&mut self, node: usize, author: usize, heads: &[StoredHead]) {
         for change in &mut self.changes {
             if change.author == author && change.stored_ms[node].is_none() {
-                // A node may skip to a later head, which also contains the change.
-                let containing = heads.iter().filter(|head| head.seq >= change.seq);
-                let first_ms = containing.map(|head| head.stored_ms).min();
-                change.stored_ms[node] = first_ms;
+                change.stored_ms[node] = arrival_ms(heads, change.seq);
             }
         }
     }
@@ -109,7 +120,7 @@ impl Ledger {
     pub(super) fn arrivals(&self) -> Vec<Arrival> {
         let mut arrivals = Vec::new();
         for change in &self.changes {
-            for node in (0..NODES).filter(|node| *node != change.author) {
+            for node in (0..self.nodes).filter(|node| *node != change.author) {
                 if let Some(latency_ms) = self.latency_ms(change, node) {
                     arrivals.push(Arrival {
                         author: change.author,
@@ -159,7 +170,7 @@ mod tests {
     /// Returns the latency of a change that was made at 100 and stored at 200, if `node` was
     /// interrupted in the given period.
     fn latency(node: usize, from_ms: u64, until_ms: u64) -> u64 {
-        let mut ledger = Ledger::default();
+        let mut ledger = Ledger::new(10);
         ledger.add_change(AUTHOR, 2);
         ledger.interrupt(node, from_ms);
         ledger.resume(until_ms);
@@ -189,7 +200,7 @@ mod tests {
 
     #[test]
     fn later_head_delivers_earlier_changes() {
-        let mut ledger = Ledger::default();
+        let mut ledger = Ledger::new(10);
         for seq in 2..=4 {
             ledger.add_change(AUTHOR, seq);
         }

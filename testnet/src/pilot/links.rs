@@ -8,13 +8,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use rustix::process::{Resource, getrlimit, setrlimit};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
-use tokio::runtime::{Builder, Runtime};
+use tokio::runtime::Runtime;
 use tokio::sync::{Notify, mpsc, watch};
 use tokio::time::{Instant, sleep, sleep_until};
-
-use super::roles::NODES;
 
 /// Delay in each direction.
 const DELAY: Duration = Duration::from_millis(50);
@@ -57,12 +56,14 @@ struct Chunk {
 }
 
 impl Links {
-    pub(super) fn new() -> io::Result<Self> {
-        let runtime = Builder::new_multi_thread()
-            .worker_threads(1)
-            .enable_all()
-            .build()?;
-        let lines = (0..NODES).map(|node| Arc::new(Line::new(node))).collect();
+    pub(super) fn new(nodes: usize) -> io::Result<Self> {
+        // Each node needs a dozen sockets here, and the usual soft limit is 1,024.
+        let mut open_files = getrlimit(Resource::Nofile);
+        open_files.current = open_files.maximum;
+        setrlimit(Resource::Nofile, open_files)?;
+
+        let runtime = Runtime::new()?;
+        let lines = (0..nodes).map(|node| Arc::new(Line::new(node))).collect();
         Ok(Self { runtime, lines })
     }
 
@@ -106,7 +107,7 @@ impl Links {
 impl Line {
     fn new(node: usize) -> Self {
         Self {
-            source: Ipv4Addr::new(127, 100 + node as u8, 0, 1),
+            source: Ipv4Addr::new(127, 100 + (node % 150) as u8, (node / 150) as u8, 1),
             is_up: watch::Sender::new(true),
             dropped: Notify::new(),
             bytes: AtomicU64::new(0),
@@ -144,8 +145,12 @@ impl Line {
             .iter()
             .any(|prefix| bytes.starts_with(prefix.as_bytes()));
         if is_request {
-            self.requests.fetch_add(1, Ordering::Relaxed);
+            self.count_request();
         }
+    }
+
+    fn count_request(&self) {
+        self.requests.fetch_add(1, Ordering::Relaxed);
     }
 
     async fn wait_until_up(&self) {
@@ -172,7 +177,9 @@ impl Link {
 
         let socket = TcpSocket::new_v4()?;
         socket.bind(SocketAddr::from((self.from.source, 0)))?;
-        let server = socket.connect(self.target).await?;
+        let connected = socket.connect(self.target).await;
+        // A proxy also sees the request to a node that is down.
+        let server = connected.inspect_err(|_| self.from.count_request())?;
         server.set_nodelay(true)?;
 
         let (from_client, to_client) = tokio::io::split(client);

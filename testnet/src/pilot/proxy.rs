@@ -16,7 +16,7 @@ use tokio::net::TcpStream;
 use tokio_util::compat::{FuturesAsyncReadCompatExt, TokioAsyncReadCompatExt};
 
 use super::links::Link;
-use super::roles::REACHABLE;
+use super::roles::Roles;
 
 /// Maximum size of a `CONNECT` request.
 const REQUEST_BYTES_MAX: usize = 4096;
@@ -37,18 +37,18 @@ pub(super) struct Proxy {
 
 /// Returns the host name of a reachable node. Only the proxy knows where it leads.
 pub(super) fn host_name(node: usize) -> String {
-    format!("kreisnetz-{node}.landkreis-x.de")
+    format!("kreisnetz.landkreis-{node}.de")
 }
 
 impl Certificate {
-    pub(super) fn generate() -> Result<Self, Box<dyn Error + Send + Sync>> {
+    pub(super) fn generate(roles: Roles) -> Result<Self, Box<dyn Error + Send + Sync>> {
         let authority_key = KeyPair::generate()?;
         let mut parameters = CertificateParams::new(Vec::<String>::new())?;
         parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
         let authority = parameters.self_signed(&authority_key)?;
 
         let key = KeyPair::generate()?;
-        let names: Vec<String> = REACHABLE.map(host_name).collect();
+        let names: Vec<String> = roles.reachable().map(host_name).collect();
         let parameters = CertificateParams::new(names)?;
         let certificate = parameters.signed_by(&key, &authority, &authority_key)?;
 

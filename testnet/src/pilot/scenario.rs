@@ -7,16 +7,17 @@ use serde_json::Value;
 
 use super::ledger::{Ledger, StoredHead};
 use super::links::Links;
-use super::roles::NODES;
+use super::roles::Roles;
 use super::schedule::{Action, Fault};
 use super::setup;
 use crate::failure::Failure;
 use crate::measure::propagation;
 use crate::network::{Network, PUBLISH_TIMEOUT, log_tail};
+use crate::progress::Progress;
 use crate::state::{Folder, Testnet};
 use crate::terminal::Terminal;
 use crate::wait::STALL_MAX;
-use crate::{binary, counties, logs, parallel, up};
+use crate::{assets, binary, counties, logs, parallel, up};
 
 /// Seed for the keys and the network id.
 const SEED: u64 = 78;
@@ -26,25 +27,35 @@ const QUERY_PAUSE: Duration = Duration::from_secs(5);
 /// Number of open changes of one author at which the nodes are queried. A node remembers the times
 /// of only 64 heads, and more frequent queries would slow down what is being measured.
 const OPEN_CHANGES_MAX: usize = 24;
+/// Number of nodes that join together. Each is a guest until its catalog names it, and a reachable
+/// node admits few guests.
+const JOINING_MAX: usize = 16;
+/// Number of nodes that publish a file.
+const FILES: usize = 10;
+const FILE_BYTES: u64 = 1_000_000;
 
 /// A running scenario. Dropping it stops the nodes and removes their homes.
 #[derive(Debug)]
 pub(super) struct Scenario {
     pub(super) links: Links,
     pub(super) ledger: Ledger,
-    network: Network,
-    terminal: Terminal,
+    pub(super) roles: Roles,
+    pub(super) network: Network,
+    pub(super) terminal: Terminal,
     /// When each node was last restarted, in Unix milliseconds.
-    restarted_ms: [Option<u64>; NODES],
+    restarted_ms: Vec<Option<u64>>,
     keep_logs: bool,
 }
 
 impl Scenario {
     /// Starts the nodes, and waits until each has the catalogs of all others.
-    pub(super) fn start(terminal: Terminal) -> Result<Self, Failure> {
+    pub(super) fn start(terminal: Terminal, roles: Roles) -> Result<Self, Failure> {
+        let counties = counties::first(roles.count());
+        if counties.len() < roles.count() {
+            return Err(Failure::TooManyNodes(counties.len()));
+        }
         let testnet = Testnet::new(SEED, binary::find_or_build()?);
-        let links = Links::new().map_err(Failure::Relays)?;
-        let counties = counties::first(NODES);
+        let links = Links::new(roles.count()).map_err(Failure::Relays)?;
 
         // The usual folder lets `status` and `logs` watch the run, and `down` clean up after a
         // launcher that was killed.
@@ -52,33 +63,81 @@ impl Scenario {
         folder.create(&testnet, counties.iter().map(|county| county.slug.as_str()))?;
         let mut scenario = Self {
             links,
-            ledger: Ledger::default(),
+            ledger: Ledger::new(roles.count()),
+            roles,
             network: Network { folder, testnet },
             terminal,
-            restarted_ms: [None; NODES],
+            restarted_ms: vec![None; roles.count()],
             keep_logs: true,
         };
 
-        scenario.log("creating the homes");
+        let progress = Progress::start(terminal, "Homes", roles.count() as u64);
         let network = &mut scenario.network;
         for county in &counties {
             let member = up::placeholder_member(&network.folder, county);
             network.testnet.nodes.push(member);
         }
         network.folder.save(&network.testnet)?;
-        setup::found_network(network, &counties)?;
-        setup::connect(network, &scenario.links)?;
+        setup::found_network(network, roles, &counties, &progress)?;
+        setup::connect(network, roles, &scenario.links)?;
+        progress.finish();
 
-        scenario.log("starting the nodes");
+        let counts = scenario.publish_first_catalogs()?;
+        scenario.start_unreachable_nodes()?;
         let all = scenario.network.all();
-        for group in all.chunks(parallel::WORKERS) {
-            scenario.start_nodes(group)?;
-        }
-
-        scenario.log("waiting for the first catalogs");
-        let counts = scenario.network.publish(terminal, &all, |_| false)?;
         scenario.network.wait_for_entries(terminal, &all, &counts)?;
         Ok(scenario)
+    }
+
+    /// Gives the reachable nodes a catalog of every county. Returns the entry counts.
+    ///
+    /// Only the reachable nodes keep running. Every other node would receive each catalog by itself,
+    /// which costs far more than to fetch them in batches later.
+    fn publish_first_catalogs(&mut self) -> Result<Vec<u64>, Failure> {
+        let all = self.network.all();
+        let (reachable, unreachable) = all.split_at(self.roles.reachable().end);
+        let progress = Progress::start(self.terminal, "Joining", unreachable.len() as u64);
+        let quiet = self.terminal.without_progress();
+
+        self.start_nodes(reachable)?;
+        let mut counts = self.network.publish(quiet, reachable, |_| false)?;
+        for group in unreachable.chunks(JOINING_MAX) {
+            self.start_nodes(group)?;
+            counts.extend(self.network.publish(quiet, group, |_| false)?);
+            self.network.wait_for_entries(quiet, reachable, &counts)?;
+            self.network.stop(group)?;
+            for node in group {
+                progress.advance(self.slug(*node));
+            }
+        }
+        progress.finish();
+        Ok(counts)
+    }
+
+    fn start_unreachable_nodes(&mut self) -> Result<(), Failure> {
+        let nodes: Vec<usize> = self.roles.unreachable().collect();
+        let progress = Progress::start(self.terminal, "Starting", nodes.len() as u64);
+        for group in nodes.chunks(parallel::WORKERS) {
+            self.start_nodes(group)?;
+            for node in group {
+                progress.advance(self.slug(*node));
+            }
+        }
+        progress.finish();
+        Ok(())
+    }
+
+    /// Lets the last nodes publish a file each, so that stewards have something to keep and audit.
+    pub(super) fn publish_files(&self) -> Result<(), Failure> {
+        let authors = self.roles.unreachable().rev().take(FILES);
+        self.log(&format!(
+            "{} nodes publish a file of {FILE_BYTES} bytes",
+            authors.len()
+        ));
+        for author in authors {
+            assets::publish(&self.network, author, FILE_BYTES)?;
+        }
+        Ok(())
     }
 
     /// Tears down a successful scenario without saving its logs.
@@ -106,21 +165,22 @@ impl Scenario {
         loop {
             propagation::sleep(QUERY_PAUSE)?;
             self.check_running()?;
-            for node in 0..NODES {
+            for node in 0..self.roles.count() {
                 self.query_awaited(node)?;
             }
 
-            let is_complete = (0..NODES).all(|author| self.ledger.open_changes(author) == 0);
+            let is_complete =
+                (0..self.roles.count()).all(|author| self.ledger.open_changes(author) == 0);
             if is_complete || Instant::now() >= deadline {
                 return Ok(());
             }
         }
     }
 
-    /// Fails if any node has exited.
+    /// Fails if a node has exited that the scenario has not killed.
     pub(super) fn check_running(&self) -> Result<(), Failure> {
         for member in &self.network.testnet.nodes {
-            if member.running().is_none() {
+            if member.process.is_some() && member.running().is_none() {
                 let log = log_tail(&member.log());
                 return Err(Failure::NodeExited { log }.at_node(&member.slug));
             }
@@ -166,11 +226,7 @@ impl Scenario {
 
         match fault {
             Fault::Stop => self.network.stop(&[node])?,
-            Fault::Kill => {
-                if let Some(process) = self.network.testnet.nodes[node].running() {
-                    process.kill()?;
-                }
-            }
+            Fault::Kill => self.kill(node)?,
             Fault::Outage => self.links.line(node).fail(),
             Fault::Drop => self.links.line(node).drop_connections(),
         }
@@ -192,7 +248,14 @@ impl Scenario {
         Ok(())
     }
 
-    fn start_nodes(&mut self, nodes: &[usize]) -> Result<(), Failure> {
+    pub(super) fn kill(&mut self, node: usize) -> Result<(), Failure> {
+        if let Some(process) = self.network.testnet.nodes[node].process.take() {
+            process.kill()?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn start_nodes(&mut self, nodes: &[usize]) -> Result<(), Failure> {
         let authority = setup::authority_file(&self.network).display().to_string();
         let variables = [("SSL_CERT_FILE", authority.as_str())];
         self.network.start_with_env(nodes, &variables)
@@ -206,25 +269,34 @@ impl Scenario {
         Ok(())
     }
 
-    /// Asks `node` when it stored the heads of `author`.
     fn query(&mut self, node: usize, author: usize) -> Result<(), Failure> {
-        let member = &self.network.testnet.nodes[node];
-        let catalog = format!("{}/", self.slug(author));
-        let response = self
-            .network
-            .node(member)
-            .json_retrying(&["show", "--versions", &catalog], QUERY_TIMEOUT)
-            .map_err(|error| Failure::from(error).at_node(&member.slug))?;
-
-        // A head has no time if it arrived between the last query and the node's restart.
-        let latest_ms = self.restarted_ms[node].unwrap_or_else(now_ms);
-        let heads = stored_heads(&response, latest_ms);
+        let heads = self.heads(node, author)?;
         self.ledger.observe(node, author, &heads);
         Ok(())
     }
 
+    /// Asks `node` when it stored the heads of `author`.
+    pub(super) fn heads(&self, node: usize, author: usize) -> Result<Vec<StoredHead>, Failure> {
+        let catalog = format!("{}/", self.slug(author));
+        let response = self.run(node, &["show", "--versions", &catalog])?;
+
+        // A head has no time if it arrived between the last query and the node's restart.
+        let latest_ms = self.restarted_ms[node].unwrap_or_else(now_ms);
+        Ok(stored_heads(&response, latest_ms))
+    }
+
+    /// Runs a command at `node`, and returns its data.
+    pub(super) fn run(&self, node: usize, arguments: &[&str]) -> Result<Value, Failure> {
+        let member = &self.network.testnet.nodes[node];
+        let response = self
+            .network
+            .node(member)
+            .json_retrying(arguments, QUERY_TIMEOUT);
+        response.map_err(|error| Failure::from(error).at_node(&member.slug))
+    }
+
     /// Reports an event with the time in UTC, as in the nodes' logs.
-    fn log(&self, event: &str) {
+    pub(super) fn log(&self, event: &str) {
         let now = Timestamp::now();
         self.terminal.stderr_line(&format!("{now:.0} {event}"));
     }
@@ -254,6 +326,6 @@ fn stored_heads(response: &Value, latest_ms: u64) -> Vec<StoredHead> {
         .collect()
 }
 
-fn now_ms() -> u64 {
+pub(super) fn now_ms() -> u64 {
     u64::try_from(Timestamp::now().as_millisecond()).unwrap_or_default()
 }

@@ -1,14 +1,14 @@
 //! The seeded sequence of changes and faults. No I/O.
 //!
-//! The sequence consists of episodes, each with one fault. At least two reachable nodes therefore
-//! work at any time, and any two nodes without a fault have a path to each other.
+//! The sequence consists of episodes, each with one fault. At least one reachable node therefore
+//! works at any time, and any two nodes without a fault have a path to each other.
 
 use std::ops::Range;
 use std::time::Duration;
 
 use kreisnetz_identity::Digest;
 
-use super::roles::{NODES, REACHABLE};
+use super::roles::Roles;
 
 /// The faults take turns, so that even a short run has each of them.
 const FAULTS: [Fault; 4] = [Fault::Stop, Fault::Drop, Fault::Outage, Fault::Kill];
@@ -63,6 +63,7 @@ pub(super) struct Step {
 /// An endless sequence of episodes.
 #[derive(Debug)]
 pub(super) struct Schedule {
+    roles: Roles,
     seed: u64,
     draws: u64,
     episodes: usize,
@@ -70,8 +71,9 @@ pub(super) struct Schedule {
 }
 
 impl Schedule {
-    pub(super) fn new(seed: u64) -> Self {
+    pub(super) fn new(roles: Roles, seed: u64) -> Self {
         Self {
+            roles,
             seed,
             draws: 0,
             episodes: 0,
@@ -86,9 +88,9 @@ impl Schedule {
 
         // The reachable nodes are few, but their faults affect everyone.
         let node = if self.draw(0..3) == 0 {
-            self.draw(REACHABLE)
+            self.draw(self.roles.reachable())
         } else {
-            self.draw(REACHABLE.end..NODES)
+            self.draw(self.roles.unreachable())
         };
         let stopped = match fault {
             Fault::Stop | Fault::Kill => Some(node),
@@ -110,9 +112,9 @@ impl Schedule {
 
     /// Returns a publication by any node except `stopped`.
     fn publication(&mut self, stopped: Option<usize>) -> Step {
-        let mut author = self.draw(0..NODES);
+        let mut author = self.draw(0..self.roles.count());
         while Some(author) == stopped {
-            author = self.draw(0..NODES);
+            author = self.draw(0..self.roles.count());
         }
 
         self.publications += 1;
@@ -144,7 +146,7 @@ mod tests {
     use super::*;
 
     fn actions(seed: u64, episodes: usize) -> Vec<Action> {
-        let mut schedule = Schedule::new(seed);
+        let mut schedule = Schedule::new(Roles::DEFAULT, seed);
         let steps = (0..episodes).flat_map(|_| schedule.next_episode());
         steps.map(|step| step.action).collect()
     }

@@ -1,8 +1,8 @@
 //! Creates the homes of the pilot's nodes, and routes all their connections through [`Links`].
 //!
-//! Each node has its own relay to each reachable node, or its own proxy. Nothing can bypass them:
-//! neither the charter nor a catalog contains an address, and a node may dial no private address
-//! except those of its own relays.
+//! The reachable nodes publish only host names, which each node looks up through a proxy of its own.
+//! The proxy of a hidden node leads nowhere. That node has a relay to each reachable node instead,
+//! and may dial no other private address.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -12,13 +12,14 @@ use std::sync::Arc;
 
 use super::links::Links;
 use super::proxy::{Certificate, Proxy, host_name};
-use super::roles::{NODES, PROXIED, REACHABLE};
+use super::roles::Roles;
 use crate::counties::County;
 use crate::failure::Failure;
 use crate::founders::{self, address_at, listen_address};
 use crate::home::{self, HomeError, toml_array};
 use crate::network::Network;
 use crate::ports::ReservedPort;
+use crate::progress::Progress;
 use crate::{parallel, up};
 
 /// Keys of `config.toml` with their values.
@@ -32,20 +33,27 @@ struct Listener {
     https: ReservedPort,
 }
 
-/// Returns the path of the certificate that the nodes behind a proxy must trust. It is in a home,
+/// Returns the path of the certificate that the nodes must trust. It is in a home,
 /// so that it is removed with the testnet.
 pub(super) fn authority_file(network: &Network) -> PathBuf {
-    network.testnet.nodes[PROXIED.start]
-        .home
-        .join("authority.pem")
+    network.testnet.nodes[0].home.join("authority.pem")
 }
 
 /// Creates the homes of the network's nodes, with a charter that makes all of them members.
-pub(super) fn found_network(network: &mut Network, counties: &[County]) -> Result<(), Failure> {
-    let identities = up::create_homes(network, counties, &|_| ())?;
-    let trustees = identities
-        .iter()
-        .map(|identity| (identity.inception.clone(), Vec::new()));
+pub(super) fn found_network(
+    network: &mut Network,
+    roles: Roles,
+    counties: &[County],
+    progress: &Progress,
+) -> Result<(), Failure> {
+    let identities = up::create_homes(network, counties, &|slug| progress.advance(slug))?;
+    let trustees = identities.iter().enumerate().map(|(node, identity)| {
+        let mut addresses = Vec::new();
+        if roles.reachable().contains(&node) {
+            addresses.push(format!("{}/p2p/{}", web_address(node), identity.peer_id));
+        }
+        (identity.inception.clone(), addresses)
+    });
     let charter = founders::charter(network.testnet.seed, trustees, []);
     let charter = charter.map_err(HomeError::from)?.encode();
 
@@ -58,13 +66,13 @@ pub(super) fn found_network(network: &mut Network, counties: &[County]) -> Resul
 }
 
 /// Starts the relays and proxies, and configures the nodes to use them.
-pub(super) fn connect(network: &mut Network, links: &Links) -> Result<(), Failure> {
+pub(super) fn connect(network: &mut Network, roles: Roles, links: &Links) -> Result<(), Failure> {
     let certificate =
-        Certificate::generate().map_err(|error| Failure::Relays(io::Error::other(error)))?;
+        Certificate::generate(roles).map_err(|error| Failure::Relays(io::Error::other(error)))?;
     home::write_private(&authority_file(network), &certificate.authority)?;
 
     let mut listeners = Vec::new();
-    for node in REACHABLE {
+    for node in roles.reachable() {
         let member = &mut network.testnet.nodes[node];
         let listener = Listener {
             node,
@@ -77,11 +85,11 @@ pub(super) fn connect(network: &mut Network, links: &Links) -> Result<(), Failur
     }
 
     let mut settings: Vec<Settings> = Vec::new();
-    for node in 0..NODES {
-        let outbound = if PROXIED.contains(&node) {
-            start_proxy(links, node, &listeners, &certificate)
+    for node in 0..roles.count() {
+        let outbound = if roles.hidden().contains(&node) {
+            start_relays(links, node, &listeners, &certificate)
         } else {
-            start_relays(links, node, &listeners)
+            start_proxy(links, node, &listeners, &certificate)
         };
         let mut own = outbound.map_err(Failure::Relays)?;
         own.extend(inbound_settings(node, &listeners));
@@ -99,6 +107,10 @@ pub(super) fn connect(network: &mut Network, links: &Links) -> Result<(), Failur
     Ok(())
 }
 
+fn web_address(node: usize) -> String {
+    format!("/dns/{}/tcp/443/https", host_name(node))
+}
+
 fn inbound_settings(node: usize, listeners: &[Listener]) -> Settings {
     let Some(listener) = listeners.iter().find(|listener| listener.node == node) else {
         return vec![("network.inbound", "false".to_owned())];
@@ -106,16 +118,26 @@ fn inbound_settings(node: usize, listeners: &[Listener]) -> Settings {
 
     let tcp = toml_array(&[listen_address(listener.tcp.number())]);
     let https = format!("\"127.0.0.1:{}\"", listener.https.number());
-    vec![("network.listen", tcp), ("network.https_listen", https)]
+    vec![
+        ("network.listen", tcp),
+        ("network.https_listen", https),
+        ("network.external", toml_array(&[web_address(node)])),
+    ]
 }
 
-/// Starts a relay from `node` to every other reachable node. Returns the settings for using them.
-fn start_relays(links: &Links, node: usize, listeners: &[Listener]) -> io::Result<Settings> {
+/// Starts a relay from `node` to every reachable node. Returns the settings for using them.
+fn start_relays(
+    links: &Links,
+    node: usize,
+    listeners: &[Listener],
+    certificate: &Certificate,
+) -> io::Result<Settings> {
     let mut bootstrap = Vec::new();
     let mut ranges = Vec::new();
-    for listener in listeners.iter().filter(|listener| listener.node != node) {
-        // Each reachable node is in another /16, because a node keeps only two anchors in one.
-        let ip = Ipv4Addr::new(127, 1 + listener.node as u8, 0, 1 + node as u8);
+    for listener in listeners {
+        // Each reachable node is in another /16, as it would be on the internet.
+        let [high, low] = (node as u16).to_be_bytes();
+        let ip = Ipv4Addr::new(127, 1 + listener.node as u8, high, low);
         let link = links.link(node, listener.node, listener.tcp.number());
         let port = links.listen(ip, move |client| link.clone().carry(client))?;
 
@@ -123,28 +145,24 @@ fn start_relays(links: &Links, node: usize, listeners: &[Listener]) -> io::Resul
         ranges.push(format!("{ip}/32"));
     }
 
-    Ok(vec![
-        ("network.private_ranges", toml_array(&ranges)),
-        ("network.bootstrap", toml_array(&bootstrap)),
-    ])
+    // Without a proxy, the node would look up the host names in the real DNS.
+    let mut settings = start_proxy(links, node, &[], certificate)?;
+    settings.push(("network.private_ranges", toml_array(&ranges)));
+    settings.push(("network.bootstrap", toml_array(&bootstrap)));
+    Ok(settings)
 }
 
-/// Starts the proxy of `node`. Returns the settings for using it.
+/// Starts the proxy that leads `node` to `listeners`. Returns the settings for using it.
 fn start_proxy(
     links: &Links,
     node: usize,
     listeners: &[Listener],
     certificate: &Certificate,
 ) -> io::Result<Settings> {
-    let mut bootstrap = Vec::new();
     let mut routes = BTreeMap::new();
     for listener in listeners {
         let name = host_name(listener.node);
         let link = links.link(node, listener.node, listener.https.number());
-        bootstrap.push(format!(
-            "/dns/{name}/tcp/443/https/p2p/{}",
-            listener.peer_id
-        ));
         routes.insert(name, link);
     }
 
@@ -152,8 +170,5 @@ fn start_proxy(
     let port = links.listen(Ipv4Addr::LOCALHOST, move |client| {
         Arc::clone(&proxy).serve(client)
     })?;
-    Ok(vec![
-        ("proxy.url", format!("\"http://127.0.0.1:{port}\"")),
-        ("network.bootstrap", toml_array(&bootstrap)),
-    ])
+    Ok(vec![("proxy.url", format!("\"http://127.0.0.1:{port}\""))])
 }
