@@ -1,5 +1,7 @@
 //! Events that the caller reports to the engine.
 
+use std::fmt;
+
 use kreisnetz_catalog::{Conflict, Head};
 use kreisnetz_identity::{PublisherId, Verified};
 
@@ -8,6 +10,12 @@ use crate::{SmallDelta, View};
 /// Identifies an outbound request within one engine. Never sent on the wire.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
 pub struct RequestId(pub(crate) u64);
+
+impl fmt::Display for RequestId {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(formatter)
+    }
+}
 
 /// Identifies an inbound stream that is waiting for a response. The caller chooses the value.
 #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]

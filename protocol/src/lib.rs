@@ -100,7 +100,7 @@ pub use knowledge::Knowledge;
 pub use message::{
     Announcement, BatchPart, DialBackResult, Hello, MessageError, Request, Response,
 };
-pub use output::{BatchRead, Notice, Offence, Output, Reason, StoreRead, Verdict};
+pub use output::{BatchRead, Notice, Offence, Output, Reason, Route, StoreRead, Verdict};
 pub use owners::NodeOwners;
 pub use pull::{Progress, Pull};
 pub use quota::{Bucket, Taken};

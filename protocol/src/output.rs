@@ -107,10 +107,17 @@ pub enum Output<P> {
     },
     /// Verify and store a fetched delta, then report `Stored`. If the delta is a fork of our own
     /// catalog, merge it.
-    Store { delta: Box<Delta> },
+    Store {
+        /// The peer that sent the delta.
+        peer: P,
+        route: Route,
+        delta: Box<Delta>,
+    },
     /// Verify and merge a fork of our own catalog, then report
     /// [`Input::Merged`](crate::Input::Merged).
     Merge {
+        /// The peer that sent the fork.
+        peer: P,
         /// The full catalog.
         delta: Box<Delta>,
     },
@@ -124,6 +131,17 @@ pub enum Output<P> {
     Offence { peer: P, offence: Offence },
     /// An event for metrics and logs.
     Notice(Notice<P>),
+}
+
+/// How a delta has arrived.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Route {
+    /// Together with the announcement of its head.
+    Gossip,
+    /// In response to a request for several catalogs.
+    Batch(RequestId),
+    /// In response to a request for this catalog alone.
+    Pull(RequestId),
 }
 
 /// Validation result for a gossip message.
@@ -255,6 +273,8 @@ pub enum Notice<P> {
     QuotaExhausted { publisher: PublisherId },
     /// A newer head arrived by gossip and is being relayed. Its catalog is not stored yet.
     HeadReceived {
+        /// The peer that forwarded the head.
+        peer: P,
         publisher: PublisherId,
         /// Epoch and sequence number of the head.
         position: Position,

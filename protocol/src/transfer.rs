@@ -65,6 +65,19 @@ mod kind {
 const NOTHING: [u64; 0] = [];
 
 impl TransferRequest {
+    pub const fn type_name(&self) -> &'static str {
+        match self {
+            Self::Manifest { .. } => "Manifest",
+            Self::Have { .. } => "Have",
+            Self::Groups { .. } => "Groups",
+        }
+    }
+
+    pub const fn set(&self) -> &Digest {
+        let (Self::Manifest { set } | Self::Have { set } | Self::Groups { set, .. }) = self;
+        set
+    }
+
     pub fn encode(&self) -> Vec<u8> {
         match self {
             Self::Manifest { set } => kreisnetz_cbor::encode(&(kind::MANIFEST, set)),

@@ -13,6 +13,7 @@ mod files;
 mod member_responses;
 mod outputs;
 mod peers;
+mod trace;
 mod visits;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -53,6 +54,7 @@ use connections::Connections;
 use dial_back::DialBacks;
 use member_responses::MemberResponses;
 use peers::PeerTable;
+use trace::Trace;
 use visits::Visits;
 
 /// Interval for polling the dialler.
@@ -149,6 +151,7 @@ pub struct Driver {
     /// within seconds.
     validating: BTreeMap<u64, MessageId>,
     arrivals: Arrivals,
+    trace: Trace,
     visits: Visits,
     dial_backs: DialBacks,
     next_number: u64,
@@ -288,6 +291,7 @@ pub fn start(settings: DriverSettings) -> Result<(NetworkHandle, Driver), StartE
         guest_file_streams: Slots::new(usize::MAX, SERVED_FILE_STREAMS_MAX),
         validating: BTreeMap::new(),
         arrivals: Arrivals::default(),
+        trace: Trace::default(),
         visits: Visits::default(),
         dial_backs: DialBacks::default(),
         next_number: 0,
@@ -304,6 +308,8 @@ impl Driver {
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             while let Some(output) = self.engine.next_output() {
+                let requester = |stream| self.waiting.get(&stream).map(|(peer, _)| *peer);
+                self.trace.output(&output, requester);
                 self.perform(output);
             }
             match self.wait(&stop, &mut tick).await {
@@ -377,6 +383,7 @@ impl Driver {
     }
 
     fn feed(&mut self, input: Input<PeerId>) {
+        self.trace.input(&input);
         self.engine.handle(self.clocks.moment(), input);
     }
 

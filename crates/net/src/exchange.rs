@@ -161,6 +161,7 @@ impl FrameSink {
                 Encoded::Deflated(deflated) => Response::Deflated(deflated).encode(),
             };
         }
+        tracing::trace!(bytes = frame.len(), "sending a frame");
         frames::write(
             &mut self.stream,
             &frame,

@@ -118,6 +118,7 @@ impl<P: Clone + Ord> Engine<P> {
             awaited.relayed_at = Some(now);
         }
         self.out(Output::Notice(Notice::HeadReceived {
+            peer: peer.clone(),
             publisher,
             position: head.position(),
         }));

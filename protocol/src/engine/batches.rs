@@ -11,7 +11,9 @@ use crate::limits::{BATCH_CATALOG_BYTES_MAX, BATCH_CATALOG_LEAVES_MAX, ENTRY_BYT
 use crate::need::Need;
 use crate::requests::Sent;
 use crate::session::{Allowance, RateClass};
-use crate::{BatchPart, BatchRead, Offence, Output, Reason, Response, StoreRead, StreamToken};
+use crate::{
+    BatchPart, BatchRead, Offence, Output, Reason, Response, Route, StoreRead, StreamToken,
+};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Handles a batch response. Catalogs that did not fit in the frame are requested again.
@@ -37,7 +39,7 @@ impl<P: Clone + Ord> Engine<P> {
         }
 
         for (publisher, part) in served.iter().zip(parts) {
-            self.handle_batch_part(&sent.peer, *publisher, part)?;
+            self.handle_batch_part(sent, *publisher, part)?;
         }
         for publisher in self.pulled_by(sent, served) {
             self.pull_alone(publisher);
@@ -88,10 +90,11 @@ impl<P: Clone + Ord> Engine<P> {
     /// Processes one publisher's part of a batch response.
     fn handle_batch_part(
         &mut self,
-        peer: &P,
+        sent: &Sent<P>,
         publisher: PublisherId,
         part: BatchPart,
     ) -> Result<(), Reason> {
+        let peer = &sent.peer;
         if let Some(inception) = part.inception {
             match self.inception_received(publisher, peer, &inception) {
                 Err(Reason::UnknownVersion) => return Ok(()),
@@ -104,7 +107,7 @@ impl<P: Clone + Ord> Engine<P> {
         match self.check_pulled(publisher, peer, delta.head(), delta.since()) {
             Ok(_) if self.pulls.is_pulled_alone(&publisher) => Ok(()),
             Ok((head, since)) => {
-                self.store_small(peer, delta.into_delta(head, since));
+                self.store_small(peer, Route::Batch(sent.id), delta.into_delta(head, since));
                 Ok(())
             }
             Err(reason) if Offence::of(reason).points > 0 => Err(reason),

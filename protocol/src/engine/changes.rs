@@ -13,7 +13,7 @@ use crate::limits::{
     RELAY_AT_ONCE_PERCENT, RELAY_DELAY_MS_MAX,
 };
 use crate::relays::Relay;
-use crate::{Announcement, Output, Reason, SmallDelta, StoreOutcome, Verdict};
+use crate::{Announcement, Output, Reason, Route, SmallDelta, StoreOutcome, Verdict};
 
 impl<P: Clone + Ord> Engine<P> {
     /// Validates a gossiped catalog change. Returns `None` if the verdict is deferred until the
@@ -74,7 +74,7 @@ impl<P: Clone + Ord> Engine<P> {
         !is_blocked
             && !self.awaits_later_epoch(&head.publisher, head.epoch)
             && self.follows_held(head, &change)
-            && self.store_small(peer, change.into_delta(head.clone(), since))
+            && self.store_small(peer, Route::Gossip, change.into_delta(head.clone(), since))
     }
 
     /// Picks the delay between storing and relaying a change, in milliseconds.

@@ -13,7 +13,7 @@ use crate::pull::{Progress, Pull};
 use crate::pulls::{Running, delta_base};
 use crate::requests::{DeltaPull, Purpose, Sent};
 use crate::turns::Party;
-use crate::{Output, Reason, Request, Response};
+use crate::{Output, Reason, Request, Response, Route};
 
 /// Maximum number of a neighbour's needs that are considered for one request.
 const CANDIDATES_MAX: usize = 4 * BATCH_CATALOGS_MAX;
@@ -267,7 +267,11 @@ impl<P: Clone + Ord> Engine<P> {
                     self.demote_if_slow(sent);
                     self.pulls
                         .arrived(peer, &delta, self.held(&publisher), false);
-                    self.out(Output::Store { delta });
+                    self.out(Output::Store {
+                        peer: peer.clone(),
+                        route: Route::Pull(sent.id),
+                        delta,
+                    });
                     return Ok(Flow::Ended);
                 }
                 _ => return Err(Reason::UnexpectedResponse),
@@ -343,7 +347,7 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Passes a small catalog update to the store, in place of a running pull. Returns whether it did.
-    pub(super) fn store_small(&mut self, peer: &P, delta: Box<Delta>) -> bool {
+    pub(super) fn store_small(&mut self, peer: &P, route: Route, delta: Box<Delta>) -> bool {
         let publisher = delta.head.publisher;
         let is_accepted = self.is_intake_open
             && !self.pulls.is_storing(&publisher)
@@ -354,7 +358,11 @@ impl<P: Clone + Ord> Engine<P> {
             }
             self.pulls
                 .arrived(peer, &delta, self.held(&publisher), true);
-            self.out(Output::Store { delta });
+            self.out(Output::Store {
+                peer: peer.clone(),
+                route,
+                delta,
+            });
         }
         is_accepted
     }

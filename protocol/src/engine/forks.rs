@@ -232,7 +232,10 @@ impl<P: Clone + Ord> Engine<P> {
                         head: loser.clone(),
                         entry_bytes: delta.entry_bytes(),
                     });
-                    self.out(Output::Merge { delta });
+                    self.out(Output::Merge {
+                        peer: sent.peer.clone(),
+                        delta,
+                    });
                     return Ok(Flow::Ended);
                 }
                 _ => return Err(Reason::UnexpectedResponse),

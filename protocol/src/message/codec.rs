@@ -81,6 +81,14 @@ macro_rules! messages {
                 }
             }
 
+            /// Returns the name of an encoded message's type, without reading its body.
+            pub fn type_name(bytes: &[u8]) -> &'static str {
+                match peek(bytes, $limit) {
+                    $(Ok($code) => stringify!($variant),)+
+                    _ => "Unknown",
+                }
+            }
+
             pub(crate) fn policy(&self) -> ($($policy_type)?) {
                 match self {$(
                     Self::$variant $(($value))? $({ $($field),+ })? => ($($policy)?),

@@ -13,6 +13,7 @@ use kreisnetz_protocol::{
 use libp2p::PeerId;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::oneshot;
+use tracing::Instrument;
 
 use super::Driver;
 use crate::behaviour::Announced;
@@ -60,11 +61,11 @@ impl Driver {
             Output::ForgetIdentity { publisher } => {
                 self.store(StoreJob::ForgetIdentity { publisher })
             }
-            Output::Store { delta } => {
+            Output::Store { delta, .. } => {
                 let publisher = delta.head.publisher;
                 self.store_catalog(delta, move |outcome| Input::Stored { publisher, outcome });
             }
-            Output::Merge { delta } => {
+            Output::Merge { delta, .. } => {
                 self.store_catalog(delta, |outcome| Input::Merged { outcome });
             }
             Output::StoreCharter { chain } => self.store(StoreJob::Charter { chain }),
@@ -125,6 +126,9 @@ impl Driver {
         let Some((peer, sink)) = self.waiting.remove(&token) else {
             return;
         };
+        let span = tracing::debug_span!("serve", %peer, id = token.0);
+        let send = |sink| send(sink).instrument(span);
+
         if !is_large {
             self.tasks.spawn(send(sink).map(drop));
             return;
@@ -253,6 +257,7 @@ impl Driver {
             Notice::HeadReceived {
                 publisher,
                 position,
+                ..
             } => {
                 let now = self.clocks.wall.now();
                 self.arrivals.heard(publisher, position, now);

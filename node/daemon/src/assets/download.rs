@@ -391,13 +391,14 @@ mod tests {
         store: &BlobStore,
         answer: F,
     ) -> FileStream<Holder<'_, F>> {
-        FileStream::new(Holder {
+        let holder = Holder {
             store,
             answer,
             requests: 0,
             written: Vec::new(),
             unread: VecDeque::new(),
-        })
+        };
+        FileStream::new(holder, libp2p::PeerId::random())
     }
 
     #[tokio::test]

@@ -186,7 +186,7 @@ impl Assets {
         let mut probes = Vec::new();
         let exchange = async {
             let stream = self.net.open_files(node.peer()).await.ok()?.ok()?;
-            let mut stream = session::FileStream::new(stream);
+            let mut stream = session::FileStream::new(stream, node.peer());
             for &index in indices {
                 let manifest = &uploads[index].manifest;
                 let set = uploads[index].asset.id();

@@ -26,6 +26,7 @@ use libp2p::PeerId;
 use tokio::sync::watch;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::{Instant, sleep_until, timeout_at};
+use tracing::Instrument;
 
 use super::session::idle_deadline;
 
@@ -91,6 +92,7 @@ impl FileSource for FileServer {
             tracing::debug!(%peer, reason = offence.reason.code(), "invalid file request");
             Some(offence)
         }
+        .instrument(tracing::debug_span!("transfer", %peer))
         .boxed()
     }
 }
@@ -205,6 +207,7 @@ impl FileServer {
             MessageError::UnknownType(_) => StreamError::Closed,
             MessageError::Malformed(_) => StreamError::Offence(Offence::of(Reason::Malformed)),
         })?;
+        tracing::trace!(kind = request.type_name(), set = %request.set(), "request received");
 
         let Some(slot) = self.admit(&request, guest, limiter).await else {
             return Ok(Some(PreparedResponse {
@@ -263,6 +266,7 @@ impl FileServer {
         ready: PreparedResponse,
     ) -> Result<(), StreamError> {
         let PreparedResponse { response, _slot } = ready;
+        tracing::trace!(header = ?response.header, "sending a response");
         self.upload_limiter.wait(response.body.len()).await;
         frames::write(
             writer,
@@ -301,9 +305,7 @@ impl From<FrameError> for StreamError {
 }
 
 fn build_response(store: &BlobStore, is_member: bool, request: &TransferRequest) -> Response {
-    let (TransferRequest::Manifest { set }
-    | TransferRequest::Have { set }
-    | TransferRequest::Groups { set, .. }) = request;
+    let set = request.set();
     let kept = store.get(set).filter(|kept| match kept.retention.audience {
         Audience::Everybody => true,
         Audience::Members => is_member,

@@ -13,7 +13,9 @@ use kreisnetz_net::streams::{OpenError, SyncStream};
 use kreisnetz_protocol::compression::{self, Dictionary};
 use kreisnetz_protocol::limits::{IDLE_MS_MAX, TRANSFER_FRAME_BYTES_MAX, TRANSFER_RATE_MIN};
 use kreisnetz_protocol::{Have, MessageError, Offence, Reason, TransferRequest, TransferResponse};
+use libp2p::PeerId;
 use tokio::time::{Instant, sleep, timeout_at};
+use tracing::Span;
 
 use super::Assets;
 
@@ -29,13 +31,15 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 pub(super) struct FileStream<S = SyncStream> {
     io: S,
     dictionary: Dictionary,
+    span: Span,
 }
 
 impl<S> FileStream<S> {
-    pub(super) fn new(io: S) -> Self {
+    pub(super) fn new(io: S, peer: PeerId) -> Self {
         Self {
             io,
             dictionary: Dictionary::default(),
+            span: tracing::debug_span!("transfer", %peer),
         }
     }
 }
@@ -78,7 +82,7 @@ pub(super) async fn open(assets: &Assets, contact: &Contact) -> Option<FileStrea
     loop {
         let opened = timeout_at(deadline, net.open_files(contact.peer())).await;
         match opened.ok()?.ok()? {
-            Ok(stream) => return Some(FileStream::new(stream)),
+            Ok(stream) => return Some(FileStream::new(stream, contact.peer())),
             Err(OpenError::NotConnected) if Instant::now() < deadline => {
                 if dialled.is_none_or(|dialled| dialled.elapsed() >= REDIAL_INTERVAL) {
                     dialled = Some(Instant::now());
@@ -107,7 +111,7 @@ pub(super) async fn manifest(stream: &mut FileStream, set: Digest) -> Option<Vec
 
 pub(super) async fn have(stream: &mut FileStream, set: Digest) -> Option<Have> {
     write(stream, &TransferRequest::Have { set }).await.ok()?;
-    match read_header(&mut stream.io, idle_deadline()).await.ok()? {
+    match read_header(stream, idle_deadline()).await.ok()? {
         TransferResponse::Have(have) => Some(have),
         _ => None,
     }
@@ -150,8 +154,9 @@ async fn read_body(
     limit: usize,
     idle_timeout: Duration,
 ) -> Result<Option<Vec<u8>>, PeerError> {
-    let FileStream { io, dictionary } = stream;
-    match read_header(io, Instant::now() + idle_timeout).await? {
+    let header = read_header(stream, Instant::now() + idle_timeout).await?;
+    let FileStream { io, dictionary, .. } = stream;
+    match header {
         TransferResponse::Follows(bytes) if bytes <= limit as u64 => {
             read_bytes(io, bytes, idle_timeout).await.map(Some)
         }
@@ -191,21 +196,25 @@ async fn write(
     stream: &mut FileStream<impl AsyncWrite + Unpin>,
     request: &TransferRequest,
 ) -> Result<(), PeerError> {
+    tracing::trace!(parent: &stream.span, kind = request.type_name(), set = %request.set(), "request sent");
     let frame = compression::ask(request.encode());
     let io = &mut stream.io;
     Ok(frames::write(io, &frame, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?)
 }
 
 async fn read_header(
-    stream: &mut (impl AsyncRead + Unpin),
+    stream: &mut FileStream<impl AsyncRead + Unpin>,
     deadline: Instant,
 ) -> Result<TransferResponse, PeerError> {
-    let frame = frames::read(stream, TRANSFER_FRAME_BYTES_MAX, deadline).await?;
+    let frame = frames::read(&mut stream.io, TRANSFER_FRAME_BYTES_MAX, deadline).await?;
     let frame = frame.ok_or(PeerError::Unavailable)?;
-    TransferResponse::decode(&frame).map_err(|error| match error {
+    let header = TransferResponse::decode(&frame).map_err(|error| match error {
         MessageError::UnknownType(_) => PeerError::Unavailable,
         MessageError::Malformed(_) => PeerError::Corrupt,
-    })
+    })?;
+
+    tracing::trace!(parent: &stream.span, ?header, "response received");
+    Ok(header)
 }
 
 pub(super) fn idle_deadline() -> Instant {

@@ -73,7 +73,7 @@ impl World {
                     },
                 );
             }
-            Output::Store { delta } => {
+            Output::Store { delta, .. } => {
                 let at = self.when_durable(node);
                 let run = self.node(node).run;
                 self.plan(at, Event::Commit { node, run, delta });
@@ -81,7 +81,7 @@ impl World {
             Output::Offence { peer, offence } => {
                 self.offended(node, peer, offence.points, offence.reason.code())
             }
-            Output::Merge { delta } => {
+            Output::Merge { delta, .. } => {
                 let at = self.when_durable(node);
                 let run = self.node(node).run;
                 self.plan(at, Event::Merge { node, run, delta });
