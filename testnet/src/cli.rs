@@ -17,7 +17,7 @@ use crate::{firewalls, pilot};
     name = "cargo testnet",
     bin_name = "cargo testnet",
     version,
-    after_help = "KREISNETZ_TESTNET_DIR names the folder of the nodes, KREISNETZ_BIN the program that they run."
+    after_help = "KREISNETZ_TESTNET_DIR names the folder of the nodes, KREISNETZ_BIN the program that they run, KREISNETZ_LOG__LEVEL how much they log."
 )]
 pub(crate) struct Cli {
     #[command(subcommand)]
@@ -33,7 +33,8 @@ pub(crate) enum Command {
     Demo(Demo),
     /// Show the status of each node and the address of its web page.
     Status(Status),
-    /// Print the log of one node, or of all nodes in chronological order.
+    /// Print the log of one node, or of all nodes in chronological order, with counties in place of
+    /// their ids.
     Logs(Logs),
     /// Run any kreisnetz command as one county: `exec uelzen -- search ehrenamt`.
     Exec(Exec),

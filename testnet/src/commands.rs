@@ -114,7 +114,8 @@ pub(crate) fn logs(options: &cli::Logs) -> Result<(), Failure> {
         Some(node) => std::slice::from_ref(&network.testnet.nodes[network.find(node)?]),
         None => &network.testnet.nodes,
     };
-    logs::print(&mut io::stdout().lock(), members, options.follow)
+    let names = logs::Names::of(&network.testnet.nodes);
+    logs::print(&mut io::stdout().lock(), members, &names, options.follow)
 }
 
 /// Starts a node for one more county, and prints the commands that make the county a member.

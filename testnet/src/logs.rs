@@ -1,5 +1,6 @@
 //! Prints the logs of the nodes, and saves those of a failed run before its folder is removed.
 
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
@@ -17,10 +18,40 @@ use crate::terminal::Terminal;
 const DEPTH_MAX: usize = 2;
 const FOLLOW_INTERVAL: Duration = Duration::from_millis(200);
 
+/// The slugs of the counties, by their peer ids and publisher ids.
+pub(crate) struct Names<'a>(BTreeMap<&'a str, &'a str>);
+
+impl<'a> Names<'a> {
+    pub(crate) fn of(members: &'a [Member]) -> Self {
+        let mut names = BTreeMap::new();
+        for member in members {
+            for id in [&member.peer_id, &member.publisher] {
+                // A reader has no ids.
+                if !id.is_empty() {
+                    names.insert(id.as_str(), member.slug.as_str());
+                }
+            }
+        }
+        Self(names)
+    }
+
+    fn replace_ids(&self, line: &str) -> String {
+        let is_separator = |character: char| !character.is_ascii_alphanumeric();
+        let mut named = String::new();
+        for piece in line.split_inclusive(is_separator) {
+            let word = piece.trim_end_matches(is_separator);
+            named.push_str(self.0.get(word).copied().unwrap_or(word));
+            named.push_str(&piece[word.len()..]);
+        }
+        named
+    }
+}
+
 /// Writes the logs of `members` to `output` in chronological order. `follow` works like `tail -f`.
 pub(crate) fn print(
     output: &mut impl Write,
     members: &[Member],
+    names: &Names<'_>,
     follow: bool,
 ) -> Result<(), Failure> {
     let width = members.iter().map(|member| member.slug.len()).max();
@@ -36,6 +67,7 @@ pub(crate) fn print(
             let mut time = text.lines().find_map(timestamp);
             for line in text.lines() {
                 time = timestamp(line).or(time);
+                let line = names.replace_ids(line);
                 lines.push((time, format!("{:width$}  {line}", member.slug)));
             }
         }
@@ -103,6 +135,25 @@ fn copy_logs(from: &Path, to: &Path, depth: usize) -> io::Result<()> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn known_ids_become_names() {
+        let uelzen = Member {
+            slug: "uelzen".into(),
+            publisher: "ab12".into(),
+            peer_id: "12D3KooWX".into(),
+            ..Member::default()
+        };
+        let reader = Member {
+            slug: "coesfeld".into(),
+            ..Member::default()
+        };
+        assert_eq!(
+            Names::of(&[uelzen, reader])
+                .replace_ids("serve{peer=12D3KooWX}: ä ab123 publisher=ab12"),
+            "serve{peer=uelzen}: ä ab123 publisher=uelzen"
+        );
+    }
 
     #[test]
     fn saved_logs_survive_removal_of_the_testnet() {

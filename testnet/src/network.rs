@@ -27,6 +27,9 @@ pub(crate) const TIMEOUT_MARGIN: Duration = Duration::from_secs(10);
 /// Timeout for a graceful shutdown. The node's own limit is 30 s.
 const STOP_TIMEOUT: Duration = Duration::from_secs(40);
 
+/// The only setting that nodes inherit from the launcher's environment.
+const LOG_LEVEL: &str = "KREISNETZ_LOG__LEVEL";
+
 /// Text that marks each start in a node's log.
 const START_MARKER: &str = "testnet: start";
 
@@ -68,17 +71,17 @@ impl Network {
         })
     }
 
-    /// Starts the nodes at `indices` and waits until they are ready.
+    /// Starts the nodes at `indices` and waits until they are ready. They log every head.
     ///
     /// # Errors
     ///
     /// Fails if a node does not start or is not ready in time. If it exited, the error includes the
     /// end of its log.
     pub fn start(&mut self, indices: &[usize]) -> Result<(), Failure> {
-        self.start_with_env(indices, &[])
+        self.start_with_env(indices, &[(LOG_LEVEL, "debug")])
     }
 
-    /// Like [`Self::start`], with additional environment variables.
+    /// Like [`Self::start`], with the default log level and additional environment variables.
     pub fn start_with_env(
         &mut self,
         indices: &[usize],
@@ -98,6 +101,9 @@ impl Network {
         wait_for_port(member)?;
         let mut command = self.node(member).command(["run"]);
         command.envs(variables.iter().copied());
+        if let Some(level) = std::env::var_os(LOG_LEVEL) {
+            command.env(LOG_LEVEL, level);
+        }
 
         log_start(&member.log(), variables).map_err(Failure::at_file(member.log()))?;
         let process = ProcessId::spawn(command, &member.log())?;

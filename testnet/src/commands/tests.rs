@@ -79,10 +79,17 @@ fn county_joins_and_catches_up_after_partition() {
     wait_for(&node(network, "coesfeld"), &show);
 
     let mut log = Vec::new();
-    logs::print(&mut log, &network.testnet.nodes, false).unwrap();
+    let names = logs::Names::of(&network.testnet.nodes);
+    logs::print(&mut log, &network.testnet.nodes, &names, false).unwrap();
     let log = String::from_utf8(log).unwrap();
     let first_start = log.find("heidekreis ").unwrap();
     assert!(log[first_start..].contains("\nuelzen "), "{log}");
+    let is_arrival = |line: &str| {
+        line.starts_with("heidekreis ")
+            && line.contains("head received publisher=uelzen")
+            && line.contains("peer=uelzen route=")
+    };
+    assert!(log.lines().any(is_arrival), "{log}");
 }
 
 #[test]

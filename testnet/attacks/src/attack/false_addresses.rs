@@ -47,7 +47,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     // Stop the node that really owns the key, so that the other nodes try to redial it.
     victims.network.stop(&[2])?;
     thread::sleep(stage.length.min(TIMEOUT));
-    victims.network.start(&[2])?;
+    victims.network.start_with_env(&[2], &[])?;
 
     let mut figures = observe(stage, &victims)?;
     figures.push(Measurement::at_most(

@@ -33,7 +33,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
     figures.push(newcomer_is_seen(stage, &victims, "a newcomer is seen", 1));
     victims.network.stop(&[0])?;
-    victims.network.start(&[0])?;
+    victims.network.start_with_env(&[0], &[])?;
     figures.push(newcomer_is_seen(
         stage,
         &victims,

@@ -29,7 +29,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
     let claimed = Count::default();
     let _attackers = stage.attack([claim(victims.target(0), own, claimed.clone())]);
     victims.network.stop(&[0])?;
-    victims.network.start(&[0])?;
+    victims.network.start_with_env(&[0], &[])?;
     let published = propagation::publish_timed(&victims.network, &node, 91, TIMEOUT);
     if let Err(failure) = &published {
         stage.terminal.stderr_line(&format!("  {failure}"));
