@@ -174,6 +174,8 @@ pub const NEWS_PAUSE_MS_MAX: u64 = 400 * NEWS_PAUSE_MS_PER_MEMBER;
 pub const SETTLE_MS: u64 = 3_000;
 /// Maximum number of concurrent lists from known nodes, and again from guests.
 pub const COMPARISONS_MAX: usize = 8;
+/// Maximum number of concurrent lists from a county's own nodes, and again from its municipalities.
+pub const COMPARISONS_PER_PARTY_MAX: usize = 1;
 /// Interval for dialling followed publishers and comparing clocks.
 pub const ROUND_MS: u64 = 5 * 60 * 1_000;
 /// Number of random peers that are asked for their time in each round.

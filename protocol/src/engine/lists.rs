@@ -10,11 +10,14 @@ use kreisnetz_catalog::Fingerprint;
 use super::Engine;
 use super::responses::{Flow, Handled};
 use crate::frontier::bucket_of;
-use crate::limits::{BUCKETS, COMPARISONS_MAX, IDLE_MS_MAX, PLAIN_LIST_MAX, SETTLE_MS};
+use crate::limits::{
+    BUCKETS, COMPARISONS_MAX, COMPARISONS_PER_PARTY_MAX, IDLE_MS_MAX, PLAIN_LIST_MAX, SETTLE_MS,
+};
 use crate::neighbour::{Comparison, Timer};
 use crate::quota::Taken;
 use crate::reconcile::List;
 use crate::requests::{Pool, Purpose};
+use crate::turns::Party;
 use crate::{Hello, Notice, Output, Request, Response};
 
 impl<P: Clone + Ord> Engine<P> {
@@ -80,11 +83,21 @@ impl<P: Clone + Ord> Engine<P> {
             .collect()
     }
 
-    /// Guests have slots of their own, so that slow ones cannot hold up a member.
+    /// Guests have slots of their own, and a county gets only a few, so that slow peers cannot hold
+    /// up the others.
     fn has_list_slot(&self, peer: &P, running: &BTreeMap<P, bool>) -> bool {
         let is_known = self.is_known_node(peer);
         let alike = running.values().filter(|other| **other == is_known);
-        alike.count() < COMPARISONS_MAX || self.followed.has_node(peer)
+        let is_free = alike.count() < COMPARISONS_MAX && self.is_within_share(peer, running);
+        is_free || self.followed.has_node(peer)
+    }
+
+    fn is_within_share(&self, peer: &P, running: &BTreeMap<P, bool>) -> bool {
+        self.parties(peer).into_iter().any(|party| {
+            let others = running.keys();
+            let of_party = others.filter(|other| self.parties(other).contains(&party));
+            party == Party::GUESTS || of_party.count() < COMPARISONS_PER_PARTY_MAX
+        })
     }
 
     /// Comparing buckets pays only if the peer's list is long, and we may hold much of it.

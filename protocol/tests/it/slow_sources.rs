@@ -221,6 +221,15 @@ fn abandons_download_from_slow_peer() {
 /// Returns an engine to which a member has been sending junk for almost a minute, just fast enough.
 fn dripped_on() -> (Engine<usize>, Verified<Head>) {
     let (mut engine, head) = engine();
+    // An unanswered question for its clock would count as a timeout.
+    outputs(&mut engine, Input::Disconnected { peer: MEMBER });
+    let connected = Input::Connected {
+        peer: MEMBER,
+        outbound: false,
+    };
+    let clock = first_request(&outputs(&mut engine, connected));
+    answer(&mut engine, 0, clock, &Response::Absent);
+
     let (_, request) = pull(&announce(&mut engine, MEMBER, &head)).unwrap();
     answer(&mut engine, 0, request, &head_frame(&head, 0));
 
@@ -237,7 +246,6 @@ fn dripping_member_gives_way_after_a_minute() {
     let (mut engine, head) = dripped_on();
     connect(&mut engine, OTHER_MEMBER);
     assert_eq!(pull(&offer(&mut engine, OTHER_MEMBER, &head)), None);
-    outputs_at(&mut engine, MEMBER_PULL_MS - 1, Input::DeadlineReached);
 
     assert_eq!(engine.deadline(), MEMBER_PULL_MS);
     let later = outputs_at(&mut engine, MEMBER_PULL_MS, Input::DeadlineReached);
@@ -247,7 +255,6 @@ fn dripping_member_gives_way_after_a_minute() {
 #[test]
 fn only_source_may_take_longer_than_a_minute() {
     let (mut engine, _) = dripped_on();
-    outputs_at(&mut engine, MEMBER_PULL_MS - 1, Input::DeadlineReached);
     let later = outputs_at(&mut engine, MEMBER_PULL_MS, Input::DeadlineReached);
     assert!(later.is_empty(), "{later:?}");
 }
@@ -336,6 +343,20 @@ fn slow_guests_do_not_block_comparisons() {
         connect(&mut engine, peer);
         let all = greet(&mut engine, peer, &[]);
         assert_eq!(requests(&all).len(), usize::from(peer < COMPARISONS_MAX));
+    }
+    let all = greet(&mut engine, MEMBER, &[]);
+    assert_eq!(requests(&all), [(MEMBER, Request::Frontier)]);
+}
+
+#[test]
+fn slow_county_does_not_block_comparisons() {
+    let (mut engine, _) = engine();
+    let slow = (0..CROWD).map(|peer| (peer, County::new(0).publisher()));
+    let owners = slow.chain([(MEMBER, County::new(1).publisher())]).collect();
+    update(&mut engine, |view| view.owners = owners);
+    for peer in 0..CROWD {
+        connect(&mut engine, peer);
+        greet(&mut engine, peer, &[]);
     }
     let all = greet(&mut engine, MEMBER, &[]);
     assert_eq!(requests(&all), [(MEMBER, Request::Frontier)]);
