@@ -58,6 +58,10 @@ impl Target {
     };
 }
 
+/// Age at which a connection without a slot is closed even while it carries files. Transfers resume,
+/// and a peer could otherwise keep it open for ever.
+const LINGER_MAX: Duration = Duration::from_mins(30);
+
 /// Minimum number of outbound connections. Below this number, the node even redials peers that
 /// recently had no free connection slot.
 pub const OUTBOUND_NEEDED: usize = 3;
@@ -588,6 +592,11 @@ impl Dialler {
         self.links.get(peer) == Some(&Link::Dialling)
     }
 
+    /// Whether a file transfer may still delay closing the connection to `peer`.
+    pub fn may_linger(&self, now: Duration, peer: &PeerId) -> bool {
+        matches!(self.links.get(peer), Some(Link::Outbound { since, .. }) if now < *since + LINGER_MAX)
+    }
+
     /// Returns the outbound connections for which no slot is left. The caller closes them once they
     /// are not in use.
     ///
@@ -1076,6 +1085,14 @@ mod tests {
         assert_eq!(dialled, [numbered(2), numbered(0)]);
         assert_eq!(dialler.known().count(), 2);
         assert_eq!(dialler.learned(AddressSource::Entry).count(), 1);
+    }
+
+    #[test]
+    fn transfer_keeps_a_connection_for_half_an_hour() {
+        let mut dialler = dialler(1);
+        dialler.connected(at(0), numbered(0), Some(&address(0)));
+        assert!(dialler.may_linger(at(1_799), &numbered(0)));
+        assert!(!dialler.may_linger(at(1_800), &numbered(0)));
     }
 
     #[test]

@@ -110,7 +110,8 @@ impl Driver {
     pub(super) fn end_visits(&mut self) {
         let files = &self.swarm.behaviour().files;
         let now = self.clocks.waiting.now();
-        for peer in self.visits.take_expired(now, |peer| files.is_used(peer)) {
+        let is_used = |peer: &PeerId| files.is_used(peer) && self.dialler.may_linger(now, peer);
+        for peer in self.visits.take_expired(now, is_used) {
             self.dialler.visit_ended(now, &peer);
             self.refresh_anchors();
         }
@@ -118,9 +119,11 @@ impl Driver {
 
     /// Closes the connections that the dialler has no slot for, unless they are in use.
     pub(super) fn close_surplus(&mut self) {
-        for peer in self.dialler.surplus(self.clocks.waiting.now()) {
+        let now = self.clocks.waiting.now();
+        for peer in self.dialler.surplus(now) {
             let files = &self.swarm.behaviour().files;
-            if !self.visits.0.contains_key(&peer) && !files.is_used(&peer) {
+            let is_used = files.is_used(&peer) && self.dialler.may_linger(now, &peer);
+            if !self.visits.0.contains_key(&peer) && !is_used {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
         }
