@@ -1,6 +1,6 @@
 //! Decides which peer to dial next. No I/O.
 //!
-//! A node has ten slots for outbound connections if it publishes an address, and three otherwise.
+//! A node has ten slots for outbound connections if it publishes a TCP port, and three otherwise.
 //! Most are for anchors. A visit takes no slot, nor does a peer from the settings that is no anchor.
 //!
 //! The node dials anchors first, at most one peer per second, with per-peer back-off, and skips peers
@@ -35,6 +35,7 @@ use super::anchors::{self, ANCHORS_MAX, Candidate};
 use super::clock::millis;
 use super::dial_failure::{DialFailure, DialOutcome, without_peer};
 use super::dial_rules::DialRules;
+use super::translate::{Carrier, carrier};
 
 /// The outbound connections that a node keeps.
 #[derive(Clone, Copy, Debug)]
@@ -45,14 +46,15 @@ struct Target {
 }
 
 impl Target {
-    /// For a node that publishes an address. These nodes hold the network together.
-    const REACHABLE: Self = Self {
+    /// For a node that publishes a TCP port. These nodes hold the network together.
+    const OPEN: Self = Self {
         slots: ANCHORS_MAX + 2,
         anchors: ANCHORS_MAX,
     };
 
-    /// For any other node. Each connection burdens its proxy and one of the few reachable nodes.
-    const HIDDEN: Self = Self {
+    /// For any other node. Each connection burdens its proxy and one of the few reachable nodes. A
+    /// node that is reached only through its web server most likely dials through a proxy too.
+    const FIREWALLED: Self = Self {
         slots: OUTBOUND_NEEDED,
         anchors: 2,
     };
@@ -219,7 +221,7 @@ impl Known {
 #[derive(Debug)]
 pub struct Dialler {
     own: PeerId,
-    /// The sources that list an address of this node.
+    /// The sources that list a TCP port of this node.
     own_sources: BTreeSet<AddressSource>,
     rules: DialRules,
     contacts: BTreeMap<PeerId, Known>,
@@ -274,7 +276,8 @@ impl Dialler {
     ) {
         for contact in Contact::merged(contacts) {
             let peer = contact.peer();
-            if peer == self.own && !contact.addresses().is_empty() {
+            let is_tcp = |address| carrier(address) == Carrier::Tcp;
+            if peer == self.own && contact.addresses().iter().any(is_tcp) {
                 self.own_sources.insert(source);
             }
             let has_room = self.contacts.len() < CONTACTS_MAX || self.contacts.contains_key(&peer);
@@ -723,9 +726,9 @@ impl Dialler {
             .iter()
             .any(|source| self.own_sources.contains(source));
         if is_published {
-            Target::REACHABLE
+            Target::OPEN
         } else {
-            Target::HIDDEN
+            Target::FIREWALLED
         }
     }
 
@@ -829,7 +832,7 @@ impl Dialler {
             self.refilled = now;
         }
         // Allow no more bursts once start-up is over.
-        if self.links.len() >= Target::REACHABLE.slots {
+        if self.links.len() >= Target::OPEN.slots {
             self.tokens = self.tokens.min(1);
         }
     }
@@ -1040,7 +1043,7 @@ mod tests {
             }
         }
         assert!(
-            dialled.len() >= super::Target::REACHABLE.slots + 6,
+            dialled.len() >= super::Target::OPEN.slots + 6,
             "{dialled:?}"
         );
     }
@@ -1093,6 +1096,18 @@ mod tests {
         dialler.connected(at(0), numbered(0), Some(&address(0)));
         assert!(dialler.may_linger(at(1_799), &numbered(0)));
         assert!(!dialler.may_linger(at(1_800), &numbered(0)));
+    }
+
+    #[test]
+    fn node_behind_a_web_server_keeps_three_connections() {
+        let mut dialler = dialler(10);
+        for number in 0..10 {
+            dialler.connected(at(0), numbered(number), Some(&address(number)));
+        }
+        let web_server = "/dns/netz.uelzen.de/tcp/443/https".parse().unwrap();
+        let own = Contact::new(peer(UELZEN), vec![web_server]);
+        dialler.replace(AddressSource::Entry, vec![own], || 0);
+        assert_eq!(dialler.surplus(at(20)).len(), 7);
     }
 
     #[test]

@@ -74,9 +74,9 @@ pub(super) fn measure(
     print_rates(scenario, "reachable", roles.reachable(), &rates);
     print_reachable_nodes(scenario);
 
-    let requests = rates[roles.proxied()].iter().map(|rate| rate.requests);
+    let requests = rates.iter().map(|rate| rate.requests);
     checks.report(Measurement::at_most(
-        "idle requests behind a proxy",
+        "idle requests of a node",
         requests.max().unwrap_or_default(),
         IDLE_REQUESTS_PER_MINUTE_MAX,
     ));
