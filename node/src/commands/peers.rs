@@ -1,10 +1,11 @@
 //! `peers`: lists the known peers.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, ago};
+use kreisnetz_api::i18n::{Args, ago, args};
 use kreisnetz_api::{
-    ApiResponse, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
+    ApiResponse, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest, terminal,
 };
+use kreisnetz_wording::text::join_nonempty;
 
 use super::status::silent_members;
 use crate::connect::require_node;
@@ -29,29 +30,37 @@ pub(super) async fn run(session: &mut Session<'_>, _: PeersArgs) -> Result<u8, F
     Ok(0)
 }
 
-/// Renders one row per peer, with its connection state.
+/// Renders the connections, and what is wrong with other peers. A pipe gets a row for every peer.
 fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
     if response.data.items.is_empty() && screen.layout() != Layout::Pipe {
         return message_line(screen, "peers-none", &Args::default());
     }
     let columns = vec![
         Column::reference(screen, "column-county"),
-        Column::text(screen, "column-state"),
+        Column::text(screen, "column-state").pipe_only(),
         Column::text(screen, "column-path"),
         Column::number(screen, "column-delay"),
         Column::text(screen, "column-reconciled"),
-        Column::text(screen, "column-address"),
+        Column::text(screen, "column-address").hide_on_terminal(),
         Column::text(screen, "column-peer").hide_on_terminal(),
         Column::text(screen, "column-reason").pipe_only(),
         Column::text(screen, "column-version"),
     ];
 
     let mut table = Table::new(screen, columns);
-    for item in &response.data.items {
+    let (listed, others): (Vec<_>, Vec<_>) =
+        response.data.items.iter().partition(|item| {
+            item.state == PeerState::Connected || screen.layout() == Layout::Pipe
+        });
+    for item in &listed {
         table.row(row(item, screen));
     }
 
-    let mut text = table.render();
+    let mut text = String::new();
+    if !listed.is_empty() {
+        text += &table.render();
+    }
+    text += &unconnected(&others, screen);
     let silent = &response.data.silent;
     if !silent.is_empty() && screen.layout() != Layout::Pipe {
         text += &facts(
@@ -66,26 +75,59 @@ fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
     text
 }
 
-fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
-    let reason = item
-        .unreached
-        .as_ref()
-        .map(|unreached| unreached.reason.as_str())
-        .unwrap_or_default();
+/// Names the peers that this node fails to reach. In a large network, it needs no connection to most
+/// others, so those are only counted.
+fn unconnected(items: &[&PeerItem], screen: &Screen) -> String {
+    let language = screen.language;
+    let mut lines = Vec::new();
+    for item in items {
+        let key = match item.state {
+            PeerState::Dialling => "peer-dialling",
+            PeerState::Backoff => "peer-backoff",
+            PeerState::Banned => "peer-banned",
+            PeerState::Connected | PeerState::Idle | PeerState::Unreachable => continue,
+        };
+        let address = item
+            .unreached
+            .as_ref()
+            .and_then(|failed| failed.address.as_deref());
+        let parts = [
+            Some(language.say(key)),
+            language.try_text(&format!("unreached-{}", reason(item)), &Args::default()),
+            address.map(terminal::line),
+        ];
+        lines.push(Fact::with_label(&name(item), join_nonempty(parts, "; ")));
+    }
 
+    let mut text = facts(screen, &lines);
+    let unneeded = items.len() - lines.len();
+    if unneeded > 0 {
+        text += &message_line(screen, "peers-others", &args!["count" => unneeded]);
+    }
+    text
+}
+
+fn name(item: &PeerItem) -> String {
+    match &item.publisher {
+        Some(publisher) => publisher.slug.clone(),
+        None => short_id(&item.peer_id),
+    }
+}
+
+fn reason(item: &PeerItem) -> &str {
+    item.unreached.as_ref().map_or("", |failed| &failed.reason)
+}
+
+fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
     let (path, path_value) = path_labels(item.path, item.transport);
     let path_text =
         path.map(|key| screen.language.say(key)).unwrap_or_default() + transport(item.transport);
 
-    let (name, slug) = match &item.publisher {
-        Some(publisher) => (publisher.slug.clone(), publisher.slug.as_str()),
-        None => (short_id(&item.peer_id), ""),
-    };
-
+    let slug = item.publisher.as_ref().map_or("", |owner| &owner.slug);
     let at = item.reconciled_at;
     vec![
-        Cell::new(name, slug),
-        state_cell(item, reason, screen),
+        Cell::new(name(item), slug),
+        Cell::literal(state(item.state)),
         Cell::new(path_text, path_value),
         Cell::new(
             item.rtt_ms.map(|ms| format!("{ms} ms")).unwrap_or_default(),
@@ -98,20 +140,9 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
         ),
         Cell::literal(item.address.as_deref().unwrap_or_default()),
         Cell::literal(&item.peer_id),
-        Cell::literal(reason),
+        Cell::literal(reason(item)),
         Cell::literal(item.version.as_deref().unwrap_or_default()),
     ]
-}
-
-/// Shows the connection state, with the `reason` for a failure if there is a message for it.
-fn state_cell(item: &PeerItem, reason: &str, screen: &Screen) -> Cell {
-    let language = screen.language;
-    let (key, value) = state(item.state);
-    let label = language.say(key);
-    match language.try_text(&format!("unreached-{reason}"), &Args::default()) {
-        Some(explanation) => Cell::new(format!("{label}: {explanation}"), value),
-        None => Cell::new(label, value),
-    }
 }
 
 fn short_id(peer_id: &str) -> String {
@@ -119,13 +150,14 @@ fn short_id(peer_id: &str) -> String {
     format!("…{}", tail.into_iter().rev().collect::<String>())
 }
 
-const fn state(state: PeerState) -> (&'static str, &'static str) {
+const fn state(state: PeerState) -> &'static str {
     match state {
-        PeerState::Connected => ("peer-connected", "connected"),
-        PeerState::Dialling => ("peer-dialling", "dialling"),
-        PeerState::Backoff => ("peer-backoff", "backoff"),
-        PeerState::Unreachable => ("peer-unreachable", "unreachable"),
-        PeerState::Banned => ("peer-banned", "banned"),
+        PeerState::Connected => "connected",
+        PeerState::Dialling => "dialling",
+        PeerState::Idle => "idle",
+        PeerState::Backoff => "backoff",
+        PeerState::Unreachable => "unreachable",
+        PeerState::Banned => "banned",
     }
 }
 
@@ -151,5 +183,27 @@ const fn transport(transport: Option<PeerTransport>) -> &'static str {
         Some(PeerTransport::Tcp) => ", TCP",
         Some(PeerTransport::Https) => ", HTTPS",
         None => "",
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use kreisnetz_api::i18n::Language;
+    use serde_json::json;
+
+    use super::*;
+    use crate::commands::tests::screen;
+
+    #[test]
+    fn only_failing_peers_are_named() {
+        let peers = ["idle", "unreachable", "backoff"].map(|state| {
+            let item =
+                json!({ "peer_id": state, "state": state, "outbound": false, "offence_points": 0 });
+            serde_json::from_value::<PeerItem>(item).unwrap()
+        });
+        let text = unconnected(&peers.each_ref(), &screen(Language::English));
+        assert_eq!(text.matches("retried later").count(), 1, "{text}");
+        assert!(text.contains("2 other nodes"), "{text}");
     }
 }

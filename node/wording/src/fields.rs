@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 use super::text::{capitalize, join_nonempty};
 use super::{Fact, labels};
 use kreisnetz_api::i18n::{Args, Language, args, day, integer};
-use kreisnetz_api::{Day,   ShowData, terminal};
+use kreisnetz_api::{Day, ShowData, terminal};
 
 /// Formats all fields in `body`, in schema order.
 pub fn all(language: Language, kind: &str, body: &Map<String, Value>) -> Vec<Fact> {

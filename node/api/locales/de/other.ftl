@@ -423,12 +423,14 @@ path-proxy = Proxy
 
 peer-backoff = später erneut
 peer-banned = gesperrt
-peer-connected = verbunden
 peer-dialling = wird verbunden
-peer-unreachable = nicht erreichbar
 
 peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: kreisnetz einladen
 
+peers-others = { $count ->
+        [one] 1 weiterer Knoten hat keine Adresse oder wird derzeit nicht benötigt.
+       *[other] { $count } weitere Knoten haben keine Adresse oder werden derzeit nicht benötigt.
+    }
 period-between = vom { $from } bis { $until }
 period-from = ab { $from }
 period-until = bis { $until }

@@ -405,12 +405,14 @@ path-proxy = proxy
 
 peer-backoff = retried later
 peer-banned = banned
-peer-connected = connected
 peer-dialling = dialling
-peer-unreachable = unreachable
 
 peers-none = No other node is known yet. To invite a county: kreisnetz invite
 
+peers-others = { $count ->
+        [one] 1 other node has no address, or is not needed at present.
+       *[other] { $count } other nodes have no address, or are not needed at present.
+    }
 period-between = from { $from } to { $until }
 period-from = from { $from }
 period-until = until { $until }

@@ -72,9 +72,11 @@ pub struct UnreachablePeer {
 pub enum PeerState {
     Connected,
     Dialling,
+    /// No connection is needed at present.
+    Idle,
     /// Waiting to retry after a failure.
     Backoff,
-    /// The peer does not respond at any of its addresses.
+    /// The peer has no address that this node could dial.
     Unreachable,
     /// Banned for protocol violations.
     Banned,

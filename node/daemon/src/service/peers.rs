@@ -105,6 +105,7 @@ fn state(report: &PeerReport) -> PeerState {
         Link::Connected { .. } => PeerState::Connected,
         Link::Dialling => PeerState::Dialling,
         Link::Idle if report.addresses.is_empty() => PeerState::Unreachable,
+        Link::Idle if report.unreached.is_none() => PeerState::Idle,
         Link::Backoff { .. } | Link::Idle => PeerState::Backoff,
         Link::Refused => PeerState::Banned,
     }
