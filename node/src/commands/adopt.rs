@@ -351,6 +351,9 @@ pub(super) fn render(
             &args!["release" => shell_quote(&release.selector())],
         );
     }
+    if data.to.is_none() && !data.files.is_empty() && data.earlier.is_empty() {
+        return out + &next_hint(screen, "next-download", &args!["ref" => &data.reference]);
+    }
     out + &next_hint(screen, "adopt-next", &Args::default())
 }
 

@@ -12,7 +12,7 @@ use super::{PACKAGES, evidence, has_extension};
 pub const DEFAULT_LICENCE: &str = "CC-BY-4.0";
 
 /// The types that are offered, each with the parts of words that suggest it. The first match wins.
-pub const TYPES: [(AssetType, &str); 12] = [
+pub const TYPES: [(AssetType, &str); 13] = [
     (AssetType::Strategy, "strategie"),
     (
         AssetType::DataProtection,
@@ -40,6 +40,7 @@ pub const TYPES: [(AssetType, &str); 12] = [
     (AssetType::ProcessModel, "prozessmodell bpmn"),
     (AssetType::Document, ""),
     (AssetType::Software, ""),
+    (AssetType::Dataset, "datensatz"),
 ];
 
 /// Returns the type that a title or an opening names.
