@@ -108,6 +108,9 @@ pub const GUEST_PULL_MS: u64 = 500;
 pub const MEMBER_PULL_MS: u64 = REQUEST_MS_MAX / 2;
 /// Number of members that are assumed to have a head that a guest has relayed.
 pub const GUESSES_MAX: usize = 3;
+/// Number of neighbours up to which every member is asked for a missing identity. Guests alone cannot
+/// reach it.
+pub const GUESSED_NEIGHBOURS_MAX: usize = 48;
 /// How long a source ranks last after a timeout.
 pub const TIMED_OUT_MS: u64 = 10 * 60 * 1_000;
 /// How long a verified head may wait for its catalog before the node reports that it is behind.

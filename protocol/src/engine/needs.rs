@@ -11,6 +11,7 @@ use kreisnetz_identity::PublisherId;
 
 use super::Engine;
 use crate::backoff::Pace;
+use crate::limits::GUESSED_NEIGHBOURS_MAX;
 use crate::need::{Lane, Need};
 use crate::neighbour::Neighbour;
 
@@ -21,7 +22,7 @@ impl<P: Clone + Ord> Engine<P> {
             // A vouch arrives before the catalog that it admits, and often before the identity.
             let is_guessed = self.guessed_identities.contains(&publisher)
                 && self.lacks_identity(&publisher)
-                && self.is_known_node(peer);
+                && self.may_guess_at(peer);
             return is_guessed.then_some((Need::Identity(publisher), Lane::Guess));
         };
 
@@ -46,6 +47,18 @@ impl<P: Clone + Ord> Engine<P> {
         }
         self.has_other_conflict(&publisher, offer)
             .then_some((Need::Conflict(publisher), Lane::Inquiry))
+    }
+
+    /// Whether to ask `peer` for identities that it has not offered.
+    ///
+    /// A node that serves the country would send hundreds of requests for each vouch. It asks only
+    /// those that it has dialled, and newcomers introduce themselves to such nodes anyway.
+    fn may_guess_at(&self, peer: &P) -> bool {
+        if self.neighbours.len() <= GUESSED_NEIGHBOURS_MAX {
+            return self.is_known_node(peer);
+        }
+        let neighbour = self.neighbours.get(peer);
+        neighbour.is_some_and(|neighbour| neighbour.is_dialled)
     }
 
     /// Whether we would store the catalog with the head `rank`.
@@ -88,7 +101,7 @@ impl<P: Clone + Ord> Engine<P> {
         };
         let mut publishers: BTreeSet<PublisherId> = neighbour.offers.keys().copied().collect();
         publishers.extend(neighbour.retries.needs().filter_map(Need::publisher));
-        if self.is_known_node(peer) {
+        if self.may_guess_at(peer) {
             publishers.extend(&self.guessed_identities);
         }
 

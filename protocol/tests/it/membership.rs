@@ -120,6 +120,32 @@ fn absent_does_not_end_the_search_for_an_identity() {
 }
 
 #[test]
+fn crowded_node_guesses_identities_only_at_peers_that_it_dialled() {
+    const DIALLED: usize = 400;
+    let mut engine = engine_of(&County::new(UELZEN));
+    for peer in 0..DIALLED {
+        connect(&mut engine, peer);
+    }
+    outputs(
+        &mut engine,
+        Input::Connected {
+            peer: DIALLED,
+            outbound: true,
+        },
+    );
+
+    let owner = County::new(COESFELD).publisher();
+    let publisher = County::new(40).publisher();
+    let all = update(&mut engine, |view| {
+        view.owners = (0..DIALLED).map(|peer| (peer, owner)).collect();
+        view.wanted_identities = vec![publisher];
+    });
+    let mut asked = requests(&all);
+    asked.retain(|(_, request)| matches!(request, Request::Identity { .. }));
+    assert_eq!(asked, [(DIALLED, Request::Identity { publisher })]);
+}
+
+#[test]
 fn newcomer_applies_to_each_peer_that_it_dials() {
     let newcomer = County::new(UELZEN);
     let mut engine = engine_of(&newcomer);
