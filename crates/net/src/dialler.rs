@@ -487,8 +487,8 @@ impl Dialler {
         self.choose_anchors(now);
     }
 
-    /// Records that a peer is now connected. Only called for the first of its concurrent
-    /// connections.
+    /// Records that a peer is now connected. Called for its first connection, and for each further
+    /// one that this node has dialled.
     pub fn connected(&mut self, now: Duration, peer: PeerId, outbound: Option<&Multiaddr>) {
         if self.is_alone() {
             // We had no connections at all, so the earlier failures may have been caused by our own

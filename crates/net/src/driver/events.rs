@@ -34,7 +34,11 @@ impl Driver {
                     self.connected(peer_id, &endpoint);
                 } else if endpoint.is_dialer() {
                     // After a simultaneous dial, each side may have seen its inbound connection
-                    // first. Both would then wait for a greeting.
+                    // first. Both would then wait for a greeting, and neither would ever close it.
+                    let address = endpoint.get_remote_address();
+                    self.dialler
+                        .connected(self.clocks.waiting.now(), peer_id, Some(address));
+                    self.refresh_anchors();
                     self.feed(Input::Connected {
                         peer: peer_id,
                         outbound: true,

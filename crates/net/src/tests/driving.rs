@@ -188,6 +188,9 @@ async fn sync_starts_after_both_sides_dial() {
         .then_some(())
     })
     .await;
+
+    // Only a connection that takes an outbound slot can be an anchor.
+    assert_eq!(coesfeld.stop().await.anchors().len(), 1);
 }
 
 #[tokio::test]
