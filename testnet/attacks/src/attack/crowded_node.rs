@@ -95,7 +95,7 @@ pub(super) fn run(stage: &Stage) -> Result<Vec<Measurement>, Failure> {
 
     victims.network.stop(&[0])?;
     victims.network.start_with_env(&[0], &[])?;
-    let back = time_until(&crowd.connections, connections + MEMBERS);
+    let back = time_until(&crowd.connections, connections + size);
     figures.push(Measurement::time(
         "all back after a restart",
         back,
