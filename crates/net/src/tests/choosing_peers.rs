@@ -118,9 +118,10 @@ fn keeps_two_anchors_and_rotates_a_third_peer() {
 }
 
 #[test]
-fn keeps_ten_connections_while_it_publishes_an_address() {
+fn keeps_ten_connections_while_it_publishes_a_tcp_port() {
     let mut node = Node::among(10);
-    let own = Contact::new(peer(UELZEN), contact(99).addresses().to_vec());
+    let port = "/dns/netz.uelzen.de/tcp/4480".parse().unwrap();
+    let own = Contact::new(peer(UELZEN), vec![port]);
     node.dialler
         .replace(AddressSource::Charter, vec![own], || 0);
     node.run(60);
