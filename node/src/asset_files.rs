@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ContentRequest, FetchData, FetchProgress, FetchRequest, File, FileOrigin, ManifestRequest,
     Warning,
@@ -48,7 +49,7 @@ pub(crate) async fn fetch(
             _ = progress_rx.wait_for(|progress| progress.done > 0) => None,
         }
     };
-    let fetched = match waiting(&mut session.output, "holder", first_byte).await {
+    let fetched = match waiting(&mut session.output, msg!("progress-holder"), first_byte).await {
         Some(fetched) => fetched,
         None => show_download(session, fetching, &progress_rx).await,
     };
@@ -56,9 +57,8 @@ pub(crate) async fn fetch(
     let site = session.config().network.site.trim_end_matches('/');
     fetched.map_err(|failure| match failure.code() {
         ErrorCode::NoHolder if !site.is_empty() => {
-            let name = failure.context().get("ref").unwrap_or(&request.reference);
-            let url = format!("{site}/{}", page_of(name));
-            failure.hint("site").with("url", url)
+            let url = format!("{site}/{}", page_of(&request.reference));
+            failure.hint(msg!("hint-no_holder-site", url))
         }
         _ => failure,
     })
@@ -71,7 +71,7 @@ async fn show_download(
     progress: &watch::Receiver<FetchProgress>,
 ) -> Result<FetchData, Failure> {
     let total = progress.borrow().total;
-    let mut bar = Progress::start("fetch", Unit::Bytes, Some(total));
+    let mut bar = Progress::start(msg!("progress-fetch"), Unit::Bytes, Some(total));
     let fetched = loop {
         tokio::select! {
             fetched = &mut fetching => break fetched,
@@ -85,16 +85,20 @@ async fn show_download(
 
 /// Returns what the user must know about the fetched files.
 pub(crate) fn warnings(fetched: &FetchData) -> Vec<Warning> {
-    let warning = |slug| Warning::new(slug, Some(fetched.reference.clone()));
+    let reference = &fetched.reference;
     let mut warnings = Vec::new();
     if fetched.recalled {
-        warnings.push(warning("objection"));
+        warnings.push(Warning::new(msg!("warning-objection", where = reference)));
     }
     if fetched.origin != FileOrigin::Entry {
-        warnings.push(warning("adopted_copy"));
+        warnings.push(Warning::new(
+            msg!("warning-adopted_copy", where = reference),
+        ));
     }
     if fetched.origin == FileOrigin::UnverifiedCopy {
-        warnings.push(warning("unsigned_copy"));
+        warnings.push(Warning::new(
+            msg!("warning-unsigned_copy", where = reference),
+        ));
     }
     warnings
 }
@@ -127,10 +131,14 @@ pub(crate) async fn export(
         despite_recall: fetched.recalled,
     };
     let Cbor(document) = client.call(&request).await?;
-    let manifest = Manifest::decode(&document)
-        .map_err(|error| Failure::new(ErrorCode::EncodingInvalid).with("why", error))?;
+    let manifest = Manifest::decode(&document).map_err(|error| {
+        Failure::new(
+            ErrorCode::EncodingInvalid,
+            msg!("error-encoding_invalid-node_manifest", why = %error),
+        )
+    })?;
     if Some(manifest.digest().to_string()) != fetched.manifest {
-        return Err(Failure::new(ErrorCode::HashMismatch));
+        return Err(Failure::from(ErrorCode::HashMismatch));
     }
 
     let request = ContentRequest {
@@ -157,7 +165,7 @@ async fn write_folder(
     };
     let mut write_task = spawn_blocking(move || writer.write(source, &manifest));
 
-    let mut progress = Progress::start("write", Unit::Bytes, Some(total));
+    let mut progress = Progress::start(msg!("progress-write"), Unit::Bytes, Some(total));
     let result = loop {
         tokio::select! {
             result = &mut write_task => break result,
@@ -206,21 +214,28 @@ impl FolderWriter {
 
 fn export_failure(folder: &Path, error: ExportError) -> Failure {
     match error {
-        ExportError::Occupied => Failure::new(ErrorCode::Exists)
-            .detail("occupied")
-            .with("path", folder.display()),
+        ExportError::Occupied => Failure::new(
+            ErrorCode::Exists,
+            msg!("error-exists-occupied", path = folder.display()),
+        )
+        .hint(msg!("hint-exists-occupied")),
         ExportError::Hazard { path, hazard } => hazard_failure(&path, hazard),
-        ExportError::Mismatch { path } => Failure::new(ErrorCode::HashMismatch).with("path", path),
-        ExportError::Io(error) if error.raw_os_error().is_some() => {
-            let code = match error.kind() {
-                ErrorKind::StorageFull | ErrorKind::QuotaExceeded => ErrorCode::DiskFull,
-                _ => ErrorCode::PermissionDenied,
-            };
-            Failure::new(code)
-                .detail("not_saved")
-                .with("folder", folder.display())
-                .with("why", error)
-        }
+        ExportError::Mismatch { path } => Failure::new(
+            ErrorCode::HashMismatch,
+            msg!("error-hash_mismatch-path", %path),
+        ),
+        ExportError::Io(error) if error.raw_os_error().is_some() => match error.kind() {
+            ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Failure::new(
+                ErrorCode::DiskFull,
+                msg!("error-disk_full-not_saved", folder, why = %error),
+            )
+            .hint(msg!("hint-disk_full-not_saved")),
+            _ => Failure::new(
+                ErrorCode::PermissionDenied,
+                msg!("error-permission_denied-not_saved", folder, why = %error),
+            )
+            .hint(msg!("hint-permission_denied-not_saved")),
+        },
         ExportError::Io(error) => into_failure(error, "receiving a file"),
     }
 }

@@ -4,7 +4,8 @@ use std::fs::File;
 use std::io::{self, BufReader, Read, Seek, SeekFrom, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Day, moment_of};
 use kreisnetz_bundle::format::{BUNDLE_BYTES_MAX, MAGIC, is_bundle};
 use kreisnetz_bundle::{Bundle, BundleReport, Integrity, VerifyError};
@@ -37,7 +38,10 @@ pub(crate) fn is_url(text: &str) -> bool {
 /// Refuses an address with `user:password@`, which would not be sent but appear in messages.
 pub(crate) fn require_no_login(url: &str) -> Result<(), Failure> {
     if mask_login(url).is_some() {
-        return Err(Failure::new(ErrorCode::ImportInvalid).detail("login"));
+        return Err(
+            Failure::new(ErrorCode::ImportInvalid, msg!("error-import_invalid-login"))
+                .hint(msg!("hint-import_invalid-login")),
+        );
     }
     Ok(())
 }
@@ -54,10 +58,15 @@ impl Download {
     pub(crate) async fn start(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
         require_no_login(url)?;
         let to_failure = |cause: io::Error| {
-            Failure::new(ErrorCode::ImportInvalid)
-                .detail("download")
-                .with("url", url)
-                .with("why", cause)
+            Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-download", %url, why = %cause),
+            )
+            .hint(msg!("hint-import_invalid-download"))
+            .with_cause(Cause::Download {
+                url: url.to_owned(),
+                why: cause.to_string(),
+            })
         };
         let file = NamedTempFile::new().map_err(to_failure)?;
         let scratch = Scratch::mark(file.path());
@@ -65,7 +74,10 @@ impl Download {
 
         let bytes = download(outbound::proxy(loaded)?, url, BUNDLE_BYTES_MAX, target).await;
         if bytes.map_err(to_failure)? > BUNDLE_BYTES_MAX {
-            return Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX));
+            return Err(Failure::new(
+                ErrorCode::TooLarge,
+                msg!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX),
+            ));
         }
         Ok(Self {
             file,
@@ -89,10 +101,11 @@ impl Download {
                 let newest = issued.max().map(|issued| moment_of(issued).day());
                 Ok(Self { newest, ..bundle })
             }
-            _ => Err(Failure::new(ErrorCode::HashMismatch)
-                .detail("site")
-                .hint("site")
-                .with("url", url)),
+            _ => Err(Failure::new(
+                ErrorCode::HashMismatch,
+                msg!("error-hash_mismatch-site", %url),
+            )
+            .hint(msg!("hint-hash_mismatch-site"))),
         }
     }
 
@@ -115,12 +128,17 @@ pub(crate) fn open(path: &Path) -> Result<(File, u64), Failure> {
     file.seek(SeekFrom::Start(0)).map_err(to_failure)?;
 
     if !is_bundle(&magic) {
-        return Err(Failure::new(ErrorCode::ImportInvalid)
-            .detail("bundle")
-            .with("file", path.display()));
+        return Err(Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-bundle"),
+        )
+        .hint(msg!("hint-import_invalid-bundle")));
     }
     if length > BUNDLE_BYTES_MAX {
-        return Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX));
+        return Err(Failure::new(
+            ErrorCode::TooLarge,
+            msg!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX),
+        ));
     }
     Ok((file, length))
 }
@@ -158,7 +176,11 @@ fn check_report(report: &BundleReport) -> Result<(), Failure> {
         return Ok(());
     }
     match report.integrity {
-        Integrity::Truncated => Err(Failure::new(ErrorCode::StoreDamaged).detail("export")),
+        Integrity::Truncated => Err(Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-export"),
+        )
+        .hint(msg!("hint-store_damaged-export"))),
         Integrity::Intact | Integrity::Altered => {
             let publisher = report
                 .refused
@@ -166,7 +188,10 @@ fn check_report(report: &BundleReport) -> Result<(), Failure> {
                 .and_then(|refused| refused.publisher)
                 .map(|id| id.to_string())
                 .unwrap_or_default();
-            Err(Failure::new(ErrorCode::StoreDamaged).with("ref", publisher))
+            Err(Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-ref", ref = %publisher),
+            ))
         }
     }
 }

@@ -14,7 +14,8 @@ use hyper::client::conn::http1;
 use hyper::{Request, Response, header};
 use hyper_util::rt::TokioIo;
 use kreisnetz_api::endpoint::{self, Cbor, Endpoint, Method};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{AliveRequest, ApiResponse};
 use kreisnetz_home::config::LoadedConfig;
 use serde::de::DeserializeOwned;
@@ -22,7 +23,6 @@ use tokio::net::UnixStream;
 use tokio::time::sleep;
 
 use crate::embedded;
-use crate::shell::shell_quote;
 
 /// Maximum size of a response body that is not streamed.
 const RESPONSE_BYTES_MAX: usize = 64 * 1024 * 1024;
@@ -123,8 +123,7 @@ impl Client {
         let Some(words) = request.check_command() else {
             return result;
         };
-        let words: Vec<String> = words.iter().map(|word| shell_quote(word)).collect();
-        map_lost_response(result, false, &format!("kreisnetz {}", words.join(" ")))
+        map_lost_response(result, false, &SuggestedCommand::new(words))
     }
 
     /// Sends a request and reads the complete response.
@@ -156,7 +155,9 @@ impl Client {
             Patience::Unlimited => std::future::pending().await,
             Patience::Fixed(timeout) => {
                 sleep(*timeout).await;
-                Failure::new(ErrorCode::Timeout).with("seconds", timeout.as_secs())
+                let seconds = timeout.as_secs();
+                Failure::new(ErrorCode::Timeout, msg!("error-timeout-seconds", %seconds))
+                    .with_cause(Cause::NoResponse { seconds })
             }
             Patience::WhileAlive { home, silence_max } => {
                 while self.shows_progress(*silence_max).await {}
@@ -214,13 +215,18 @@ impl Client {
         B: Body<Data = Bytes> + Send + 'static,
         B::Error: Into<Box<dyn std::error::Error + Send + Sync>>,
     {
-        let stream = UnixStream::connect(socket).await.map_err(|error| {
-            let code = match error.kind() {
-                std::io::ErrorKind::PermissionDenied => ErrorCode::PermissionDenied,
-                _ => ErrorCode::NodeNotRunning,
-            };
-            Failure::new(code).with("socket", socket.display())
-        })?;
+        let stream = UnixStream::connect(socket)
+            .await
+            .map_err(|error| match error.kind() {
+                std::io::ErrorKind::PermissionDenied => Failure::new(
+                    ErrorCode::PermissionDenied,
+                    msg!("error-permission_denied-socket", socket),
+                ),
+                _ => Failure::new(
+                    ErrorCode::NodeNotRunning,
+                    msg!("error-node_not_running-socket", socket),
+                ),
+            })?;
         let (mut sender, connection) = http1::handshake(TokioIo::new(stream))
             .await
             .map_err(http_failure)?;
@@ -300,43 +306,45 @@ where
 pub(crate) fn map_lost_response<T>(
     response: Result<T, Failure>,
     dry_run: bool,
-    check_command: &str,
+    check: &SuggestedCommand,
 ) -> Result<T, Failure> {
     if dry_run {
         return response;
     }
     response.map_err(|failure| {
-        let unknown = Failure::new(ErrorCode::OutcomeUnknown).with("check", check_command);
-        match failure.context().get("seconds") {
-            Some(seconds) if failure.code() == ErrorCode::Timeout => {
-                unknown.with("seconds", seconds)
+        let message = match failure.cause() {
+            Some(Cause::NoResponse { seconds }) => msg!("error-outcome_unknown-seconds", %seconds),
+            _ if failure == node_stuck() => msg!("error-outcome_unknown-stuck"),
+            _ if failure == connection_lost() || failure == response_too_large() => {
+                ErrorCode::OutcomeUnknown.message()
             }
-            _ if failure == node_stuck() => unknown.detail("stuck"),
-            _ if failure == connection_lost() || failure == response_too_large() => unknown,
-            _ => failure,
-        }
+            _ => return failure,
+        };
+        Failure::new(ErrorCode::OutcomeUnknown, message)
+            .hint(msg!("hint-outcome_unknown-check", check))
     })
 }
 
 /// Returns the error for a connection that closed early.
 fn connection_lost() -> Failure {
-    Failure::new(ErrorCode::NodeNotRunning)
-        .detail("broken_off")
-        .hint("broken_off")
+    Failure::new(
+        ErrorCode::NodeNotRunning,
+        msg!("error-node_not_running-broken_off"),
+    )
+    .hint(msg!("hint-node_not_running-broken_off"))
 }
 
 /// Returns the error for a node that is frozen, or of which a part hangs.
 fn node_stuck() -> Failure {
-    Failure::new(ErrorCode::Timeout)
-        .detail("stuck")
-        .hint("stuck")
+    Failure::new(ErrorCode::Timeout, msg!("error-timeout-stuck")).hint(msg!("hint-timeout-stuck"))
 }
 
 fn response_too_large() -> Failure {
-    Failure::new(ErrorCode::TooLarge)
-        .detail("response")
-        .hint("response")
-        .with("mib", RESPONSE_BYTES_MAX >> 20)
+    Failure::new(
+        ErrorCode::TooLarge,
+        msg!("error-too_large-response", mib = RESPONSE_BYTES_MAX >> 20),
+    )
+    .hint(msg!("hint-too_large-response"))
 }
 
 fn http_failure(error: hyper::Error) -> Failure {
@@ -349,10 +357,11 @@ fn http_failure(error: hyper::Error) -> Failure {
 
 /// The error for a file, or part of a file name, that no honest node sends.
 pub(crate) fn unsafe_file(name: &str) -> Failure {
-    Failure::new(ErrorCode::EncodingInvalid)
-        .detail("node_file")
-        .hint("node_file")
-        .with("name", name.escape_debug())
+    Failure::new(
+        ErrorCode::EncodingInvalid,
+        msg!("error-encoding_invalid-node_file", name = %name.escape_debug()),
+    )
+    .hint(msg!("hint-encoding_invalid-node_file"))
 }
 
 fn malformed_response(error: serde_json::Error) -> Failure {
@@ -417,7 +426,7 @@ mod tests {
         let (result, ()) = tokio::join!(sync(&client), respond(&read, "GET /v1/alive"));
         assert_eq!(result.as_ref().unwrap_err(), &node_stuck());
 
-        let write = map_lost_response(result, false, "kreisnetz status");
+        let write = map_lost_response(result, false, &SuggestedCommand::new(["status"]));
         assert_eq!(write.unwrap_err().code(), ErrorCode::OutcomeUnknown);
     }
 
@@ -435,7 +444,7 @@ mod tests {
         let result = read_body(body).await.map(|bytes| bytes.len());
         assert_eq!(result.as_ref().unwrap_err().code(), ErrorCode::TooLarge);
         // A write may have succeeded, so it must not be reported as rejected.
-        let write = map_lost_response(result, false, "kreisnetz status");
+        let write = map_lost_response(result, false, &SuggestedCommand::new(["status"]));
         assert_eq!(write.unwrap_err().code(), ErrorCode::OutcomeUnknown);
     }
 }

@@ -183,7 +183,6 @@ pub(crate) fn dispatch(process: &mut Process<'_>, matches: &ArgMatches) -> Resul
         process,
         global: <Global as clap::FromArgMatches>::from_arg_matches(matches)
             .map_err(Failure::internal)?,
-        grammar: &GRAMMAR,
     };
     (command.handler)(invocation, arguments)
 }

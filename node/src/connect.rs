@@ -5,6 +5,7 @@ use std::pin::pin;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, ExportRequest, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_daemon::daemon::Contact;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -133,7 +134,10 @@ fn try_start(
     lock: Option<HomeLock>,
 ) -> Result<(Guard, Option<HomeLock>), Failure> {
     if lock.is_none() {
-        return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));
+        return Err(Failure::new(
+            ErrorCode::HomeInUse,
+            msg!("error-home_in_use-home", home = home.root().display()),
+        ));
     }
     // Without this check, a service that is starting would delay the attempt.
     HomeLock::require_no_writer(home)?;
@@ -202,7 +206,7 @@ impl Backend {
             .wait_for(|reached| reached.total > 0)
             .await
             .map(|reached| reached.total);
-        let mut bar = Progress::start("index", Unit::Items, total.ok());
+        let mut bar = Progress::start(msg!("progress-index"), Unit::Items, total.ok());
         while progress.changed().await.is_ok() {
             let done = progress.borrow().done;
             bar.update(output, done);
@@ -266,7 +270,11 @@ pub(super) async fn require_node(session: &Session<'_>) -> Result<Client, Failur
             Err(failure)
         }
         _ => {
-            Err(Failure::new(NodeNotRunning).with("socket", session.loaded.read_socket().display()))
+            let socket = session.loaded.read_socket();
+            Err(Failure::new(
+                NodeNotRunning,
+                msg!("error-node_not_running-socket", socket),
+            ))
         }
     }
 }

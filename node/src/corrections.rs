@@ -1,27 +1,36 @@
 //! Corrected command lines for an entry that was named without its publisher.
 
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 
-use crate::render::command_names::translate;
-use crate::shell::shell_quote;
+/// More corrections than this would hide the error.
+const CORRECTIONS_MAX: usize = 3;
 
 /// Adds corrected command lines to `failure` if the user left out the publisher in an entry
 /// reference.
-pub(super) fn add(failure: Failure, words: &[String], language: Language) -> Failure {
-    let context = failure.context();
-    let (Some(typed), Some(publishers)) = (context.get("typed"), context.get("publishers")) else {
+pub(super) fn add(failure: Failure, words: &[String]) -> Failure {
+    let Some(Cause::UnknownEntry {
+        typed: Some(typed), ..
+    }) = failure.cause()
+    else {
         return failure;
     };
+    let publishers = failure.suggested_publishers();
+    let lacks_publisher = failure.code() == ErrorCode::NotFound && !typed.contains('/');
+    if !lacks_publisher || publishers.is_empty() {
+        return failure;
+    }
     let Some(position) = position_of(typed, words) else {
         return failure;
     };
 
     let lines: Vec<_> = publishers
-        .split(", ")
-        .map(|publisher| translate(language, &corrected_line(words, position, publisher)))
+        .into_iter()
+        .take(CORRECTIONS_MAX)
+        .map(|publisher| corrected_line(words, position, publisher))
+        .map(|command| msg!("command-line", command))
         .collect();
-    failure.with_commands(lines.into_iter())
+    failure.with_hints(lines)
 }
 
 /// Returns the index of the argument `typed` in `words`.
@@ -34,22 +43,20 @@ fn position_of(typed: &str, words: &[String]) -> Option<usize> {
 }
 
 /// Returns the command line with `publisher` in front of the word at `position`.
-fn corrected_line(words: &[String], position: usize, publisher: &str) -> String {
+fn corrected_line(words: &[String], position: usize, publisher: &str) -> SuggestedCommand {
     let mut line = Vec::new();
     for (index, word) in words.iter().enumerate() {
-        // The output adds `--home` to every suggested command.
+        // Rendering adds `--home` to every suggested command.
         if belongs_to_home_flag(words, index) {
             continue;
         }
         if index == position {
-            line.push(shell_quote(&format!("{publisher}/{word}")));
-        } else if !word.is_empty() && word.chars().all(char::is_alphabetic) {
-            line.push(word.clone());
+            line.push(format!("{publisher}/{word}"));
         } else {
-            line.push(shell_quote(word));
+            line.push(word.clone());
         }
     }
-    format!("kreisnetz {}", line.join(" "))
+    SuggestedCommand::new(line)
 }
 
 /// Whether the word at `index` is `--home` or its value.
@@ -61,18 +68,27 @@ fn belongs_to_home_flag(words: &[String], index: usize) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use kreisnetz_api::failure::ErrorCode;
+    use kreisnetz_api::failure::{Cause, ErrorCode};
+    use kreisnetz_api::i18n::Language;
 
-    use super::{Failure, Language, add};
+    use super::{Failure, add};
 
     #[test]
     fn ambiguous_name_produces_a_suggestion_per_publisher() {
-        let failure = Failure::new(ErrorCode::NotFound)
-            .with("typed", "kuubu")
-            .with("publishers", "uelzen, celle");
+        let failure = Failure::from(ErrorCode::NotFound).with_cause(Cause::UnknownEntry {
+            suggestions: vec!["uelzen/kuubu".to_owned(), "celle/kuubu".to_owned()],
+            typed: Some("kuubu".to_owned()),
+            slug: Some("kuubu".to_owned()),
+        });
         let words = ["--home", "h", "download", "-o", "kuubu", "kuubu"].map(str::to_owned);
+        let failure = add(failure, &words);
+        let hints: Vec<_> = failure
+            .hints()
+            .iter()
+            .map(|hint| Language::English.say(hint))
+            .collect();
         assert_eq!(
-            add(failure, &words, Language::English).hints(Language::English),
+            hints,
             [
                 "kreisnetz download -o kuubu uelzen/kuubu",
                 "kreisnetz download -o kuubu celle/kuubu"

@@ -86,7 +86,7 @@ fn wrap_line(line: &str, width: usize) -> String {
 }
 
 /// Wraps `text` after `prefix`. Further lines are indented by the width of `prefix`.
-fn fill(prefix: &str, text: &str, width: usize) -> String {
+pub(crate) fn fill(prefix: &str, text: &str, width: usize) -> String {
     let indent = " ".repeat(display_width(prefix));
     let options = options(width)
         .initial_indent(prefix)

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, Document, HandoverData, HandoverRequest, PublishData, Publisher,
     SyncData, Warning, terminal,
@@ -58,14 +58,13 @@ pub(crate) async fn connect_synced(session: &mut Session<'_>) -> Result<Node, Fa
 
 /// Syncs with a peer. A failure only prints a note.
 pub(crate) async fn catch_up(session: &mut Session<'_>, node: &Node) {
-    let language = session.output.language;
     let has_timeout = session.global.timeout.is_some();
     let mut syncing = std::pin::pin!(sync_unless_offline(node, has_timeout));
     let result = match tokio::time::timeout(NOTE_DELAY, &mut syncing).await {
         Ok(result) => result,
         Err(_) => {
             if session.output.format == OutputFormat::Text {
-                let phase = language.say("progress-compare");
+                let phase = session.say(msg!("progress-compare"));
                 session.output.note(&format!("{phase} …"));
             }
             syncing.await
@@ -91,23 +90,22 @@ async fn sync_unless_offline(node: &Node, has_timeout: bool) -> ApiResult<SyncDa
     };
     tokio::select! {
         result = node.sync(|data| has_peer.store(data.peers > 0, Ordering::Relaxed)) => result,
-        () = give_up => Err(Failure::new(ErrorCode::Timeout).detail("sync")),
+        () = give_up => Err(Failure::new(ErrorCode::Timeout, msg!("error-timeout-sync")).hint(msg!("hint-timeout-sync"))),
     }
 }
 
 /// Prints a note that the command continues without a sync, with `failure` as the reason.
 fn note_not_compared(session: &mut Session<'_>, failure: &Failure) {
-    let language = session.output.language;
-    let why = args!["why" => failure.message(language)];
-    session
-        .output
-        .note(&language.text("note-not-compared", &why));
+    let note = session.say(msg!("note-not-compared", why = failure.message()));
+    session.output.note(&note);
 
     // Skip the default hints, since working offline is not an error.
-    if failure.context().contains_key("hint") {
-        for hint in failure.hints(language) {
-            let text = args!["text" => hint];
-            session.output.note(&language.text("failure-hint", &text));
+    if failure.cause() == Some(&Cause::DialForbidden) {
+        for hint in failure.hints() {
+            for text in session.say(hint).lines() {
+                let note = session.say(msg!("failure-hint", text));
+                session.output.note(&note);
+            }
         }
     }
 }
@@ -121,7 +119,7 @@ pub(crate) fn is_temporary(session: &Session<'_>, node: &Node) -> bool {
 pub(crate) struct Handover {
     data: HandoverData,
     /// The reason why copying stopped early, if it did.
-    failure: Option<String>,
+    failure: Option<Message>,
 }
 
 /// Copies our catalog and its files to peers. Errors are recorded in the result.
@@ -134,7 +132,7 @@ pub(crate) async fn run(session: &mut Session<'_>, node: &Node) -> Option<Handov
     }
     let mut data = HandoverData::default();
     let failure = wait(session, node, &mut data).await.err();
-    let failure = failure.map(|failure| failure.message(session.output.language));
+    let failure = failure.map(|failure| failure.message().clone());
     (data.seq > 0 || failure.is_some()).then_some(Handover { data, failure })
 }
 
@@ -191,8 +189,10 @@ async fn wait(
 
         let total = total_bytes(data);
         if total.is_some() || started.elapsed() >= NOTE_DELAY {
-            bar.get_or_insert_with(|| Progress::start("handover", Unit::Bytes, total))
-                .update(&mut session.output, copied.sent_bytes);
+            bar.get_or_insert_with(|| {
+                Progress::start(msg!("progress-handover"), Unit::Bytes, total)
+            })
+            .update(&mut session.output, copied.sent_bytes);
         }
         tokio::time::sleep(pause).await;
         pause = PAUSE_MAX.min(2 * pause);
@@ -264,8 +264,12 @@ impl Handover {
         } = &self.data;
         let mut out = String::new();
         if !held_by.is_empty() {
-            let held = args!["count" => held_by.len(), "names" => names(held_by)];
-            out += &marked_line(screen, Mark::Success, "publish-held", &held);
+            let done = msg!(
+                "publish-held",
+                count = held_by.len(),
+                names = names(held_by)
+            );
+            out += &marked_line(screen, Mark::Success, done);
         }
         let mut by_holders: BTreeMap<String, Vec<&str>> = BTreeMap::new();
         for asset in assets.iter().filter(|asset| !asset.held_by.is_empty()) {
@@ -275,11 +279,15 @@ impl Handover {
                 .push(asset.slug.as_str());
         }
         for (holders, slugs) in by_holders {
-            let held = args!["slug" => slugs.join(", "), "names" => holders];
-            out += &marked_line(screen, Mark::Success, "handover-files-held", &held);
+            let done = msg!(
+                "handover-files-held",
+                slug = slugs.join(", "),
+                names = holders
+            );
+            out += &marked_line(screen, Mark::Success, done);
         }
         if let Some(warning) = self.warning() {
-            let text = warning.text(screen.language);
+            let text = screen.say(&warning.message);
             out += &hanging(screen, &screen.mark(Mark::Warning), 2, &text, None);
         }
         out
@@ -291,18 +299,18 @@ impl Handover {
         }
 
         let data = &self.data;
-        let (slug, place) = if self.failure.is_some() {
-            ("handover_failed", self.failure.clone())
+        let message = if let Some(failure) = &self.failure {
+            msg!("warning-handover_failed", where = failure)
         } else if !data.is_member {
-            ("awaits_admission", None)
+            msg!("warning-awaits_admission")
         } else if data.held_by.is_empty() {
-            ("not_handed_over", None)
+            msg!("warning-not_handed_over")
         } else {
             let lacking = data.assets.iter().filter(|asset| asset.held_by.is_empty());
             let lacking: Vec<_> = lacking.map(|asset| asset.slug.as_str()).collect();
-            ("files_not_handed_over", Some(lacking.join(", ")))
+            msg!("warning-files_not_handed_over", where = lacking.join(", "))
         };
-        Some(Warning::new(slug, place))
+        Some(Warning::new(message))
     }
 }
 
@@ -328,9 +336,9 @@ pub(crate) async fn print<T: Document + Serialize>(
 /// Stops an embedded node. An error is printed as a note and does not fail the command.
 pub(crate) fn stop(session: &mut Session<'_>, node: Node) {
     if let Err(failure) = node.stop() {
-        let language = session.output.language;
-        let text = args!["text" => failure.message(language)];
-        session.output.note(&language.text("note-line", &text));
+        session
+            .output
+            .note(&session.say(msg!("note-line", text = failure.message())));
     }
 }
 

@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_home::{Scratch, read_text};
 use rustix::termios::tcgetpgrp;
 use signal_hook::consts::SIGINT;
@@ -95,12 +95,13 @@ fn erase_secret(mut terminal: File) {
 }
 
 fn report_interruption(json: bool, language: Language) {
-    let mut failure = Failure::new(ErrorCode::Interrupted);
-    if IS_HOME_NEW.load(Ordering::SeqCst) {
-        failure = failure.detail("connect");
-    }
+    let failure = if IS_HOME_NEW.load(Ordering::SeqCst) {
+        Failure::new(ErrorCode::Interrupted, msg!("error-interrupted-connect"))
+    } else {
+        Failure::from(ErrorCode::Interrupted)
+    };
 
-    let message = failure.message(language);
+    let message = language.say(failure.message());
     if json && let Ok(document) = serde_json::to_string(&failure) {
         let _ = writeln!(io::stdout(), "{document}");
     } else {

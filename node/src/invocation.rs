@@ -4,6 +4,7 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::county;
 use kreisnetz_home::config::{LoadedConfig, Sources, load};
 use kreisnetz_home::{Home, io_failure, is_absent, read_text};
@@ -23,7 +24,6 @@ const COUNTIES_BYTES_MAX: u64 = 1024 * 1024;
 pub(crate) struct Invocation<'a, 'p> {
     pub(crate) process: &'a mut Process<'p>,
     pub(crate) global: Global,
-    pub(crate) grammar: &'static clap::Command,
 }
 
 impl Invocation<'_, '_> {
@@ -95,7 +95,7 @@ impl Invocation<'_, '_> {
         loaded: &LoadedConfig,
         command: impl FnOnce(&mut Session<'_>) -> Result<u8, Failure>,
     ) -> Result<u8, Failure> {
-        let screen = style::screen(self.process, &self.global, &loaded.config);
+        let screen = style::screen(self.process, &self.global, loaded);
         // Install the handler after dropping root, so that its thread runs as the home's owner. The
         // command still works if this fails.
         let _ = interrupt::install_handler(self.process, &self.global, screen.language);
@@ -108,7 +108,7 @@ impl Invocation<'_, '_> {
         match result {
             Err(failure) if !is_broken_pipe(&failure) => {
                 let failure = Home::new(loaded.home()).explain(failure);
-                let failure = corrections::add(failure, &words, screen.language);
+                let failure = corrections::add(failure, &words);
                 session.output.failure(&failure);
                 Ok(failure.exit_code())
             }
@@ -121,12 +121,12 @@ impl Invocation<'_, '_> {
         loaded: &'s LoadedConfig,
         screen: &'s Screen,
     ) -> Session<'s> {
-        Session::new(loaded, &self.global, screen, self.process, self.grammar)
+        Session::new(loaded, &self.global, screen, self.process)
     }
 
     /// Returns a fallback output that works even if the settings are invalid.
     pub(crate) fn output(&mut self) -> Output<'_> {
-        Output::fallback(self.process, self.grammar)
+        Output::fallback(self.process)
     }
 }
 
@@ -165,10 +165,10 @@ fn load_counties(home: &Home) -> Result<(), Failure> {
     };
 
     let invalid = |error| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .detail("counties")
-            .with("path", path.display())
-            .with("why", error)
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-counties", path = path.display(), why = %error),
+        )
     };
     county::set_list(&text).map_err(invalid)
 }

@@ -33,7 +33,6 @@ pub mod render;
 mod row_numbers;
 mod secret_screen;
 mod session;
-mod shell;
 mod style;
 #[cfg(test)]
 mod tests;
@@ -45,13 +44,13 @@ use std::io::{BufReader, stderr, stdin, stdout};
 use std::process::ExitCode;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::moment_of;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::hardening::protect_memory;
 use rustix::termios::tcgetwinsize;
 
-use commands::GRAMMAR;
-use output::Output;
+use output::{Output, OutputFormat};
 
 /// Runs the program with this process's arguments, environment and streams.
 pub fn main() -> ExitCode {
@@ -98,7 +97,7 @@ pub fn run_process(process: &mut Process<'_>) -> u8 {
         Ok(exit) => exit,
         Err(failure) if output::is_broken_pipe(&failure) => 0,
         Err(failure) => {
-            Output::fallback(process, &GRAMMAR).failure(&failure);
+            Output::fallback(process).failure(&failure);
             failure.exit_code()
         }
     }
@@ -134,11 +133,12 @@ fn run(process: &mut Process<'_>) -> Result<u8, Failure> {
 /// Greets a user who gave no command. Any other parse error is a failure.
 fn greet_or_fail(process: &mut Process<'_>, error: &clap::Error) -> Result<u8, Failure> {
     invocation::try_drop_root(process);
-    if !parse_errors::lacks_command(error, &process.args) || process.has_arg(&["--json"]) {
-        return Err(parse_errors::failure(error, &process.args));
+    let words = process.args.clone();
+    let mut output = Output::fallback(process);
+    if !parse_errors::lacks_command(error, &words) || output.format == OutputFormat::Json {
+        return Err(parse_errors::failure(error, &words, &output));
     }
-    let mut output = Output::fallback(process, &GRAMMAR);
     output
-        .wrapped_text(&output.language.say("greeting"))
+        .wrapped_text(&output.say(msg!("greeting")))
         .map(|()| 0)
 }

@@ -1,25 +1,21 @@
 //! Writes to stdout and stderr: text, or one JSON document.
 
-use std::borrow::Cow;
+use std::borrow::Borrow;
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Installation, Language, Message, instant, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, Document, Moment, Problem, ProblemLevel, Warning, terminal,
+    AnswerSource, ApiResponse, Document, Moment, Problem, ProblemLevel, Warning, WarningKind,
+    terminal,
 };
-use kreisnetz_entries::text::slugify;
-use kreisnetz_home::Instance;
+use kreisnetz_home::Home;
 use serde::Serialize;
 
 use crate::fit;
 use crate::process::Process;
-use crate::shell::shell_quote;
 use crate::style::{self, Widths};
-
-/// Key that is added to a `Failure` to mark it as a broken pipe.
-const BROKEN_PIPE_KEY: &str = "closed_pipe";
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(super) enum OutputFormat {
@@ -42,10 +38,7 @@ pub(super) struct Output<'a> {
     pub(super) format: OutputFormat,
     pub(super) language: Language,
     pub(super) is_terminal: bool,
-    /// Shell-quoted value of `--home`, which is added to suggested commands.
-    pub(super) home: Option<String>,
-    /// The command-line grammar, used to recognise suggested commands.
-    pub(super) grammar: &'static clap::Command,
+    pub(super) installation: Installation,
     pub(super) quiet: bool,
     pub(super) widths: Widths,
     pub(super) accessible: bool,
@@ -58,18 +51,17 @@ pub(super) struct Output<'a> {
 
 impl<'a> Output<'a> {
     /// Creates an output for use when the flags or settings are invalid.
-    pub(super) fn fallback(process: &'a mut Process<'_>, grammar: &'static clap::Command) -> Self {
+    pub(super) fn fallback(process: &'a mut Process<'_>) -> Self {
         let accessible = process
             .env_var("ACCESSIBLE")
             .is_some_and(|value| value != "0");
-        let flag = style::flag_value("--home", process);
-        let home = home_flag(flag, &process.sources(flag.map(Path::new)).location.home);
+        let flag = style::flag_value("--home", process).map(Path::new);
+        let home = Home::new(process.sources(flag).location.home);
         Self {
             format: OutputFormat::new(process.has_arg(&["--json"])),
             language: style::fallback_language(process),
             is_terminal: process.terminals.stdout,
-            home,
-            grammar,
+            installation: home.installation(flag, &process.env),
             quiet: false,
             widths: style::widths(process, accessible),
             accessible,
@@ -79,6 +71,11 @@ impl<'a> Output<'a> {
             stdout: process.stdout,
             stderr: process.stderr,
         }
+    }
+
+    /// Renders `message`, with suggested commands that the user can paste.
+    pub(super) fn say(&self, message: impl Borrow<Message>) -> String {
+        self.language.say_for(&self.installation, message.borrow())
     }
 
     /// Writes a response in the selected format. `text` renders the human-readable form.
@@ -121,7 +118,7 @@ impl<'a> Output<'a> {
     /// Writes raw bytes. Fails if stdout is a terminal.
     pub(super) fn bytes(&mut self, mut content: impl io::Read) -> WriteResult {
         if self.is_terminal {
-            return Err(Failure::new(ErrorCode::Usage).detail("terminal"));
+            return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-terminal")));
         }
         io::copy(&mut content, self.stdout)
             .and_then(|_| self.stdout.flush())
@@ -130,28 +127,17 @@ impl<'a> Output<'a> {
 
     /// Writes text wrapped to the terminal width, ensuring a trailing newline.
     pub(super) fn wrapped_text(&mut self, text: &str) -> WriteResult {
-        self.lines(&fit::lines(&self.with_home_flag(text), self.widths.stdout))
+        self.text(&fit::lines(text, self.widths.stdout))
     }
 
     /// Writes text without wrapping, ensuring a trailing newline.
     pub(super) fn text(&mut self, text: &str) -> WriteResult {
-        self.lines(&self.with_home_flag(text))
-    }
-
-    fn lines(&mut self, text: &str) -> WriteResult {
         let line_break = if text.is_empty() || text.ends_with('\n') {
             ""
         } else {
             "\n"
         };
         write_out(self.stdout, &format!("{text}{line_break}"))
-    }
-
-    /// Adds `--home`, if given, to the commands in `text` so that they can be pasted.
-    fn with_home_flag<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        self.home.as_deref().map_or(Cow::Borrowed(text), |home| {
-            Cow::Owned(insert_home_flag(text, home, self.grammar))
-        })
     }
 
     /// Writes a JSON document, such as a schema.
@@ -174,7 +160,7 @@ impl<'a> Output<'a> {
     }
 
     fn write_note(&mut self, text: &str) {
-        let text = fit::lines(&self.with_home_flag(text), self.widths.stderr);
+        let text = fit::lines(text, self.widths.stderr);
         // If stderr is closed, there is nowhere to report the error.
         let _ = writeln!(self.stderr, "{text}");
     }
@@ -183,7 +169,7 @@ impl<'a> Output<'a> {
     pub(super) fn failure(&mut self, failure: &Failure) {
         match self.format {
             OutputFormat::Text => {
-                let text = failure_text(failure, self.language, self.accessible);
+                let text = self.failure_text(failure);
                 self.write_error(&(text + &code_line(failure, self.language)));
             }
             OutputFormat::Json => drop(self.json(failure)),
@@ -192,11 +178,50 @@ impl<'a> Output<'a> {
 
     /// Explains why an answer is refused. The command goes on, so no exit code is named.
     pub(super) fn explain_failure(&mut self, failure: &Failure) {
-        self.write_error(&failure_text(failure, self.language, self.accessible));
+        self.write_error(&self.failure_text(failure));
+    }
+
+    /// Formats an error as human-readable text.
+    fn failure_text(&self, failure: &Failure) -> String {
+        let mut lines = Vec::new();
+        for (index, text) in self.say(failure.message()).lines().enumerate() {
+            let line = if index == 0 {
+                msg!("failure-first", text)
+            } else {
+                msg!("failure-more", text)
+            };
+            lines.push(self.say(line));
+        }
+
+        for problem in failure.problems() {
+            lines.push(format!("  {}", self.problem_line(problem)));
+        }
+        for hint in failure.hints() {
+            for text in self.say(hint).lines() {
+                lines.push(format!("  {}", self.say(msg!("failure-hint", text))));
+            }
+        }
+        lines.join("\n") + "\n"
+    }
+
+    /// Formats a problem as `! file:line:column: key: sentence`.
+    pub(crate) fn problem_line(&self, problem: &Problem) -> String {
+        let (symbol, word) = match problem.level {
+            ProblemLevel::Error => ("✗", msg!("mark-error")),
+            ProblemLevel::Warning => ("!", msg!("mark-warning")),
+            ProblemLevel::Note => ("·", msg!("mark-note")),
+        };
+        let mark = if self.accessible {
+            self.say(word)
+        } else {
+            symbol.to_owned()
+        };
+        let sentence = self.say(&problem.message);
+        format!("{mark} {}: {sentence}", problem.location())
     }
 
     fn write_error(&mut self, text: &str) {
-        let text = fit::lines(&self.with_home_flag(text), self.widths.stderr);
+        let text = fit::lines(text, self.widths.stderr);
         let text = kreisnetz_daemon::daemon::as_journal_error(&text).unwrap_or(text);
         let _ = self.stderr.write_all(text.as_bytes());
     }
@@ -209,88 +234,21 @@ impl<'a> Output<'a> {
     ) {
         let is_fresh = self.is_reader && self.now.unix() - as_of.unix() < OLD_AFTER_SECONDS;
         if source == AnswerSource::Store && !is_fresh {
-            let key = if self.is_reader {
-                "note-old"
+            let as_of = instant(as_of, self.now);
+            let note = if self.is_reader {
+                msg!("note-old", as_of)
             } else {
-                "note-store"
+                msg!("note-store", as_of)
             };
-            let as_of = kreisnetz_api::i18n::instant(self.language, as_of, self.now);
-            let note = self.language.text(key, &args!["as_of" => as_of]);
-            self.note(&note);
+            self.note(&self.say(note));
         }
         for warning in warnings {
-            let note = self
-                .language
-                .text("note-line", &args!["text" => warning.text(self.language)]);
+            let note = self.say(msg!("note-line", text = warning.message));
             // A quiet `sync` from cron may be all that a reader ever looks at.
-            if !self.quiet || warning.slug == "unresolved" {
+            if !self.quiet || warning.kind == Some(WarningKind::Unresolved) {
                 self.write_note(&note);
             }
         }
-    }
-}
-
-/// Returns the `--home` value to add to suggested commands, if any.
-///
-/// For a named instance, always returns the instance name, because `sudo` does not pass on
-/// `KREISNETZ_HOME`.
-pub(super) fn home_flag(flag: Option<&str>, home: &Path) -> Option<String> {
-    let instance = Instance::of_home(home).map(|instance| instance.to_string());
-    instance.as_deref().or(flag).map(shell_quote)
-}
-
-/// Adapts the systemd unit names and paths in `text` to the instance `name`.
-fn name_instance(text: &str, name: &str) -> String {
-    let mut result = String::with_capacity(text.len());
-    let mut in_arguments = false;
-    for word in text.split_inclusive(char::is_whitespace) {
-        let unit = ["kreisnetz-backup", "kreisnetz"]
-            .into_iter()
-            .find_map(|unit| Some((unit, word.strip_prefix(unit)?)))
-            .filter(|(_, rest)| in_arguments && !rest.starts_with('@'));
-        match unit {
-            Some((unit, rest)) => result.extend([unit, "@", name, rest]),
-            None => result.push_str(word),
-        }
-
-        in_arguments = match word.trim() {
-            "systemctl" | "journalctl" => true,
-            "" | "-u" | "start" | "stop" | "restart" | "reload" | "status" => in_arguments,
-            // Only the timer is followed by another unit.
-            word => in_arguments && word.ends_with(".timer"),
-        };
-    }
-
-    let credential = format!("/etc/kreisnetz/instances/{name}/signing.key.cred");
-    result.replace("/etc/kreisnetz/signing.key.cred", &credential)
-}
-
-/// Inserts `--home` into each `kreisnetz` command in `text`, except `help`.
-pub(super) fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) -> String {
-    const PROGRAM: &str = "kreisnetz ";
-    let mut result = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(index) = rest.find(PROGRAM) {
-        let (before, command) = rest.split_at(index + PROGRAM.len());
-        result.push_str(before);
-
-        let word = command
-            .split(|c: char| !c.is_lowercase())
-            .next()
-            .unwrap_or_default();
-        let takes_home = grammar
-            .find_subcommand(slugify(word))
-            .is_some_and(|command| command.get_name() != "help");
-        if takes_home && !command.starts_with("status --all") {
-            result.push_str(&format!("--home {home} "));
-        }
-        rest = command;
-    }
-    result.push_str(rest);
-
-    match home.strip_prefix('@') {
-        Some(name) if !name.contains('/') => name_instance(&result, name),
-        _ => result,
     }
 }
 
@@ -298,13 +256,13 @@ pub(super) fn insert_home_flag(text: &str, home: &str, grammar: &clap::Command) 
 pub(super) type WriteResult = Result<(), Failure>;
 
 pub(super) fn is_broken_pipe(failure: &Failure) -> bool {
-    failure.code() == ErrorCode::Internal && failure.context().contains_key(BROKEN_PIPE_KEY)
+    failure.cause() == Some(&Cause::BrokenPipe)
 }
 
 fn write_failure(error: &io::Error) -> Failure {
     match error.kind() {
-        ErrorKind::BrokenPipe => Failure::new(ErrorCode::Internal).with(BROKEN_PIPE_KEY, true),
-        ErrorKind::StorageFull => Failure::new(ErrorCode::DiskFull),
+        ErrorKind::BrokenPipe => Failure::from(ErrorCode::Internal).with_cause(Cause::BrokenPipe),
+        ErrorKind::StorageFull => Failure::from(ErrorCode::DiskFull),
         _ => Failure::internal(format!("writing to stdout: {error}")),
     }
 }
@@ -316,110 +274,13 @@ pub(super) fn write_out(stdout: &mut dyn Write, text: &str) -> WriteResult {
         .map_err(|error| write_failure(&error))
 }
 
-/// Formats an error as human-readable text.
-pub(super) fn failure_text(failure: &Failure, language: Language, accessible: bool) -> String {
-    let mut text = String::new();
-    for (index, line) in failure.message(language).lines().enumerate() {
-        let line = args!["text" => line];
-        let key = if index == 0 {
-            "failure-first"
-        } else {
-            "failure-more"
-        };
-        text.push_str(&language.text(key, &line));
-        text.push('\n');
-    }
-
-    for problem in failure.problems() {
-        let line = problem_line(problem, language, accessible);
-        text.push_str(&format!("  {line}\n"));
-    }
-    for hint in failure.hints(language) {
-        let line = language.text("failure-hint", &args!["text" => hint]);
-        text.push_str(&format!("  {line}\n"));
-    }
-    text
-}
-
 /// Formats the last line of an error that ends the command: its help topic, code and exit code.
 fn code_line(failure: &Failure, language: Language) -> String {
-    let help = language.text("failure-help", &args!["topic" => failure.help_topic()]);
-    let code = language.text(
+    let help = language.say(msg!("failure-help", topic = failure.help_topic()));
+    let code = language.say(msg!(
         "failure-code",
-        &args!["slug" => failure.code().as_str(), "exit" => failure.exit_code().to_string()],
-    );
+        slug = failure.code().as_str(),
+        exit = failure.exit_code().to_string()
+    ));
     format!("  {help:<45} {code}\n")
-}
-
-/// Formats a problem as `! file:line:column: key: sentence`.
-pub(crate) fn problem_line(problem: &Problem, language: Language, accessible: bool) -> String {
-    let (symbol, word) = match problem.level {
-        ProblemLevel::Error => ("✗", "mark-error"),
-        ProblemLevel::Warning => ("!", "mark-warning"),
-        ProblemLevel::Note => ("·", "mark-note"),
-    };
-    let mark = if accessible {
-        language.say(word)
-    } else {
-        symbol.to_owned()
-    };
-
-    let mut location = terminal::line(&problem.file);
-    for number in [problem.line, problem.column].into_iter().flatten() {
-        location.push_str(&format!(":{number}"));
-    }
-
-    let sentence = problem.text(language);
-    let is_mentioned = |key: &str| {
-        sentence.contains(&format!("\"{key}\"")) || sentence.contains(&format!("„{key}“"))
-    };
-    let key = problem
-        .key
-        .as_deref()
-        .map(terminal::line)
-        .filter(|key| !key.is_empty() && !is_mentioned(key));
-    match key {
-        Some(key) => format!("{mark} {location}: {key}: {sentence}"),
-        None => format!("{mark} {location}: {sentence}"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::insert_home_flag;
-
-    #[test]
-    fn suggested_commands_include_the_instance_name() {
-        for (text, expected) in [
-            (
-                "sudo systemctl start kreisnetz\nkreisnetz peers",
-                "sudo systemctl start kreisnetz@u\nkreisnetz --home @u peers",
-            ),
-            (
-                "journalctl -u\n  kreisnetz -p warning",
-                "journalctl -u\n  kreisnetz@u -p warning",
-            ),
-            (
-                "systemctl status kreisnetz-backup.timer kreisnetz-backup.service",
-                "systemctl status kreisnetz-backup@u.timer kreisnetz-backup@u.service",
-            ),
-            ("kreisnetz status --all", "kreisnetz status --all"),
-        ] {
-            let grammar = &crate::commands::GRAMMAR;
-            assert_eq!(insert_home_flag(text, "@u", grammar), expected);
-        }
-    }
-
-    #[test]
-    fn adds_home_flag_to_suggested_commands() {
-        let text = insert_home_flag(
-            "hint: kreisnetz peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz run",
-            "/srv/u",
-            &crate::commands::GRAMMAR,
-        );
-        assert_eq!(
-            text,
-            "hint: kreisnetz --home /srv/u peers, kreisnetz help reachability\n  sudo -u kreisnetz kreisnetz --home /srv/u run"
-        );
-    }
 }

@@ -4,12 +4,14 @@ use std::error::Error as _;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_home::config::nearest;
 
-use crate::commands::{GRAMMAR, find_command};
+use crate::commands::{GRAMMAR, find_command, help};
+use crate::output::{Output, OutputFormat};
 
 /// Converts a clap error into a `Failure`. `words` are the arguments without the program name.
-pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
+pub(super) fn failure(error: &clap::Error, words: &[String], output: &Output<'_>) -> Failure {
     let command = find_command(words);
     let failure = match error.kind() {
         ErrorKind::InvalidSubcommand => unknown_command(&invalid_command(error, words), command),
@@ -18,24 +20,25 @@ pub(super) fn failure(error: &clap::Error, words: &[String]) -> Failure {
             unknown_argument(&argument, command)
         }
         ErrorKind::MissingSubcommand | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
-            missing("COMMAND")
+            missing("COMMAND", command, output)
         }
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => invalid_value(error),
-        ErrorKind::MissingRequiredArgument => missing(&flag(error)),
+        ErrorKind::MissingRequiredArgument => missing(&flag(error), command, output),
         ErrorKind::ArgumentConflict => conflict(error),
-        ErrorKind::TooManyValues => {
-            usage("extra").with("value", context_text(error, ContextKind::InvalidValue))
-        }
+        ErrorKind::TooManyValues => usage(msg!(
+            "error-usage-extra",
+            value = context_text(error, ContextKind::InvalidValue)
+        )),
         ErrorKind::WrongNumberOfValues | ErrorKind::TooFewValues | ErrorKind::NoEquals => {
-            usage("no_value").with("flag", flag(error))
+            usage(msg!("error-usage-no_value", flag = flag(error)))
         }
-        _ => Failure::new(ErrorCode::Usage),
+        _ => Failure::from(ErrorCode::Usage),
     };
 
+    // A command's own help is of more use than the overview, but of less than a correction.
+    let has_general_hint = failure.hints() == [ErrorCode::Usage.hint()];
     match command {
-        Some(command) if !failure.context().contains_key("hint") => {
-            failure.hint("command").with("command", command)
-        }
+        Some(command) if has_general_hint => failure.hint(msg!("hint-usage-command", command)),
         _ => failure,
     }
 }
@@ -48,13 +51,34 @@ pub(super) fn lacks_command(error: &clap::Error, words: &[String]) -> bool {
     ) && find_command(words).is_none()
 }
 
-fn usage(detail: &str) -> Failure {
-    Failure::new(ErrorCode::Usage).detail(detail)
+fn usage(message: Message) -> Failure {
+    Failure::new(ErrorCode::Usage, message)
 }
 
 /// Returns the error for the missing argument `what`.
-fn missing(what: &str) -> Failure {
-    usage("missing").with("missing", what.trim_matches(['<', '>', '[', ']', '.', ',']))
+fn missing(what: &str, command: Option<&str>, output: &Output<'_>) -> Failure {
+    let missing = what.trim_matches(['<', '>', '[', ']', '.', ',']);
+    let failure = usage(msg!("error-usage-missing", missing));
+    let Some(command) = command else {
+        return failure;
+    };
+    let example = first_example(command, output);
+    failure.with_hints(
+        example
+            .into_iter()
+            .chain([msg!("hint-usage-command", command)]),
+    )
+}
+
+/// Returns a hint with the first example from the help of `command`.
+fn first_example(command: &str, output: &Output<'_>) -> Option<Message> {
+    let examples = help::examples(command)?;
+    let text = match output.format {
+        OutputFormat::Text => output.say(examples),
+        OutputFormat::Json => Language::English.say(examples),
+    };
+    let line = text.lines().next()?;
+    Some(msg!("failure-example", line))
 }
 
 fn unknown_command(name: &str, command: Option<&str>) -> Failure {
@@ -63,13 +87,18 @@ fn unknown_command(name: &str, command: Option<&str>) -> Failure {
         Some(command) => actions(command),
         None => subcommand_names(&GRAMMAR),
     };
-    let failure =
-        Failure::new(ErrorCode::UnknownCommand).with("command", action.as_deref().unwrap_or(name));
+    let failure = Failure::new(
+        ErrorCode::UnknownCommand,
+        msg!(
+            "error-unknown_command-command",
+            command = action.as_deref().unwrap_or(name)
+        ),
+    );
     match nearest(name, candidates.into_iter()) {
-        Some(nearest) => failure.hint("nearest").with("nearest", nearest),
+        Some(nearest) => failure.hint(msg!("hint-unknown_command-nearest", nearest)),
         None => match command {
-            Some(command) => failure.hint("actions").with("parent", command),
-            None => failure.hint("search"),
+            Some(command) => failure.hint(msg!("hint-unknown_command-actions", parent = command)),
+            None => failure.hint(msg!("hint-unknown_command-search", command = name)),
         },
     }
 }
@@ -81,15 +110,15 @@ fn unknown_argument(argument: &str, command: Option<&str>) -> Failure {
     match command {
         // If the command has subcommands, treat the extra word as an unknown subcommand.
         Some(command) if !actions(command).is_empty() => unknown_command(argument, Some(command)),
-        _ => usage("extra").with("value", argument),
+        _ => usage(msg!("error-usage-extra", value = argument)),
     }
 }
 
 fn unknown_flag(argument: &str, command: Option<&str>) -> Failure {
     let name = argument.split('=').next().unwrap_or(argument);
-    let failure = usage("unknown_flag").with("flag", name);
+    let failure = usage(msg!("error-usage-unknown_flag", flag = name));
     match nearest(name, flags(command).into_iter()) {
-        Some(suggestion) => failure.hint("nearest").with("nearest", suggestion),
+        Some(suggestion) => failure.hint(msg!("hint-usage-nearest", nearest = suggestion)),
         None => failure,
     }
 }
@@ -105,22 +134,19 @@ fn invalid_value(error: &clap::Error) -> Failure {
     let flag = flag(error);
     let value = context_text(error, ContextKind::InvalidValue);
     if value.is_empty() {
-        return usage("no_value").with("flag", flag);
+        return usage(msg!("error-usage-no_value", flag));
     }
 
     let allowed = context_text(error, ContextKind::ValidValue);
     let suggestion = nearest(&value, allowed.split(", ").map(str::to_owned))
         .filter(|suggestion| !suggestion.is_empty());
     let failure = if allowed.is_empty() {
-        usage("value").with("flag", flag).with("value", &value)
+        usage(msg!("error-usage-value", flag, value))
     } else {
-        usage("values")
-            .with("flag", flag)
-            .with("value", &value)
-            .with("allowed", allowed)
+        usage(msg!("error-usage-values", flag, value, allowed))
     };
     match suggestion {
-        Some(suggestion) => failure.hint("nearest").with("nearest", suggestion),
+        Some(suggestion) => failure.hint(msg!("hint-usage-nearest", nearest = suggestion)),
         None => failure,
     }
 }
@@ -130,9 +156,9 @@ fn conflict(error: &clap::Error) -> Failure {
     let other = context_text(error, ContextKind::PriorArg);
     let other = other.split_whitespace().next().unwrap_or_default();
     if other.is_empty() || other == flag {
-        return usage("repeated").with("flag", flag);
+        return usage(msg!("error-usage-repeated", flag));
     }
-    usage("conflict").with("flag", flag).with("other", other)
+    usage(msg!("error-usage-conflict", flag, other))
 }
 
 /// Returns the flag or argument that `error` refers to, without its value.

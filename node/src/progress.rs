@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, Language, args, integer, size};
+use kreisnetz_api::i18n::{Language, Message, Value, msg};
 
 use super::output::{Output, OutputFormat};
 
@@ -28,8 +28,7 @@ pub(crate) enum Unit {
 
 /// The progress of one phase of a command.
 pub(super) struct Progress {
-    /// The label has the message key `progress-<phase>`.
-    phase: &'static str,
+    phase: Message,
     unit: Unit,
     total: Option<u64>,
     started: Instant,
@@ -47,7 +46,7 @@ struct Snapshot {
 
 impl Progress {
     /// Starts a phase. `total` is the amount of work, if known.
-    pub(super) fn start(phase: &'static str, unit: Unit, total: Option<u64>) -> Self {
+    pub(super) fn start(phase: Message, unit: Unit, total: Option<u64>) -> Self {
         Self {
             phase,
             unit,
@@ -77,10 +76,9 @@ impl Progress {
         if let Some(bar) = self.bar {
             bar.finish_and_clear();
         } else if is_done && self.last_report.is_some() {
-            let phase = phase(output.language, self.phase);
+            let phase = self.phase;
             let seconds = self.started.elapsed().as_secs();
-            let msg_args = args!["phase" => phase, "seconds" => seconds];
-            output.note(&output.language.text("progress-done", &msg_args));
+            output.note(&output.say(msg!("progress-done", phase, seconds)));
         }
     }
 
@@ -122,9 +120,9 @@ impl Progress {
     fn draw(&mut self, language: Language, snapshot: &Snapshot) {
         let bar = self
             .bar
-            .get_or_insert_with(|| new_bar(self.total, phase(language, self.phase)));
+            .get_or_insert_with(|| new_bar(self.total, language.say(&self.phase)));
         bar.set_position(snapshot.done);
-        bar.set_message(format_snapshot(language, self.unit, snapshot));
+        bar.set_message(language.say(figures(self.unit, snapshot)));
     }
 
     /// Prints a progress line, at most once per 10% of progress.
@@ -141,17 +139,15 @@ impl Progress {
         self.last_report = Some(Instant::now());
         self.decile = decile;
 
-        let language = output.language;
-        let figures = format_snapshot(language, self.unit, snapshot);
-        let msg_args = args!["phase" => phase(language, self.phase), "figures" => figures];
-        output.note(&language.text("progress-line", &msg_args));
+        let figures = figures(self.unit, snapshot);
+        output.note(&output.say(msg!("progress-line", phase = self.phase, figures)));
     }
 }
 
 /// Awaits `work`, whose progress is unknown. If it is slow, a terminal shows the phase `name`.
 pub(crate) async fn waiting<T>(
     output: &mut Output<'_>,
-    name: &str,
+    phase: Message,
     work: impl Future<Output = T>,
 ) -> T {
     let mut work = std::pin::pin!(work);
@@ -162,7 +158,7 @@ pub(crate) async fn waiting<T>(
         return work.await;
     }
 
-    let label = phase(output.language, name);
+    let label = output.say(phase);
     if output.accessible {
         output.note(&label);
     }
@@ -191,33 +187,26 @@ fn new_bar(total: Option<u64>, phase: String) -> ProgressBar {
     bar
 }
 
-fn phase(language: Language, phase: &str) -> String {
-    language.say(&format!("progress-{phase}"))
-}
-
-fn format_snapshot(language: Language, unit: Unit, snapshot: &Snapshot) -> String {
-    let format_amount = |number| {
-        if unit == Unit::Bytes {
-            size(language, number)
-        } else {
-            integer(language, number)
-        }
+fn figures(unit: Unit, snapshot: &Snapshot) -> Message {
+    let amount = |number| match unit {
+        Unit::Bytes => Value::size(number),
+        Unit::Items => Value::Count(number),
     };
-    let rate = format_amount(snapshot.rate.unwrap_or_default());
-    let (Some(total), Some(eta_secs)) = (snapshot.total, snapshot.eta_secs) else {
-        return language.text(
-            "progress-figures-open",
-            &args!["done" => format_amount(snapshot.done), "rate" => rate],
-        );
+    let done = amount(snapshot.done);
+    let rate = amount(snapshot.rate.unwrap_or_default());
+    let (Some(total), Some(seconds)) = (snapshot.total, snapshot.eta_secs) else {
+        return msg!("progress-figures-open", done, rate);
     };
 
-    let mut msg_args = Args::default();
-    msg_args.set("share", snapshot.done * 100 / total.max(1));
-    msg_args.set("done", format_amount(snapshot.done));
-    msg_args.set("total", format_amount(total));
-    msg_args.set("rate", rate);
-    msg_args.set("seconds", eta_secs);
-    language.text("progress-figures", &msg_args)
+    let share = snapshot.done * 100 / total.max(1);
+    msg!(
+        "progress-figures",
+        share,
+        done,
+        total = amount(total),
+        rate,
+        seconds
+    )
 }
 
 #[cfg(test)]
@@ -232,7 +221,7 @@ mod tests {
             rate: Some(9_000_000),
             eta_secs: Some(3),
         };
-        let text = |language| format_snapshot(language, Unit::Bytes, &snapshot);
+        let text = |language: Language| language.say(figures(Unit::Bytes, &snapshot));
         assert_eq!(
             text(Language::English),
             "81 %  120 MB/148 MB  9 MB/s  3 s left"
@@ -245,7 +234,7 @@ mod tests {
 
     #[test]
     fn progress_never_exceeds_total() {
-        let progress = Progress::start("import", Unit::Bytes, Some(10));
+        let progress = Progress::start(msg!("progress-import"), Unit::Bytes, Some(10));
         assert_eq!(progress.snapshot(12).total, Some(12));
     }
 }

@@ -1,9 +1,10 @@
 //! Interactive prompts. Each has a flag that replaces it in non-interactive use.
 
+use std::borrow::Borrow;
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::terminal;
 use rustyline::DefaultEditor;
 use rustyline::error::ReadlineError;
@@ -42,19 +43,26 @@ impl Session<'_> {
     /// # Errors
     ///
     /// `declined`, or `missing_input` if the session is not interactive.
-    pub(crate) fn confirm(&mut self, prompt_key: &str) -> Result<(), Failure> {
-        self.confirm_or(false, prompt_key)
+    pub(crate) fn confirm(&mut self, question: impl Borrow<Message>) -> Result<(), Failure> {
+        self.confirm_or(false, question)
     }
 
     /// Like [`confirm`](Self::confirm), but defaults to yes.
-    pub(crate) fn confirm_default_yes(&mut self, prompt_key: &str) -> Result<(), Failure> {
-        self.confirm_or(true, prompt_key)
+    pub(crate) fn confirm_default_yes(
+        &mut self,
+        question: impl Borrow<Message>,
+    ) -> Result<(), Failure> {
+        self.confirm_or(true, question)
     }
 
     /// Shows `plan` and asks for confirmation. Non-interactive JSON output omits the plan.
-    pub(crate) fn confirm_plan(&mut self, plan: &str, prompt_key: &str) -> Result<(), Failure> {
+    pub(crate) fn confirm_plan(
+        &mut self,
+        plan: &str,
+        question: impl Borrow<Message>,
+    ) -> Result<(), Failure> {
         let is_shown = self.is_interactive() || self.output.format == OutputFormat::Text;
-        self.confirm_statement(if is_shown { plan } else { "" }, prompt_key)
+        self.confirm_statement(if is_shown { plan } else { "" }, question)
     }
 
     /// Shows `statement` and asks for confirmation. The statement is printed even without a
@@ -62,10 +70,10 @@ impl Session<'_> {
     pub(crate) fn confirm_statement(
         &mut self,
         statement: &str,
-        prompt_key: &str,
+        question: impl Borrow<Message>,
     ) -> Result<(), Failure> {
         self.show(statement);
-        self.confirm(prompt_key)
+        self.confirm(question)
     }
 
     /// Prints what the user needs to answer a prompt.
@@ -73,14 +81,14 @@ impl Session<'_> {
         let _ = write!(self.output.stderr, "{text}");
     }
 
-    fn confirm_or(&mut self, default: bool, prompt_key: &str) -> Result<(), Failure> {
+    fn confirm_or(&mut self, default: bool, question: impl Borrow<Message>) -> Result<(), Failure> {
         if !self.is_interactive() {
             return Err(missing("--yes"));
         }
-        match self.prompt(prompt_key)?.as_str() {
+        match self.prompt(question)?.as_str() {
             "" if default => Ok(()),
             answer if is_yes(answer) => Ok(()),
-            _ => Err(Failure::new(ErrorCode::Declined)),
+            _ => Err(Failure::from(ErrorCode::Declined)),
         }
     }
 
@@ -89,7 +97,7 @@ impl Session<'_> {
         &mut self,
         value: Option<String>,
         flag: &str,
-        prompt_key: &str,
+        question: impl Borrow<Message>,
         check: impl Fn(&str) -> Result<(), Failure>,
     ) -> Result<String, Failure> {
         let is_given = |answer: &str| match answer {
@@ -98,7 +106,7 @@ impl Session<'_> {
         };
         match value {
             Some(value) => Ok(value),
-            None if self.is_interactive() => self.prompt_checked(prompt_key, is_given),
+            None if self.is_interactive() => self.prompt_checked(question, is_given),
             None => Err(missing(flag)),
         }
     }
@@ -106,11 +114,11 @@ impl Session<'_> {
     /// Prompts until `check` accepts the answer or the input ends, and explains each refusal.
     pub(crate) fn prompt_checked(
         &mut self,
-        prompt_key: &str,
+        question: impl Borrow<Message>,
         check: impl Fn(&str) -> Result<(), Failure>,
     ) -> Result<String, Failure> {
         loop {
-            let answer = self.prompt(prompt_key)?;
+            let answer = self.prompt(question.borrow())?;
             match check(&answer) {
                 Ok(()) => return Ok(answer),
                 Err(_) if answer.is_empty() => {}
@@ -126,7 +134,7 @@ impl Session<'_> {
     /// it finds several, they become the new list.
     pub(crate) fn choose(
         &mut self,
-        question_key: &str,
+        question: impl Borrow<Message>,
         mut choices: Vec<Choice>,
         look_up: impl Fn(&str) -> Result<Vec<Choice>, Failure>,
     ) -> Result<String, Failure> {
@@ -136,12 +144,12 @@ impl Session<'_> {
         loop {
             let mut seen = BTreeSet::new();
             choices.retain(|choice| seen.insert(choice.value.clone()));
-            self.explain(question_key, &Args::default());
+            self.explain(question.borrow());
             for (number, choice) in (1..).zip(&choices) {
                 self.show(&format!("  {number}  {}\n", choice.label));
             }
 
-            let answer = self.prompt("choice-number")?;
+            let answer = self.prompt(msg!("choice-number"))?;
             if answer.is_empty() {
                 return Ok(choices.swap_remove(0).value);
             }
@@ -159,25 +167,16 @@ impl Session<'_> {
         }
     }
 
-    /// Prints the message `key` as context for a prompt, even with `--quiet`.
-    pub(crate) fn explain(&mut self, key: &str, args: &Args) {
-        let text = fit::lines(
-            &self.screen.language.text(key, args),
-            self.output.widths.stderr,
-        );
+    /// Prints `message` as context for a prompt, even with `--quiet`.
+    pub(crate) fn explain(&mut self, message: impl Borrow<Message>) {
+        let text = fit::lines(&self.say(message), self.output.widths.stderr);
         let _ = writeln!(self.output.stderr, "{text}");
     }
 
-    /// Prints the message `prompt_key` and reads one line.
-    pub(crate) fn prompt(&mut self, prompt_key: &str) -> Result<String, Failure> {
-        self.prompt_with(prompt_key, &Args::default())
-    }
-
-    /// Like [`prompt`](Self::prompt), for a message with arguments.
-    pub(crate) fn prompt_with(&mut self, prompt_key: &str, args: &Args) -> Result<String, Failure> {
-        let language = self.screen.language;
-        let question = language.text(prompt_key, args);
-        let text = language.text("prompt", &args!["text" => question]);
+    /// Prints the message `question` and reads one line.
+    pub(crate) fn prompt(&mut self, question: impl Borrow<Message>) -> Result<String, Failure> {
+        let question: &Message = question.borrow();
+        let text = self.say(msg!("prompt", text = question));
         let text = fit::lines(&text, self.output.widths.stderr);
         if self.can_edit_lines {
             return self.edit_line(&text);
@@ -185,7 +184,7 @@ impl Session<'_> {
         let _ = write!(self.output.stderr, "{text} ").and_then(|()| self.output.stderr.flush());
         let mut line = String::new();
         match self.stdin.read_line(&mut line) {
-            Ok(0) => Err(Failure::new(ErrorCode::Declined)),
+            Ok(0) => Err(Failure::from(ErrorCode::Declined)),
             Ok(_) => Ok(terminal::line(line.trim())),
             Err(error) => Err(Failure::internal(format!("reading from stdin: {error}"))),
         }
@@ -207,9 +206,11 @@ impl Session<'_> {
 }
 
 pub(crate) fn missing(flag: &str) -> Failure {
-    Failure::new(ErrorCode::MissingInput)
-        .with("flag", flag)
-        .hint("flag")
+    Failure::new(
+        ErrorCode::MissingInput,
+        msg!("error-missing_input-flag", %flag),
+    )
+    .hint(msg!("hint-missing_input-flag", %flag))
 }
 
 pub(crate) fn is_yes(answer: &str) -> bool {

@@ -2,7 +2,6 @@
 //!
 //! Rendering does no I/O. Untrusted text is sanitised by [`kreisnetz_api::terminal`] first.
 
-pub(crate) mod command_names;
 pub(crate) mod entry_row;
 pub(crate) mod layout;
 pub(crate) mod members;

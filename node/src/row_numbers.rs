@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::county;
 use kreisnetz_home::{SECRET_MODE, read_text, replace};
 use serde::{Deserialize, Serialize};
@@ -92,17 +93,12 @@ pub(super) fn resolve(
         });
     };
     if !is_terminal {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("row_pipe")
-            .with("value", row)
-            .hint("row"));
+        return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-row_pipe"))
+            .hint(msg!("hint-usage-row")));
     }
 
     look_up(home, what, now, row).ok_or_else(|| {
-        Failure::new(ErrorCode::Usage)
-            .detail("row")
-            .with("row", row)
-            .hint("row")
+        Failure::new(ErrorCode::Usage, msg!("error-usage-row", %row)).hint(msg!("hint-usage-row"))
     })
 }
 

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_identity::RecoveryKey;
 use kreisnetz_lifecycle::init::SheetPresenter;
 use kreisnetz_lifecycle::recovery_sheet::{NewSheet, key_failure};
@@ -42,16 +42,14 @@ impl SecretScreen {
 
     /// Prompts for the key on sheet `number`, retrying after a typo.
     pub(crate) fn read_key(&self, number: usize) -> Result<RecoveryKey, Failure> {
-        let question = self
-            .language
-            .text("recover-key", &args!["number" => number]);
+        let question = self.language.say(msg!("recover-key", number));
         let mut terminal = self.open()?;
         self.with_alternate_screen(&mut terminal, |terminal| {
             let mut attempts = 1;
             loop {
                 match terminal.prompt(&question)?.parse().map_err(key_failure) {
                     Err(failure) if attempts < ATTEMPTS_MAX => {
-                        terminal.write(&format!("{}\n", failure.message(self.language)))?;
+                        terminal.write(&format!("{}\n", self.language.say(failure.message())))?;
                     }
                     key => return Ok(key),
                 }
@@ -70,9 +68,11 @@ impl SecretScreen {
             .filter(|file| tcgetattr(file).is_ok());
         file.map(|file| Terminal(BufReader::new(file)))
             .ok_or_else(|| {
-                Failure::new(ErrorCode::MissingInput)
-                    .with("flag", "--sheet")
-                    .hint("sheet")
+                Failure::new(
+                    ErrorCode::MissingInput,
+                    msg!("error-missing_input-flag", flag = "--sheet"),
+                )
+                .hint(msg!("hint-missing_input-sheet"))
             })
     }
 
@@ -104,16 +104,19 @@ impl SheetPresenter for SecretScreen {
                 terminal.write(&sheet.for_screen())?;
                 std::thread::sleep(INPUT_DISCARD_DELAY);
                 tcflush(terminal.0.get_ref(), QueueSelector::IFlush)?;
-                terminal.prompt(&format!("\n\n{}", self.language.say("init-copied")))
+                terminal.prompt(&format!("\n\n{}", self.language.say(msg!("init-copied"))))
             })?;
 
             let is_correct = self.with_alternate_screen(&mut terminal, |terminal| {
-                let copy = terminal.prompt(&self.language.say("init-copy"))?;
+                let copy = terminal.prompt(&self.language.say(msg!("init-copy")))?;
                 let Err(error) = sheet.key.check_copy(&copy) else {
                     return Ok(true);
                 };
-                terminal.write(&format!("{}\n", key_failure(error).message(self.language)))?;
-                terminal.prompt(&self.language.say("init-copy-wrong"))?;
+                terminal.write(&format!(
+                    "{}\n",
+                    self.language.say(key_failure(error).message())
+                ))?;
+                terminal.prompt(&self.language.say(msg!("init-copy-wrong")))?;
                 Ok(false)
             })?;
             if is_correct {

@@ -1,11 +1,12 @@
 //! Per-command state: settings, global flags, client and output.
 
+use std::borrow::Borrow;
 use std::io::{BufRead, Read};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, Document};
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{DASH, io_failure, read_prefix};
@@ -13,9 +14,8 @@ use serde::Serialize;
 
 use crate::args::Global;
 use crate::client::Client;
-use crate::output::{Output, OutputFormat, WriteResult, problem_line};
+use crate::output::{Output, OutputFormat, WriteResult};
 use crate::process::Process;
-use crate::render::command_names;
 use crate::render::page::{Page, ROWS, Window};
 use crate::render::screen::Screen;
 use crate::row_numbers::{Numbered, Resolved};
@@ -43,7 +43,6 @@ impl<'a> Session<'a> {
         global: &'a Global,
         screen: &'a Screen,
         process: &'a mut Process<'_>,
-        grammar: &'static clap::Command,
     ) -> Self {
         let term = process.env_var("TERM");
         let has_alternate_screen = term.is_some_and(|term| term != "dumb") && !screen.accessible;
@@ -54,11 +53,7 @@ impl<'a> Session<'a> {
             format: OutputFormat::new(global.json),
             language: screen.language,
             is_terminal: process.terminals.stdout,
-            home: crate::output::home_flag(
-                global.home.as_deref().map(Path::to_string_lossy).as_deref(),
-                loaded.home(),
-            ),
-            grammar,
+            installation: screen.installation.clone(),
             quiet: global.quiet,
             widths: style::widths(process, screen.accessible),
             accessible: screen.accessible,
@@ -84,6 +79,11 @@ impl<'a> Session<'a> {
                 .then(|| process.tty_path.clone()),
             has_alternate_screen,
         }
+    }
+
+    /// Renders `message`, with suggested commands that the user can paste.
+    pub(super) fn say(&self, message: impl Borrow<Message>) -> String {
+        self.screen.say(message)
     }
 
     /// Prints a response in the selected format. `render` produces the text form.
@@ -132,18 +132,17 @@ impl<'a> Session<'a> {
 
     /// Lists the settings that have no effect, on stderr.
     pub(super) fn note_ignored_settings(&mut self) {
-        let language = self.output.language;
         for problem in self.loaded.ignored() {
-            self.output
-                .note(&problem_line(problem, language, self.screen.accessible));
+            let line = self.output.problem_line(problem);
+            self.output.note(&line);
         }
         if self.loaded.require_valid().is_err() {
-            self.output.note(&language.say("config-ignored"));
+            self.output.note(&self.screen.say(msg!("config-ignored")));
         }
     }
 
-    /// Prints text that is meant to be forwarded, without wrapping it or adding `--home`. Prints
-    /// nothing unless the output format is text.
+    /// Prints text that is meant to be forwarded, without wrapping it. Prints nothing unless the
+    /// output format is text.
     pub(super) fn print_for_others(&mut self, text: &str) -> WriteResult {
         if self.output.format != OutputFormat::Text {
             return Ok(());
@@ -208,12 +207,9 @@ impl<'a> Session<'a> {
         }
         let resolved = self.resolve_row(Numbered::References, text)?;
         if let Some(list) = &resolved.list {
-            let language = self.output.language;
-            let list = command_names::translate(language, list);
-            let note = language.text(
-                "note-row",
-                &args!["row" => text, "list" => list, "ref" => &resolved.reference],
-            );
+            let (command, arguments) = list.split_at(list.find(' ').unwrap_or(list.len()));
+            let list = self.screen.language.command_name(command) + arguments;
+            let note = self.say(msg!("note-row", row = text, list, ref = resolved.reference));
             self.output.note(&note);
         }
         Ok(resolved.reference)

@@ -3,7 +3,8 @@
 use std::path::Path;
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_home::config::{self, Config};
+use kreisnetz_home::Home;
+use kreisnetz_home::config::{self, Config, LoadedConfig};
 
 use super::args::{Color, Global};
 use super::process::Process;
@@ -61,11 +62,13 @@ pub(super) fn flag_value<'a>(flag: &str, process: &'a Process<'_>) -> Option<&'a
 }
 
 /// Builds the `Screen` for stdout.
-pub(super) fn screen(process: &Process<'_>, global: &Global, config: &Config) -> Screen {
+pub(super) fn screen(process: &Process<'_>, global: &Global, loaded: &LoadedConfig) -> Screen {
+    let config = &loaded.config;
     let accessible = config.ui.accessible || is_enabled(process.env_var("ACCESSIBLE"));
     let is_terminal = process.terminals.stdout;
     Screen {
         language: language(process, global.lang, Some(config)),
+        installation: Home::new(loaded.home()).installation(global.home.as_deref(), &process.env),
         width: usize::from(columns(process)),
         height: height(process),
         is_terminal,

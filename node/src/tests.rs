@@ -1,6 +1,8 @@
 //! Tests of complete invocations, without a running node.
 #![allow(clippy::unwrap_used)]
 
+mod suggestions;
+
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::net::UnixListener;
@@ -16,7 +18,6 @@ use tempfile::TempDir;
 
 use super::{Process, Terminals, run_process};
 use crate::commands::parse;
-use crate::render::command_names::translate;
 
 fn now() -> Moment {
     "2026-11-23T13:05:11Z".parse().unwrap()
@@ -79,7 +80,7 @@ fn respond(uri: &str) -> String {
                 document(&ApiResponse::new(data, now(), AnswerSource::Node)),
             )
         }
-        "/v1/status" => (503, document(&Failure::new(ErrorCode::NotReady))),
+        "/v1/status" => (503, document(&Failure::from(ErrorCode::NotReady))),
         "/v1/invitation" => {
             let data = InvitationData {
                 invitation: "\x1b[31mred".to_owned(),
@@ -91,7 +92,7 @@ fn respond(uri: &str) -> String {
                 document(&ApiResponse::new(data, now(), AnswerSource::Node)),
             )
         }
-        _ => (404, document(&Failure::new(ErrorCode::NotFound))),
+        _ => (404, document(&Failure::from(ErrorCode::NotFound))),
     };
     let length = body.len();
     format!("HTTP/1.1 {status} \r\ncontent-length: {length}\r\n\r\n{body}")
@@ -540,7 +541,7 @@ fn uses_configured_language_despite_invalid_settings() {
             false
         )
         .out
-        .starts_with(&format!("kreisnetz --home {named} suche"))
+        .starts_with("kreisnetz suche")
     );
 }
 
@@ -614,14 +615,6 @@ fn inbox_works_without_node() {
 }
 
 #[test]
-fn translates_every_command_in_a_shell_command_chain() {
-    assert_eq!(
-        translate(Language::German, "kreisnetz withdraw a && kreisnetz show b"),
-        "kreisnetz zurückziehen a && kreisnetz zeige b"
-    );
-}
-
-#[test]
 fn translated_commands_parse_identically() {
     let parsed = |line: &str| {
         let words: Vec<_> = line.split(' ').map(str::to_owned).collect();
@@ -630,10 +623,11 @@ fn translated_commands_parse_identically() {
     for command in crate::commands::GRAMMAR.get_subcommands() {
         let actions = command.get_subcommands().map(clap::Command::get_name);
         for action in actions.chain(["kuubu"]) {
-            let english = format!("{} {action}", command.get_name());
-            let german = translate(Language::German, &english);
+            let name = command.get_name();
+            let english = format!("{name} {action}");
+            let german = format!("{} {action}", Language::German.command_name(name));
             assert_eq!(parsed(&german), parsed(&english), "{german}");
-            assert_eq!(translate(Language::English, &english), english);
+            assert_eq!(Language::English.command_name(name), name);
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{FetchRequest, File, FileChange, Operation, ShowRequest, Update, terminal};
 use kreisnetz_entries::path::PICTURE_COPIES;
 
@@ -94,22 +94,27 @@ pub(crate) fn render(update: &Update, screen: &Screen) -> String {
     let mut text = String::new();
     if let Some(files) = &update.files {
         for file in files {
-            let key = match file.op {
-                Operation::Add => "update-added",
-                Operation::Change => "update-changed",
-                Operation::Withdraw => "update-removed",
+            let message = match file.op {
+                Operation::Add => msg!("update-added"),
+                Operation::Change => msg!("update-changed"),
+                Operation::Withdraw => msg!("update-removed"),
             };
             text += &format!(
                 "  {:9}{}\n",
-                screen.language.say(key),
+                screen.say(message),
                 terminal::line(file.path.as_untrusted())
             );
         }
         let count = |op| files.iter().filter(|file| file.op == op).count();
-        let counts = args!["added" => count(Operation::Add), "changed" => count(Operation::Change), "removed" => count(Operation::Withdraw)];
-        text += &message_line(screen, "update-files", &counts);
+        let counts = msg!(
+            "update-files",
+            added = count(Operation::Add),
+            changed = count(Operation::Change),
+            removed = count(Operation::Withdraw)
+        );
+        text += &message_line(screen, counts);
     } else if update.earlier_files.is_some() {
-        text += &message_line(screen, "update-files-unknown", &Args::default());
+        text += &message_line(screen, msg!("update-files-unknown"));
     }
 
     text + &render_notes(update, screen)
@@ -119,12 +124,12 @@ pub(crate) fn render(update: &Update, screen: &Screen) -> String {
 pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
     let mut text = String::new();
     for release in &update.releases {
-        let key = if release.notes.is_some() {
-            "update-release"
+        let message = if release.notes.is_some() {
+            msg!("update-release", version = release.version)
         } else {
-            "update-release-bare"
+            msg!("update-release-bare", version = release.version)
         };
-        text += &message_line(screen, key, &args!["version" => &release.version]);
+        text += &message_line(screen, message);
         for line in release
             .notes
             .iter()
@@ -134,7 +139,7 @@ pub(crate) fn render_notes(update: &Update, screen: &Screen) -> String {
         }
     }
     if update.has_gap {
-        text += &message_line(screen, "update-gap", &Args::default());
+        text += &message_line(screen, msg!("update-gap"));
     }
     text
 }

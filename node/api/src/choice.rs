@@ -4,7 +4,8 @@ use kreisnetz_entries::kind::{Kind, KindError};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_entries::vocabulary::Vocabulary;
 
-use crate::failure::{ErrorCode, Failure};
+use crate::failure::{Cause, ErrorCode, Failure};
+use crate::i18n::{Value, msg};
 
 /// Parses the argument of `flag` as a vocabulary value, for example `Betrieb` as `operation`.
 ///
@@ -15,14 +16,24 @@ pub fn term(flag: &str, input: &str, vocabulary: &Vocabulary) -> Result<&'static
     vocabulary
         .by_label(input)
         .map(|term| term.value)
-        .ok_or_else(|| with_allowed(unknown(flag, input, vocabulary.nearest(input)), vocabulary))
+        .ok_or_else(|| {
+            let failure = unknown(flag, input, vocabulary.name, vocabulary.values());
+            with_nearest(failure, vocabulary.nearest(input))
+        })
 }
 
 /// Parses the argument of `flag` as the id or a label of a task.
 pub fn task(flag: &str, input: &str) -> Result<&'static Task, Failure> {
-    task::by_label(input).ok_or_else(|| match task::nearest(input) {
-        Some(nearest) => unknown(flag, input, Some(nearest)).detail("task"),
-        None => unknown(flag, input, None).detail("task").hint("task"),
+    task::by_label(input).ok_or_else(|| {
+        let failure = Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-task", flag, value = input),
+        )
+        .with_cause(Cause::Flag {
+            flag: flag.to_owned(),
+        })
+        .hint(msg!("hint-usage-task"));
+        with_nearest(failure, task::nearest(input))
     })
 }
 
@@ -33,37 +44,48 @@ pub fn task(flag: &str, input: &str) -> Result<&'static Task, Failure> {
 /// Returns `usage` with the allowed kinds and the closest match.
 pub fn kind(flag: &str, input: &str) -> Result<Kind, Failure> {
     Kind::by_label(input).map_err(|KindError::Unknown { nearest }| {
-        let allowed: Vec<_> = Kind::ALL.iter().map(|kind| kind.name()).collect();
-        unknown(flag, input, nearest)
-            .with("vocabulary", "kind")
-            .with("allowed", allowed.join(", "))
+        let allowed = Kind::ALL.iter().map(|kind| kind.name());
+        with_nearest(unknown(flag, input, "kind", allowed), nearest)
     })
 }
 
 /// Returns the error for a missing required `flag`, listing the allowed values.
 pub fn missing(flag: &str, vocabulary: &Vocabulary) -> Failure {
-    with_allowed(
-        Failure::new(ErrorCode::MissingInput)
-            .with("flag", flag)
-            .hint("choice"),
-        vocabulary,
+    let allowed = Value::list(vocabulary.values());
+    Failure::new(
+        ErrorCode::MissingInput,
+        msg!("error-missing_input-flag", flag),
     )
+    .with_cause(Cause::Flag {
+        flag: flag.to_owned(),
+    })
+    .hint(msg!(
+        "hint-missing_input-choice",
+        allowed,
+        vocabulary = vocabulary.name
+    ))
 }
 
-fn with_allowed(failure: Failure, vocabulary: &Vocabulary) -> Failure {
-    let allowed: Vec<_> = vocabulary.values().collect();
-    failure
-        .with("vocabulary", vocabulary.name)
-        .with("allowed", allowed.join(", "))
+fn unknown<'a>(
+    flag: &str,
+    value: &str,
+    vocabulary: &str,
+    allowed: impl Iterator<Item = &'a str>,
+) -> Failure {
+    let allowed = Value::list(allowed);
+    Failure::new(
+        ErrorCode::Usage,
+        msg!("error-usage-choice", flag, value, allowed, vocabulary),
+    )
+    .with_cause(Cause::Flag {
+        flag: flag.to_owned(),
+    })
 }
 
-fn unknown(flag: &str, input: &str, nearest: Option<&str>) -> Failure {
-    let failure = Failure::new(ErrorCode::Usage)
-        .detail("choice")
-        .with("flag", flag)
-        .with("value", input);
+/// Replaces the hints of a usage error by the value that the user probably meant, if there is one.
+pub fn with_nearest(failure: Failure, nearest: Option<&str>) -> Failure {
     match nearest {
-        Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
+        Some(nearest) => failure.hint(msg!("hint-usage-nearest", nearest)),
         None => failure,
     }
 }

@@ -12,7 +12,6 @@ use kreisnetz_entries::{lenient, text::slugify};
 
 use crate::choice;
 use crate::failure::Failure;
-use crate::i18n::{Args, Language};
 
 /// Licence families accepted by filters.
 pub const FAMILIES: [Family; 5] = [
@@ -136,20 +135,10 @@ impl Facet {
             Families => self
                 .values()
                 .into_iter()
-                .find(|code| self.matches_code(code, word))
+                .find(|code| slugify(word) == *code)
                 .map(str::to_owned),
             Open => Some(word.to_owned()),
         }
-    }
-
-    fn matches_code(&self, code: &str, word: &str) -> bool {
-        let wanted = slugify(word);
-        let keys = [code.to_owned(), format!("{}-{code}", self.name)];
-        let mut labels = Language::ALL.into_iter().flat_map(|language| {
-            keys.iter()
-                .filter_map(move |key| language.try_text(key, &Args::default()))
-        });
-        wanted == code || labels.any(|label| slugify(&label) == wanted)
     }
 
     /// Rejoins labels that were split at a comma, such as *sehr ländlich, gute Lage*.

@@ -1,95 +1,65 @@
 //! The error type of the command line and the control API.
 //!
-//! A failure consists of an error code (its slug) and a key-value context, which together select
-//! the localised message. It contains no backtrace or `Debug` output. Modules inside the node have
-//! their own error enums, which are converted to `Failure` at the API boundary.
+//! A failure has an error code for scripts, and a message and hints for people. It contains no
+//! backtrace or `Debug` output. Modules inside the node have their own error enums, which are
+//! converted to `Failure` at the API boundary.
 
+mod cause;
 mod document;
 mod error_code;
-mod text;
 
-pub use crate::failure::error_code::{ErrorCode, UnknownErrorCode};
+pub use cause::Cause;
 pub use document::ERROR_SCHEMA;
+pub use error_code::{ErrorCode, UnknownErrorCode};
 
-use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::Problem;
-use crate::i18n::Language;
-
-/// Context key whose value selects a more specific error message.
-const DETAIL: &str = "detail";
-/// Key in a failure's context that selects which hint is shown.
-const HINT: &str = "hint";
-/// Context key for suggested corrections of the command line, separated by newlines.
-const COMMANDS: &str = "commands";
-/// Context key for the addresses that were not reached. Each line has an address, a space and the
-/// reason.
-const UNREACHED: &str = "unreached";
-/// Key under which `context` keeps the original message when an error with an unknown code is
-/// deserialized.
-const MESSAGE: &str = "message";
+use crate::i18n::{Language, Message, Value, msg};
 
 /// A user-facing error.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Failure {
     code: ErrorCode,
-    context: BTreeMap<String, String>,
+    // The boxes keep every `Result` small.
+    message: Box<Message>,
+    hints: Vec<Message>,
     problems: Vec<Problem>,
-    suggestions: Vec<String>,
+    cause: Option<Box<Cause>>,
 }
 
 impl Failure {
-    /// Creates a failure with an empty context.
-    pub const fn new(code: ErrorCode) -> Self {
+    /// Creates a failure with the general hint of its code.
+    pub fn new(code: ErrorCode, message: Message) -> Self {
         Self {
             code,
-            context: BTreeMap::new(),
+            message: Box::new(message),
+            hints: vec![code.hint()],
             problems: Vec::new(),
-            suggestions: Vec::new(),
+            cause: None,
         }
     }
 
     /// Creates an internal error. `what` says in English what failed, and should not contain
     /// `Debug` output.
     pub fn internal(what: impl fmt::Display) -> Self {
-        Self::new(ErrorCode::Internal).with("what", what)
+        Self::new(ErrorCode::Internal, msg!("error-internal-what", %what))
     }
 
-    /// Adds a context value, such as `ref` or `socket`, for use in messages.
-    pub fn with(mut self, name: &str, value: impl fmt::Display) -> Self {
-        self.context.insert(name.to_owned(), value.to_string());
+    /// Replaces the hints by one. Each of its lines is a command or an action.
+    pub fn hint(self, hint: Message) -> Self {
+        self.with_hints([hint])
+    }
+
+    /// Replaces the hints.
+    pub fn with_hints(mut self, hints: impl IntoIterator<Item = Message>) -> Self {
+        self.hints = hints.into_iter().collect();
         self
     }
 
-    /// Selects the more specific message `error-<error code>-<detail>`.
-    ///
-    /// By default, the message lookup tries each key of the failure's context as `<detail>`.
-    pub fn detail(self, detail: &str) -> Self {
-        self.with(DETAIL, detail)
-    }
-
-    /// Replaces the default hints with the localised message `hint-<error code>-<hint>`.
-    pub fn hint(self, hint: &str) -> Self {
-        self.with(HINT, hint)
-    }
-
-    /// Replaces the hints with up to three command lines that the user can run instead.
-    pub fn with_commands(self, lines: impl Iterator<Item = String>) -> Self {
-        self.with(COMMANDS, lines.take(3).collect::<Vec<_>>().join("\n"))
-    }
-
-    /// Adds a line to the message that says why `address` was not reached. `reason` selects the
-    /// localised message `unreached-<reason>`.
-    pub fn with_unreached(mut self, address: &str, reason: &str) -> Self {
-        let line = format!("{address} {reason}");
-        let lines = self.context.entry(UNREACHED.to_owned()).or_default();
-        if lines.is_empty() {
-            *lines = line;
-        } else if !lines.lines().any(|earlier| earlier == line) {
-            lines.push('\n');
-            lines.push_str(&line);
-        }
+    /// Replaces the message.
+    pub fn with_message(mut self, message: Message) -> Self {
+        *self.message = message;
         self
     }
 
@@ -99,15 +69,23 @@ impl Failure {
         self
     }
 
-    /// Attaches entry references that the user may have meant, most likely first.
-    pub fn with_suggestions(mut self, references: Vec<String>) -> Self {
-        self.suggestions = references;
+    pub fn with_cause(mut self, cause: Cause) -> Self {
+        self.cause = Some(Box::new(cause));
         self
     }
 
-    /// Returns entry references that the user may have meant, most likely first.
-    pub fn suggestions(&self) -> &[String] {
-        &self.suggestions
+    /// Replaces the hints by the references that the user may have meant, if there are any.
+    pub fn with_suggestions(self, suggestions: Vec<String>) -> Self {
+        if suggestions.is_empty() {
+            return self;
+        }
+        let refs = Value::list(&suggestions);
+        self.hint(msg!("failure-suggestions", count = suggestions.len(), refs))
+            .with_cause(Cause::UnknownEntry {
+                suggestions,
+                typed: None,
+                slug: None,
+            })
     }
 
     pub const fn code(&self) -> ErrorCode {
@@ -123,24 +101,51 @@ impl Failure {
         self.code.http_status()
     }
 
-    /// Returns the arguments for the localised messages.
-    pub const fn context(&self) -> &BTreeMap<String, String> {
-        &self.context
+    /// Returns what went wrong. Its text may span several lines.
+    pub fn message(&self) -> &Message {
+        &self.message
     }
 
-    /// Returns the attached validation problems, if any.
+    pub fn hints(&self) -> &[Message] {
+        &self.hints
+    }
+
+    /// Whether nobody has given better advice than the general hint of the code.
+    pub fn has_general_hint(&self) -> bool {
+        self.hints == [self.code.hint()]
+    }
+
     pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
-    /// Returns the localised message, which may span several lines.
-    pub fn message(&self, language: Language) -> String {
-        text::message(self, language)
+    pub fn cause(&self) -> Option<&Cause> {
+        self.cause.as_deref()
     }
 
-    /// Returns one to three suggested commands or actions.
-    pub fn hints(&self, language: Language) -> Vec<String> {
-        text::hints(self, language)
+    /// Returns the references that the user may have meant, most likely first.
+    pub fn suggestions(&self) -> &[String] {
+        match self.cause() {
+            Some(Cause::UnknownEntry { suggestions, .. }) => suggestions,
+            _ => &[],
+        }
+    }
+
+    /// Returns the publishers of those suggestions that have exactly the slug that was asked for.
+    pub fn suggested_publishers(&self) -> Vec<&str> {
+        let Some(Cause::UnknownEntry {
+            suggestions,
+            slug: Some(slug),
+            ..
+        }) = self.cause()
+        else {
+            return Vec::new();
+        };
+        let end = format!("/{slug}");
+        suggestions
+            .iter()
+            .filter_map(|reference| reference.strip_suffix(&end))
+            .collect()
     }
 
     /// Returns the topic of `kreisnetz help` that explains the failure.
@@ -151,14 +156,15 @@ impl Failure {
 
 impl fmt::Display for Failure {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(&self.message(Language::English))
+        formatter.write_str(&Language::English.say(self.message()))
     }
 }
 
 impl std::error::Error for Failure {}
 
 impl From<ErrorCode> for Failure {
+    /// Creates a failure with the general message and hint of `code`.
     fn from(code: ErrorCode) -> Self {
-        Self::new(code)
+        Self::new(code, code.message())
     }
 }

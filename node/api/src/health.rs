@@ -3,25 +3,30 @@
 //! `status`, `/health/ready`, the metrics and the exit codes are all derived from the [`CheckId`]
 //! table, so they cannot disagree.
 //!
-//! To add a check, add a row to the table, add the messages `check-<id>`, `check-<id>-hint` and
-//! `help-check-<id>`, and call [`Checks::report`] where the problem is detected.
+//! To add a check, add a row to the table, and call [`Checks::report`] where the problem is
+//! detected, with the new messages `check-<id>` and `check-<id>-hint`. The compiler then asks for
+//! these two, for the summary `web-health-<id>` and for the explanation `help-check-<id>`.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
-use crate::i18n::{Args, Language};
-use crate::{Check, Level, NodeState};
+use serde::{Deserialize, Serialize};
+
+use crate::i18n::{Label, Message, msg};
+use crate::{Check, Level, NodeState, UnreachablePeer, UnreachedReason};
 
 macro_rules! checks {
     ($($(#[$doc:meta])* $name:ident $text:literal $level:ident;)+) => {
         /// Stable name of a check; monitoring relies on it.
-        #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
-        pub enum CheckId { $($(#[$doc])* $name,)+ }
+        #[derive(Clone, Copy, Debug, Deserialize, Eq, Label, Ord, PartialEq, PartialOrd, Serialize)]
+        #[label(summary = "web-health-{}", explanation = "help-check-{}")]
+        pub enum CheckId { $($(#[$doc])* #[serde(rename = $text)] $name,)+ }
 
         impl CheckId {
             /// All checks, in display order.
             pub const ALL: &[Self] = &[$(Self::$name,)+];
 
-            /// Returns the name that JSON, metrics and translations use.
+            /// Returns the name that JSON, metrics and `help` use.
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$name => $text,)+ }
             }
@@ -157,8 +162,84 @@ impl CheckId {
     }
 }
 
+/// Stable name of one of `doctor`'s connection tests.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ProbeId {
+    Targets,
+    Proxy,
+    Name,
+    Tcp,
+    #[serde(rename = "tcp_443")]
+    Tcp443,
+    Tunnel,
+    Https,
+    Certificate,
+    OwnCertificate,
+    Clock,
+    Upload,
+    Wait,
+    Peer,
+    Slots,
+    Reached,
+}
+
+/// What a [`Check`] has examined. In JSON it is a plain string.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(untagged)]
+pub enum CheckName {
+    Health(CheckId),
+    Probe(ProbeId),
+    /// A check of a node that runs another version. Monitoring still needs its name.
+    Unknown(String),
+}
+
+impl CheckName {
+    /// Returns the id, if this is a health check that this version knows.
+    pub const fn health(&self) -> Option<CheckId> {
+        match self {
+            Self::Health(id) => Some(*id),
+            Self::Probe(_) | Self::Unknown(_) => None,
+        }
+    }
+
+    /// Describes a failure of the check for all staff, so without addresses or paths.
+    pub fn summary(&self) -> Message {
+        match self.health() {
+            Some(id) => id.summary(),
+            None => msg!("check-failed", name = %self),
+        }
+    }
+}
+
+impl From<CheckId> for CheckName {
+    fn from(id: CheckId) -> Self {
+        Self::Health(id)
+    }
+}
+
+impl From<ProbeId> for CheckName {
+    fn from(id: ProbeId) -> Self {
+        Self::Probe(id)
+    }
+}
+
+impl PartialEq<CheckId> for CheckName {
+    fn eq(&self, id: &CheckId) -> bool {
+        self.health() == Some(*id)
+    }
+}
+
+impl fmt::Display for CheckName {
+    /// Writes the name as JSON spells it.
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(formatter)
+    }
+}
+
 /// A node component that can fail independently.
-#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+#[derive(Clone, Copy, Debug, Eq, Label, Ord, PartialEq, PartialOrd)]
+#[label(label = "part-{}")]
 pub enum Component {
     /// The thread that stores and signs catalogs.
     Storage,
@@ -187,23 +268,7 @@ pub enum Component {
 }
 
 impl Component {
-    pub const ALL: [Self; 13] = [
-        Self::Storage,
-        Self::Index,
-        Self::Control,
-        Self::Admission,
-        Self::Addresses,
-        Self::OwnAddresses,
-        Self::Files,
-        Self::Renewal,
-        Self::PeerMemory,
-        Self::Disk,
-        Self::Settings,
-        Self::Log,
-        Self::Mail,
-    ];
-
-    /// Returns the name that the log and translations use.
+    /// Returns the name that the log uses.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Storage => "storage",
@@ -224,48 +289,20 @@ impl Component {
 }
 
 /// Collects the failed checks.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Checks {
-    language: Language,
     failed: BTreeMap<CheckId, Check>,
 }
 
 impl Checks {
-    /// Creates an empty collector whose messages use `language`.
-    pub const fn new(language: Language) -> Self {
-        Self {
-            language,
-            failed: BTreeMap::new(),
-        }
-    }
-
-    /// Returns the language in which to format arguments such as dates and sizes.
-    pub const fn language(&self) -> Language {
-        self.language
-    }
-
-    /// Records a failed check. `args` are the arguments of its message and hint.
-    pub fn report(&mut self, id: CheckId, args: &Args) {
-        let name = id.as_str();
-        let language = self.language;
-        let check = Check {
-            id: name.to_owned(),
-            level: id.level(),
-            message: language.text(&format!("check-{name}"), args),
-            hint: Some(language.text(&format!("check-{name}-hint"), args)),
-        };
-        self.failed.insert(id, check);
+    /// Records a failed check.
+    pub fn report(&mut self, id: CheckId, message: Message, hint: Message) {
+        self.failed.insert(id, Check::failed(id, message, hint));
     }
 
     /// Returns the failed checks, plus the passed ones if `is_running` is set.
     pub fn finish(mut self, is_running: bool) -> Vec<Check> {
-        let ok_message = self.language.say("check-fine");
-        let passed = |id: CheckId| Check {
-            id: id.as_str().to_owned(),
-            level: Level::Ok,
-            message: ok_message.clone(),
-            hint: None,
-        };
+        let passed = |id: CheckId| Check::passed(id, msg!("check-fine"));
         let row = |id: &CheckId| {
             self.failed
                 .remove(id)
@@ -284,60 +321,59 @@ pub fn overall_state(checks: &[Check]) -> NodeState {
     }
 }
 
+/// Returns the hint for [`CheckId::NoPeers`], if the failed dials show what is wrong.
+pub fn no_peers_remedy(failed_dials: &[UnreachablePeer]) -> Option<Message> {
+    // A node that has nobody to dial waits for others, so its outbound routes do not matter.
+    if failed_dials.iter().all(|dial| dial.address.is_none()) {
+        return Some(msg!("check-no_peers-inbound-hint"));
+    }
+
+    // These are problems of the local network, in the order in which they should be fixed.
+    let has = |reason: UnreachedReason| failed_dials.iter().any(|dial| dial.reason == reason);
+    if has(UnreachedReason::ProxyUnreachable) {
+        Some(msg!("check-no_peers-proxy_unreachable-hint"))
+    } else if has(UnreachedReason::ProxyPassword) {
+        Some(msg!("check-no_peers-proxy_password-hint"))
+    } else if has(UnreachedReason::ProxyRefused) {
+        Some(msg!("check-no_peers-proxy_refused-hint"))
+    } else if has(UnreachedReason::Certificate) {
+        Some(msg!("check-no_peers-certificate-hint"))
+    } else {
+        None
+    }
+}
+
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
-
-    /// Returns a value for each variable that the message of some check uses.
-    fn every_argument() -> Args {
-        let mut args = Args::default();
-        let messages = include_str!("../locales/en/check.ftl");
-        for rest in messages.split('$').skip(1) {
-            let name = rest.split([' ', ',', ')', '}']).next().unwrap();
-            args.set(name, "1");
-        }
-        args
-    }
+    use crate::i18n::Language;
 
     #[test]
-    fn every_health_check_is_translated() {
-        for (language, id) in Language::ALL
-            .into_iter()
-            .flat_map(|language| CheckId::ALL.iter().map(move |id| (language, *id)))
-        {
-            let mut checks = Checks::new(language);
-            checks.report(id, &every_argument());
-            let row = checks.finish(false).remove(0);
-            let texts = [Some(row.message), row.hint].map(Option::unwrap_or_default);
-            assert!(
-                texts
-                    .iter()
-                    .all(|text| !text.is_empty() && !text.starts_with("check-")),
-                "{id:?}: {texts:?}"
-            );
-        }
-    }
-
-    #[test]
-    fn components_have_localised_names() {
-        for (language, component) in Language::ALL
-            .into_iter()
-            .flat_map(|language| Component::ALL.map(|component| (language, component)))
-        {
-            let name = language.say(&format!("part-{}", component.as_str()));
-            assert!(
-                !name.is_empty() && !name.starts_with("part-"),
-                "{component:?}: {name}"
-            );
+    fn checks_of_other_versions_keep_their_names_and_texts() {
+        for (name, id) in [
+            ("no_peers", CheckName::Health(CheckId::NoPeers)),
+            ("tcp_443", CheckName::Probe(ProbeId::Tcp443)),
+            ("weather", CheckName::Unknown("weather".to_owned())),
+        ] {
+            let sent = json!({"id": name, "level": "warning", "message": "rain", "hint": "wait"});
+            let check: Check = serde_json::from_value(sent).unwrap();
+            assert_eq!(check.id, id);
+            assert_eq!(check.id.to_string(), name);
+            assert_eq!(json!(check)["id"], name);
+            assert_eq!(Language::German.say(check.message), "rain");
+            assert_eq!(Language::German.say(check.hint.unwrap()), "wait");
         }
     }
 
     #[test]
     fn worst_check_determines_state() {
         let checks = |ids: &[CheckId], is_running| {
-            let mut checks = Checks::new(Language::English);
-            ids.iter()
-                .for_each(|id| checks.report(*id, &every_argument()));
+            let mut checks = Checks::default();
+            for id in ids {
+                checks.report(*id, id.summary(), id.explanation());
+            }
             checks.finish(is_running)
         };
         assert_eq!(overall_state(&checks(&[], true)), NodeState::Ready);

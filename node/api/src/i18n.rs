@@ -1,22 +1,86 @@
 //! English and German localisation.
 //!
-//! The Fluent messages under `locales/` are embedded in the binary. Control characters are stripped
-//! from arguments. JSON, slugs, log lines and configuration keys are never translated; messages
-//! inside JSON documents use the English locale.
+//! Code describes what it has to say as a [`Message`], which it builds with [`msg!`] or gets from
+//! an enum that derives [`Label`]. Whoever knows the reader renders it, with [`Language::say`].
+//! The texts are the Fluent files under `locales/`. Slugs, log lines and the keys of settings are
+//! never translated.
 
-mod args;
 mod bundles;
+mod command;
 mod date;
+mod family;
 mod files;
+mod message;
 mod number;
+mod render;
 #[cfg(test)]
 mod tests;
 
-pub use crate::args;
-pub use args::{Args, Value};
+/// Gives each variant of an enum a message without arguments.
+///
+/// Each `method = "pattern"` defines a method. In the pattern, `{}` stands for the variant's name
+/// in snake case.
+///
+/// ```
+/// # use kreisnetz_api::i18n::{Label, Language};
+/// #[derive(Label)]
+/// #[label(word = "mark-{}")]
+/// enum Mark { Error, Warning, Note }
+///
+/// assert_eq!(Language::English.say(Mark::Note.word()), "note");
+/// ```
+///
+/// A variant without a message does not compile, and neither does a message without a variant:
+///
+/// ```compile_fail
+/// # use kreisnetz_api::i18n::Label;
+/// #[derive(Label)]
+/// #[label(word = "mark-{}")]
+/// enum Mark { Error, Warning, Note, Praise }
+/// ```
+///
+/// ```compile_fail
+/// # use kreisnetz_api::i18n::Label;
+/// #[derive(Label)]
+/// #[label(word = "mark-{}")]
+/// enum Mark { Error, Warning }
+/// ```
+pub use kreisnetz_macros::Label;
+/// Builds a [`Message`] from a key and its arguments.
+///
+/// `name = value` borrows any [`Argument`]. As in `tracing`, `name = %value` uses the value's
+/// `Display`, and `name` and `%name` are short for a variable of the same name.
+///
+/// ```
+/// # use kreisnetz_api::i18n::{Language, msg};
+/// let message = msg!("ago-days", count = 3_u64);
+/// assert_eq!(Language::German.say(message), "vor 3 Tagen");
+/// ```
+///
+/// An unknown key, a missing argument and a surplus argument do not compile:
+///
+/// ```compile_fail
+/// # use kreisnetz_api::i18n::msg;
+/// let message = msg!("ago-dais", count = 3_u64);
+/// ```
+///
+/// ```compile_fail
+/// # use kreisnetz_api::i18n::msg;
+/// let message = msg!("ago-days");
+/// ```
+///
+/// ```compile_fail
+/// # use kreisnetz_api::i18n::msg;
+/// let message = msg!("ago-days", count = 3_u64, hours = 2_u64);
+/// ```
+pub use kreisnetz_macros::msg;
+
+pub use command::{Installation, SuggestedCommand, shell_quote};
 pub use date::{ago, day, instant, utc_day};
+pub use family::Family;
 #[doc(hidden)]
 pub use files::FILES;
+pub use message::{Argument, Message, Value};
 pub use number::{decimal, decimal_from_str, integer, size, with_fraction};
 
 use std::str::FromStr;
@@ -54,44 +118,6 @@ impl Language {
             "C" | "POSIX" => Some(Self::English),
             _ => language.to_ascii_lowercase().parse().ok(),
         }
-    }
-
-    /// Formats the message `key`, falling back to the key itself.
-    ///
-    /// # Panics
-    ///
-    /// In a debug build, if an argument is missing.
-    pub fn text(self, key: &str, args: &Args) -> String {
-        self.try_text(key, args).unwrap_or_else(|| key.to_owned())
-    }
-
-    /// Formats the message `key`. Returns `None` if there is no such message.
-    ///
-    /// # Panics
-    ///
-    /// In a debug build, if an argument is missing. A release build shows its name instead.
-    pub fn try_text(self, key: &str, args: &Args) -> Option<String> {
-        let formatted = bundles::format(self, key, args)?;
-        debug_assert!(
-            formatted.complete,
-            "{key} lacks an argument: {}",
-            formatted.text
-        );
-        Some(formatted.text)
-    }
-
-    /// Formats the message `key` if it exists and `args` has all its arguments.
-    ///
-    /// This is only for variants that are chosen by the arguments at hand.
-    pub(crate) fn text_if_complete(self, key: &str, args: &Args) -> Option<String> {
-        bundles::format(self, key, args)
-            .filter(|formatted| formatted.complete)
-            .map(|formatted| formatted.text)
-    }
-
-    /// Formats a message that has no arguments.
-    pub fn say(self, key: &str) -> String {
-        self.text(key, &Args::default())
     }
 }
 

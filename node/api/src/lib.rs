@@ -15,6 +15,9 @@
 // Tests read the source tree.
 #![cfg_attr(test, allow(clippy::disallowed_methods))]
 
+// `msg!` names this crate, also when it is used in it.
+extern crate self as kreisnetz_api;
+
 pub mod choice;
 pub mod endpoint;
 mod entry;
@@ -37,7 +40,7 @@ pub use entry::{
     Admission, AdoptionCounts, Copies, DISPUTED_INFIX, Entry, File, FileCounts, Freshness, Mirror,
     Product, Publisher, PublisherKind,
 };
-pub use problem::{Problem, ProblemLevel};
+pub use problem::{Problem, ProblemKind, ProblemLevel};
 pub use request::*;
 pub use response::acknowledge::*;
 pub use response::admission::*;
@@ -75,7 +78,7 @@ pub use response::sync::*;
 pub use response::task::*;
 pub use response::version::*;
 pub use response::web::*;
-pub use response::{AnswerSource, ApiResponse, ApiResult, Document, Warning};
+pub use response::{AnswerSource, ApiResponse, ApiResult, Document, Warning, WarningKind};
 pub use time::{Day, InvalidTime, Moment, midnight, moment_of};
 pub use untrusted::UntrustedText;
 pub use uri::encode_path;

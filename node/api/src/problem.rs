@@ -2,11 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_entries::schema::Issue;
+use kreisnetz_entries::draft;
+use kreisnetz_entries::schema::{Issue, Level};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::i18n::{Args, Language};
+use crate::i18n::{Family, Message, msg};
+use crate::terminal;
+
+/// The arguments in which a problem names files. No message has both.
+const NAMING_ARGUMENTS: [&str; 2] = ["names", "path"];
 
 /// The severity of a problem.
 #[derive(
@@ -22,6 +27,29 @@ pub enum ProblemLevel {
     Note,
 }
 
+/// The problems that a client treats in a special way.
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case", tag = "type")]
+pub enum ProblemKind {
+    /// A file seems to hold a secret. The author may allow it.
+    Secret {
+        path: String,
+        /// The path, followed by the line if that is known.
+        place: String,
+    },
+    /// The version is older than the published one. The author may allow it.
+    OlderVersion,
+    /// A commit refers to content that is not published with it.
+    MissingContent,
+    /// A setting has a wrong value, or no longer exists.
+    Setting,
+    /// There is no such setting.
+    UnknownSetting { nearest: Option<String> },
+    /// A kind that a later version has added.
+    #[serde(other)]
+    Other,
+}
+
 /// A diagnostic, displayed as `file:line: field: message`.
 #[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct Problem {
@@ -34,58 +62,39 @@ pub struct Problem {
     pub column: Option<u32>,
     /// The field, such as `costs[0].eur`.
     pub key: Option<String>,
-    /// Identifier of the violated rule. The localised message has the Fluent key `problem-<slug>`.
+    /// Identifier of the violated rule, for scripts.
     pub slug: String,
-    /// Message arguments.
-    #[serde(default)]
-    pub args: BTreeMap<String, String>,
-    /// The English message.
-    pub message: String,
+    #[serde(flatten)]
+    pub message: Message,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<ProblemKind>,
 }
 
 impl Problem {
     /// Creates an error without a position.
-    pub fn error(file: impl Into<String>, slug: &str, args: BTreeMap<String, String>) -> Self {
-        Self::new(ProblemLevel::Error, file, slug, args)
+    pub fn error(file: impl Into<String>, message: Message) -> Self {
+        Self::new(ProblemLevel::Error, file, message)
     }
 
-    /// Creates a problem without a position.
-    pub fn new(
-        level: ProblemLevel,
-        file: impl Into<String>,
-        slug: &str,
-        args: BTreeMap<String, String>,
-    ) -> Self {
-        let mut problem = Self {
+    /// Creates a problem without a position, from the message `problem-<slug>`.
+    pub fn new(level: ProblemLevel, file: impl Into<String>, message: Message) -> Self {
+        let slug = message.key().trim_start_matches(Family::Problem.prefix());
+        Self {
             level,
             file: file.into(),
             line: None,
             column: None,
             key: None,
             slug: slug.to_owned(),
-            args,
-            message: slug.to_owned(),
-        };
-        problem.message = problem.text(Language::English);
-        problem
-    }
-
-    /// Like [`Self::new`], with the arguments as pairs.
-    pub fn with_args(level: ProblemLevel, file: &str, slug: &str, args: &[(&str, &str)]) -> Self {
-        let args = args
-            .iter()
-            .map(|&(name, value)| (name.to_owned(), value.to_owned()));
-        Self::new(level, file, slug, args.collect())
+            message,
+            kind: None,
+        }
     }
 
     /// Creates an error for the invalid entry `reference`.
     pub fn from_violation(reference: impl Into<String>, violation: &Issue) -> Self {
-        let args = violation
-            .args()
-            .iter()
-            .map(|(name, value)| ((*name).to_owned(), value.clone()))
-            .collect();
-        Self::error(reference, violation.slug(), args).with_key(violation.path().to_string())
+        let message = library_message(violation.slug(), violation.args());
+        Self::error(reference, message).with_key(violation.path().to_string())
     }
 
     /// Sets the line and column, both starting at 1.
@@ -98,23 +107,74 @@ impl Problem {
     /// Sets the name of the affected field.
     pub fn with_key(mut self, key: impl Into<String>) -> Self {
         self.key = Some(key.into());
-        self.message = self.text(Language::English);
         self
     }
 
-    /// Returns the localised message, without the position.
-    pub fn text(&self, language: Language) -> String {
-        let mut args = Args::default();
-        for (name, value) in &self.args {
-            args.set(name, value.as_str());
-        }
-        if let Some(key) = &self.key
-            && !self.args.contains_key("key")
-        {
-            args.set("key", key.as_str());
-        }
-        language
-            .try_text(&format!("problem-{}", self.slug), &args)
-            .unwrap_or_else(|| crate::terminal::line(&self.message))
+    pub fn with_kind(mut self, kind: ProblemKind) -> Self {
+        self.kind = Some(kind);
+        self
     }
+
+    /// Returns `file:line:column: field`, as far as these are known. It is safe to print.
+    pub fn location(&self) -> String {
+        let mut location = terminal::line(&self.file);
+        for number in [self.line, self.column].into_iter().flatten() {
+            location.push_str(&format!(":{number}"));
+        }
+
+        // The message about a setting names it already.
+        let is_setting = matches!(
+            self.kind,
+            Some(ProblemKind::Setting | ProblemKind::UnknownSetting { .. })
+        );
+        let key = terminal::line(self.key.as_deref().unwrap_or_default());
+        if !is_setting && !key.is_empty() {
+            location.push_str(&format!(": {key}"));
+        }
+        location
+    }
+
+    /// Returns the files that the message names.
+    pub fn names(&self) -> Option<String> {
+        NAMING_ARGUMENTS
+            .iter()
+            .find_map(|argument| self.message.english_argument(argument))
+    }
+
+    /// Replaces the files that the message names, so that one problem can stand for several.
+    pub fn with_names(mut self, names: &str) -> Self {
+        for argument in NAMING_ARGUMENTS {
+            self.message.replace_argument(argument, names);
+        }
+        self
+    }
+}
+
+impl From<draft::Problem> for Problem {
+    fn from(found: draft::Problem) -> Self {
+        let level = match found.level {
+            Level::Error => ProblemLevel::Error,
+            Level::Warning => ProblemLevel::Warning,
+            Level::Note => ProblemLevel::Note,
+        };
+        let message = library_message(found.slug, &found.args);
+        let problem = Self::new(level, found.file, message)
+            .at(found.line.try_into().ok(), found.column.try_into().ok());
+        if found.key.is_empty() {
+            problem
+        } else {
+            problem.with_key(found.key)
+        }
+    }
+}
+
+/// Returns the message for a problem that a library has found. A test ensures that each has one.
+fn library_message(slug: &str, args: &BTreeMap<&'static str, String>) -> Message {
+    let Some(mut message) = Family::Problem.lookup(slug) else {
+        return msg!("error-internal-what", what = slug);
+    };
+    for (name, value) in args {
+        message = message.with(*name, value);
+    }
+    message
 }

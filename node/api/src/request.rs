@@ -14,7 +14,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::endpoint::{Body, Bundle, Cbor, Concatenated, Download, Json, Route, Tar, endpoints};
-use crate::i18n::Language;
 use crate::schema::{entry_ref, like, one_of};
 use crate::{
     AcknowledgeData, AdoptData, AdoptersData, AdoptionsData, ApiResponse, CharterData,
@@ -333,20 +332,7 @@ pub struct ReadRequest {
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct StatusRequest {
-    /// Language of the check messages, `de` or `en`.
-    pub lang: Option<String>,
-}
-
-impl StatusRequest {
-    /// Returns the requested language, defaulting to English.
-    pub fn language(&self) -> Language {
-        self.lang
-            .as_deref()
-            .and_then(Language::from_locale)
-            .unwrap_or_default()
-    }
-}
+pub struct StatusRequest {}
 
 #[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 #[serde(default, deny_unknown_fields)]
@@ -722,15 +708,13 @@ pub struct TrustRequest {
     pub county: String,
 }
 
-#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
-#[serde(default, deny_unknown_fields)]
-#[schemars(extend("required" = ["county", "rule"]))]
+#[derive(Clone, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(deny_unknown_fields)]
 pub struct SetTrustRequest {
     /// The publisher's slug, municipality code (AGS), name or id. With `/SLUG`, one of its entries.
     pub county: String,
-    /// The decision about the publisher: `allow`, `block`, `ignore` or `forget`.
-    #[schemars(with = "String", transform = one_of(["allow", "block", "ignore", "forget"]))]
-    pub rule: Option<String>,
+    pub rule: crate::Decision,
+    #[serde(default)]
     pub dry_run: bool,
 }
 

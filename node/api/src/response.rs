@@ -45,8 +45,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Moment, Problem};
 use crate::failure::Failure;
-use crate::i18n::{Args, Language};
-use crate::terminal;
+use crate::i18n::{Message, msg};
 
 /// A response payload with a JSON schema.
 pub trait Document {
@@ -69,16 +68,35 @@ pub enum AnswerSource {
 /// A warning attached to a response.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Warning {
-    /// Identifier of the warning. The localised message has the Fluent key `warning-<slug>`.
+    /// Identifier of the warning, for scripts.
     pub slug: String,
-    /// The English message.
-    pub message: String,
+    #[serde(flatten)]
+    pub message: Message,
     /// Subject of the warning, such as a reference or a file.
     #[serde(rename = "where")]
-    pub place: Option<String>,
+    place: Option<String>,
     /// The violated rule, if the warning is about an invalid entry.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub problem: Option<Problem>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kind: Option<WarningKind>,
+}
+
+/// The warnings that a client treats in a special way.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum WarningKind {
+    /// The warning follows from the signed entry alone, so it says nothing about this node.
+    Content,
+    /// The entry was copied from a public list.
+    Mirrored,
+    /// The entry was recalled.
+    Recalled,
+    /// The user has not yet answered a warning about a saved version.
+    Unresolved,
+    /// A kind that a later version has added.
+    #[serde(other)]
+    Other,
 }
 
 /// A JSON response: the data with its schema name, timestamp, source and warnings.
@@ -99,49 +117,41 @@ pub struct ApiResponse<T> {
 pub type ApiResult<T> = Result<ApiResponse<T>, Failure>;
 
 impl Warning {
-    pub fn new(slug: &str, place: Option<String>) -> Self {
+    /// Creates a warning from the message `warning-<slug>`.
+    pub fn new(message: Message) -> Self {
         Self {
-            slug: slug.to_owned(),
-            message: slug.to_owned(),
-            place,
+            slug: message.key().trim_start_matches("warning-").to_owned(),
+            place: message.english_argument("where"),
+            message,
             problem: None,
+            kind: None,
         }
-        .with_english_message()
+    }
+
+    /// Like [`Self::new`], for a warning that clients have to recognise.
+    pub fn of_kind(kind: WarningKind, message: Message) -> Self {
+        Self {
+            kind: Some(kind),
+            ..Self::new(message)
+        }
+    }
+
+    /// Creates the warning that the entry `reference` was recalled.
+    pub fn recalled(reference: &str) -> Self {
+        let message = msg!("warning-recalled", where = reference);
+        Self::of_kind(WarningKind::Recalled, message)
     }
 
     /// Creates a warning about an entry that fails validation.
     pub fn invalid_entry(reference: &str, violation: &Issue) -> Self {
-        let place = format!("{reference}: {} ({})", violation.path(), violation.slug());
+        let problem = Problem::from_violation(reference, violation);
+        let field = violation.path();
+        let message = msg!("warning-entry_broken", ref = reference, %field, why = problem.message);
         Self {
-            problem: Some(Problem::from_violation(reference, violation)),
-            ..Self::new("entry_broken", Some(place))
+            place: Some(format!("{reference}: {field} ({})", violation.slug())),
+            problem: Some(problem),
+            ..Self::of_kind(WarningKind::Content, message)
         }
-        .with_english_message()
-    }
-
-    fn with_english_message(mut self) -> Self {
-        self.message = self.text(Language::English);
-        self
-    }
-
-    /// Returns the localised message.
-    pub fn text(&self, language: Language) -> String {
-        let mut args = Args::default();
-        if let Some(place) = &self.place {
-            args.set("where", place.as_str());
-        }
-        if let Some(problem) = &self.problem {
-            args.set("ref", problem.file.as_str());
-            args.set("field", problem.key.as_deref().unwrap_or_default());
-            args.set("why", problem.text(language));
-        }
-        let keys = [
-            format!("warning-{}-why", self.slug),
-            format!("warning-{}", self.slug),
-        ];
-        keys.iter()
-            .find_map(|key| language.text_if_complete(key, &args))
-            .unwrap_or_else(|| terminal::line(&self.message))
     }
 }
 
@@ -156,9 +166,9 @@ impl<T: Document> ApiResponse<T> {
         }
     }
 
-    /// Adds the warning with the identifier `slug`.
-    pub fn warn(mut self, slug: &str, place: Option<String>) -> Self {
-        self.warnings.push(Warning::new(slug, place));
+    /// Adds a warning.
+    pub fn warn(mut self, message: Message) -> Self {
+        self.warnings.push(Warning::new(message));
         self
     }
 }

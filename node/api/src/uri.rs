@@ -6,6 +6,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use crate::failure::{ErrorCode, Failure};
+use crate::i18n::msg;
 
 const QUERY_BYTES_MAX: usize = 8 * 1024;
 /// Path alias for the node's own county.
@@ -112,10 +113,10 @@ pub(crate) fn parse<R: Serialize + DeserializeOwned>(
     };
     deserialize(&pairs).ok_or_else(|| {
         match pairs.chunks(1).find(|pair| deserialize(pair).is_none()) {
-            Some([(name, value)]) => Failure::new(ErrorCode::Usage)
-                .detail("query_value")
-                .with("field", name)
-                .with("value", value),
+            Some([(name, value)]) => Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-query_value", field = name, value),
+            ),
             _ => malformed_query(),
         }
     })
@@ -127,7 +128,10 @@ fn normalise(
     defaults: &Fields,
 ) -> Result<Vec<(String, String)>, Failure> {
     if query.len() > QUERY_BYTES_MAX {
-        return Err(Failure::new(ErrorCode::TooLarge).with("limit", QUERY_BYTES_MAX));
+        return Err(Failure::new(
+            ErrorCode::TooLarge,
+            msg!("error-too_large-limit", limit = %QUERY_BYTES_MAX),
+        ));
     }
     // `form_urlencoded` would pass on a stray `%` and replace invalid UTF-8.
     let is_escape = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
@@ -142,9 +146,10 @@ fn normalise(
         let name = name.replace('-', "_");
         let Some(default) = defaults.get(&name) else {
             let known: Vec<&str> = defaults.keys().map(String::as_str).collect();
-            return Err(Failure::new(ErrorCode::UnknownField)
-                .with("field", name)
-                .with("known", known.join(", ")));
+            return Err(Failure::new(
+                ErrorCode::UnknownField,
+                msg!("error-unknown_field-field", field = %name, known = known.join(", ")),
+            ));
         };
 
         let value = match (default.is_boolean(), value.as_str()) {
@@ -162,13 +167,11 @@ fn normalise(
 }
 
 fn malformed_query() -> Failure {
-    Failure::new(ErrorCode::Usage).detail("query")
+    Failure::new(ErrorCode::Usage, msg!("error-usage-query"))
 }
 
 pub(crate) fn invalid_body(error: serde_json::Error) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail("body")
-        .with("what", error)
+    Failure::new(ErrorCode::Usage, msg!("error-usage-body", what = %error))
 }
 
 #[cfg(test)]
@@ -270,7 +273,7 @@ mod tests {
     fn rejects_unknown_parameter() {
         let failure = search("q=x&limitt=3").unwrap_err();
         assert_eq!(failure.code(), ErrorCode::UnknownField);
-        assert_eq!(failure.context()["field"], "limitt");
+        assert!(failure.to_string().starts_with("unknown field \"limitt\";"));
     }
 
     #[test]
@@ -283,7 +286,10 @@ mod tests {
             );
         }
         let failure = search("q=x&limit=many").unwrap_err();
-        assert_eq!(failure.context()["field"], "limit");
+        assert_eq!(
+            failure.message(),
+            &msg!("error-usage-query_value", field = "limit", value = "many")
+        );
         let long = format!("q={}", "x".repeat(QUERY_BYTES_MAX));
         assert_eq!(search(&long).unwrap_err().code(), ErrorCode::TooLarge);
     }

@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, HeldRelease, PublishData, UntrustedText, Warning,
 };
@@ -66,6 +67,7 @@ pub(crate) struct AdoptionTarget {
     /// Why the version must not be taken.
     refusal: Option<Failure>,
     discontinued: bool,
+    is_document: bool,
 }
 
 /// A version of an entry, as far as it is known.
@@ -96,12 +98,7 @@ impl<N: Announce> Authoring<N> {
         let dry_run = request.dry_run;
         let shown = request.shown.clone();
         let make_plan = move |sources: &PlanSources, next| {
-            plan(sources, &request, &values(&request), None, next).map_err(|failure| {
-                sources
-                    .view()
-                    .suggester(&sources.store_view.reader)
-                    .add_suggestions(&request.reference, failure)
-            })
+            plan(sources, &request, &values(&request), None, next)
         };
         let (plan, planned, signed) = self.apply(dry_run, shown, make_plan).await?;
         let adoption_ref = format!("{}/{}", plan.view.own_publisher()?.slug, planned.slug);
@@ -126,6 +123,7 @@ impl PlannedAdoption {
             offered: None,
             digest: String::new(),
             stage,
+            is_document: false,
             adoption_ref,
             files: Vec::new(),
             total_bytes: 0,
@@ -141,6 +139,7 @@ impl PlannedAdoption {
         };
         if let Some((reference, target)) = self.entry {
             data.reference = reference;
+            data.is_document = target.is_document;
             target.describe(&mut data);
         }
         data
@@ -182,6 +181,7 @@ impl AdoptionTarget {
             holding,
             refusal,
             discontinued: false,
+            is_document: false,
         })
     }
 
@@ -193,6 +193,7 @@ impl AdoptionTarget {
             self.offered_files = current.manifest();
         }
         if let Some(asset) = current.asset() {
+            self.is_document = asset.asset_type().is_some_and(AssetType::is_document);
             self.licence = asset.licence().map(str::to_owned);
             self.needs = asset
                 .requirements()
@@ -232,13 +233,13 @@ impl AdoptionTarget {
         let mut warnings = Vec::new();
         let is_ended = stage_of(adoption) == Some(Stage::Ended);
         if self.discontinued && !is_ended {
-            warnings.push(Warning::new("discontinued", Some(name.to_owned())));
+            warnings.push(Warning::new(msg!("warning-discontinued", where = name)));
         }
         if self.has_earlier_files() && !is_ended {
-            warnings.push(Warning::new("earlier_files", Some(name.to_owned())));
+            warnings.push(Warning::new(msg!("warning-earlier_files", where = name)));
         }
         if self.refusal.is_some() && !is_ended {
-            warnings.push(Warning::new("objection", Some(name.to_owned())));
+            warnings.push(Warning::new(msg!("warning-objection", where = name)));
         }
         warnings
     }
@@ -408,9 +409,8 @@ fn check_estimate(before: Option<&Entry>, request: &AdoptRequest) -> Result<(), 
         _ => None,
     };
     if kept.is_some() && costs.is_estimate() != request.estimate {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("estimate")
-            .hint("estimate"));
+        return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-estimate"))
+            .hint(msg!("hint-usage-estimate")));
     }
     Ok(())
 }
@@ -431,7 +431,7 @@ fn left_behind(view: &View, before: Option<&Entry>, about: &EntryRef) -> Option<
         return None;
     }
     let name = format!("{}/{}", derived.slug_of(&old.0), old.1);
-    Some(Warning::new("adoption_moved", Some(name)))
+    Some(Warning::new(msg!("warning-adoption_moved", where = name)))
 }
 
 /// Finds what `request` adopts, and our adoption of it.
@@ -443,11 +443,8 @@ pub(crate) fn select(
     let sources = planner.sources;
     let view = &planner.view;
     let input = request.reference.as_str();
-    let malformed = || {
-        Failure::new(ErrorCode::Usage)
-            .detail("reference")
-            .with("ref", input)
-    };
+    let suggester = view.suggester(&sources.store_view.reader);
+    let malformed = || suggester.malformed(input);
     let reference: Reference = input.parse().map_err(|_| malformed())?;
     if reference.publisher().is_none() && sources.published(reference.slug())?.is_none() {
         return Err(malformed());
@@ -456,7 +453,8 @@ pub(crate) fn select(
         return Ok(selection);
     }
 
-    let (subject, known) = resolve_provider(view, &reference, input, request)?;
+    let (subject, known) = resolve_provider(view, &reference, input, request)
+        .map_err(|failure| suggester.for_publisher(input, failure))?;
     let (_, slug) = &subject;
     let name = format!("{}/{slug}", known.slug());
     // A handover may have changed the slug.
@@ -559,11 +557,8 @@ fn resolve_provider<'v>(
     input: &str,
     request: &AdoptRequest,
 ) -> Result<(Subject, &'v KnownPublisher), Failure> {
-    let own_entry_error = || {
-        Failure::new(ErrorCode::Usage)
-            .detail("own_entry")
-            .with("ref", input)
-    };
+    let own_entry_error =
+        || Failure::new(ErrorCode::Usage, msg!("error-usage-own_entry", ref = input));
     let name = reference.publisher().ok_or_else(own_entry_error)?;
     let (id, known) = view
         .membership
@@ -630,7 +625,8 @@ fn select_version(
     name: &str,
 ) -> Result<AdoptionTarget, Failure> {
     let publisher = known.identity.publisher();
-    let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
+    let suggester = view.suggester(&sources.store_view.reader);
+    let missing = || suggester.not_found(&request.reference, name);
     let existing = match before {
         Some(before) => existing_version(sources, view, before)?,
         None => None,
@@ -654,10 +650,10 @@ fn select_version(
         Content::Withdrawn { reason } => {
             // An existing adoption can still be changed or ended.
             let Some(mut version) = existing else {
-                return Err(Failure::new(ErrorCode::Withdrawn)
-                    .detail("reason")
-                    .with("ref", name)
-                    .with("reason", reason));
+                return Err(Failure::new(
+                    ErrorCode::Withdrawn,
+                    msg!("error-withdrawn-reason", ref = name, %reason),
+                ));
             };
             if let Some(pin) = reference.pin() {
                 version.name = Some(pin.version().to_owned());
@@ -671,10 +667,10 @@ fn select_version(
         .with_pin(Some((leaf.rev(), digest)));
     let entry = load_entry(sources, &current)?.ok_or_else(missing)?;
     if !entry.schema().is_some_and(|schema| schema.adoptable) {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("not_adoptable")
-            .with("ref", name)
-            .with("kind", entry.kind_name()));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-not_adoptable", ref = name, kind = %entry.kind_name()),
+        ));
     }
 
     let offered = entry.content_version();
@@ -684,10 +680,10 @@ fn select_version(
         .map(|pin| resolve_pin(pin, offered, leaf.rev()..=newest))
         .transpose();
     let pinned = pinned.map_err(|version| {
-        Failure::new(ErrorCode::NotFound)
-            .detail("version")
-            .with("ref", name)
-            .with("version", version)
+        Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-version", ref = name, %version),
+        )
     })?;
 
     let takes_offer = pinned.map_or(request.update, |pinned| pinned == offered);
@@ -726,10 +722,11 @@ fn reject_older(
         && let Some(offered) = entry.content_version()
         && entry.is_older(offered, in_use)
     {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("older")
-            .with("offered", offered)
-            .with("version", in_use));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-older", %offered, version = %in_use),
+        )
+        .hint(msg!("hint-usage-older")));
     }
     Ok(())
 }
@@ -803,7 +800,10 @@ fn load_entry(sources: &PlanSources, about: &EntryRef) -> Result<Option<Entry>, 
     let Some(bytes) = bytes.map_err(read_failure)? else {
         return Ok(None);
     };
-    Entry::parse(&bytes)
-        .map(Some)
-        .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", about.slug()))
+    Entry::parse(&bytes).map(Some).map_err(|_| {
+        Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-ref", ref = %about.slug()),
+        )
+    })
 }

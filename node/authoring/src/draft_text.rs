@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, AssetDrafts, DraftRequest, DraftText};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::{Entry, EntryRef};
@@ -63,7 +64,10 @@ fn load(sources: &PlanSources, view: &View, slug: &Slug) -> Result<DraftText, Fa
     };
     if let Some(entry) = sources.published(slug)? {
         if matches!(entry.kind(), Some(Kind::Vouch | Kind::Recall)) {
-            return Err(Failure::new(ErrorCode::Usage).detail("not_editable"));
+            return Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-not_editable"),
+            ));
         }
         draft.text = of(reader, &entry);
         draft.based_on = vec![entry.digest().to_string()];
@@ -115,8 +119,11 @@ pub fn from_file(path: String, slug: Option<&str>, text: String) -> Result<Draft
     let based_on = match header {
         Some((original, base)) if Some(original) == slug => vec![base.to_owned()],
         Some((original, _)) => {
-            let failure = Failure::new(ErrorCode::Usage).detail("draft_copy");
-            return Err(failure.with("file", path).with("slug", original));
+            return Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-draft_copy", file = path, slug = original),
+            )
+            .hint(msg!("hint-usage-draft_copy", slug = original)));
         }
         None => Vec::new(),
     };

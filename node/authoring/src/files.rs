@@ -8,10 +8,11 @@ use std::collections::BTreeSet;
 use std::io::{self, Read};
 use std::path::Path;
 
-use self::remarks::{Remarks, enumerate};
+use self::remarks::{Remark, Remarks, enumerate};
 use file_format::FileFormat;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::{DraftText, Problem, ProblemKind, ProblemLevel};
 use kreisnetz_entries::draft::{Draft, assigns_password, is_secret_name, secret_line};
 use kreisnetz_entries::manifest::{FileMode, ManifestFile, hazards};
 use kreisnetz_entries::path::{PICTURE_COPIES, SafePath, WHOLE_FOLDER};
@@ -82,15 +83,12 @@ pub(crate) fn admit(
         else {
             continue;
         };
-        let mut report = |level, slug: &str, detail: &str| {
-            let problem =
-                Problem::with_args(level, "", slug, &[("path", &name), ("detail", detail)]);
-            problems.push(located(draft, &listing.key, problem));
-        };
+        let mut report = |problem| problems.push(located(draft, &listing.key, problem));
         let path = match name.parse::<SafePath>() {
             Ok(path) => path,
             Err(error) => {
-                report(ProblemLevel::Error, "file_unreadable", &error.to_string());
+                let message = msg!("problem-file_unreadable", path = name, detail = %error);
+                report(Problem::error("", message));
                 continue;
             }
         };
@@ -103,13 +101,13 @@ pub(crate) fn admit(
         if ["publiccode.yml", "publiccode.yaml"].contains(&&*file_name) && has_personal_data(&start)
         {
             if !keeps_bytes {
-                report(ProblemLevel::Warning, "file_person", "");
+                report(warning(msg!("problem-file_person", path = name)));
                 continue;
             }
-            remarks.warn("files_person", &name);
+            remarks.warn(Remark::FilesPerson, &name);
         }
         if !keeps_bytes || !draft.is_software() {
-            inspect(&staged, listing.is_picture, keeps_bytes, &mut report)?;
+            inspect(&staged, &name, listing.is_picture, keeps_bytes, &mut report)?;
         }
 
         let file = hash(folder, path)?.with_mode(mode(input, &name, &start));
@@ -121,27 +119,37 @@ pub(crate) fn admit(
                     .iter()
                     .any(|allowed| Path::new(&name).starts_with(allowed))
                 {
-                    remarks.warn("files_allowed", &name);
+                    remarks.warn(Remark::FilesAllowed, &name);
                 } else {
                     let place = line.map_or(name.clone(), |line| format!("{name}:{line}"));
-                    report(ProblemLevel::Error, "file_secret", &place);
+                    let message = msg!("problem-file_secret", detail = place);
+                    let kind = ProblemKind::Secret {
+                        path: name.clone(),
+                        place,
+                    };
+                    report(Problem::error("", message).with_kind(kind));
                 }
             } else if assigns_password(&start) {
-                remarks.warn("files_password", &name);
+                remarks.warn(Remark::FilesPassword, &name);
             }
         }
         if is_invalid_on_windows(&name) {
-            report(ProblemLevel::Warning, "file_windows", "");
+            report(warning(msg!("problem-file_windows", path = name)));
         }
         admitted.push(file);
     }
 
     // Staging has left out those of a folder, but a draft can also list them one by one.
     for (path, _) in hazards(&admitted) {
-        remarks.add(ProblemLevel::Error, "files_unsafe", path.as_str());
+        remarks.add(ProblemLevel::Error, Remark::FilesUnsafe, path.as_str());
     }
     problems.extend(remarks.into_problems(draft.file()));
     Ok(admitted)
+}
+
+/// Returns a warning that is yet to be [`located`].
+fn warning(message: Message) -> Problem {
+    Problem::new(ProblemLevel::Warning, "", message)
 }
 
 /// Whether the file `name` belongs to the `listed` path.
@@ -209,17 +217,18 @@ fn is_invalid_on_windows(path: &str) -> bool {
 /// nothing.
 fn inspect(
     path: &Path,
+    name: &str,
     is_picture: bool,
     keeps_bytes: bool,
-    report: &mut impl FnMut(ProblemLevel, &str, &str),
+    report: &mut impl FnMut(Problem),
 ) -> Result<(), Failure> {
     let failed = |error| io_failure(path, &error);
     let format = FileFormat::from_reader(open_file(path).map_err(failed)?).map_err(failed)?;
     if is_cleanable(format) && !keeps_bytes {
-        return clean_image(path, is_picture, report);
+        return clean_image(path, name, is_picture, report);
     }
     if metadata::may_occur(format) {
-        report_metadata(path, format, report);
+        report_metadata(path, name, format, report);
     }
     Ok(())
 }
@@ -236,8 +245,9 @@ pub(crate) fn is_cleanable(format: FileFormat) -> bool {
 /// Removes the metadata from a JPEG or PNG file, and shrinks it if it is a picture of its entry.
 fn clean_image(
     path: &Path,
+    name: &str,
     is_picture: bool,
-    report: &mut impl FnMut(ProblemLevel, &str, &str),
+    report: &mut impl FnMut(Problem),
 ) -> Result<(), Failure> {
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
     let mut cleaned = bytes.clone().and_then(pictures::without_metadata);
@@ -247,21 +257,23 @@ fn clean_image(
     match cleaned {
         Some(cleaned) if Some(&cleaned) != bytes.as_ref() => replace(path, SECRET_MODE, &cleaned)?,
         Some(_) => {}
-        None => report(ProblemLevel::Error, "file_picture", ""),
+        None => report(Problem::error(
+            "",
+            msg!("problem-file_picture", path = name),
+        )),
     }
     Ok(())
 }
 
 /// Warns about what a file that is not cleaned may reveal.
-fn report_metadata(
-    path: &Path,
-    format: FileFormat,
-    report: &mut impl FnMut(ProblemLevel, &str, &str),
-) {
+fn report_metadata(path: &Path, name: &str, format: FileFormat, report: &mut impl FnMut(Problem)) {
     let bytes = read_file(path, INSPECTED_BYTES_MAX).ok();
     match bytes.and_then(|bytes| metadata::find(format, &bytes)) {
         Some(found) if found.is_empty() => {}
-        Some(found) => report(ProblemLevel::Warning, "file_metadata", &enumerate(&found)),
-        None => report(ProblemLevel::Warning, "file_unchecked", ""),
+        Some(found) => {
+            let detail = enumerate(&found);
+            report(warning(msg!("problem-file_metadata", path = name, detail)));
+        }
+        None => report(warning(msg!("problem-file_unchecked", path = name))),
     }
 }

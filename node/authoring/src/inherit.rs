@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, PublishRequest};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::Slug;
@@ -53,7 +54,8 @@ impl<N: Announce> Authoring<N> {
         let (plan, outcome, signed) = self.apply(dry_run, shown, make_plan).await?;
         let mut response = self.report(plan, signed, dry_run, wait).await?;
         if !outcome.skipped.is_empty() {
-            response = response.warn("not_taken_over", Some(outcome.skipped.join(", ")));
+            response =
+                response.warn(msg!("warning-not_taken_over", where = outcome.skipped.join(", ")));
         }
 
         Ok((response, outcome.entries))
@@ -68,7 +70,7 @@ fn plan(
 ) -> Result<(Plan, Outcome), Failure> {
     let view = sources.view();
     let own = view.derived.publisher(&view.own());
-    let own = own.ok_or(Failure::new(ErrorCode::NotInitialised))?;
+    let own = own.ok_or(Failure::from(ErrorCode::NotInitialised))?;
     let old = resolve_source(&view, own, from)?;
     let mut copier = Copier {
         view: &view,
@@ -119,13 +121,10 @@ fn resolve_source<'v>(
     }
 
     Err(match old.identity.ags().zip(own.identity.ags()) {
-        Some((old_ags, own_ags)) if old_ags == own_ags => {
-            source_failure(ErrorCode::NotFound, "old_catalog", name)
-        }
+        Some((old_ags, own_ags)) if old_ags == own_ags => no_old_catalog(name),
         // Most likely the user wants to take over one solution, so the hint explains that.
-        _ => source_failure(ErrorCode::Usage, "other_county", name)
-            .with("old", old.slug())
-            .with("own", own.slug()),
+        _ => Failure::new(ErrorCode::Usage, msg!("error-usage-other_county", name))
+            .hint(msg!("hint-usage-other_county", name, old = %old.slug(), own = %own.slug())),
     })
 }
 
@@ -141,7 +140,7 @@ fn previous_identity<'v>(
         .collect();
     match earlier[..] {
         [only] => Ok(only),
-        [] => Err(source_failure(ErrorCode::NotFound, "old_catalog", name)),
+        [] => Err(no_old_catalog(name)),
         _ => {
             let ids = earlier
                 .iter()
@@ -161,11 +160,12 @@ fn is_earlier_identity(view: &View, own: &KnownPublisher, known: &KnownPublisher
         && known.head.is_some()
 }
 
-fn source_failure(code: ErrorCode, variant: &'static str, name: &str) -> Failure {
-    Failure::new(code)
-        .detail(variant)
-        .hint(variant)
-        .with("name", name)
+fn no_old_catalog(name: &str) -> Failure {
+    Failure::new(
+        ErrorCode::NotFound,
+        msg!("error-not_found-old_catalog", name),
+    )
+    .hint(msg!("hint-not_found-old_catalog"))
 }
 
 struct Copier<'a> {
@@ -218,8 +218,10 @@ impl Copier<'_> {
         }
 
         match unknown.first() {
-            Some(name) => Err(Failure::new(ErrorCode::NotFound)
-                .with("ref", format!("{}/{name}", self.old.slug()))),
+            Some(name) => Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = format!("{}/{name}", self.old.slug())),
+            )),
             None => Ok(selected),
         }
     }

@@ -41,6 +41,7 @@ use std::path::{Component, Path};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, Moment, Publisher, moment_of};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_catalog::{Rank, Ranked};
@@ -218,7 +219,11 @@ impl PlanSources {
             .components()
             .all(|component| matches!(component, Component::Normal(_)));
         if !is_safe {
-            return Err(Failure::new(ErrorCode::NotFound).with("file", path));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-file", file = path),
+            )
+            .hint(msg!("hint-not_found-file")));
         }
         let folder = self.home.resolve(kreisnetz_home::proposals::FOLDER);
         Ok(folder.join(path))
@@ -255,11 +260,7 @@ impl View {
     fn own_slug(&self, name: &str) -> Result<Slug, Failure> {
         let prefix = format!("{}/", self.own_publisher()?.slug);
         let slug = name.strip_prefix(&prefix).unwrap_or(name).parse();
-        slug.map_err(|_| {
-            Failure::new(ErrorCode::Usage)
-                .detail("slug")
-                .with("value", name)
-        })
+        slug.map_err(|_| Failure::new(ErrorCode::Usage, msg!("error-usage-slug", value = name)))
     }
 
     /// Returns the error for an entry that our catalog lacks, with suggestions.
@@ -268,9 +269,11 @@ impl View {
         let reference = format!("{prefix}{slug}");
         let mut similar = self.suggester(reader).references(&reference);
         similar.retain(|other| other.starts_with(&prefix));
-        Ok(Failure::new(ErrorCode::NotFound)
-            .with("ref", &reference)
-            .with_suggestions(similar))
+        Ok(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-ref", ref = %reference),
+        )
+        .with_suggestions(similar))
     }
 
     fn rank(&self) -> Option<Rank> {
@@ -289,7 +292,7 @@ impl View {
         let known = self
             .derived
             .publisher(&self.own())
-            .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+            .ok_or(Failure::from(ErrorCode::NotInitialised))?;
         Ok(self.membership.publisher(known))
     }
 }

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_blobs::{BlobStore, Export, Limits};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::Slug;
@@ -38,7 +39,12 @@ pub fn save_all(home: &Home, reader: &StoreReader) -> Result<Vec<Leaf>, Failure>
         let bytes = reader.entry(&digest).map_err(read_failure)?;
         let entry = bytes
             .and_then(|bytes| Entry::parse(&bytes).ok())
-            .ok_or_else(|| Failure::new(ErrorCode::StoreDamaged).with("ref", leaf.slug()))?;
+            .ok_or_else(|| {
+                Failure::new(
+                    ErrorCode::StoreDamaged,
+                    msg!("error-store_damaged-ref", ref = %leaf.slug()),
+                )
+            })?;
         save(home, reader, &entry)?;
     }
     Ok(lost)
@@ -72,8 +78,8 @@ fn save(home: &Home, reader: &StoreReader, entry: &Entry) -> Result<(), Failure>
          # einem anderen Rechner stammen; bitte prüfen Sie sie. So veröffentlichen Sie sie wieder:\n\
          # This version lost when two states of your catalog were merged. It may come from another\n\
          # machine, so check it. To publish it again:\n\
-         #   kreisnetz publish {}\n\n{}",
-        path.display(),
+         #   {}\n\n{}",
+        SuggestedCommand::new(["publish", &path.display().to_string()]),
         crate::draft_text::of(reader, entry)
     );
     kreisnetz_home::replace(&path, PLAIN_MODE, text.as_bytes())?;

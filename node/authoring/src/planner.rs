@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Difference, DraftText, Problem, ProblemLevel};
 use kreisnetz_catalog::{Content, Position};
 use kreisnetz_entries::draft::{self, Context, Draft, order};
@@ -14,7 +15,7 @@ use kreisnetz_entries::manifest::{Manifest, ManifestFile};
 use kreisnetz_entries::path::{SafePath, WHOLE_FOLDER};
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::release::Release;
-use kreisnetz_entries::schema::{self, Level};
+use kreisnetz_entries::schema;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_entries::{LocalNode, Slug};
 use kreisnetz_replica::derived::KnownPublisher;
@@ -131,7 +132,7 @@ impl<'a> Planner<'a> {
                     .map(|manifest| (manifest.clone(), folder));
                 let (completed, findings) =
                     uses::complete(self, resolved.entry(), before.as_ref())?;
-                problems.extend(resolved.warnings().iter().cloned().map(problem));
+                problems.extend(resolved.warnings().iter().cloned().map(Problem::from));
                 for (key, finding) in findings {
                     problems.push(files::located(draft, &key, finding));
                 }
@@ -148,7 +149,7 @@ impl<'a> Planner<'a> {
                 }
                 entry = Some(completed);
             }
-            Err(found) => problems.extend(found.into_iter().map(problem)),
+            Err(found) => problems.extend(found.into_iter().map(Problem::from)),
         }
 
         if has_errors(&problems) {
@@ -193,7 +194,7 @@ impl<'a> Planner<'a> {
             Err(found) => Checked {
                 entry: None,
                 before: None,
-                problems: found.into_iter().map(problem).collect(),
+                problems: found.into_iter().map(Problem::from).collect(),
                 files: None,
             },
         };
@@ -243,7 +244,9 @@ impl<'a> Planner<'a> {
             |slug| self.previous(slug).is_some(),
         );
         let indices = indices.unwrap_or_else(|cycle| {
-            self.set.problems.extend(cycle.into_iter().map(problem));
+            self.set
+                .problems
+                .extend(cycle.into_iter().map(Problem::from));
             // Continue in input order, so that each draft's own errors are still reported.
             (0..drafts.len()).collect()
         });
@@ -280,15 +283,17 @@ impl<'a> Planner<'a> {
                 self.report(
                     ProblemLevel::Error,
                     &text.path,
-                    "draft_twice",
-                    &[("slug", &slug), ("other", other)],
+                    msg!("problem-draft_twice", slug, other),
                 );
                 continue;
             }
 
             match Draft::parse_as(&slug, &text.path, &self.completed(text, &slug)) {
                 Ok(draft) => drafts.push((draft, text)),
-                Err(found) => self.set.problems.extend(found.into_iter().map(problem)),
+                Err(found) => self
+                    .set
+                    .problems
+                    .extend(found.into_iter().map(Problem::from)),
             }
         }
         Ok(drafts)
@@ -311,17 +316,25 @@ impl<'a> Planner<'a> {
 
     fn add_draft(&mut self, draft: &Draft, input: &DraftText) -> Result<(), Failure> {
         let leaf = self.sources.leaf(draft.slug())?;
-        let args = [("slug", draft.slug().as_str())];
+        let slug = draft.slug();
         // A purge or a recovery removes tombstones.
         let is_withdrawn = leaf
             .as_ref()
             .map_or(!input.based_on.is_empty(), |leaf| leaf.entry().is_none());
         if is_withdrawn && input.skip_withdrawn {
-            self.report(ProblemLevel::Note, &input.path, "draft_withdrawn", &args);
+            self.report(
+                ProblemLevel::Note,
+                &input.path,
+                msg!("problem-draft_withdrawn", %slug),
+            );
             return Ok(());
         }
         if leaf.is_some_and(|leaf| leaf.is_permanent()) {
-            self.report(ProblemLevel::Warning, &input.path, "draft_recalled", &args);
+            self.report(
+                ProblemLevel::Warning,
+                &input.path,
+                msg!("problem-draft_recalled", %slug),
+            );
         }
 
         let folder = input
@@ -337,7 +350,11 @@ impl<'a> Planner<'a> {
         if let (Some(before), Some(entry)) = (&checked.before, &checked.entry)
             && is_outdated(input, before, entry)
         {
-            self.report(ProblemLevel::Error, &input.path, "draft_outdated", &args);
+            self.report(
+                ProblemLevel::Error,
+                &input.path,
+                msg!("problem-draft_outdated", %slug),
+            );
             self.report_differences(draft, before, entry);
             return Ok(());
         }
@@ -367,11 +384,10 @@ impl<'a> Planner<'a> {
         }
         let (_, title) = before.title()?.best("de")?;
         let name = format!("{title} ({}/{})", self.own.slug(), before.slug());
-        Some(Problem::with_args(
+        Some(Problem::new(
             ProblemLevel::Warning,
             draft.file(),
-            "document_replaces",
-            &[("names", &name)],
+            msg!("problem-document_replaces", names = name),
         ))
     }
 
@@ -391,24 +407,15 @@ impl<'a> Planner<'a> {
             } = difference;
             let [published, ours] = [before, after]
                 .map(|side| side.map_or("–".to_owned(), |value| value.to_string()));
-            let args = [("published", &*published), ("ours", &*ours)];
-            self.set.problems.push(
-                Problem::with_args(ProblemLevel::Note, draft.file(), "draft_differs", &args)
-                    .with_key(field),
-            );
+            let message = msg!("problem-draft_differs", published, ours);
+            self.set
+                .problems
+                .push(Problem::new(ProblemLevel::Note, draft.file(), message).with_key(field));
         }
     }
 
-    pub(crate) fn report(
-        &mut self,
-        level: ProblemLevel,
-        file: &str,
-        slug: &str,
-        args: &[(&str, &str)],
-    ) {
-        self.set
-            .problems
-            .push(Problem::with_args(level, file, slug, args));
+    pub(crate) fn report(&mut self, level: ProblemLevel, file: &str, message: Message) {
+        self.set.problems.push(Problem::new(level, file, message));
     }
 
     /// Returns the fields of `entry` as a draft has them.
@@ -607,7 +614,11 @@ pub(crate) fn left_out(problem: &Problem, field: &str) -> [Problem; 2] {
         level: ProblemLevel::Warning,
         ..problem.clone()
     };
-    let dropped = Problem::with_args(ProblemLevel::Note, &problem.file, "field_left_out", &[]);
+    let dropped = Problem::new(
+        ProblemLevel::Note,
+        &problem.file,
+        msg!("problem-field_left_out"),
+    );
     [reason, dropped.with_key(field)]
 }
 
@@ -650,26 +661,9 @@ pub(crate) fn is_error(problem: &Problem) -> bool {
 /// Builds a `draft_invalid` error that lists all `problems`.
 pub(crate) fn invalid(problems: Vec<Problem>) -> Failure {
     let errors = problems.iter().filter(|problem| is_error(problem)).count();
-    Failure::new(ErrorCode::DraftInvalid)
-        .with("errors", errors)
-        .with_problems(problems)
-}
-
-fn problem(found: draft::Problem) -> Problem {
-    let level = match found.level {
-        Level::Error => ProblemLevel::Error,
-        Level::Warning => ProblemLevel::Warning,
-        Level::Note => ProblemLevel::Note,
-    };
-    let args = found
-        .args
-        .into_iter()
-        .map(|(name, value)| (name.to_owned(), value));
-    let problem = Problem::new(level, found.file, found.slug, args.collect());
-    let problem = problem.at(found.line.try_into().ok(), found.column.try_into().ok());
-    if found.key.is_empty() {
-        problem
-    } else {
-        problem.with_key(found.key)
-    }
+    Failure::new(
+        ErrorCode::DraftInvalid,
+        msg!("error-draft_invalid-errors", %errors),
+    )
+    .with_problems(problems)
 }

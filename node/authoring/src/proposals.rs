@@ -23,6 +23,7 @@ use crate::planner::Planner;
 use crate::share::document;
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_home::entropy::token;
 use kreisnetz_home::proposals::{ID_DIGITS, not_found};
@@ -88,7 +89,10 @@ impl<N: Announce> Desk for ProposalDesk<'_, N> {
             (record, target.ok())
         };
         if !self.user.is_author_of(&record.summary) {
-            return Err(Failure::new(ErrorCode::PermissionDenied).detail("author"));
+            return Err(Failure::new(
+                ErrorCode::PermissionDenied,
+                msg!("error-permission_denied-author"),
+            ));
         }
         // The posted action and kind determine `edit.fields`.
         if edit.action != record.summary.action || edit.kind != record.summary.kind {
@@ -328,14 +332,20 @@ impl<N: Announce> ProposalDesk<'_, N> {
         if self.user.is_approver {
             return Ok(());
         }
-        Err(Failure::new(ErrorCode::PermissionDenied).detail("approver"))
+        Err(Failure::new(
+            ErrorCode::PermissionDenied,
+            msg!("error-permission_denied-approver"),
+        ))
     }
 
     /// Checks that the user may approve this proposal.
     fn check_approver(&self, summary: &Summary) -> Result<(), Failure> {
         self.require_approver()?;
         if self.user.four_eyes && self.user.may_be_author_of(summary) {
-            return Err(Failure::new(ErrorCode::PermissionDenied).detail("four_eyes"));
+            return Err(Failure::new(
+                ErrorCode::PermissionDenied,
+                msg!("error-permission_denied-four_eyes"),
+            ));
         }
         Ok(())
     }

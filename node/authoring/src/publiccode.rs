@@ -13,6 +13,7 @@ use std::path::Path;
 
 use file_format::FileFormat;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::Slug;
@@ -158,7 +159,7 @@ fn descriptions<'a>(reader: &mut Reader<'a>, root: &Node<'a>, format_of: FormatO
         .filter_map(|language| Some((language, translation(&all, language)?)))
         .collect();
     if sections.is_empty() {
-        reader.warn(&all, "publiccode_language", &[]);
+        reader.warn(&all, msg!("problem-publiccode_language"));
     }
 
     for (language, section) in &sections {
@@ -223,7 +224,7 @@ fn pictures<'a>(
             .text()
             .and_then(|text| SafePath::parse_lenient(text).ok());
         let Some(path) = path.filter(|path| is_picture(format_of, path.as_str())) else {
-            reader.warn(&item, "publiccode_picture", &[]);
+            reader.warn(&item, msg!("problem-publiccode_picture"));
             continue;
         };
 
@@ -271,7 +272,7 @@ fn owner<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
 
 fn maintainers<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
     if let Some(contact) = reader.items(root, "maintenance.contacts").first() {
-        reader.note(contact, "publiccode_contacts");
+        reader.note(contact, msg!("problem-publiccode_contacts"));
     }
 
     let kind = reader
@@ -297,7 +298,7 @@ fn maintainers<'a>(reader: &mut Reader<'a>, root: &Node<'a>) {
 /// Copies `name` to `field`, unless it may be that of a person.
 fn organisation<'a>(reader: &mut Reader<'a>, name: &Node<'a>, field: &str) {
     if name.text().is_some_and(persons::names_person) {
-        reader.warn(name, "publiccode_person", &[]);
+        reader.warn(name, msg!("problem-publiccode_person"));
     } else if let Some(value) = reader.value(name, field) {
         reader.put(name, field, value);
     }

@@ -4,7 +4,8 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{ApiResponse, Operation, PublishData, PublishRequest, Publisher};
 use kreisnetz_catalog::{Head, Position, SILENT_AFTER_SECONDS};
 use kreisnetz_identity::Verified;
@@ -164,7 +165,7 @@ impl<N: Announce> Authoring<N> {
             profile_contact,
             root: head.map_or(plan.root, |head| head.root.to_string()),
             count: head.map_or(plan.count, |head| head.count),
-            undo: undo::is_possible(&plan.set).then(|| "kreisnetz undo".to_owned()),
+            undo: undo::is_possible(&plan.set).then(|| SuggestedCommand::new(["undo"])),
             changes,
             shown: plan.digest,
             problems: plan.set.problems,
@@ -192,8 +193,12 @@ impl<N: Announce> Authoring<N> {
         };
         if (held_by.len() as u64) < wait {
             // The error message explains that the head was still signed and stored.
-            let failure = Failure::new(ErrorCode::Timeout).with("held_by", held_by.len());
-            return Err(failure.with("wait", wait).with("seq", head.seq));
+            return Err(Failure::new(
+                ErrorCode::Timeout,
+                msg!("error-timeout-held_by", held_by = held_by.len(), wait),
+            )
+            .hint(msg!("hint-timeout-held_by"))
+            .with_cause(Cause::TooFewHolders));
         }
         Ok(held_by)
     }
@@ -230,9 +235,11 @@ impl<N: Announce> Authoring<N> {
 /// Fails if the user has confirmed another plan.
 fn require_shown(plan: &Plan, shown: Option<&str>) -> Result<(), Failure> {
     if shown.is_some_and(|shown| shown != plan.digest) {
-        return Err(Failure::new(ErrorCode::ExpectationFailed)
-            .detail("shown")
-            .hint("shown"));
+        return Err(Failure::new(
+            ErrorCode::ExpectationFailed,
+            msg!("error-expectation_failed-shown"),
+        )
+        .hint(msg!("hint-expectation_failed-shown")));
     }
     Ok(())
 }

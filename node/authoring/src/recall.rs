@@ -2,7 +2,8 @@
 
 use jiff::civil::Date;
 use kreisnetz_api::Problem;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest, Warning};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::entry::Conformance;
@@ -125,23 +126,31 @@ impl History {
         allows_unknown: bool,
     ) -> Result<Vec<Warning>, Failure> {
         if names.precise.is_empty() {
-            return Ok(vec![Warning::new("recall_unlimited", None)]);
+            return Ok(vec![Warning::new(msg!("warning-recall_unlimited"))]);
         }
         let known = self.names();
         let covered = distinct(known.iter().copied().filter(|name| names.covers(name)));
 
         let mut warnings = Vec::new();
         if !covered.is_empty() {
-            warnings.push(Warning::new("recall_covers", Some(covered.join(", "))));
+            warnings.push(Warning::new(
+                msg!("warning-recall_covers", where = covered.join(", ")),
+            ));
         } else if allows_unknown {
-            warnings.push(Warning::new("recall_unmatched", None));
+            warnings.push(Warning::new(msg!("warning-recall_unmatched")));
         } else {
-            return Err(missing("recall_unmatched"));
+            return Err(Failure::new(
+                ErrorCode::MissingInput,
+                msg!("error-missing_input-recall_unmatched"),
+            )
+            .hint(msg!("hint-missing_input-recall_unmatched")));
         }
         if let Some(&current) = known.first()
             && !names.covers(current)
         {
-            warnings.push(Warning::new("recall_not_current", Some(current.to_owned())));
+            warnings.push(Warning::new(
+                msg!("warning-recall_not_current", where = current),
+            ));
         }
         Ok(warnings)
     }
@@ -192,14 +201,17 @@ pub(super) fn plan(
             reject_personal_data("--reason", &reason)?;
             require_recallable(sources, &view, &slug, &versions, &name)?;
             let names = if versions.is_empty() {
-                history
-                    .so_far()
-                    .ok_or_else(|| missing("recall_versions").with("flag", "--versions"))?
+                history.so_far().ok_or_else(|| {
+                    Failure::new(
+                        ErrorCode::MissingInput,
+                        msg!("error-missing_input-recall_versions"),
+                    )
+                    .hint(msg!("hint-missing_input-recall_versions"))
+                    .with_cause(versions_flag())
+                })?
             } else {
                 history.parse(&versions).map_err(|value| {
-                    usage("recall_notation", &name)
-                        .with("flag", "--versions")
-                        .with("value", value)
+                    usage(msg!("error-usage-recall_notation", %value)).with_cause(versions_flag())
                 })?
             };
             change_set.warnings = history.coverage(&names, request.allow_unknown)?;
@@ -220,13 +232,14 @@ pub(super) fn plan(
             let is_meant = |recall: &Recall| is_selected(recall, &versions, names.as_ref());
             let roots = cleared(sources, &view, slug, is_meant, &text)?;
             if roots.is_empty() {
-                return Err(Failure::new(ErrorCode::NotFound)
-                    .detail("open_recall")
-                    .with("ref", &name));
+                return Err(Failure::new(
+                    ErrorCode::NotFound,
+                    msg!("error-not_found-open_recall", ref = name),
+                ));
             }
             roots
         }
-        _ => return Err(usage("recall_text", &name)),
+        _ => return Err(usage(msg!("error-usage-recall_text"))),
     };
 
     for mut root in roots {
@@ -251,26 +264,26 @@ fn require_recallable(
 ) -> Result<(), Failure> {
     let reader = &sources.store_view.reader;
     let leaf = reader.leaf(&view.own(), slug).map_err(read_failure)?;
-    let leaf = leaf.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", name))?;
+    let leaf = leaf.ok_or_else(|| {
+        Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name))
+    })?;
     if !schema::by_name(leaf.kind()).is_some_and(|schema| schema.adoptable) {
-        return Err(usage("recall_kind", name));
+        return Err(usage(msg!("error-usage-recall_kind", ref = name)));
     }
     if !versions.is_empty() && leaf.kind() != Kind::Asset.name() {
-        return Err(usage("recall_versions", name));
+        return Err(usage(msg!("error-usage-recall_versions", ref = name)));
     }
     Ok(())
 }
 
-fn usage(detail: &str, name: &str) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail(detail)
-        .with("ref", name)
+fn usage(message: Message) -> Failure {
+    Failure::new(ErrorCode::Usage, message)
 }
 
-fn missing(detail: &str) -> Failure {
-    Failure::new(ErrorCode::MissingInput)
-        .detail(detail)
-        .hint(detail)
+fn versions_flag() -> Cause {
+    Cause::Flag {
+        flag: "--versions".to_owned(),
+    }
 }
 
 /// Returns the recall of what a thief has published as `forged` in place of our `honest` entry. If
@@ -428,10 +441,14 @@ fn german_text(text: &str) -> Tree {
 fn reject_personal_data(flag: &str, text: &str) -> Result<(), Failure> {
     let number = || Some(text[person::find_phone_numbers(text).into_iter().next()?].to_owned());
     match person::name_in_text(text).or_else(number) {
-        Some(found) => Err(Failure::new(ErrorCode::Usage)
-            .detail("personal_note")
-            .with("flag", flag)
-            .with("value", found)),
+        Some(found) => Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-personal_note", flag, value = found),
+        )
+        .with_cause(Cause::PersonalData {
+            flag: flag.to_owned(),
+            value: found,
+        })),
         None => Ok(()),
     }
 }

@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 
 use file_format::{FileFormat, Kind as FormatKind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{DraftText, File, Problem, ProblemLevel};
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::draft::{DRAFT_BYTES_MAX, is_excluded};
@@ -94,17 +95,16 @@ impl Share {
     /// `import_invalid` for a link, for nothing, and for a folder that has to go as an archive.
     pub fn open(home: &Home, path: &Path) -> Result<Self, Failure> {
         let label = path.display().to_string();
-        let invalid = |detail| {
-            Failure::new(ErrorCode::ImportInvalid)
-                .detail(detail)
-                .with("file", &label)
-        };
         let found = home.as_user(path, || {
             Ok((path.symlink_metadata()?, path.canonicalize()?))
         });
         let (metadata, absolute) = found.map_err(|error| io_failure(path, &error))?;
         if metadata.is_symlink() {
-            return Err(invalid("document_link"));
+            return Err(Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-document_link", file = path.display()),
+            )
+            .hint(msg!("hint-import_invalid-document_link")));
         }
         let name = absolute.file_name().unwrap_or_default().to_string_lossy();
         let name = SafePath::parse_lenient(&name)
@@ -128,7 +128,11 @@ impl Share {
             None => metadata.len() == 0,
         };
         if is_empty {
-            return Err(invalid("empty"));
+            return Err(Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-empty", file = path.display()),
+            )
+            .hint(msg!("hint-import_invalid-empty")));
         }
 
         // A link of the home's owner must not lead to a path that is then read with the user's rights.
@@ -415,11 +419,10 @@ impl Share {
         let Ok(mut read) =
             Publiccode::read_with(name, text.as_bytes(), &|path| self.format_of(path))
         else {
-            problems.push(Problem::with_args(
+            problems.push(Problem::new(
                 ProblemLevel::Warning,
                 name,
-                "publiccode_unused",
-                &[],
+                msg!("problem-publiccode_unused"),
             ));
             return Table::new();
         };
@@ -672,9 +675,11 @@ impl Share {
             if main.len() <= 1 {
                 files.retain(|file| !is_main(file));
             } else if is_software(fields) {
-                return Err(Failure::new(ErrorCode::ImportInvalid)
-                    .detail("packages")
-                    .with("names", main.join(", ")));
+                return Err(Failure::new(
+                    ErrorCode::ImportInvalid,
+                    msg!("error-import_invalid-packages", names = main.join(", ")),
+                )
+                .hint(msg!("hint-import_invalid-packages")));
             }
             files.insert(0, toml! { path = path role = "main" }.into());
         }

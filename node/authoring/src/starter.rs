@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::{Date, date};
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::draft::Context;
 use kreisnetz_entries::kind::Kind;
@@ -76,16 +76,8 @@ pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
         .ordinary()
         .entries;
     if mirrors.len() > limit {
-        let args = [
-            ("actual", &*mirrors.len().to_string()),
-            ("limit", &*limit.to_string()),
-        ];
-        planner.report(
-            ProblemLevel::Warning,
-            "--starter",
-            "starter_too_large",
-            &args,
-        );
+        let message = msg!("problem-starter_too_large", actual = %mirrors.len(), %limit);
+        planner.report(ProblemLevel::Warning, "--starter", message);
         return Ok(());
     }
 
@@ -99,8 +91,8 @@ pub(crate) fn add(planner: &mut Planner<'_>) -> Result<(), Failure> {
         let before = planner.sources.published(&slug)?;
         let is_own_work = before.is_some_and(|entry| entry.mirror().is_none());
         if is_own_work || planner.is_retired(&slug)? {
-            let args = [("slug", slug.as_str())];
-            planner.report(ProblemLevel::Note, &name, "mirror_withdrawn", &args);
+            let message = msg!("problem-mirror_withdrawn", %slug);
+            planner.report(ProblemLevel::Note, &name, message);
         } else {
             planner.add_fields(&slug, &fields, None)?;
         }
@@ -174,9 +166,9 @@ impl Solution {
         insert_known(&mut fields, "repository", &self.repository);
 
         if !self.programme.is_empty() {
-            let programme = args!["programme" => self.programme.as_str()];
-            let german = Language::German.text("starter-programme", &programme);
-            let english = Language::English.text("starter-programme", &programme);
+            let programme = msg!("starter-programme", programme = self.programme);
+            let german = Language::German.say(&programme);
+            let english = Language::English.say(&programme);
             fields.extend(toml! { description = { de = german, en = english } });
         }
 

@@ -442,7 +442,11 @@ async fn entry_is_searchable_only_while_published() {
         .unwrap()
         .data;
     assert_eq!(
-        (done.seq_after, done.count, done.undo.as_deref()),
+        (
+            done.seq_after,
+            done.count,
+            done.undo.clone().map(String::from).as_deref()
+        ),
         (2, 3, Some("kreisnetz undo"))
     );
     assert!(uelzen.search("Bürgerbusse").is_empty());
@@ -451,9 +455,10 @@ async fn entry_is_searchable_only_while_published() {
         .withdraw(withdraw("buergerbus", "mistake"))
         .await
         .unwrap_err();
+    assert_eq!(again.code(), ErrorCode::Withdrawn);
     assert_eq!(
-        (again.code(), again.context()["reason"].as_str()),
-        (ErrorCode::Withdrawn, "mistake")
+        *again.message(),
+        msg!("error-withdrawn-reason", ref = "uelzen/buergerbus", reason = "mistake")
     );
 
     let all = uelzen
@@ -704,8 +709,8 @@ async fn rejects_reuse_of_ineligible_entries() {
     assert_eq!(refused("uelzen/county").await.code(), ErrorCode::Usage);
     assert_eq!(refused("loerrach/x").await.code(), ErrorCode::NotFound);
     assert_eq!(
-        refused("coesfeld/county").await.context()["detail"],
-        "own_entry"
+        *refused("coesfeld/county").await.message(),
+        msg!("error-usage-own_entry", ref = "coesfeld/county")
     );
     assert_eq!(
         refused("buergerbus").await.suggestions(),

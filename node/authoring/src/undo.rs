@@ -4,6 +4,7 @@
 //! record, and there is nothing to undo. Neither is there after an undo, which leaves the record as it is.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest, Warning};
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
 use kreisnetz_entries::Slug;
@@ -33,7 +34,7 @@ impl Record {
         if self.replaced.len() > NAMED_MAX {
             slugs.push("…");
         }
-        Warning::new("undo_publication", Some(slugs.join(", ")))
+        Warning::new(msg!("warning-undo_publication", where = slugs.join(", ")))
     }
 }
 
@@ -86,7 +87,10 @@ fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
         revert(sources, replaced, &mut set)?;
     }
     if set.changes.is_empty() {
-        return Err(Failure::new(ErrorCode::NotFound).detail("undo"));
+        return Err(
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-undo"))
+                .hint(msg!("hint-not_found-undo")),
+        );
     }
 
     Plan::new(sources, view, next, set)
@@ -99,7 +103,11 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
     let current = sources.published(&slug)?;
     let is_current = current.as_ref().map(|entry| entry.digest().to_string()) == replaced.after;
     let Some(leaf) = leaf.filter(|leaf| is_current && !leaf.is_permanent()) else {
-        let note = Problem::with_args(ProblemLevel::Note, slug.as_str(), "undo_changed", &[]);
+        let note = Problem::new(
+            ProblemLevel::Note,
+            slug.as_str(),
+            msg!("problem-undo_changed"),
+        );
         set.problems.push(note);
         return Ok(());
     };
@@ -120,7 +128,7 @@ fn revert(sources: &PlanSources, replaced: &Replaced, set: &mut ChangeSet) -> Re
         .is_recalled(&subject, &before.release(), &view.membership)
     {
         set.warnings
-            .push(Warning::new("undo_recalled", Some(slug.to_string())));
+            .push(Warning::new(msg!("warning-undo_recalled", where = %slug)));
     }
     if before.manifest().is_some()
         && let Ok(manifest) = Manifest::new(sources.published_files(Some(&before)))

@@ -5,6 +5,7 @@
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{ApiResponse, IssuedVouch, Operation, VouchData, VouchRequest};
 use kreisnetz_catalog::Position;
 use kreisnetz_catalog::admission::{MUNICIPALITY_VOUCHES_MAX, VouchStatus};
@@ -60,7 +61,7 @@ fn plan(
     let own = view
         .derived
         .publisher(&view.own())
-        .ok_or(Failure::new(ErrorCode::NotInitialised))?;
+        .ok_or(Failure::from(ErrorCode::NotInitialised))?;
     let known = resolve(&view, county)?;
     check_eligible(&view, own, known)?;
 
@@ -71,8 +72,10 @@ fn plan(
     let before = sources.published(&slug)?;
     let earlier = before.as_ref().and_then(Vouch::from_entry);
     if before.is_some() && !earlier.is_some_and(|earlier| has_same_subject(&earlier, &vouch)) {
-        let failure = Failure::new(ErrorCode::Exists).detail("entry");
-        return Err(failure.with("ref", reference));
+        return Err(Failure::new(
+            ErrorCode::Exists,
+            msg!("error-exists-entry", ref = reference),
+        ));
     }
 
     let entry = build_entry(&slug, &vouch, sources.clock.today())?;
@@ -93,10 +96,10 @@ fn plan(
         next.seq
     };
     let (op, undo) = if earlier.is_some() {
-        let undo = replaces.map(|old| format!("kreisnetz vouch {old}"));
+        let undo = replaces.map(|old| SuggestedCommand::new(["vouch", &old.to_string()]));
         (Operation::Change, undo)
     } else {
-        let undo = format!("kreisnetz vouch {} --withdraw", unique_name(&view, known));
+        let undo = SuggestedCommand::new(["vouch", &unique_name(&view, known), "--withdraw"]);
         (Operation::Add, Some(undo))
     };
 
@@ -138,8 +141,11 @@ pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPubli
         if failure.code() != ErrorCode::NotFound {
             return failure;
         }
-        let failure = failure.detail("identity").hint("identity");
-        failure.with("county", county)
+        Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-identity", county),
+        )
+        .hint(msg!("hint-not_found-identity"))
     })?;
 
     let is_exact = county.parse::<PublisherId>() == Ok(id) || known.has_exact_slug(county);
@@ -150,7 +156,7 @@ pub(super) fn resolve<'v>(view: &'v View, county: &str) -> Result<&'v KnownPubli
     });
     if !is_exact && rivals.clone().count() > 1 {
         let error = NamingError::ambiguous(rivals.map(|(_, rival)| rival));
-        return Err(naming_failure(county, error).hint("identities"));
+        return Err(naming_failure(county, error).hint(msg!("hint-ambiguous-identities")));
     }
     Ok(known)
 }
@@ -161,22 +167,23 @@ fn check_eligible(
     known: &KnownPublisher,
 ) -> Result<(), Failure> {
     let id = known.identity.publisher();
-    let refused = |detail: &str| {
-        let failure = Failure::new(ErrorCode::Usage).detail(detail);
-        Err(failure.with("name", known.name()))
-    };
+    let refused = |message| Err(Failure::new(ErrorCode::Usage, message));
 
     if id == view.own() {
-        return refused("vouch_self");
+        return refused(msg!("error-usage-vouch_self"));
     }
     if own.identity.class() != Class::County {
-        return refused("vouch_class");
+        return refused(msg!("error-usage-vouch_class"));
     }
     if own.identity.ags() == known.identity.ags() {
-        return refused("vouch_self");
+        return refused(msg!("error-usage-vouch_self"));
     }
     if !own.may_vouch_for(known) {
-        return refused("vouch_municipality");
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-vouch_municipality", name = %known.name()),
+        )
+        .hint(msg!("hint-usage-vouch_municipality")));
     }
     if view.membership.is_blocked(&id) {
         return Err(view.membership.admission_failure(&id, &known.slug()));
@@ -266,11 +273,13 @@ fn require_capacity(
         return Ok(());
     }
 
-    let (detail, limit) = match vouch.class() {
-        Class::Municipality => ("municipalities", MUNICIPALITY_VOUCHES_MAX),
-        Class::County | Class::Partner => ("counties", register.vouches_max(&own)),
+    let message = match vouch.class() {
+        Class::Municipality => {
+            msg!("error-vouch_limit-municipalities", limit = %MUNICIPALITY_VOUCHES_MAX)
+        }
+        Class::County | Class::Partner => {
+            msg!("error-vouch_limit-counties", limit = %register.vouches_max(&own))
+        }
     };
-    Err(Failure::new(ErrorCode::VouchLimit)
-        .detail(detail)
-        .with("limit", limit))
+    Err(Failure::new(ErrorCode::VouchLimit, message))
 }

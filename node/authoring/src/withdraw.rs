@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, Warning, WithdrawRequest, choice};
 use kreisnetz_catalog::{Content, Leaf, PERMANENT_REASONS, Position};
 use kreisnetz_entries::Slug;
@@ -48,7 +49,9 @@ pub(crate) fn plan(
         choice::term("--reason", &request.reason, &WITHDRAW_REASON).map_err(|failure| {
             // Until 0.11, a withdrawal could also recall its entry.
             match TOMBSTONE_REASON.by_label(&request.reason) {
-                Some(term) if term.value == RECALL => failure.hint("withdraw_recall"),
+                Some(term) if term.value == RECALL => {
+                    failure.hint(msg!("hint-usage-withdraw_recall"))
+                }
                 _ => failure,
             }
         })?;
@@ -62,10 +65,10 @@ pub(crate) fn plan(
             && (!is_permanent(reason) || earlier == reason)
         {
             let reference = format!("{}/{slug}", view.own_publisher()?.slug);
-            return Err(Failure::new(ErrorCode::Withdrawn)
-                .detail("reason")
-                .with("ref", reference)
-                .with("reason", earlier));
+            return Err(Failure::new(
+                ErrorCode::Withdrawn,
+                msg!("error-withdrawn-reason", ref = %reference, reason = %earlier),
+            ));
         }
 
         set.withdraw(&leaf, sources.published(&slug)?, reason);
@@ -76,7 +79,8 @@ pub(crate) fn plan(
     }
 
     if is_erasure(reason) {
-        set.warnings.push(Warning::new("erasure_limits", None));
+        set.warnings
+            .push(Warning::new(msg!("warning-erasure_limits")));
     }
     Plan::new(sources, view, next, set)
 }
@@ -108,9 +112,10 @@ fn select(
     }
 
     if selected.is_empty() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("slug")
-            .with("value", ""));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-slug", value = ""),
+        ));
     }
     Ok(selected
         .into_iter()
@@ -139,10 +144,10 @@ fn mirrors_from(sources: &PlanSources, source: &str) -> Result<Vec<Leaf>, Failur
         named.is_some_and(|named| named.to_lowercase() == wanted)
     });
     if mirrors.is_empty() {
-        return Err(Failure::new(ErrorCode::NotFound)
-            .detail("mirror")
-            .hint("mirror")
-            .with("source", source));
+        return Err(
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-mirror", source))
+                .hint(msg!("hint-not_found-mirror")),
+        );
     }
 
     let mut leaves = Vec::new();
@@ -190,5 +195,6 @@ fn originals_warning(
             names.push(format!("{}/{slug}", known.slug()));
         }
     }
-    Ok((!names.is_empty()).then(|| Warning::new("original_remains", Some(names.join(", ")))))
+    Ok((!names.is_empty())
+        .then(|| Warning::new(msg!("warning-original_remains", where = names.join(", ")))))
 }

@@ -10,14 +10,14 @@ mod verdicts;
 
 pub use crate::mail::send_test;
 pub use report::report;
-pub use verdicts::slots_check;
+pub use verdicts::{adapt_hint, slots_check};
 
 use std::net::SocketAddr;
 use std::path::Path;
 
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Check, ReachData};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, peer_id, read_key};
@@ -76,9 +76,10 @@ impl Target {
 
         let target = address.as_deref().and_then(Self::parse);
         target.map(|target| vec![target]).ok_or_else(|| {
-            Failure::new(ErrorCode::Usage)
-                .detail("doctor_target")
-                .with("value", text)
+            Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-doctor_target", value = text),
+            )
         })
     }
 
@@ -140,7 +141,6 @@ pub async fn diagnose(
     targets: &[Target],
     loaded: &LoadedConfig,
     now: Timestamp,
-    language: Language,
 ) -> Result<Vec<Check>, Failure> {
     let rules = outbound::dial_rules(loaded)?;
     let mut distinct: Vec<&Target> = Vec::new();
@@ -165,13 +165,13 @@ pub async fn diagnose(
     };
 
     let is_uninitialised = !Home::new(loaded.home()).is_initialised();
-    Ok(verdicts::checks(&findings, is_uninitialised, now, language))
+    Ok(verdicts::checks(&findings, is_uninitialised, now))
 }
 
 /// Reports whether this node is reachable from outside.
-pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig, language: Language) -> Check {
+pub fn reachability_check(data: &ReachData, loaded: &LoadedConfig) -> Check {
     let expects_inbound = !loaded.config.network.external.is_empty();
-    verdicts::reachability_check(data, expects_inbound, language)
+    verdicts::reachability_check(data, expects_inbound)
 }
 
 #[cfg(test)]

@@ -22,14 +22,14 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{Check, InboxItem, Level, StatusRequest};
+use kreisnetz_api::health::CheckId;
+use kreisnetz_api::i18n::{Value, msg};
+use kreisnetz_api::{Check, InboxItem, StatusRequest};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, SECRET_MODE, is_absent, read_file, replace};
 use kreisnetz_identity::Timestamp;
-use kreisnetz_query::{MailError, MailProblem, QueryView};
+use kreisnetz_query::{MailCause, MailError, MailProblem, QueryView};
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
@@ -97,7 +97,7 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         };
         let planning_error = planned
             .err()
-            .map(|failure| MailError::new("storage", failure));
+            .map(|failure| MailError::new(MailCause::Storage, failure));
         let problem = mailer.problem(settings_error.or(planning_error));
         node.mail_problem.send_replace(problem);
 
@@ -120,28 +120,26 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
 
 /// Sends a test message to every configured mailbox, bypassing the outbox. Returns `None` if mail
 /// is disabled.
-pub async fn send_test(loaded: &LoadedConfig, now: Timestamp, language: Language) -> Option<Check> {
+pub async fn send_test(loaded: &LoadedConfig, now: Timestamp) -> Option<Check> {
     let config = &loaded.config;
     if config.mail.relay.is_empty() {
         return None;
     }
     let mut mailboxes = Audience::Staff.mailboxes(config);
     mailboxes.extend(Audience::Admins.mailboxes(config));
-    let message = Composer::new(config, now).test();
+    let message = Composer::new(&Home::new(loaded.home()), config, now).test();
 
     if let Err(error) = send_to_all(loaded, &message, &mailboxes).await {
-        let mut checks = Checks::new(language);
-        checks.report(CheckId::Mail, &MailProblem { waiting: 0, error }.args());
-        return checks.finish(false).pop();
+        let problem = MailProblem { waiting: 0, error };
+        return Some(Check::failed(
+            CheckId::Mail,
+            problem.message(),
+            problem.hint(),
+        ));
     }
 
-    let mailboxes = mailboxes.into_iter().collect::<Vec<_>>().join(", ");
-    Some(Check {
-        id: CheckId::Mail.as_str().to_owned(),
-        level: Level::Ok,
-        message: language.text("mail-test-sent", &args!["mailboxes" => mailboxes]),
-        hint: None,
-    })
+    let sent = msg!("mail-test-sent", mailboxes = Value::list(mailboxes));
+    Some(Check::passed(CheckId::Mail, sent))
 }
 
 /// Sends `message` to each mailbox. A refusal does not stop the others, but the last one is returned.
@@ -172,7 +170,7 @@ impl Backoff {
     fn after(error: MailError, previous: Option<&Self>) -> Self {
         let (min, max) = match error.cause {
             // Quick retries with a wrong password would lock the account.
-            "login" => (15 * 60, 60 * 60),
+            MailCause::Login => (15 * 60, 60 * 60),
             _ if relay::is_refusal(&error) => (60, 60 * 60),
             _ => (2, 5 * 60),
         };
@@ -181,7 +179,7 @@ impl Backoff {
             .unwrap_or_default();
         let delay = doubled.clamp(Duration::from_secs(min), Duration::from_secs(max));
         if previous.is_none_or(|backoff| backoff.error.cause != error.cause) {
-            let cause = error.cause;
+            let cause = error.cause.as_str();
             tracing::warn!(event = "mail_failed", cause, "mail is delayed; see status");
         }
         Self {
@@ -216,7 +214,9 @@ impl Mailer {
         let schedule = load(&path).unwrap_or_else(|error| {
             tracing::error!(event = "mail_lost", %error, "the mail state is unreadable");
             let mut schedule = Schedule::default();
-            schedule.outbox.push(Composer::new(config, now).lost());
+            schedule
+                .outbox
+                .push(Composer::new(home, config, now).lost());
             schedule
         });
         Self {
@@ -231,7 +231,7 @@ impl Mailer {
 
     /// Queues the messages that are due.
     async fn plan(&mut self, node: &Node, config: &Config, is_synced: bool) -> Result<(), Failure> {
-        let composer = Composer::new(config, node.now());
+        let composer = Composer::new(&node.home, config, node.now());
         self.report_health(node, &composer).await?;
 
         let mut schedule = self.schedule.clone();
@@ -254,13 +254,10 @@ impl Mailer {
 
     /// Queues the messages about failing health checks.
     async fn report_health(&mut self, node: &Node, composer: &Composer) -> Result<(), Failure> {
-        let lang = Some(composer.language.tag().to_owned());
-        let mut status = node.query(StatusRequest { lang }).await?.data;
+        let mut status = node.query(StatusRequest {}).await?.data;
         if self.outage.is_some() || self.refusals.is_empty() {
             // A message about the outage would only arrive when it is over.
-            status
-                .checks
-                .retain(|check| check.id != CheckId::Mail.as_str());
+            status.checks.retain(|check| check.id != CheckId::Mail);
         }
 
         let alarm = status.keys.foreign_heads.listed.first();
@@ -287,7 +284,7 @@ impl Mailer {
                 self.saved = bytes;
                 self.save_error = None;
             }
-            Err(failure) => self.save_error = Some(MailError::new("storage", failure)),
+            Err(failure) => self.save_error = Some(MailError::new(MailCause::Storage, failure)),
         }
     }
 

@@ -32,6 +32,7 @@ use std::time::{Duration, Instant};
 
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, Document, moment_of};
 use kreisnetz_authoring::Authoring;
 use kreisnetz_authoring::proposals::Proposals;
@@ -253,8 +254,11 @@ impl Node {
         let network = self.store_view.membership().charter.network();
         let bytes = hex::decode(inception).unwrap_or_default();
         let identity = kreisnetz_identity::Identity::verify(&bytes, network).map_err(|_| {
-            let failure = Failure::new(ErrorCode::ImportInvalid);
-            failure.detail("application").hint("application")
+            Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-application"),
+            )
+            .hint(msg!("hint-import_invalid-application"))
         })?;
 
         self.lookups.add(identity.publisher());
@@ -341,5 +345,8 @@ impl fmt::Debug for NodeState {
 }
 
 fn stopping(_: NetworkStopped) -> Failure {
-    Failure::new(ErrorCode::NodeStarting).detail("stopping")
+    Failure::new(
+        ErrorCode::NodeStarting,
+        msg!("error-node_starting-stopping"),
+    )
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
 use kreisnetz_identity::{Digest, NetworkId};
 
@@ -27,11 +28,11 @@ pub fn read(path: &Path) -> Result<Chain, Failure> {
 /// Parses a charter. `file` is only used in error messages.
 pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
     Chain::parse(bytes).map_err(|error| {
-        Failure::new(ErrorCode::ImportInvalid)
-            .detail("charter")
-            .hint("charter")
-            .with("file", file)
-            .with("why", error)
+        Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-charter", %file, why = %error),
+        )
+        .hint(msg!("hint-import_invalid-charter"))
     })
 }
 
@@ -43,11 +44,11 @@ pub fn parse(file: &str, bytes: &[u8]) -> Result<Chain, Failure> {
 pub fn load(home: &Home) -> Result<Arc<Chain>, Failure> {
     let path = home.charter();
     let invalid = |reason: &dyn std::fmt::Display| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .detail("charter")
-            .hint("charter")
-            .with("path", path.display())
-            .with("why", reason)
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-charter", path = path.display(), why = %reason),
+        )
+        .hint(msg!("hint-config_invalid-charter"))
     };
     let bytes = read_file(&path, CHAIN_BYTES_MAX as u64).map_err(|error| match error.kind() {
         ErrorKind::PermissionDenied => io_failure(&path, &error),
@@ -67,10 +68,10 @@ pub fn require_network(chain: &Chain, network: NetworkId) -> Result<(), Failure>
     if chain.network() == network {
         return Ok(());
     }
-    Err(Failure::new(ErrorCode::NetworkMismatch)
-        .with("expected", network)
-        .with("found", chain.network())
-        .with("name", &chain.name))
+    Err(Failure::new(
+        ErrorCode::NetworkMismatch,
+        msg!("error-network_mismatch-found", found = %chain.network(), expected = %network),
+    ))
 }
 
 /// A change to the current charter.
@@ -107,7 +108,9 @@ impl Update {
 }
 
 pub fn concurrent_change() -> Failure {
-    Failure::new(ErrorCode::ExpectationFailed)
-        .detail("charter_changed")
-        .hint("shown")
+    Failure::new(
+        ErrorCode::ExpectationFailed,
+        msg!("error-expectation_failed-charter_changed"),
+    )
+    .hint(msg!("hint-expectation_failed-shown"))
 }

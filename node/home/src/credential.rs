@@ -8,6 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{KeyRole, SecretKey};
 
 use super::key::{read_key, read_key_with_mask};
@@ -47,7 +48,8 @@ impl Home {
         }
         read_key(&self.signing_key(), KeyRole::Signing).map_err(|failure| match failure.code() {
             ErrorCode::KeyMissing if self.uses_credential() => {
-                failure.detail("credential").hint("credential")
+                Failure::new(ErrorCode::KeyMissing, msg!("error-key_missing-credential"))
+                    .hint(msg!("hint-key_missing-credential"))
             }
             _ => failure,
         })

@@ -1,6 +1,7 @@
 //! Recognises file systems that lack the permissions, locks or sockets that a home needs.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 
 use crate::Home;
 
@@ -35,11 +36,15 @@ impl Home {
         let unsuitable = UNSUITABLE.iter().find(|(f_type, _)| *f_type == kind);
         match (unsuitable, failure.code()) {
             (Some((_, name)), Internal | PermissionDenied | StoreDamaged) => {
-                Failure::new(ErrorCode::ConfigInvalid)
-                    .detail("file_system")
-                    .with("home", self.root().display())
-                    .with("name", name)
-                    .with("why", failure)
+                let why = failure.message();
+                let message = msg!(
+                    "error-config_invalid-file_system",
+                    home = self.root(),
+                    name,
+                    why
+                );
+                Failure::new(ErrorCode::ConfigInvalid, message)
+                    .hint(msg!("hint-config_invalid-file_system"))
             }
             _ => failure,
         }
@@ -55,7 +60,7 @@ mod tests {
         const EXT4: u32 = 0xef53;
         const FAT: u32 = 0x4d44;
         let home = Home::new("/mnt/stick");
-        let denied = Failure::new(ErrorCode::PermissionDenied);
+        let denied = Failure::from(ErrorCode::PermissionDenied);
         assert!(home.blame(FAT, denied.clone()).to_string().contains("FAT"));
         assert_eq!(home.blame(EXT4, denied.clone()), denied);
         assert_eq!(

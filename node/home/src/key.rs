@@ -4,7 +4,8 @@ use std::io::{ErrorKind, Read};
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_identity::{
     KEY_FILE_BYTES_MAX, KeyFileError, KeyRole, SecretKey, decode_key_file, encode_key_file,
 };
@@ -32,11 +33,8 @@ pub(super) fn read_key_with_mask(
     forbidden: u32,
 ) -> Result<SecretKey, Failure> {
     let file = open_file(path).map_err(|error| match error.kind() {
-        ErrorKind::NotFound => Failure::new(ErrorCode::KeyMissing)
-            .with("path", path.display())
-            .with("role", role),
-        ErrorKind::PermissionDenied => {
-            Failure::new(ErrorCode::PermissionDenied).with("path", path.display())
+        ErrorKind::NotFound => {
+            Failure::new(ErrorCode::KeyMissing, msg!("error-key_missing-path", path))
         }
         _ => io_failure(path, &error),
     })?;
@@ -45,9 +43,19 @@ pub(super) fn read_key_with_mask(
     let metadata = file.metadata().map_err(|error| io_failure(path, &error))?;
     let mode = metadata.permissions().mode() & 0o7777;
     if mode & forbidden != 0 {
-        return Err(Failure::new(ErrorCode::PermissionDenied)
-            .with("path", path.display())
-            .with("mode", format!("{mode:04o}")));
+        return Err(Failure::new(
+            ErrorCode::PermissionDenied,
+            msg!(
+                "error-permission_denied-mode",
+                path = path.display(),
+                mode = format!("{mode:04o}")
+            ),
+        )
+        .with_cause(Cause::LocalFile)
+        .hint(msg!(
+            "hint-permission_denied-mode",
+            path = shell_quote(&path.to_string_lossy())
+        )));
     }
 
     // Preallocate, since reallocation would leave copies of the secret in memory.
@@ -61,9 +69,14 @@ pub(super) fn read_key_with_mask(
         Err(error) => return Err(io_failure(path, &error)),
     };
     key.map_err(|error| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .hint("signing_key")
-            .with("reason", format!("{}: {error}", path.display()))
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!(
+                "error-config_invalid-reason",
+                reason = format!("{}: {error}", path.display())
+            ),
+        )
+        .hint(msg!("hint-config_invalid-signing_key"))
     })
 }
 
@@ -119,7 +132,11 @@ mod tests {
                 (failure.code(), failure.exit_code()),
                 (ErrorCode::PermissionDenied, 14)
             );
-            assert_eq!(failure.context()["mode"], format!("{mode:04o}"));
+            let mode = format!("{mode:04o}");
+            assert_eq!(
+                failure.message(),
+                &msg!("error-permission_denied-mode", path, mode)
+            );
         }
     }
 

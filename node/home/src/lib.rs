@@ -50,6 +50,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 
 /// Mode of directories containing keys or data.
 pub const FOLDER_MODE: u32 = 0o700;
@@ -273,7 +274,10 @@ impl Home {
                 Err(io_failure(&self.root, &error))
             }
             _ if self.is_initialised() => Ok(()),
-            _ => Err(Failure::new(ErrorCode::NotInitialised).with("home", self.root.display())),
+            _ => Err(Failure::new(
+                ErrorCode::NotInitialised,
+                msg!("error-not_initialised-home", home = self.root.display()),
+            )),
         }
     }
 

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 
 use super::{FOLDER_MODE, Home, SECRET_MODE, create_folder, io_failure, open_file};
 
@@ -152,11 +153,11 @@ fn is_acquired(home: &Home, attempt: Result<(), TryLockError>) -> Result<bool, F
 fn in_use(home: &Home, file: &mut File) -> Failure {
     let mut owner = String::new();
     let read = file.take(PID_DIGITS_MAX).read_to_string(&mut owner);
-    let failure = Failure::new(ErrorCode::HomeInUse).with("home", home.root().display());
-    match owner.trim().parse::<u32>() {
-        Ok(pid) if read.is_ok() => failure.with("pid", pid),
-        _ => failure,
-    }
+    let message = match owner.trim().parse::<u32>() {
+        Ok(pid) if read.is_ok() => msg!("error-home_in_use-pid", home = home.root(), %pid),
+        _ => msg!("error-home_in_use-home", home = home.root()),
+    };
+    Failure::new(ErrorCode::HomeInUse, message)
 }
 
 #[cfg(test)]
@@ -196,7 +197,8 @@ mod tests {
             (refused.code(), refused.exit_code()),
             (ErrorCode::HomeInUse, 5)
         );
-        assert_eq!(refused.context()["pid"], std::process::id().to_string());
+        let pid = std::process::id();
+        assert!(refused.to_string().ends_with(&format!("(PID {pid})")));
         drop(first);
         HomeLock::acquire(&home).unwrap();
     }

@@ -1,6 +1,7 @@
 //! Ensures that one user owns all files in a home, so that the node can always read and replace
 //! them.
 
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fs;
 use std::io;
@@ -9,7 +10,8 @@ use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Child, Command};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Installation, SuggestedCommand, msg};
 use rustix::process::{Gid, Uid, getegid, geteuid, getgid, getuid};
 use rustix::thread::{set_thread_groups, set_thread_res_gid, set_thread_res_uid};
 use uzers::os::unix::UserExt;
@@ -72,12 +74,41 @@ impl Home {
         })
     }
 
-    /// Returns the command that starts the node of this home.
-    pub fn start_command(&self) -> &'static str {
-        if self.service_user().is_some() && Path::new(SYSTEMD).exists() {
-            "sudo systemctl start kreisnetz"
+    /// Returns what suggested commands need to reach this home again. `flag` is the value of
+    /// `--home`, and `variables` is the environment.
+    pub fn installation(
+        &self,
+        flag: Option<&Path>,
+        variables: &BTreeMap<String, String>,
+    ) -> Installation {
+        // Only who came through `sudo` gets it. Root may not have it installed, and a member of
+        // the node's group may not be allowed to use it. `sudo -u` names its user in `LOGNAME`.
+        let is_other_user = variables.get("LOGNAME").is_some_and(|name| name != "root");
+        let needs_sudo =
+            variables.contains_key("SUDO_UID") && (!is_other_user || self.service_user().is_some());
+
+        // `sudo` drops `KREISNETZ_HOME`, so the home may have to be named even without the flag.
+        let installation = match (Instance::of_home(self.root()), flag) {
+            (Some(instance), _) => Installation::of_instance(instance.name()),
+            (None, Some(home)) => Installation::at_home(&home.to_string_lossy()),
+            (None, None) if needs_sudo && self.root() != Path::new(SYSTEM_HOME) => {
+                Installation::at_home(&self.root().to_string_lossy())
+            }
+            (None, None) => Installation::default(),
+        };
+        if needs_sudo {
+            installation.with_sudo()
         } else {
-            "kreisnetz run"
+            installation
+        }
+    }
+
+    /// Returns the command that starts the node of this home.
+    pub fn start_command(&self) -> SuggestedCommand {
+        if self.service_user().is_some() && Path::new(SYSTEMD).exists() {
+            SuggestedCommand::start_service()
+        } else {
+            SuggestedCommand::new(["run"])
         }
     }
 
@@ -85,8 +116,11 @@ impl Home {
     pub fn require_known_instance(&self) -> Result<(), Failure> {
         match Instance::of_home(self.root()) {
             Some(instance) if self.service_user().is_none() && self.owner().is_none() => {
-                let failure = Failure::new(ErrorCode::NotFound).detail("instance");
-                Err(failure.hint("instance").with("name", instance.name()))
+                let name = instance.name();
+                Err(
+                    Failure::new(ErrorCode::NotFound, msg!("error-not_found-instance", name))
+                        .hint(msg!("hint-not_found-instance", name)),
+                )
             }
             _ => Ok(()),
         }
@@ -179,13 +213,16 @@ impl Home {
         let own = geteuid().as_raw();
         match self.owner() {
             Some(owner) if owner.user != own => {
-                let failure = Failure::new(ErrorCode::PermissionDenied)
-                    .detail("owner")
-                    .hint("owner")
-                    .with("home", self.root().display());
-                Err(failure
-                    .with("owner", user_name(owner.user))
-                    .with("user", user_name(own)))
+                let owner = user_name(owner.user);
+                let user = user_name(own);
+                let message = msg!(
+                    "error-permission_denied-owner",
+                    home = self.root(),
+                    owner,
+                    user
+                );
+                Err(Failure::new(ErrorCode::PermissionDenied, message)
+                    .hint(msg!("hint-permission_denied-owner")))
             }
             _ => Ok(()),
         }
@@ -319,13 +356,16 @@ impl Home {
     /// Names the home's file system or its owner as the cause of `failure`, if either is.
     pub fn explain(&self, failure: Failure) -> Failure {
         let failure = self.blame_file_system(failure);
-        let is_about_file =
-            failure.code() == ErrorCode::PermissionDenied && failure.context().keys().eq(["path"]);
-        if is_about_file && self.is_own() {
+        let is_about_file = failure.code() == ErrorCode::PermissionDenied
+            && failure.cause() == Some(&Cause::LocalFile);
+        if is_about_file && failure.has_general_hint() && self.is_own() {
             let acts_for_user = getuid() != geteuid();
-            failure
-                .hint(if acts_for_user { "sudo" } else { "runs_as" })
-                .with("runs_as", user_name(geteuid().as_raw()))
+            let runs_as = user_name(geteuid().as_raw());
+            failure.hint(if acts_for_user {
+                msg!("hint-permission_denied-sudo", runs_as)
+            } else {
+                msg!("hint-permission_denied-runs_as", runs_as)
+            })
         } else {
             failure
         }

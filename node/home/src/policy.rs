@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{LocalRule, TrustData};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::{Decision, LocalRule, TrustData};
 use kreisnetz_catalog::admission::{Policy, QUORUM};
 use kreisnetz_entries::Slug;
 use kreisnetz_identity::PublisherId;
@@ -19,21 +20,6 @@ const HEADING: &str =
     "# What this node alone decides, by the ids of publishers. No other node learns of it.\n";
 /// Maximum size of a policy file.
 const POLICY_BYTES_MAX: u64 = 1024 * 1024;
-
-impl Decision {
-    /// Updates `data` to show the effect of this decision, without saving it.
-    pub fn preview(self, data: &mut TrustData) {
-        match self {
-            Self::Allow => data.local = LocalRule::Allowed,
-            Self::Block => data.local = LocalRule::Blocked,
-            Self::Ignore => data.ignored = true,
-            Self::Forget => {
-                data.local = LocalRule::None;
-                data.ignored = false;
-            }
-        }
-    }
-}
 
 /// Serialised form of the policy.
 #[derive(Clone, Debug, Default, Deserialize, Eq, PartialEq)]
@@ -50,19 +36,6 @@ struct PolicyFile {
     /// Publishers whose membership requests are hidden.
     #[serde(default)]
     ignored: BTreeSet<String>,
-}
-
-/// An administrator's local decision about a publisher.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
-pub enum Decision {
-    /// Admit the publisher without vouches.
-    Allow,
-    /// Never admit the publisher.
-    Block,
-    /// Hide the publisher's membership request.
-    Ignore,
-    /// Remove all previous decisions about the publisher.
-    Forget,
 }
 
 /// Name of the policy file in the home.
@@ -90,10 +63,10 @@ pub fn ignored(path: &Path) -> Result<BTreeSet<String>, Failure> {
 
 fn load(path: &Path) -> Result<(Policy, BTreeSet<String>), Failure> {
     let invalid = |reason: String| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .detail("policy_file")
-            .with("path", path.display())
-            .with("why", reason)
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-policy_file", path = path.display(), why = %reason),
+        )
     };
     let text = match read_text(path, POLICY_BYTES_MAX) {
         Ok(text) => text,
@@ -103,34 +76,17 @@ fn load(path: &Path) -> Result<(Policy, BTreeSet<String>), Failure> {
     parse(&text).map_err(invalid)
 }
 
-/// Parses a decision keyword.
-pub fn parse_decision(word: Option<&str>) -> Result<Decision, Failure> {
-    match word {
-        Some("allow") => Ok(Decision::Allow),
-        Some("block") => Ok(Decision::Block),
-        Some("ignore") => Ok(Decision::Ignore),
-        Some("forget") => Ok(Decision::Forget),
-        other => {
-            let failure = Failure::new(ErrorCode::Usage)
-                .detail("values")
-                .with("flag", "rule")
-                .with("value", other.unwrap_or_default());
-            Err(failure.with("allowed", "allow, block, ignore, forget"))
-        }
-    }
-}
-
 /// Returns the command that restores the rule in `before`, or `None` if no single command can.
-pub fn undo_command(before: &TrustData) -> Option<String> {
+pub fn undo_command(before: &TrustData) -> Option<SuggestedCommand> {
     if before.ignored {
         return None;
     }
     let rule = match before.local {
-        LocalRule::None => "forget",
-        LocalRule::Allowed => "allow",
-        LocalRule::Blocked => "block",
+        LocalRule::None => "--forget",
+        LocalRule::Allowed => "--allow",
+        LocalRule::Blocked => "--block",
     };
-    Some(format!("kreisnetz trust {} --{rule}", key_of(before)))
+    Some(SuggestedCommand::new(["trust", &key_of(before), rule]))
 }
 
 /// Returns how the policy file names the publisher or the entry that `data` is about.
@@ -157,10 +113,10 @@ pub fn decide(path: &Path, key: &str, decision: Decision) -> Result<Policy, Fail
 pub fn plan(path: &Path, key: &str, decision: Decision) -> Result<(Policy, String), Failure> {
     read(path)?;
     let invalid = |reason: String| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .detail("policy_file")
-            .with("path", path.display())
-            .with("why", reason)
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-policy_file", path = path.display(), why = %reason),
+        )
     };
 
     let text = match read_text(path, POLICY_BYTES_MAX) {

@@ -4,6 +4,7 @@ use std::io::ErrorKind;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::{DELEGATION_BYTES_MAX, Delegation, Identity, KeyRole, Signed, Signer};
 
 use super::{Home, SECRET_MODE, io_failure, read_prefix, replace, sync_parent, write_key};
@@ -18,23 +19,22 @@ impl Home {
     pub fn read_signer(&self, identity: Arc<Identity>) -> Result<Signer, Failure> {
         let key = self.read_signing_key()?;
         let path = self.delegation();
-        let missing = || Failure::new(ErrorCode::KeyMissing).with("path", path.display());
         let delegation = read_prefix(&path, DELEGATION_BYTES_MAX as u64 + 1).map_err(|error| {
             match error.kind() {
-                ErrorKind::NotFound => missing(),
+                ErrorKind::NotFound => {
+                    Failure::new(ErrorCode::KeyMissing, msg!("error-key_missing-path", path))
+                }
                 _ => io_failure(&path, &error),
             }
         })?;
 
         Signer::new(identity, &delegation, key).map_err(|error| {
             let key = self.signing_key_in_use();
-            let failure = missing().detail("undelegated").with("key", key.display());
-            let failure = failure.with("why", error);
+            let message = msg!("error-key_missing-undelegated", key, path, why = %error);
+            let failure = Failure::new(ErrorCode::KeyMissing, message);
             // `recover` wrote a new key, and systemd still passes the old one.
             if key != self.signing_key() && self.signing_key().exists() {
-                return failure
-                    .hint("renew")
-                    .with("where", self.signing_key().display());
+                return failure.hint(msg!("hint-key_missing-renew", where = self.signing_key()));
             }
             failure
         })

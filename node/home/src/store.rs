@@ -1,8 +1,10 @@
 //! Opens the store and converts its errors into API errors.
 
+use std::io::ErrorKind;
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::RevisionError;
 use kreisnetz_entries::ENTRY_BYTES_MAX;
 use kreisnetz_identity::Identity;
@@ -46,10 +48,15 @@ pub fn query_store<T>(
     query: impl FnOnce() -> Result<T, Failure>,
 ) -> Result<T, Failure> {
     let result =
-        catch_silently(query).unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged)));
-    result.map_err(|failure| match failure.code() {
-        ErrorCode::StoreDamaged => failure.with("path", home.store().display()),
-        _ => failure,
+        catch_silently(query).unwrap_or_else(|| Err(Failure::from(ErrorCode::StoreDamaged)));
+    result.map_err(|failure| {
+        let names_path = failure.cause() == Some(&Cause::LocalFile);
+        if failure.code() != ErrorCode::StoreDamaged || names_path {
+            return failure;
+        }
+        let what = failure.message();
+        let message = msg!("error-store_damaged-at", path = home.store(), what);
+        failure.with_message(message).with_cause(Cause::LocalFile)
     })
 }
 
@@ -61,9 +68,11 @@ pub fn own_identity(home: &Home) -> Result<Identity, Failure> {
 
 /// Returns the error for trying to publish from a reader.
 pub fn needs_identity() -> Failure {
-    Failure::new(ErrorCode::NotInitialised)
-        .detail("reader")
-        .hint("reader")
+    Failure::new(
+        ErrorCode::NotInitialised,
+        msg!("error-not_initialised-reader"),
+    )
+    .hint(msg!("hint-not_initialised-reader"))
 }
 
 /// Reads the node's own identity from the store.
@@ -79,7 +88,7 @@ pub fn read_own_identity(reader: &StoreReader) -> Result<Identity, Failure> {
     reader
         .identity(&own)
         .map_err(read_failure)?
-        .ok_or(Failure::new(ErrorCode::NotInitialised))
+        .ok_or_else(|| Failure::from(ErrorCode::NotInitialised))
 }
 
 /// Creates the store and records `identity` as the node's own.
@@ -103,39 +112,67 @@ pub fn create(home: &Home, identity: &Identity) -> Result<Store, Failure> {
 pub fn open_failure(path: &Path, error: &OpenError) -> Failure {
     let failure = match error {
         // An initialised home always has a store, so the file was lost.
-        OpenError::NotFound => Failure::new(ErrorCode::StoreDamaged)
-            .detail("missing")
-            .hint("missing"),
-        OpenError::AlreadyExists => Failure::new(ErrorCode::Exists),
-        OpenError::AlreadyOpen => Failure::new(ErrorCode::HomeInUse),
-        OpenError::NeedsRepair => Failure::new(ErrorCode::StoreDamaged).with("reason", error),
-        OpenError::Incompatible { found } => Failure::new(ErrorCode::StoreIncompatible)
-            .with("found", found)
-            .with("known", FORMAT),
-        OpenError::OtherFileFormat => Failure::new(ErrorCode::StoreIncompatible),
-        OpenError::Storage(fault) => storage_failure(fault),
+        OpenError::NotFound => Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-missing", path),
+        )
+        .hint(msg!("hint-store_damaged-missing")),
+        OpenError::AlreadyExists => {
+            Failure::new(ErrorCode::Exists, msg!("error-exists-path", path))
+        }
+        OpenError::AlreadyOpen => Failure::new(
+            ErrorCode::HomeInUse,
+            msg!("error-home_in_use-home", home = path),
+        ),
+        OpenError::NeedsRepair => Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-open", path, why = %error),
+        ),
+        OpenError::Storage(StorageError::Corrupt(why)) => Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-open", path, why),
+        ),
+        OpenError::Incompatible { found } => Failure::new(
+            ErrorCode::StoreIncompatible,
+            msg!("error-store_incompatible-found", path, %found, known = %FORMAT),
+        ),
+        OpenError::OtherFileFormat => Failure::new(
+            ErrorCode::StoreIncompatible,
+            msg!("error-store_incompatible-path", path),
+        ),
+        OpenError::Storage(StorageError::DiskFull) => {
+            Failure::new(ErrorCode::DiskFull, msg!("error-disk_full-path", path))
+        }
+        OpenError::Storage(StorageError::Io(error)) => match error.kind() {
+            ErrorKind::PermissionDenied => crate::io_failure(path, error),
+            _ => Failure::internal(format!("store I/O error: {}: {error}", path.display())),
+        },
     };
-    failure.with("path", path.display())
+    failure.with_cause(Cause::LocalFile)
 }
 
 /// Converts a storage error into an API error.
 pub fn storage_failure(fault: &StorageError) -> Failure {
     match fault {
-        StorageError::DiskFull => Failure::new(ErrorCode::DiskFull),
-        StorageError::Io(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
-            Failure::new(ErrorCode::PermissionDenied)
+        StorageError::DiskFull => Failure::from(ErrorCode::DiskFull),
+        StorageError::Io(error) if error.kind() == ErrorKind::PermissionDenied => {
+            Failure::from(ErrorCode::PermissionDenied)
         }
         StorageError::Io(error) => Failure::internal(format!("store I/O error: {error}")),
-        StorageError::Corrupt(reason) => {
-            Failure::new(ErrorCode::StoreDamaged).with("reason", reason)
-        }
+        StorageError::Corrupt(why) => Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-why", why),
+        ),
     }
 }
 
 /// Converts a read error into an API error.
 pub fn read_failure(error: ReadError) -> Failure {
     match error {
-        ReadError::Corrupt(reason) => Failure::new(ErrorCode::StoreDamaged).with("reason", reason),
+        ReadError::Corrupt(why) => Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-why", why),
+        ),
         ReadError::Storage(fault) => storage_failure(&fault),
     }
 }
@@ -143,17 +180,19 @@ pub fn read_failure(error: ReadError) -> Failure {
 /// Converts the refusal of a change to our own catalog into an API error.
 pub fn revision_failure(error: RevisionError) -> Failure {
     match error {
-        RevisionError::EntryTooLarge { slug, actual } => Failure::new(ErrorCode::TooLarge)
-            .detail("entry")
-            .with("slug", slug)
-            .with("actual", actual)
-            .with("limit", ENTRY_BYTES_MAX),
-        RevisionError::CatalogTooLarge(limits) => Failure::new(ErrorCode::TooLarge)
-            .detail("catalog")
-            .with("limit", limits.entries)
-            .with("kib", limits.bytes / 1024),
-        RevisionError::NotFound(slug) => Failure::new(ErrorCode::NotFound).with("ref", slug),
-        RevisionError::SeqExhausted => Failure::new(ErrorCode::SeqExhausted),
+        RevisionError::EntryTooLarge { slug, actual } => Failure::new(
+            ErrorCode::TooLarge,
+            msg!("error-too_large-entry", %slug, %actual, limit = %ENTRY_BYTES_MAX),
+        ),
+        RevisionError::CatalogTooLarge(limits) => Failure::new(
+            ErrorCode::TooLarge,
+            msg!("error-too_large-catalog", limit = %limits.entries, kib = %limits.bytes / 1024),
+        ),
+        RevisionError::NotFound(slug) => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-ref", ref = %slug),
+        ),
+        RevisionError::SeqExhausted => Failure::from(ErrorCode::SeqExhausted),
         RevisionError::Catalog(error) => {
             Failure::internal(format!("failed to sign the new head: {error}"))
         }
@@ -168,6 +207,32 @@ mod tests {
     use super::*;
 
     #[test]
+    fn text_names_the_cause_of_a_damaged_store() {
+        const WHY: &str = "checksum mismatch in page 7";
+        let home = Home::new("/srv/uelzen");
+        let path = home.store();
+        let corrupt = || StorageError::Corrupt(WHY.to_owned());
+        let reading = || read_failure(ReadError::Corrupt(WHY.to_owned()));
+        let opening = || open_failure(&path, &OpenError::Storage(corrupt()));
+        let in_query = |failure| query_store(&home, || Err::<(), _>(failure)).unwrap_err();
+
+        for (failure, paths) in [
+            (storage_failure(&corrupt()), 0),
+            (reading(), 0),
+            (opening(), 1),
+            (in_query(reading()), 1),
+            (in_query(opening()), 1),
+        ] {
+            assert_eq!(failure.code(), ErrorCode::StoreDamaged);
+            for language in Language::ALL {
+                let text = language.say(failure.message());
+                assert!(text.contains(WHY), "{text}");
+                assert_eq!(text.matches("/srv/uelzen").count(), paths, "{text}");
+            }
+        }
+    }
+
+    #[test]
     fn full_catalog_is_explained_in_german() {
         let limits = CatalogLimits {
             entries: 250,
@@ -176,7 +241,7 @@ mod tests {
         };
         let failure = revision_failure(RevisionError::CatalogTooLarge(limits));
 
-        let message = failure.message(Language::German);
+        let message = Language::German.say(failure.message());
         assert!(
             message.contains("mehr als 250 Einträge oder 512 KiB"),
             "{message}"

@@ -5,7 +5,8 @@ use std::io::{ErrorKind, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::Path;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 
 use super::read::FileRejection;
 use kreisnetz_entries::encoding::DecodeError;
@@ -16,7 +17,7 @@ pub const DASH: &str = "-";
 /// Fails if `path` is `-`. Users would expect that to mean standard output, not a file named `-`.
 pub(super) fn reject_dash(path: &Path) -> Result<(), Failure> {
     if path == Path::new(DASH) {
-        Err(Failure::new(ErrorCode::Usage).detail("dash"))
+        Err(Failure::new(ErrorCode::Usage, msg!("error-usage-dash")))
     } else {
         Ok(())
     }
@@ -37,7 +38,11 @@ pub fn create_folder(path: &Path, mode: u32) -> Result<(), Failure> {
 /// Checks that nothing exists at `path`, not even a dangling symlink.
 pub fn require_absent(path: &Path) -> Result<(), Failure> {
     if path.symlink_metadata().is_ok() {
-        Err(Failure::new(ErrorCode::Exists).with("path", path.display()))
+        Err(Failure::new(
+            ErrorCode::Exists,
+            msg!("error-exists-path", path = path.display()),
+        )
+        .with_cause(Cause::LocalFile))
     } else {
         Ok(())
     }
@@ -106,35 +111,41 @@ pub fn sync_parent(path: &Path) -> Result<(), Failure> {
 /// The code is `permission_denied`, `exists`, `not_found`, `disk_full`, `import_invalid`,
 /// `too_large` or `internal`.
 pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
-    let rejected = |detail: &str| {
-        Failure::new(ErrorCode::ImportInvalid)
-            .detail(detail)
-            .hint(detail)
-            .with("file", path.display())
-    };
-
     if let Some(DecodeError { line }) = error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        return rejected("not_text").with("line", line);
+        return Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-not_text", file = path, %line),
+        )
+        .hint(msg!("hint-import_invalid-not_text"));
     }
     match error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        Some(FileRejection::NotAFile) => return rejected("not_a_file"),
+        Some(FileRejection::NotAFile) => {
+            return Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-not_a_file", file = path),
+            )
+            .hint(msg!("hint-import_invalid-not_a_file"));
+        }
         Some(FileRejection::TooLong(limit)) => {
-            return Failure::new(ErrorCode::TooLarge)
-                .detail("file")
-                .hint("file")
-                .with("file", path.display())
-                .with("limit", limit);
+            return Failure::new(
+                ErrorCode::TooLarge,
+                msg!("error-too_large-file", file = path.display(), %limit),
+            )
+            .hint(msg!("hint-too_large-file"));
         }
         None => {}
     }
 
-    let at_path = |code: ErrorCode| Failure::new(code).with("path", path.display());
+    let at_path = |code, message| Failure::new(code, message).with_cause(Cause::LocalFile);
     match error.kind() {
-        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
-            at_path(ErrorCode::PermissionDenied)
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => at_path(
+            ErrorCode::PermissionDenied,
+            msg!("error-permission_denied-path", path),
+        ),
+        ErrorKind::AlreadyExists => at_path(ErrorCode::Exists, msg!("error-exists-path", path)),
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => {
+            at_path(ErrorCode::DiskFull, msg!("error-disk_full-path", path))
         }
-        ErrorKind::AlreadyExists => at_path(ErrorCode::Exists),
-        ErrorKind::StorageFull | ErrorKind::QuotaExceeded => at_path(ErrorCode::DiskFull),
         ErrorKind::NotFound => not_found(path),
         _ => Failure::internal(format!("{}: {error}", path.display())),
     }
@@ -142,13 +153,11 @@ pub fn io_failure(path: &Path, error: &std::io::Error) -> Failure {
 
 /// Returns the error for a missing file. It names the folder if that is missing too.
 fn not_found(path: &Path) -> Failure {
-    let failure = Failure::new(ErrorCode::NotFound)
-        .hint("file")
-        .with("file", path.display());
-    match path.parent() {
-        Some(folder) if folder != Path::new("") && !folder.exists() => {
-            failure.detail("no_folder").with("parent", folder.display())
+    let message = match path.parent() {
+        Some(parent) if parent != Path::new("") && !parent.exists() => {
+            msg!("error-not_found-no_folder", parent)
         }
-        _ => failure,
-    }
+        _ => msg!("error-not_found-file", file = path),
+    };
+    Failure::new(ErrorCode::NotFound, message).hint(msg!("hint-not_found-file"))
 }

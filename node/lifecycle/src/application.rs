@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::future::join_all;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{Application, AskedMember, InitData};
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, PLAIN_MODE, identity_file, replace};
@@ -61,24 +61,28 @@ pub fn parse(argument: &str) -> Result<Option<Identity>, Failure> {
     let digits: String = text.chars().filter(char::is_ascii_hexdigit).collect();
     let identity = Identity::verify_in_any_network(&hex::decode(digits).unwrap_or_default());
     identity.map(Some).map_err(|_| {
-        let failure = Failure::new(ErrorCode::ImportInvalid);
-        failure.detail("application").hint("application")
+        Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-application"),
+        )
+        .hint(msg!("hint-import_invalid-application"))
     })
 }
 
 fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[AskedMember]) -> String {
     let mailboxes = vouchers.iter().filter_map(|voucher| voucher.email.as_ref());
     let mailboxes: Vec<_> = mailboxes.map(|mailbox| mailbox.as_untrusted()).collect();
-    let args = args![
-        "addresses" => mailboxes.join(", "),
-        "network" => &data.network.name,
-        "charter" => &data.network.check_digits,
-        "name" => identity.name(),
-        "digits" => &data.check_digits,
-        "contact" => contact,
-    ];
+    let name = identity.name();
+    let to = msg!("join-mail-to", addresses = mailboxes.join(", "));
+    let request = msg!(
+        "join-mail-request",
+        name,
+        network = data.network.name,
+        digits = data.check_digits,
+        charter = data.network.check_digits,
+    );
+    let closing = msg!("join-mail-closing", name, contact);
 
-    let text = |key| Language::German.text(key, &args);
     let lines: Vec<_> = identity
         .bytes()
         .chunks(LINE_BYTES)
@@ -86,10 +90,10 @@ fn mail(identity: &Identity, data: &InitData, contact: &str, vouchers: &[AskedMe
         .collect();
     format!(
         "{}\n{}\n\nkreisnetz vouch '{PREFIX}\n{}'\n\n{}\n",
-        text("join-mail-to"),
-        text("join-mail-request"),
+        Language::German.say(to),
+        Language::German.say(request),
         lines.join("\n"),
-        text("join-mail-closing"),
+        Language::German.say(closing),
     )
 }
 

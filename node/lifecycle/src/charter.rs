@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{CharterData, CharterRelation};
 use kreisnetz_catalog::Chain;
 use kreisnetz_identity::{Identity, PublisherId, RecoveryKey, SecretKey};
@@ -29,20 +30,34 @@ pub fn describe(chain: &Chain) -> CharterData {
 /// - `import_invalid` if the preceding version is missing or some content cannot be displayed
 /// - `expectation_failed` if `chain` conflicts with the node's charter
 pub fn require_signable(chain: &Chain, description: &CharterData) -> Result<(), Failure> {
-    let refuse = |code, detail: &str| Err(Failure::new(code).detail(detail).hint(detail));
     if chain.predecessor().is_none() {
-        return refuse(ErrorCode::Usage, "charter_first");
+        return Err(
+            Failure::new(ErrorCode::Usage, msg!("error-usage-charter_first"))
+                .hint(msg!("hint-usage-charter_first")),
+        );
     }
     if chain.approval().is_none() {
-        return refuse(ErrorCode::ImportInvalid, "charter_incomplete");
+        return Err(Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-charter_incomplete"),
+        )
+        .hint(msg!("hint-import_invalid-charter_incomplete")));
     }
     if !chain.is_well_formed_proposal() {
-        return refuse(ErrorCode::ImportInvalid, "charter_irregular");
+        return Err(Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-charter_irregular"),
+        )
+        .hint(msg!("hint-import_invalid-charter_irregular")));
     }
     if let Some(effect) = &description.effect
         && effect.relation == CharterRelation::Fork
     {
-        return refuse(ErrorCode::ExpectationFailed, "charter_outdated");
+        return Err(Failure::new(
+            ErrorCode::ExpectationFailed,
+            msg!("error-expectation_failed-charter_outdated"),
+        )
+        .hint(msg!("hint-expectation_failed-charter_outdated")));
     }
     Ok(())
 }
@@ -85,9 +100,11 @@ fn trustee_of(chain: &Chain, sheet: &RecoverySheet) -> Result<Arc<Identity>, Fai
         .find(|trustee| owns(&trustee.identity, sheet));
     match trustee {
         Some(trustee) => Ok(Arc::clone(&trustee.identity)),
-        None => Err(Failure::new(ErrorCode::SignatureInvalid)
-            .detail("charter_sheet")
-            .hint("charter_sheet")),
+        None => Err(Failure::new(
+            ErrorCode::SignatureInvalid,
+            msg!("error-signature_invalid-charter_sheet"),
+        )
+        .hint(msg!("hint-signature_invalid-charter_sheet"))),
     }
 }
 

@@ -5,7 +5,8 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_address::{Contact, INVITATION_PREFIX, Invitation, display_address};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::{OpenError, Reader};
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::config::LoadedConfig;
@@ -53,7 +54,10 @@ pub fn is_invitation(text: &str) -> bool {
 
 /// Parses an invitation. Fails with `usage` if it is damaged.
 pub fn parse_invitation(text: &str) -> Result<Invitation, Failure> {
-    Invitation::parse(text).ok_or_else(|| Failure::new(ErrorCode::Usage).detail("invitation"))
+    Invitation::parse(text).ok_or_else(|| {
+        Failure::new(ErrorCode::Usage, msg!("error-usage-invitation"))
+            .hint(msg!("hint-usage-invitation"))
+    })
 }
 
 /// Returns the URL of a public page without query, fragment, known page name and trailing slash.
@@ -120,19 +124,34 @@ impl Network {
     /// `import_invalid` if the page has no invitation, and the errors of [`Self::from_invitation`].
     pub async fn from_page(loaded: &LoadedConfig, url: &str) -> Result<Self, Failure> {
         let url = format!("{}{PAGE_PATH}", base_url(url));
-        let failure = Failure::new(ErrorCode::ImportInvalid).with("url", &url);
         let mut body = Vec::new();
         let size = match download(outbound::proxy(loaded)?, &url, PAGE_BYTES_MAX, &mut body).await {
             Ok(size) => size,
-            Err(error) => return Err(failure.detail("invitation_download").with("why", error)),
+            Err(error) => {
+                let why = error.to_string();
+                return Err(Failure::new(
+                    ErrorCode::ImportInvalid,
+                    msg!("error-import_invalid-invitation_download", url, why),
+                )
+                .hint(msg!("hint-import_invalid-invitation_download"))
+                .with_cause(Cause::Download { url, why }));
+            }
         };
 
         let text = String::from_utf8_lossy(&body);
         if Invitation::parse(&text).is_none() {
             if size > PAGE_BYTES_MAX || text.contains('<') {
-                return Err(failure.detail("invitation_html"));
+                return Err(Failure::new(
+                    ErrorCode::ImportInvalid,
+                    msg!("error-import_invalid-invitation_html", url),
+                )
+                .hint(msg!("hint-import_invalid-invitation_html")));
             }
-            return Err(failure.detail("invitation_page"));
+            return Err(Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-invitation_page", url),
+            )
+            .hint(msg!("hint-import_invalid-invitation_page")));
         }
         Self::from_invitation(loaded, &text, Origin::Page).await
     }
@@ -145,7 +164,13 @@ impl Network {
     pub fn from_bundle(path: &Path) -> Result<Self, Failure> {
         let charter = open_bundle(path)?.charter();
         Ok(Self {
-            charter: charter.ok_or_else(|| invalid_bundle(path).detail("bundle_charter"))?,
+            charter: charter.ok_or_else(|| {
+                Failure::new(
+                    ErrorCode::ImportInvalid,
+                    msg!("error-import_invalid-bundle_charter", file = path),
+                )
+                .hint(msg!("hint-import_invalid-bundle_charter"))
+            })?,
             contacts: Vec::new(),
             private_ranges: Vec::new(),
         })
@@ -227,29 +252,38 @@ impl Drop for NewHome {
 /// Converts `error`. If no node was reached, lists each address of `invitation` with its reason.
 fn fetch_failure(invitation: &Invitation, error: FetchError) -> Failure {
     let FetchError::Unreachable(reasons) = error else {
-        return Failure::new(ErrorCode::HashMismatch).detail("invitation");
+        return Failure::new(
+            ErrorCode::HashMismatch,
+            msg!("error-hash_mismatch-invitation"),
+        )
+        .hint(msg!("hint-hash_mismatch-invitation"));
     };
 
-    let mut failure = Failure::new(ErrorCode::Timeout).detail("invitation");
+    let mut attempts = Vec::new();
     for address in invitation.addresses() {
         // An address has no reason if it was not dialled.
         let reason = reasons.get(address).unwrap_or(&DialFailure::NotAllowed);
-        failure = failure.with_unreached(&display_address(address), reason.as_str());
+        attempts.push((display_address(address), *reason));
     }
-    failure
+    let message = outbound::list_unreached(msg!("error-timeout-invitation"), attempts);
+    Failure::new(ErrorCode::Timeout, message).hint(msg!("hint-timeout-invitation"))
 }
 
 fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure> {
     let file = open_file(path).map_err(|error| io_failure(path, &error))?;
     Reader::open(BufReader::new(file)).map_err(|error| match error {
         OpenError::Source(error) => io_failure(path, &error),
-        OpenError::NotABundle => invalid_bundle(path).detail("bundle"),
-        OpenError::NewerVersion => invalid_bundle(path).detail("bundle_newer"),
+        OpenError::NotABundle => Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-bundle"),
+        )
+        .hint(msg!("hint-import_invalid-bundle")),
+        OpenError::NewerVersion => Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-bundle_newer"),
+        )
+        .hint(msg!("hint-import_invalid-bundle_newer")),
     })
-}
-
-fn invalid_bundle(path: &Path) -> Failure {
-    Failure::new(ErrorCode::ImportInvalid).with("file", path.display())
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use kreisnetz_address::{PORT_MIN, Refusal, is_local, socket_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{Chain, Trustee};
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::Identity;
@@ -98,10 +99,11 @@ impl Founder {
                 .collect(),
         });
         Chain::found(unfounded.network(), terms).map_err(|error| {
-            Failure::new(ErrorCode::Usage)
-                .detail("charter_invalid")
-                .hint("charter_invalid")
-                .with("why", error)
+            Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-charter_invalid", why = %error),
+            )
+            .hint(msg!("hint-usage-charter_invalid"))
         })
     }
 }
@@ -169,11 +171,11 @@ fn https_address(url: &str) -> Option<String> {
 /// Looks up `HOST` or `HOST:PORT`.
 fn lookup_direct(host: &str, default_port: u16) -> Result<Host, Failure> {
     let sockets = socket_per_family(host, default_port).map_err(|error| {
-        Failure::new(ErrorCode::NotFound)
-            .detail("unresolved")
-            .hint("unresolved")
-            .with("value", host)
-            .with("why", error)
+        Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-unresolved", value = host, why = %error),
+        )
+        .hint(msg!("hint-not_found-unresolved"))
     })?;
     let is_usable = |socket: &SocketAddr| {
         let is_port_allowed = socket.port() == HTTPS_PORT || socket.port() >= PORT_MIN;
@@ -208,10 +210,8 @@ fn socket_per_family(host: &str, default_port: u16) -> std::io::Result<Vec<Socke
 }
 
 fn unusable(host: &str) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail("host")
-        .hint("host")
-        .with("value", host)
+    Failure::new(ErrorCode::Usage, msg!("error-usage-host", value = host))
+        .hint(msg!("hint-usage-host"))
 }
 
 /// Returns the multiaddress of `name`, if that is a public host name.

@@ -23,6 +23,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{InitData, InitFile, InitNetwork, Publisher, moment_of};
 use kreisnetz_catalog::Chain;
 use kreisnetz_identity::{
@@ -64,9 +65,11 @@ pub struct NonInteractive;
 
 impl SheetPresenter for NonInteractive {
     fn show(&mut self, _: &NewSheet<'_>) -> Result<(), Failure> {
-        Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--sheet")
-            .hint("sheet"))
+        Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-flag", flag = "--sheet"),
+        )
+        .hint(msg!("hint-missing_input-sheet")))
     }
 }
 
@@ -342,10 +345,11 @@ fn sheet_files(request: &InitRequest) -> Vec<PathBuf> {
 /// Fails if `sheet` is inside the home. It could be stolen there along with the signing key.
 fn require_outside(home: &Home, sheet: &Path) -> Result<(), Failure> {
     if canonicalise_prefix(sheet)?.starts_with(canonicalise_prefix(home.root())?) {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("sheet_in_home")
-            .hint("sheet_in_home")
-            .with("file", sheet.display()));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-sheet_in_home", file = sheet.display()),
+        )
+        .hint(msg!("hint-usage-sheet_in_home")));
     }
     Ok(())
 }
@@ -365,26 +369,30 @@ fn check_existing(plan: &Plan, home: &Home, request: &InitRequest) -> Result<Ini
     // The node may be running, and then has the store.
     let identity = kreisnetz_home::identity_file::read(&home.identity())
         .or_else(|_| store::own_identity(home))?;
-    let differs = |field: &str| {
-        Failure::new(ErrorCode::AlreadyInitialised)
-            .with("home", home.root().display())
-            .with("publisher", identity.publisher())
-            .with("differs", field)
+    let differs = |difference: Message| {
+        let message = msg!(
+            "error-already_initialised-differs",
+            home = home.root(),
+            publisher = %identity.publisher(),
+            difference
+        );
+        Failure::new(ErrorCode::AlreadyInitialised, message)
     };
 
     if !plan.holder.owns(&identity) {
-        return Err(differs("county"));
+        return Err(differs(msg!("error-already_initialised-other_county")));
     }
     if identity.network() != plan.charter.network() {
-        return Err(differs("network"));
+        return Err(differs(msg!("error-already_initialised-other_network")));
     }
     if settings::read_contact(home)?.is_some_and(|contact| contact != request.contact) {
-        return Err(differs("contact"));
+        return Err(differs(msg!("error-already_initialised-other_contact")));
     }
     if let Some(founder) = &request.found
         && !lists_addresses(plan, &identity.publisher(), &founder.addresses)
     {
-        return Err(differs("address").hint("address"));
+        return Err(differs(msg!("error-already_initialised-other_address"))
+            .hint(msg!("hint-already_initialised-address")));
     }
 
     let transport = read_key(&home.transport_key(), KeyRole::Transport)?;

@@ -15,3 +15,6 @@ pub mod init;
 pub mod outbound;
 pub mod recover;
 pub mod recovery_sheet;
+mod unreached_reason;
+
+pub use unreached_reason::unreached_reason;

@@ -1,11 +1,16 @@
-//! Converts the settings for outgoing connections into the types of `kreisnetz_net`.
+//! Converts the settings for outgoing connections into the types of `kreisnetz_net`, and its
+//! failed dials into messages.
 
 use ipnet::IpNet;
 use kreisnetz_address::{display_address, is_local};
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_home::config::LoadedConfig;
+use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::proxy::Proxy;
+
+use crate::unreached_reason::unreached_reason;
 
 /// Returns the configured proxy. Fails like [`LoadedConfig::proxy`].
 pub fn proxy(loaded: &LoadedConfig) -> Result<Proxy, Failure> {
@@ -33,4 +38,27 @@ pub fn unpublishable_addresses(loaded: &LoadedConfig) -> Vec<String> {
     let mut addresses = loaded.config.network.external_addresses();
     addresses.retain(|address| rules.check(address).is_err() || is_local(address));
     addresses.iter().map(display_address).collect()
+}
+
+/// Adds a line to `summary` for each address, which says why it was not reached.
+pub fn list_unreached(
+    summary: Message,
+    attempts: impl IntoIterator<Item = (String, DialFailure)>,
+) -> Message {
+    let mut lines = Vec::new();
+    for (address, failure) in attempts {
+        let reason = unreached_reason(failure).label();
+        let line = msg!("failure-unreached", address, reason);
+        if !lines.contains(&line) {
+            lines.push(line);
+        }
+    }
+    if lines.is_empty() {
+        return summary;
+    }
+    msg!(
+        "failure-unreached-list",
+        summary,
+        unreached = Value::lines(lines)
+    )
 }

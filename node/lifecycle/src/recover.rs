@@ -18,8 +18,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, CatalogSource, IgnoredChange, RecoverData, Warning, moment_of,
 };
@@ -137,9 +137,10 @@ pub fn run(
     } = &inputs;
     let leaves_alone = request.leave && inputs.is_only_member();
     if request.leave && !leaves_alone && charter.trustee(&identity.publisher()).is_some() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("leave_trustee")
-            .hint("leave_trustee"));
+        return Err(
+            Failure::new(ErrorCode::Usage, msg!("error-usage-leave_trustee"))
+                .hint(msg!("hint-usage-leave_trustee")),
+        );
     }
     let roots = root_keys(identity, &request.sheets, |number| {
         operator.prompt_key(number)
@@ -208,7 +209,7 @@ pub fn run(
     let installed = recovery.install(loaded, &roots, kept_transport, clock)?;
     response.warnings.extend(installed.warnings);
     response.data.peer_id = Some(installed.peer_id);
-    response.data.next = vec![home.start_command().to_owned()];
+    response.data.next = vec![home.start_command()];
     Ok(response)
 }
 
@@ -444,27 +445,27 @@ impl Recovery<'_> {
     fn with_warnings(&self, mut response: ApiResponse<RecoverData>) -> ApiResponse<RecoverData> {
         let fetched = &self.catalogs.fetched;
         if self.has_recalls {
-            response = response.warn("recover_recalls", None);
+            response = response.warn(msg!("warning-recover_recalls"));
         }
         let has_bundle = matches!(self.inputs.file, Some(SourceFile::Bundle(_)));
         if self.leaves_alone {
-            response = response.warn("leave_alone", None);
+            response = response.warn(msg!("warning-leave_alone"));
         } else if fetched.catalog.is_none() && !has_bundle {
-            response = response.warn("recover_no_copy", None);
+            response = response.warn(msg!("warning-recover_no_copy"));
         } else if fetched.responded == 0 {
-            response = response.warn("recover_offline", None);
+            response = response.warn(msg!("warning-recover_offline"));
         }
         if self.catalogs.from_file.is_some() && self.source != CatalogSource::File {
-            response = response.warn("recover_file_older", None);
+            response = response.warn(msg!("warning-recover_file_older"));
         }
         if fetched.has_missed_newer(&self.catalogs.all()) {
-            response = response.warn("recover_missed_newer", None);
+            response = response.warn(msg!("warning-recover_missed_newer"));
         }
         if matches!(self.inputs.file, Some(SourceFile::Backup(_))) && !self.home.store().exists() {
-            response = response.warn("recover_catalog_only", None);
+            response = response.warn(msg!("warning-recover_catalog_only"));
         }
         if !charter_file::is_founded(&self.inputs.charter) {
-            response = response.warn("recover_no_charter", None);
+            response = response.warn(msg!("warning-recover_no_charter"));
         }
         response
     }
@@ -514,14 +515,16 @@ fn known_identity(
     if let (Some(from_sheet), Some(from_home)) = (from_sheet, &local_state.identity)
         && from_sheet != from_home
     {
-        return Err(Failure::new(ErrorCode::AlreadyInitialised)
-            .with("home", home.root().display())
-            .with("name", from_home.name())
-            .with("digits", from_home.publisher().check_digits())
-            .with("sheet_name", from_sheet.name())
-            .with("sheet_digits", from_sheet.publisher().check_digits())
-            .detail("other_sheet")
-            .hint("other_sheet"));
+        let message = msg!(
+            "error-already_initialised-other_sheet",
+            home = home.root().display(),
+            name = %from_home.name(),
+            digits = %from_home.publisher().check_digits(),
+            sheet_name = %from_sheet.name(),
+            sheet_digits = %from_sheet.publisher().check_digits()
+        );
+        return Err(Failure::new(ErrorCode::AlreadyInitialised, message)
+            .hint(msg!("hint-already_initialised-other_sheet")));
     }
 
     let from_backup = file
@@ -556,9 +559,8 @@ fn find_identity(
         None => peers.find_identity(&root, charter.network())?,
     };
     found.ok_or_else(|| {
-        Failure::new(ErrorCode::NotFound)
-            .detail("key_identity")
-            .hint("key_identity")
+        Failure::new(ErrorCode::NotFound, msg!("error-not_found-key_identity"))
+            .hint(msg!("hint-not_found-key_identity"))
     })
 }
 
@@ -574,21 +576,23 @@ pub(crate) fn root_keys<'a>(
         if identity.root_keys().contains(&root.public()) {
             return Ok((root.public(), root));
         }
-        Err(Failure::new(ErrorCode::SignatureInvalid)
-            .detail("sheet")
-            .hint("sheet")
-            .with("name", identity.name())
-            .with("digits", identity.publisher().check_digits()))
+        let message = msg!(
+            "error-signature_invalid-sheet",
+            name = %identity.name(),
+            digits = %identity.publisher().check_digits()
+        );
+        Err(Failure::new(ErrorCode::SignatureInvalid, message)
+            .hint(msg!("hint-signature_invalid-sheet")))
     };
 
     let roots = sheets.into_iter().map(|sheet| root_of(&sheet.key));
     let mut roots: BTreeMap<_, _> = roots.collect::<Result<_, _>>()?;
     while roots.len() < identity.threshold() {
-        let too_few = Failure::new(ErrorCode::KeyMissing)
-            .detail("sheets")
-            .hint("sheets")
-            .with("found", roots.len())
-            .with("needed", identity.threshold());
+        let too_few = Failure::new(
+            ErrorCode::KeyMissing,
+            msg!("error-key_missing-sheets", found = %roots.len(), needed = %identity.threshold()),
+        )
+        .hint(msg!("hint-key_missing-sheets"));
         let (public, root) = match prompt(roots.len() + 1) {
             Err(failure) if failure.code() == ErrorCode::MissingInput => return Err(too_few),
             key => root_of(&key?)?,
@@ -650,15 +654,15 @@ fn choose_base<'a>(
         (_, Some(newer)) => Ok((CatalogSource::Network, Some(newer))),
         (Some(ours), None) => Ok((own_source, Some(ours))),
         (None, None) if may_be_alone => Ok((CatalogSource::None, None)),
-        (None, None) => {
-            let detail = if fetched.queried == 0 {
-                "no_addresses"
-            } else {
-                "own_catalog"
-            };
-            Err(Failure::new(ErrorCode::NotFound)
-                .detail(detail)
-                .hint(detail))
-        }
+        (None, None) if fetched.queried == 0 => Err(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-no_addresses"),
+        )
+        .hint(msg!("hint-not_found-no_addresses"))
+        .with_cause(Cause::NothingToRecover)),
+        (None, None) => Err(
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-own_catalog"))
+                .hint(msg!("hint-not_found-own_catalog")),
+        ),
     }
 }

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, Language, args, utc_day};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain};
 use kreisnetz_identity::{Identity, RecoveryKey, RecoveryKeyError};
 use zeroize::Zeroizing;
@@ -44,8 +44,8 @@ pub struct NewSheet<'a> {
 impl NewSheet<'_> {
     /// Renders the part of the recovery sheet that the user must copy by hand.
     pub fn for_screen(&self) -> Zeroizing<String> {
-        let parts = [self.translate("sheet-title"), self.facts()];
-        let note = self.translate("sheet-screen");
+        let parts = [self.title(), self.facts()];
+        let note = self.language.say(msg!("sheet-screen"));
         Zeroizing::new(
             [&parts.join("\n\n"), &*self.key_lines(), &note]
                 .map(String::as_str)
@@ -55,7 +55,7 @@ impl NewSheet<'_> {
 
     /// Returns the complete sheet: HTML if the path ends in `.html`, else plain text.
     pub(crate) fn for_file(&self, path: &Path) -> Zeroizing<String> {
-        let title = self.translate("sheet-title");
+        let title = self.title();
         let facts = self.facts();
         let key = self.key_lines();
         let notes = self.notes();
@@ -92,42 +92,45 @@ impl NewSheet<'_> {
 
     /// Returns the paragraphs that explain the sheet.
     fn notes(&self) -> String {
-        let is_shared = self.identity.root_keys().len() > 1;
-        let purpose = if is_shared {
-            "sheet-purpose-shared"
+        let count = self.identity.root_keys().len();
+        let purpose = if count > 1 {
+            msg!(
+                "sheet-purpose-shared",
+                count,
+                needed = self.identity.threshold()
+            )
         } else {
-            "sheet-purpose"
+            msg!("sheet-purpose")
         };
         let data = if is_founded(self.charter) {
-            "sheet-data"
+            msg!("sheet-data")
         } else {
-            "sheet-no-charter"
+            msg!("sheet-no-charter")
         };
-        [purpose, "sheet-use", data]
-            .map(|key| self.translate(key))
+        [purpose, msg!("sheet-use"), data]
+            .map(|message| self.language.say(message))
             .join("\n\n")
     }
 
-    fn translate(&self, key: &str) -> String {
-        self.language.text(key, &self.args())
-    }
-
-    fn args(&self) -> Args {
-        let publisher = self.identity.publisher();
-        args![
-            "name" => self.identity.name(),
-            "id" => publisher.to_string(),
-            "digits" => publisher.check_digits().to_string(),
-            "network" => &self.charter.name,
-            "day" => utc_day(self.language, self.created),
-            "number" => self.number,
-            "count" => self.identity.root_keys().len(),
-            "needed" => self.identity.threshold(),
-        ]
+    fn title(&self) -> String {
+        self.language.say(msg!(
+            "sheet-title",
+            number = self.number,
+            count = self.identity.root_keys().len(),
+            needed = self.identity.threshold(),
+        ))
     }
 
     fn facts(&self) -> String {
-        self.translate("sheet-facts")
+        let publisher = self.identity.publisher();
+        self.language.say(msg!(
+            "sheet-facts",
+            name = self.identity.name(),
+            id = %publisher,
+            digits = %publisher.check_digits(),
+            network = self.charter.name,
+            day = self.created.day(),
+        ))
     }
 
     fn key_lines(&self) -> Zeroizing<String> {
@@ -156,22 +159,35 @@ impl From<RecoveryKey> for RecoverySheet {
 impl RecoverySheet {
     /// Parses a recovery sheet (text or HTML) or a bare key. `file` is only used in error messages.
     pub fn parse(file: &str, text: &str) -> Result<Self, Failure> {
-        let invalid = |detail: &str| {
-            let failure = Failure::new(ErrorCode::ImportInvalid).with("file", file);
-            failure.detail(detail).hint(detail)
-        };
         let lines: Vec<&str> = text
             .lines()
             .map(str::trim)
             .filter(|line| !line.is_empty())
             .collect();
 
-        let key_text = key_line(&lines).ok_or_else(|| invalid("no_sheet"))?;
-        let key = key_text
-            .parse()
-            .map_err(|error| key_failure(error).with("file", file))?;
+        let key_text = key_line(&lines).ok_or_else(|| {
+            Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-no_sheet", file),
+            )
+            .hint(msg!("hint-import_invalid-no_sheet"))
+        })?;
+        let key = key_text.parse().map_err(|error| {
+            // Several sheets may be given at once.
+            mistyped(msg!(
+                "error-import_invalid-sheet_key",
+                file,
+                why = key_mistake(error)
+            ))
+        })?;
 
-        let damaged = |reason: &dyn std::fmt::Display| invalid("sheet_data").with("why", reason);
+        let damaged = |reason: &dyn std::fmt::Display| {
+            Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-sheet_data", file, why = %reason),
+            )
+            .hint(msg!("hint-import_invalid-sheet_data"))
+        };
         let identity = armored_lines(&lines, IDENTITY).map(|lines| {
             let bytes = hex::decode(lines.concat()).map_err(|error| damaged(&error))?;
             Identity::verify_in_any_network(&bytes).map_err(|error| damaged(&error))
@@ -202,10 +218,17 @@ fn key_line<'a>(lines: &[&'a str]) -> Option<&'a str> {
 
 /// Converts a recovery key parse error into an API error.
 pub fn key_failure(error: RecoveryKeyError) -> Failure {
-    let failure = Failure::new(ErrorCode::ImportInvalid).hint("mistyped");
+    mistyped(key_mistake(error))
+}
+
+fn mistyped(message: Message) -> Failure {
+    Failure::new(ErrorCode::ImportInvalid, message).hint(msg!("hint-import_invalid-mistyped"))
+}
+
+fn key_mistake(error: RecoveryKeyError) -> Message {
     match error {
-        RecoveryKeyError::Group(group) => failure.detail("group").with("group", group),
-        RecoveryKeyError::Length(groups) => failure.detail("groups").with("groups", groups),
+        RecoveryKeyError::Group(group) => msg!("error-import_invalid-group", %group),
+        RecoveryKeyError::Length(groups) => msg!("error-import_invalid-groups", %groups),
     }
 }
 

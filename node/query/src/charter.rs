@@ -9,7 +9,7 @@ use std::sync::Arc;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, ApplyCharter, CharterData, CharterEffect, CharterOperation,
     CharterProposal, CharterRelation, CharterRequest, CharterStatus, Warning,
@@ -74,7 +74,7 @@ impl QueryView {
         };
         let mut response = self.warn_missing_addresses(self.respond(data));
         if chain.county_trustees().count() == 2 {
-            response = response.warn("charter_two_trustees", None);
+            response = response.warn(msg!("warning-charter_two_trustees"));
         }
         Ok(response)
     }
@@ -112,9 +112,9 @@ impl QueryView {
                     .publisher
                     .as_ref()
                     .map_or(&party.id, |publisher| &publisher.slug);
-                response
-                    .warnings
-                    .push(Warning::new("charter_no_address", Some(name.clone())));
+                response.warnings.push(Warning::new(
+                    msg!("warning-charter_no_address", where = name),
+                ));
             }
         }
         response
@@ -123,7 +123,7 @@ impl QueryView {
     fn decode(&self, contents: &str) -> Result<Chain, Failure> {
         let chain = charter_file::parse("-", &hex::decode(contents).unwrap_or_default())?;
         charter_file::require_network(&chain, self.membership.charter.network())
-            .map_err(|failure| failure.hint("charter"))?;
+            .map_err(|failure| failure.hint(msg!("hint-network_mismatch-charter")))?;
         Ok(chain)
     }
 
@@ -140,7 +140,10 @@ impl QueryView {
             let id = self.any_publisher(name)?.identity.publisher();
             let leaf = self.reader.leaf(&id, &slug).map_err(read_failure)?;
             if leaf.is_none() {
-                return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
+                return Err(Failure::new(
+                    ErrorCode::NotFound,
+                    msg!("error-not_found-ref", ref = %reference),
+                ));
             }
         }
         Ok(())
@@ -161,7 +164,10 @@ impl QueryView {
         }
 
         if !charter_file::is_founded(&chain) {
-            return Err(Failure::new(ErrorCode::Usage).detail("charter_unfounded"));
+            return Err(
+                Failure::new(ErrorCode::Usage, msg!("error-usage-charter_unfounded"))
+                    .hint(msg!("hint-usage-charter_unfounded")),
+            );
         }
         if !request.without_majority {
             require_majority(&chain)?;
@@ -175,7 +181,11 @@ impl QueryView {
         }
 
         let Some(seen) = &request.replaces else {
-            return Err(Failure::new(ErrorCode::MissingInput).with("flag", "replaces"));
+            return Err(Failure::new(
+                ErrorCode::MissingInput,
+                msg!("error-missing_input-flag", flag = "replaces"),
+            )
+            .hint(msg!("hint-missing_input-flag", flag = "replaces")));
         };
         if *seen != current.digest().to_string() {
             return Err(charter_file::concurrent_change());
@@ -278,18 +288,20 @@ impl QueryView {
             && let Some(node) = node
             && !node.network.on_other_charter.is_empty()
         {
-            let args = args![
-                "names" => self.names(&node.network.on_other_charter),
-                "version" => rival.number(),
-                "digits" => rival.check_digits().to_string(),
-            ];
-            checks.report(CheckId::CharterRival, &args);
+            checks.report(
+                CheckId::CharterRival,
+                msg!("check-charter_rival", names = self.names(&node.network.on_other_charter), version = rival.number(), digits = %rival.check_digits()),
+                msg!("check-charter_rival-hint"),
+            );
         }
 
         let slugs = self.live_blocked_slugs();
         if let Some(first) = slugs.first() {
-            let args = args!["first" => first, "names" => slugs.join(", ")];
-            checks.report(CheckId::EntryBlocked, &args);
+            checks.report(
+                CheckId::EntryBlocked,
+                msg!("check-entry_blocked", names = Value::list(&slugs)),
+                msg!("check-entry_blocked-hint", first),
+            );
         }
     }
 
@@ -339,13 +351,15 @@ fn require_majority(chain: &Chain) -> Result<(), Failure> {
     let Some(approval) = missing_approval(chain) else {
         return Ok(());
     };
-    Err(Failure::new(ErrorCode::SignaturesMissing)
-        .detail("charter_majority")
-        .hint("charter_majority")
-        .with("name", &approval.predecessor.name)
-        .with("version", approval.predecessor.number())
-        .with("have", approval.signers.len())
-        .with("need", approval.needed))
+    let message = msg!(
+        "error-signatures_missing-charter_majority",
+        name = %approval.predecessor.name,
+        version = %approval.predecessor.number(),
+        have = approval.signers.len(),
+        need = %approval.needed
+    );
+    Err(Failure::new(ErrorCode::SignaturesMissing, message)
+        .hint(msg!("hint-signatures_missing-charter_majority")))
 }
 
 fn needs_confirmation(relation: CharterRelation, chain: &Chain) -> bool {

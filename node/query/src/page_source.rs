@@ -1,7 +1,7 @@
 //! The queries that the web pages are rendered from.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, OverviewData,
     OverviewRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData, StatusRequest,
@@ -65,8 +65,10 @@ impl Context<'_> {
                     .membership
                     .is_member_or_own(&known.identity.publisher())
             {
-                return Err(Failure::new(ErrorCode::NotAdmitted)
-                    .with("publisher", known.identity.publisher().to_string()));
+                return Err(Failure::new(
+                    ErrorCode::NotAdmitted,
+                    msg!("error-not_admitted-publisher", publisher = %known.identity.publisher()),
+                ));
             }
         }
         Ok(())

@@ -1,6 +1,7 @@
 //! Resolves names and references to publishers and entries.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_catalog::{BLOCKED_REASON, Content, Head, Leaf};
 use kreisnetz_entries::entry::{Entry, EntryRef, SanitisedEntry, Status};
 use kreisnetz_entries::kind::Kind;
@@ -102,12 +103,7 @@ impl QueryView {
         &self,
         text: &str,
     ) -> Result<(&KnownPublisher, Reference), Failure> {
-        let reference: Reference = text.parse().map_err(|_| {
-            let failure = Failure::new(ErrorCode::Usage)
-                .detail("reference")
-                .with("ref", text);
-            self.with_suggestions(text, failure)
-        })?;
+        let reference: Reference = text.parse().map_err(|_| self.suggester().malformed(text))?;
         if reference.publisher().is_none() && self.is_reader() {
             return Err(self.bare_slug_failure(text));
         }
@@ -116,21 +112,23 @@ impl QueryView {
         let known = self.publisher(name).or_else(|failure| {
             // An adopted entry keeps its name when its publisher is no longer a member.
             self.publisher_of_adopted(name, reference.slug())
-                .ok_or_else(|| self.with_suggestions(text, failure))
+                .ok_or_else(|| self.suggester().for_publisher(text, failure))
         })?;
         Ok((known, reference))
     }
 
     /// Returns the error for a reader that names a slug without a publisher.
     fn bare_slug_failure(&self, text: &str) -> Failure {
-        let failure = Failure::new(ErrorCode::NotFound).with("ref", text);
-        let failure = self.with_suggestions(text, failure);
+        let failure = self.suggester().not_found(text, text);
         // The default message for a bare slug speaks of the own catalog.
-        if failure.context().contains_key("publishers") {
-            failure.detail("unqualified")
+        let publishers = failure.suggested_publishers();
+        let message = if publishers.is_empty() {
+            msg!("error-not_found-ref", ref = text)
         } else {
-            failure.detail("ref")
-        }
+            let publishers = Value::list(publishers);
+            msg!("error-not_found-unqualified", typed = text, publishers)
+        };
+        failure.with_message(message)
     }
 
     /// Resolves the publisher `name`, member or not, if we use its entry `slug`.
@@ -164,13 +162,12 @@ impl QueryView {
         self.qualified_name(&publisher, &slug)
     }
 
-    fn with_suggestions(&self, text: &str, failure: Failure) -> Failure {
-        let suggester = Suggester {
+    fn suggester(&self) -> Suggester<'_> {
+        Suggester {
             reader: &self.reader,
             derived: &self.derived,
             membership: &self.membership,
-        };
-        suggester.add_suggestions(text, failure)
+        }
     }
 
     /// Parses the entry reference `text` and returns its publisher and slug. The entry need not
@@ -187,17 +184,8 @@ impl QueryView {
                 .map_err(read_failure)?
                 .is_none()
         {
-            let failure = self.with_suggestions(
-                text,
-                Failure::new(ErrorCode::NotFound)
-                    .with("ref", self.qualified_name(&subject.0, &subject.1)),
-            );
-            let end = format!("/{}", subject.1);
-            if failure
-                .suggestions()
-                .iter()
-                .any(|other| other.ends_with(&end))
-            {
+            let failure = self.suggester().not_found(text, text);
+            if !failure.suggested_publishers().is_empty() {
                 return Err(failure);
             }
         }
@@ -298,30 +286,49 @@ impl QueryView {
     pub(crate) fn find_entry(&self, text: &str) -> Result<ResolvedEntry<'_>, Failure> {
         let (known, reference) = self.current_reference(text)?;
         let name = format!("{}/{}", known.slug(), reference.slug());
-        let found = self
-            .load_live(known, reference.slug(), &name)
-            .map_err(|failure| self.with_recall_reason(known, reference.slug(), failure))
-            .map_err(|failure| self.with_suggestions(text, failure))?;
+        let found =
+            self.load_live(known, reference.slug(), &name)
+                .map_err(|failure| match failure.code() {
+                    ErrorCode::NotFound => self.suggester().not_found(text, &name),
+                    ErrorCode::Withdrawn => {
+                        match self.withdrawal_with_recall(known, reference.slug(), &name) {
+                            Ok(Some(message)) => failure.with_message(message),
+                            Ok(None) => failure,
+                            Err(unreadable) => unreadable,
+                        }
+                    }
+                    _ => failure,
+                })?;
         match reference.pin() {
-            Some(pin) if !matches_pin(&found, pin) => Err(Failure::new(ErrorCode::NotFound)
-                .detail("version")
-                .with("ref", name)
-                .with("version", pin.version())),
+            Some(pin) if !matches_pin(&found, pin) => Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-version", ref = name, version = %pin.version()),
+            )),
             _ => Ok(found),
         }
     }
 
-    /// If the entry was recalled, adds the reason to `failure`.
-    fn with_recall_reason(&self, known: &KnownPublisher, slug: &Slug, failure: Failure) -> Failure {
-        let reason = failure.context().get("reason");
-        if reason.is_none_or(|reason| is_erasure(reason)) {
-            return failure;
+    /// Says why a withdrawn entry was recalled, if it was. An erased entry gets no such message.
+    fn withdrawal_with_recall(
+        &self,
+        known: &KnownPublisher,
+        slug: &Slug,
+        name: &str,
+    ) -> Result<Option<Message>, Failure> {
+        let subject = (known.identity.publisher(), slug.clone());
+        let Some(leaf) = self.reader.leaf(&subject.0, slug).map_err(read_failure)? else {
+            return Ok(None);
+        };
+        let Content::Withdrawn { reason } = leaf.content() else {
+            return Ok(None);
+        };
+        let was_blocked = self.derived.omitted.contains(&subject) && reason == BLOCKED_REASON;
+        if was_blocked || is_erasure(reason) {
+            return Ok(None);
         }
-        match self.recall_reason(&(known.identity.publisher(), slug.clone())) {
-            Ok(Some(text)) => failure.detail("recall").with("text", text.as_untrusted()),
-            Ok(None) => failure,
-            Err(failure) => failure,
-        }
+
+        let text = self.recall_reason(&subject)?;
+        Ok(text.map(|text| msg!("error-withdrawn-recall", ref = name, text)))
     }
 
     fn load_live<'a>(
@@ -330,7 +337,7 @@ impl QueryView {
         slug: &Slug,
         name: &str,
     ) -> Result<ResolvedEntry<'a>, Failure> {
-        let missing = || Failure::new(ErrorCode::NotFound).with("ref", name);
+        let missing = || Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name));
         self.membership
             .require_unblocked(&(known.identity.publisher(), slug.clone()), name)?;
         let head = known.head.as_ref().ok_or_else(missing)?;
@@ -349,14 +356,15 @@ impl QueryView {
                     return Ok(ResolvedEntry::read(known, head, leaf, entry));
                 }
                 if self.derived.omitted.contains(&subject) && reason == BLOCKED_REASON {
-                    return Err(Failure::new(ErrorCode::Withdrawn)
-                        .detail("unblocked")
-                        .with("ref", name));
+                    return Err(Failure::new(
+                        ErrorCode::Withdrawn,
+                        msg!("error-withdrawn-unblocked", ref = name),
+                    ));
                 }
-                return Err(Failure::new(ErrorCode::Withdrawn)
-                    .detail("reason")
-                    .with("ref", name)
-                    .with("reason", reason));
+                return Err(Failure::new(
+                    ErrorCode::Withdrawn,
+                    msg!("error-withdrawn-reason", ref = name, %reason),
+                ));
             }
             Content::Live { digest, .. } => *digest,
         };
@@ -367,8 +375,12 @@ impl QueryView {
             .entry(&digest)
             .map_err(read_failure)?
             .ok_or_else(missing)?;
-        let entry = Entry::parse(&bytes)
-            .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", name))?;
+        let entry = Entry::parse(&bytes).map_err(|_| {
+            Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-ref", ref = name),
+            )
+        })?;
         Ok(ResolvedEntry::read(known, head, leaf, entry))
     }
 
@@ -449,19 +461,28 @@ pub fn naming_failure(name: &str, error: NamingError) -> Failure {
     match error {
         NamingError::Unknown {
             nearest: Some(nearest),
-        } => Failure::new(ErrorCode::NotFound)
-            .with("county", name)
-            .with("nearest", nearest)
-            .hint("nearest"),
-        NamingError::Unknown { nearest: None } => {
-            Failure::new(ErrorCode::NotFound).with("county", name)
-        }
-        NamingError::NoCatalog { slug } => Failure::new(ErrorCode::NotFound)
-            .detail("no_catalog")
-            .with("county", slug)
-            .hint("no_catalog"),
-        NamingError::Ambiguous { slugs } => Failure::new(ErrorCode::Ambiguous)
-            .with("name", name)
-            .with("candidates", slugs.join(", ")),
+        } => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-county", county = name),
+        )
+        .hint(msg!("hint-not_found-nearest", %nearest)),
+        NamingError::Unknown { nearest: None } => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-county", county = name),
+        )
+        .hint(msg!("hint-not_found-county")),
+        NamingError::NoCatalog { slug } => Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-no_catalog", county = %slug),
+        )
+        .hint(msg!("hint-not_found-no_catalog")),
+        NamingError::Ambiguous { slugs } => Failure::new(
+            ErrorCode::Ambiguous,
+            msg!(
+                "error-ambiguous-candidates",
+                name,
+                candidates = Value::list(slugs)
+            ),
+        ),
     }
 }

@@ -14,6 +14,7 @@ mod share;
 use std::time::Instant;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::{HITS_MAX, OFFSET_MAX};
 use kreisnetz_api::{
     ApiResponse, ApiResult, CountyRequest, Offers, Programme, SearchData, SearchHit, SearchRequest,
@@ -118,7 +119,7 @@ impl QueryView {
         let is_silent = shown.any(|hit| hit.entry.silent_since.is_some());
         let mut response = self.warn_if_out_of_touch(self.respond(data), is_silent);
         if words.is_some_and(|words| !words.is_complete) {
-            response = response.warn("index_rebuilding", None);
+            response = response.warn(msg!("warning-index_rebuilding"));
         }
         Ok(response)
     }

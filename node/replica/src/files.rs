@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{BlobStore, FileSet, Limits, ManifestSummary, RoomError, WriteError};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::manifest::Hazard;
@@ -91,31 +92,39 @@ pub fn open_store(home: &Home, settings: &Settings) -> Result<Arc<BlobStore>, Fa
 
 pub fn write_failure(error: &WriteError) -> Failure {
     match error {
-        WriteError::DiskFull => Failure::new(ErrorCode::DiskFull),
-        WriteError::Io { .. } => Failure::new(ErrorCode::StoreDamaged).with("why", error),
+        WriteError::DiskFull => Failure::from(ErrorCode::DiskFull),
+        WriteError::Io { .. } => Failure::new(
+            ErrorCode::StoreDamaged,
+            msg!("error-store_damaged-why", why = %error),
+        )
+        .hint(msg!("hint-store_damaged-why")),
     }
 }
 
 pub fn hazard_failure(path: &str, hazard: Hazard) -> Failure {
-    let detail = match hazard {
-        Hazard::Repository => "repository",
-        Hazard::Link => "outward_link",
+    let message = match hazard {
+        Hazard::Repository => msg!("error-encoding_invalid-repository", path),
+        Hazard::Link => msg!("error-encoding_invalid-outward_link", path),
     };
-    Failure::new(ErrorCode::EncodingInvalid)
-        .detail(detail)
-        .hint("hazard")
-        .with("path", path)
+    Failure::new(ErrorCode::EncodingInvalid, message).hint(msg!("hint-encoding_invalid-hazard"))
 }
 
 pub fn checksum_mismatch() -> Failure {
-    Failure::new(ErrorCode::HashMismatch).detail("checksum")
+    Failure::new(
+        ErrorCode::HashMismatch,
+        msg!("error-hash_mismatch-checksum"),
+    )
+    .hint(msg!("hint-hash_mismatch-checksum"))
 }
 
 pub fn room_failure(error: &RoomError) -> Failure {
-    let quota = |limit: &u64| Failure::new(ErrorCode::Quota).with("limit", limit);
     match error {
-        RoomError::Quota { limit } => quota(limit).detail("publisher"),
-        RoomError::Total { limit } => quota(limit).detail("total"),
+        RoomError::Quota { limit } => {
+            Failure::new(ErrorCode::Quota, msg!("error-quota-publisher", %limit))
+        }
+        RoomError::Total { limit } => {
+            Failure::new(ErrorCode::Quota, msg!("error-quota-total", %limit))
+        }
         RoomError::Write(error) => write_failure(error),
     }
 }

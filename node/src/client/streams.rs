@@ -11,6 +11,7 @@ use http_body_util::{BodyExt, StreamBody};
 use hyper::body::{Bytes, Frame, Incoming};
 use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
     AnswerSource, ApiResult, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
     ImportData, ImportRequest, Moment, SiteRequest,
@@ -20,7 +21,7 @@ use kreisnetz_replica::bundle::Export;
 use kreisnetz_replica::bundle::chunks::{self, Chunk, ChunkReader};
 use tokio::sync::{mpsc, watch};
 
-use super::{Client, http_request, malformed_response, read_body};
+use super::{Client, Patience, http_request, malformed_response, read_body};
 
 const UPLOAD_CHUNK_BYTES: usize = 128 * 1024;
 /// Maximum length of a line in a streamed response. Enough to list 10,000 files with their digests.
@@ -46,7 +47,8 @@ impl Client {
             .get(PLAN_HEADER)
             .and_then(|plan| serde_json::from_slice(plan.as_bytes()).ok());
         // The node logs the cause. The client only sees a truncated bundle.
-        let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
+        let truncated = Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
+            .hint(msg!("hint-store_damaged-export"));
         Ok(Export {
             plan: plan.unwrap_or_default(),
             chunks: self.receive(response.into_body(), truncated),
@@ -59,7 +61,8 @@ impl Client {
     pub async fn site(&self, request: &SiteRequest) -> Result<ChunkReader, Failure> {
         let body = self.open_stream(request).await?;
         // The node logs the cause.
-        let truncated = Failure::new(ErrorCode::StoreDamaged).detail("export");
+        let truncated = Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
+            .hint(msg!("hint-store_damaged-export"));
         Ok(ChunkReader::new(self.receive(body, truncated)))
     }
 
@@ -90,6 +93,41 @@ impl Client {
         request: &FetchRequest,
         progress: &watch::Sender<FetchProgress>,
     ) -> Result<FetchData, Failure> {
+        tokio::select! {
+            biased;
+            fetched = self.read_fetch(request, progress) => fetched,
+            failure = self.give_up_on_holders(progress) => Err(failure),
+        }
+    }
+
+    /// Completes if no transfer has started within `--timeout`. The node keeps sending its progress
+    /// while it waits for the holders, so the timeout for each line does not cover that.
+    async fn give_up_on_holders(&self, progress: &watch::Sender<FetchProgress>) -> Failure {
+        if !matches!(self.patience, Patience::Fixed(_)) {
+            return std::future::pending().await;
+        }
+        let failure = self.give_up().await;
+
+        let FetchProgress { total, asked, .. } = progress.borrow().clone();
+        if total > 0 {
+            return std::future::pending().await;
+        }
+        if asked.is_empty() {
+            return failure;
+        }
+        let message = msg!(
+            "failure-asked",
+            summary = failure.message(),
+            asked = Value::list(asked)
+        );
+        Failure::new(ErrorCode::Timeout, message)
+    }
+
+    async fn read_fetch(
+        &self,
+        request: &FetchRequest,
+        progress: &watch::Sender<FetchProgress>,
+    ) -> Result<FetchData, Failure> {
         let mut body = self.open_stream(request).await?;
         let mut buffer = Vec::new();
         while let Some(line) = self.wait(read_line(&mut body, &mut buffer)).await?? {
@@ -99,7 +137,10 @@ impl Client {
                 FetchLine::Failed(failure) => return Err(failure),
             }
         }
-        Err(Failure::new(ErrorCode::NodeStarting).detail("stopping"))
+        Err(Failure::new(
+            ErrorCode::NodeStarting,
+            msg!("error-node_starting-stopping"),
+        ))
     }
 
     /// Sends a request and returns the unread body of its response.

@@ -2,7 +2,7 @@
 //! publisher.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AcknowledgeData, AcknowledgeRequest, ApiResult, ForeignHeads};
 use kreisnetz_authoring::acknowledge_stopped;
 use kreisnetz_home::Home;
@@ -23,7 +23,10 @@ pub(super) async fn run(session: &mut Session<'_>, _: AcknowledgeArgs) -> Result
     if session.needs_confirmation() {
         let heads = send(session, None, true).await?.data.foreign_heads;
         if heads.count > 0 {
-            session.confirm_plan(&render_plan(&heads, session.screen), "acknowledge-go-on")?;
+            session.confirm_plan(
+                &render_plan(&heads, session.screen),
+                msg!("acknowledge-go-on"),
+            )?;
         }
         count = Some(heads.count);
     }
@@ -50,7 +53,7 @@ async fn send(
 
 /// Renders the heads that the user is asked to acknowledge.
 fn render_plan(heads: &ForeignHeads, screen: &Screen) -> String {
-    let warning = marked_line(screen, Mark::Warning, "acknowledge-plan", &Args::default());
+    let warning = marked_line(screen, Mark::Warning, msg!("acknowledge-plan"));
     foreign_heads(heads, screen) + &warning
 }
 
@@ -58,11 +61,11 @@ fn render_plan(heads: &ForeignHeads, screen: &Screen) -> String {
 fn render(data: &AcknowledgeData, screen: &Screen) -> String {
     let heads = &data.foreign_heads;
     if heads.count == 0 {
-        message_line(screen, "acknowledge-nothing", &Args::default())
+        message_line(screen, msg!("acknowledge-nothing"))
     } else if data.dry_run {
         render_plan(heads, screen)
     } else {
-        let done = marked_line(screen, Mark::Success, "acknowledge-done", &Args::default());
+        let done = marked_line(screen, Mark::Success, msg!("acknowledge-done"));
         foreign_heads(heads, screen) + &done
     }
 }

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::i18n::{Value, msg, shell_quote, size};
 use kreisnetz_api::{
     AdoptData, AdoptRequest, ApiResponse, FetchData, FetchRequest, HeldRelease, Resolution,
     ResolveRequest, terminal,
 };
-use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE};
+use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 use kreisnetz_wording::recalls::version_name;
 
 use crate::args::{Choice, parse_bool, parse_number};
@@ -22,7 +22,6 @@ use crate::render::layout::{
 use crate::render::preview;
 use crate::render::screen::{Mark, Screen};
 use crate::session::Session;
-use crate::shell::shell_quote;
 use crate::update;
 
 #[derive(clap::Parser, Debug)]
@@ -150,7 +149,7 @@ async fn ask_whether_gone(
     for release in releases {
         let version = version_name(session.screen.language, release.version.as_ref());
         // The adoption is signed by now, so the end of the input only leaves the question open.
-        let answer = session.prompt_with("adopt-is-gone", &args!["version" => version]);
+        let answer = session.prompt(msg!("adopt-is-gone", version));
         if answer.is_ok_and(|answer| is_yes(&answer)) {
             let request = ResolveRequest {
                 reference: release.selector(),
@@ -207,14 +206,14 @@ async fn confirm(
     let screen = session.screen;
     let mut summary = render_plan(&planned, screen);
     for warning in &response.warnings {
-        let text = terminal::line(&warning.text(screen.language));
+        let text = terminal::line(&screen.say(&warning.message));
         summary += &hanging(screen, "", 0, &text, None);
     }
 
     let question = if planned.publication.changes.is_empty() {
-        "adopt-record-go-on"
+        msg!("adopt-record-go-on")
     } else {
-        "adopt-go-on"
+        msg!("adopt-go-on")
     };
     session.confirm_plan(&summary, question)?;
     Ok(planned.publication.shown)
@@ -235,8 +234,8 @@ async fn fetch_files(
     };
     let plan = client.call(&preview).await?.data;
 
-    if let Some(to) = to {
-        require_exportable(&plan, to)?;
+    if to.is_some() {
+        require_exportable(&plan)?;
     }
     if to.is_none() && (adoption.no_files || plan.total_bytes == 0) {
         return Ok(None);
@@ -249,7 +248,9 @@ async fn fetch_files(
         path: None,
         dry_run: adoption.dry_run,
     };
-    let fetched = fetch(session, client, &request).await?;
+    let fetched = fetch(session, client, &request)
+        .await
+        .map_err(explain_unsigned)?;
     if let Some(to) = to
         && !adoption.dry_run
         && fetched.manifest.is_some()
@@ -262,25 +263,39 @@ async fn fetch_files(
     }))
 }
 
-/// Fails if the files of the planned version cannot be written to `to`.
-fn require_exportable(plan: &AdoptData, to: &Path) -> Result<(), Failure> {
+/// Adds what incomplete files mean for an adoption. The node does not know why it fetches them.
+fn explain_unsigned(failure: Failure) -> Failure {
+    if failure.code() != ErrorCode::FilesIncomplete {
+        return failure;
+    }
+    let message = msg!("error-files_incomplete-adoption", why = failure.message());
+    Failure::new(ErrorCode::FilesIncomplete, message).hint(msg!("hint-files_incomplete-adoption"))
+}
+
+/// Fails if the files of the planned version cannot be saved in a folder.
+fn require_exportable(plan: &AdoptData) -> Result<(), Failure> {
     if plan.product.is_some() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("product_version")
-            .with("flag", "--to"));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-product_version", flag = "--to"),
+        ));
     }
     if let Some(offered) = &plan.offered {
         let version = plan.version.as_ref().map(|version| version.as_untrusted());
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("offered")
-            .with("offered", offered.as_untrusted())
-            .with("path", to.display())
-            .with("version", version.unwrap_or_default()));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!(
+                "error-usage-offered",
+                offered,
+                version = version.unwrap_or_default()
+            ),
+        ));
     }
     if plan.digest.is_empty() {
-        return Err(Failure::new(ErrorCode::NotFound)
-            .detail("unknown_version")
-            .with("ref", &plan.reference));
+        return Err(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-unknown_version", ref = %plan.reference),
+        ));
     }
     Ok(())
 }
@@ -299,67 +314,63 @@ pub(super) fn render(
     };
     let published = &data.publication;
     if published.dry_run {
-        return out
-            + &render_plan(data, screen)
-            + &message_line(screen, "nothing-written", &Args::default());
+        return out + &render_plan(data, screen) + &message_line(screen, msg!("nothing-written"));
     }
 
     if !data.files.is_empty() {
-        let files_key = if is_temporary {
-            "adopt-files-local"
+        let count = data.files.len();
+        let size = Value::size(data.total_bytes);
+        let message = if is_temporary {
+            msg!("adopt-files-local", count, size)
         } else {
-            "adopt-files"
+            msg!("adopt-files", count, size)
         };
-        let msg_args =
-            args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
-        out.push_str(&marked_line(screen, Mark::Success, files_key, &msg_args));
+        out.push_str(&marked_line(screen, Mark::Success, message));
     }
     if let Some(to) = &data.to {
-        out += &marked_line(screen, Mark::Success, "adopt-saved", &args!["to" => to]);
+        out += &marked_line(screen, Mark::Success, msg!("adopt-saved", to));
     }
 
     if let Some(version) = &data.version
         && !data.version_public
         && published.changes.is_empty()
     {
-        let msg_args = args!["version" => version];
-        out += &marked_line(screen, Mark::Success, "adopt-recorded", &msg_args);
+        out += &marked_line(screen, Mark::Success, msg!("adopt-recorded", version));
     } else {
-        out += &preview::render(published, has_values, screen);
+        out += &render_publication(data, has_values, screen);
     }
 
     // With `--yes`, no preview has said so.
     if has_values && data.licence.is_none() {
         out += &facts(screen, licence_fact(data, screen).as_slice());
     }
-    out.push_str(&undo(screen, published.undo.as_deref()));
+    out.push_str(&undo(screen, published.undo.as_ref()));
 
     if data.to.is_none() && data.total_bytes > 0 && !data.earlier.is_empty() {
-        out += &command(screen, "adopt-not-saved", &args!["ref" => &data.reference]);
+        out += &command(screen, msg!("adopt-not-saved", ref = data.reference));
     }
     for release in &data.earlier {
-        let version = args!["version" => version_name(screen.language, release.version.as_ref())];
-        let key = if release.has_warning {
-            "adopt-earlier-warned"
+        let version = version_name(screen.language, release.version.as_ref());
+        let message = if release.has_warning {
+            msg!("adopt-earlier-warned", version)
         } else {
-            "adopt-earlier"
+            msg!("adopt-earlier", version)
         };
-        out += &marked_line(screen, Mark::Warning, key, &version);
+        out += &marked_line(screen, Mark::Warning, message);
         out += &command(
             screen,
-            "adopt-resolve",
-            &args!["release" => shell_quote(&release.selector())],
+            msg!("adopt-resolve", release = shell_quote(&release.selector())),
         );
     }
     if data.to.is_none() && !data.files.is_empty() && data.earlier.is_empty() {
-        return out + &next_hint(screen, "next-download", &args!["ref" => &data.reference]);
+        return out + &next_hint(screen, msg!("next-download", ref = data.reference));
     }
-    out + &next_hint(screen, "adopt-next", &Args::default())
+    out + &next_hint(screen, msg!("adopt-next"))
 }
 
 /// Renders the adoption that would be signed.
 fn render_plan(data: &AdoptData, screen: &Screen) -> String {
-    let mut text = preview::render(&data.publication, true, screen);
+    let mut text = render_publication(data, true, screen);
     let is_fetched = !data.files.is_empty();
     if is_fetched {
         text.push_str(&render_planned_files(data, screen));
@@ -369,26 +380,25 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
     if let Some(version) = &data.version
         && !data.version_public
     {
-        let text = screen.language.say("adopt-version-private");
+        let text = screen.say(msg!("adopt-version-private"));
         rows.push(Fact::new(
             screen,
-            "adopt-version",
+            msg!("adopt-version"),
             format!("{}, {text}", terminal::line(version.as_untrusted())),
         ));
     }
     if let Some(offered) = &data.offered {
-        let msg_args = args!["version" => offered];
-        let text = screen.language.text("adopt-offered-what", &msg_args);
-        rows.push(Fact::new(screen, "adopt-offered", text));
+        let text = screen.say(msg!("adopt-offered-what", version = offered));
+        rows.push(Fact::new(screen, msg!("adopt-offered"), text));
     }
     rows.extend(licence_fact(data, screen));
     if let Some(needs) = &data.needs {
-        rows.push(Fact::new(screen, "adopt-needs", needs.as_untrusted()));
+        rows.push(Fact::new(screen, msg!("adopt-needs"), needs.as_untrusted()));
     }
     if data.total_bytes > 0 && !is_fetched {
         rows.push(Fact::new(
             screen,
-            "show-files",
+            msg!("show-files"),
             size(screen.language, data.total_bytes),
         ));
     }
@@ -400,24 +410,45 @@ fn render_plan(data: &AdoptData, screen: &Screen) -> String {
 fn licence_fact(data: &AdoptData, screen: &Screen) -> Option<Fact> {
     let text = match &data.licence {
         Some(licence) => terminal::line(licence.as_untrusted()),
-        None if data.total_bytes > 0 => screen.language.say("licence-unstated"),
+        None if data.total_bytes > 0 => screen.say(msg!("licence-unstated")),
         None => return None,
     };
-    Some(Fact::new(screen, "adopt-licence", text))
+    Some(Fact::new(screen, msg!("adopt-licence"), text))
 }
 
 fn render_planned_files(data: &AdoptData, screen: &Screen) -> String {
-    let mut msg_args =
-        args!["count" => data.files.len(), "size" => size(screen.language, data.total_bytes)];
+    let count = data.files.len();
+    let size = Value::size(data.total_bytes);
     if data.fetched_bytes == 0 {
-        return message_line(screen, "adopt-would-held", &msg_args);
+        return message_line(screen, msg!("adopt-would-held", count, size));
     }
-    let holders: Vec<&str> = data
-        .holders
-        .iter()
-        .map(|holder| holder.slug.as_str())
-        .collect();
-    msg_args.set("missing", size(screen.language, data.fetched_bytes));
-    msg_args.set("holders", holders.join(", "));
-    message_line(screen, "adopt-would-fetch", &msg_args)
+
+    let missing = Value::size(data.fetched_bytes);
+    let holders = Value::list(data.holders.iter().map(|holder| &holder.slug));
+    message_line(
+        screen,
+        msg!("adopt-would-fetch", count, size, missing, holders),
+    )
+}
+
+/// Renders the change to the catalog.
+fn render_publication(data: &AdoptData, has_values: bool, screen: &Screen) -> String {
+    if !data.is_document {
+        return preview::render(&data.publication, has_values, screen);
+    }
+
+    // Nobody operates a document, but the signed vocabulary has no other stage for using one.
+    let mut publication = data.publication.clone();
+    let fields = publication
+        .changes
+        .iter_mut()
+        .flat_map(|change| &mut change.fields);
+    for stage in fields.filter(|field| field.field == "stage") {
+        for value in stage.before.iter_mut().chain(&mut stage.after) {
+            if *value == Stage::Operation.value() {
+                *value = screen.say(msg!("adopt-reused")).into();
+            }
+        }
+    }
+    preview::render(&publication, has_values, screen)
 }

@@ -1,8 +1,10 @@
 //! `adoptions`: lists this county's adoptions and available updates.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, Language, args, day};
-use kreisnetz_api::{AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day};
+use kreisnetz_api::i18n::{Language, day, msg};
+use kreisnetz_api::{
+    AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, Day, ProviderState,
+};
 use kreisnetz_entries::vocabulary::{STAGE, Stage};
 use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{labels, notices};
@@ -46,11 +48,11 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
     let items = &response.data.items;
     let columns = vec![
         Column::row_number(),
-        Column::reference(screen, "column-entry"),
-        Column::text(screen, "column-stage"),
-        Column::text(screen, "column-since"),
-        Column::text(screen, "column-version"),
-        Column::text(screen, "column-state").pipe_only(),
+        Column::reference(screen, msg!("column-entry")),
+        Column::text(screen, msg!("column-stage")),
+        Column::text(screen, msg!("column-since")),
+        Column::text(screen, msg!("column-version")),
+        Column::text(screen, msg!("column-state")).pipe_only(),
     ];
     let mut table = Table::new(screen, columns);
     for (index, item) in items.iter().enumerate() {
@@ -62,9 +64,9 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
         return out;
     }
     if items.is_empty() {
-        return message_line(screen, "adoptions-none", &Args::default())
+        return message_line(screen, msg!("adoptions-none"))
             + &services_note(&response.data, screen)
-            + &next_hint(screen, "adoptions-next-none", &Args::default());
+            + &next_hint(screen, msg!("adoptions-next-none"));
     }
 
     if screen.layout() == Layout::Accessible {
@@ -81,12 +83,16 @@ pub fn render(response: &ApiResponse<AdoptionsData>, screen: &Screen) -> String 
     let newer: Vec<&AdoptionItem> = items.iter().filter(|item| item.newer).collect();
     out.push_str(&message_line(
         screen,
-        "adoptions-count",
-        &args!["count" => items.len() - ended, "ended" => ended, "newer" => newer.len()],
+        msg!(
+            "adoptions-count",
+            count = items.len() - ended,
+            ended,
+            newer = newer.len()
+        ),
     ));
     out.push_str(&services_note(&response.data, screen));
     match newer.first() {
-        Some(item) => out + &next_hint(screen, "adoptions-next", &args!["ref" => &item.reference]),
+        Some(item) => out + &next_hint(screen, msg!("adoptions-next", ref = item.reference)),
         None => out,
     }
 }
@@ -96,7 +102,7 @@ fn services_note(data: &AdoptionsData, screen: &Screen) -> String {
         return String::new();
     }
     let names = data.through_services.join(", ");
-    message_line(screen, "adoptions-services", &args!["names" => names])
+    message_line(screen, msg!("adoptions-services", names))
 }
 
 fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
@@ -109,7 +115,7 @@ fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
         ),
         date(screen.language, item.since),
         version_cell(item, screen.language),
-        Cell::literal(item.provider_state.as_deref().unwrap_or_default()),
+        Cell::literal(item.provider_state.map_or("", ProviderState::name)),
     ]
 }
 
@@ -126,13 +132,10 @@ fn version_cell(item: &AdoptionItem, language: Language) -> Cell {
     let Some(latest) = latest.filter(|latest| *latest != version) else {
         return Cell::new(with_marks(&version, &marks), &version);
     };
-    let change = |before: &str| {
-        let versions = args!["before" => before, "after" => &latest];
-        language.text("version-change", &versions)
-    };
+    let change = |before: &str| language.say(msg!("version-change", before, after = latest));
 
     // A recall concerns the version in use; the other marks concern the offer.
-    let is_recalled = item.provider_state.as_deref() == Some("recalled");
+    let is_recalled = item.is_recalled();
     let text = if is_recalled {
         change(&with_marks(&version, &marks))
     } else {
@@ -143,7 +146,7 @@ fn version_cell(item: &AdoptionItem, language: Language) -> Cell {
 
 /// Describes the state of the adopted entry. One that `is_revised` has changed but kept its version.
 fn version_marks(item: &AdoptionItem, is_revised: bool, language: Language) -> String {
-    let revised = is_revised.then(|| language.say("inbox-what-revised"));
+    let revised = is_revised.then(|| language.say(msg!("inbox-what-revised")));
     let state = notices::provider_state(language, item).or(revised);
     join_nonempty([state, notices::silence_badge(language, item)], ", ")
 }

@@ -5,7 +5,7 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size, utc_day};
+use kreisnetz_api::i18n::{Message, Value, msg, size, utc_day};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, BackupData, BackupItem, BackupListData, ExportRequest,
     PublisherRequest, StatusRequest, terminal,
@@ -101,8 +101,7 @@ fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, 
     let restore = Restore::plan(Home::new(session.home()), file, replace)?;
     if session.global.dry_run {
         return print(session, restore.preview, |response, screen| {
-            render_preview(&response.data, screen)
-                + &message_line(screen, "nothing-written", &Args::default())
+            render_preview(&response.data, screen) + &message_line(screen, msg!("nothing-written"))
         });
     }
 
@@ -114,7 +113,7 @@ fn restore(session: &mut Session<'_>, file: &Path, replace: bool) -> Result<u8, 
     }
 
     let preview = render_preview(&restore.preview, session.screen);
-    session.confirm_plan(&preview, "backup-go-on")?;
+    session.confirm_plan(&preview, msg!("backup-go-on"))?;
     let data = restore.apply(session.output.now)?;
     print(session, data, render_restored)
 }
@@ -138,7 +137,10 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     }
     let target = folder.join(file_name(slug, session.output.now));
     if backup::access(session.loaded, &target, || target.exists()) {
-        return Err(Failure::new(ErrorCode::Exists).with("path", target.display()));
+        return Err(Failure::new(
+            ErrorCode::Exists,
+            msg!("error-exists-path", path = target.display()),
+        ));
     }
 
     if session.global.dry_run {
@@ -168,16 +170,16 @@ async fn create(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, F
     // Query the status last, in case an alarm was raised during the export.
     let status = backend.call(&StatusRequest::default()).await?.data;
     let reason_to_keep_all = if status.keys.foreign_heads.count > 0 {
-        Some("backup_during_alarm")
+        Some(msg!("warning-backup_during_alarm"))
     } else if session.loaded.require_valid().is_err() {
         // The faulty setting may be a misspelled `backup.keep`.
-        Some("backup_invalid_settings")
+        Some(msg!("warning-backup_invalid_settings"))
     } else {
         None
     };
     if let Some(reason) = reason_to_keep_all {
         let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
-        let response = response.warn(reason, None);
+        let response = response.warn(reason);
         return session
             .print(&response, render_created)
             .map(|()| exit_code(&response.data));
@@ -194,7 +196,10 @@ async fn export_catalog(backend: &Backend, publisher: &str) -> Result<Export, Fa
     };
     let export = backend.export(&request).await;
     export.map_err(|failure| match failure.code() {
-        ErrorCode::NotFound => failure.detail("unpublished").hint("unpublished"),
+        ErrorCode::NotFound => {
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-unpublished"))
+                .hint(msg!("hint-not_found-unpublished"))
+        }
         _ => failure,
     })
 }
@@ -281,8 +286,10 @@ fn print_list(session: &mut Session<'_>, dir: Option<PathBuf>) -> Result<u8, Fai
 
 /// Returns the most recently modified backup in the configured folder.
 pub(super) fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
-    let folder =
-        folder(session, None).map_err(|failure| failure.with("flag", "FILE").hint("flag"))?;
+    let folder = folder(session, None).map_err(|failure| match failure.code() {
+        ErrorCode::MissingInput => crate::prompts::missing("FILE"),
+        _ => failure,
+    })?;
     backup::list(&folder)?
         .into_iter()
         .map(|backup_file| PathBuf::from(backup_file.file))
@@ -291,10 +298,11 @@ pub(super) fn latest_backup(session: &Session<'_>) -> Result<PathBuf, Failure> {
             (modified.ok(), file.clone())
         })
         .ok_or_else(|| {
-            Failure::new(ErrorCode::NotFound)
-                .detail("no_backup")
-                .hint("no_backup")
-                .with("folder", folder.display())
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-no_backup", folder = folder.display()),
+            )
+            .hint(msg!("hint-not_found-no_backup"))
         })
 }
 
@@ -306,9 +314,11 @@ fn folder(session: &Session<'_>, explicit: Option<PathBuf>) -> Result<PathBuf, F
         session.loaded.require_valid()?;
     }
     folder.ok_or_else(|| {
-        Failure::new(ErrorCode::MissingInput)
-            .with("flag", "DIR")
-            .hint("backup_dir")
+        Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-flag", flag = "DIR"),
+        )
+        .hint(msg!("hint-missing_input-backup_dir"))
     })
 }
 
@@ -331,87 +341,105 @@ const fn exit_code(data: &BackupData) -> u8 {
     }
 }
 
-/// Renders the message `key`, and the files that the backup lacks. Only a complete one gets a ✓.
-fn outcome(data: &BackupData, key: &str, screen: &Screen) -> String {
+/// Renders `message`, and the files that the backup lacks. Only a complete one gets a ✓.
+fn outcome(data: &BackupData, message: Message, screen: &Screen) -> String {
     let mark = if exit_code(data) == 0 {
         Mark::Success
     } else {
         Mark::Warning
     };
-    let mut text = marked_line(screen, mark, key, &message_args(data, screen));
-    for (key, names) in [
-        ("backup-lacking-files", &data.lacking_files),
-        ("backup-left-out", &data.left_out),
-    ] {
-        if !names.is_empty() {
-            let names = format_list(
-                screen.language,
-                names.iter().map(|name| terminal::line(name)),
-                NAMES_MAX,
-            );
-            text += &marked_line(screen, Mark::Warning, key, &args!["names" => names]);
-        }
+    let mut text = marked_line(screen, mark, message);
+    let listed = |names: &[String]| format_list(screen.language, names.iter().cloned(), NAMES_MAX);
+    if !data.lacking_files.is_empty() {
+        let names = listed(&data.lacking_files);
+        text += &marked_line(screen, Mark::Warning, msg!("backup-lacking-files", names));
+    }
+    if !data.left_out.is_empty() {
+        let names = listed(&data.left_out);
+        text += &marked_line(screen, Mark::Warning, msg!("backup-left-out", names));
     }
     text
 }
 
 fn render_files_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     if response.data.dry_run {
-        return render_verified(response, screen)
-            + &message_line(screen, "nothing-written", &Args::default());
+        return render_verified(response, screen) + &message_line(screen, msg!("nothing-written"));
     }
-    outcome(&response.data, "backup-files-restored", screen)
+    let day = creation_day(&response.data, screen);
+    outcome(&response.data, msg!("backup-files-restored", day), screen)
 }
 
 fn render_created(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let data = &response.data;
     if data.dry_run {
-        return message_line(screen, "backup-would", &args!["file" => &data.file])
-            + &message_line(screen, "nothing-written", &Args::default());
+        return message_line(screen, msg!("backup-would", file = data.file))
+            + &message_line(screen, msg!("nothing-written"));
     }
 
-    let mut text = outcome(data, "backup-done", screen);
-    text.push_str(&message_line(screen, "backup-without", &Args::default()));
+    let done = msg!(
+        "backup-done",
+        file = data.file,
+        size = Value::size(data.bytes),
+        seq = %data.seq,
+        records = data.records,
+        members = data.members
+    );
+    let mut text = outcome(data, done, screen);
+    text.push_str(&message_line(screen, msg!("backup-without")));
     if !data.outside.is_empty() {
         text.push_str(&marked_line(
             screen,
             Mark::Warning,
-            "backup-outside",
-            &args!["paths" => data.outside.join(", ")],
+            msg!("backup-outside", paths = data.outside.join(", ")),
         ));
     }
     for file in &data.removed {
         text.push_str(&message_line(
             screen,
-            "backup-removed",
-            &args!["file" => terminal::line(file)],
+            msg!("backup-removed", file = terminal::line(file)),
         ));
     }
 
-    text + &next_hint(screen, "backup-next", &args!["file" => &data.file])
+    text + &next_hint(screen, msg!("backup-next", file = data.file))
 }
 
 /// Renders the result of verifying a backup.
 fn render_verified(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
-    let digits = Fact::new(screen, "backup-digits", &response.data.check_digits);
-    let key = if exit_code(&response.data) == 0 {
-        "backup-holds"
+    let digits = Fact::new(screen, msg!("backup-digits"), &response.data.check_digits);
+    let BackupData {
+        file,
+        slug: county,
+        seq,
+        records,
+        members,
+        ..
+    } = &response.data;
+    let day = creation_day(&response.data, screen);
+    let verdict = if exit_code(&response.data) == 0 {
+        msg!("backup-holds", file, county, day, %seq, records, members)
     } else {
-        "backup-incomplete"
+        msg!("backup-incomplete", file, county, day, %seq)
     };
-    outcome(&response.data, key, screen) + &facts(screen, &[digits])
+    outcome(&response.data, verdict, screen) + &facts(screen, &[digits])
 }
 
 fn render_preview(data: &BackupData, screen: &Screen) -> String {
-    message_line(screen, "backup-would-restore", &message_args(data, screen))
-        + &render_unsigned(data, screen)
+    let plan = msg!(
+        "backup-would-restore",
+        county = data.slug,
+        day = creation_day(data, screen),
+        home = data.home.as_deref().unwrap_or_default(),
+        seq = %data.seq,
+        records = data.records
+    );
+    message_line(screen, plan) + &render_unsigned(data, screen)
 }
 
 /// Renders the parts of a backup that control the node, but that no signature covers.
 fn render_unsigned(data: &BackupData, screen: &Screen) -> String {
-    let mut text = marked_line(screen, Mark::Warning, "backup-review", &Args::default());
+    let mut text = marked_line(screen, Mark::Warning, msg!("backup-review"));
     if let Some(digits) = &data.network_check_digits {
-        text += &message_line(screen, "backup-charter", &args!["digits" => digits]);
+        text += &message_line(screen, msg!("backup-charter", digits));
     }
     for (name, content) in [
         ("config.toml", &data.settings),
@@ -428,20 +456,28 @@ fn render_unsigned(data: &BackupData, screen: &Screen) -> String {
 
 fn render_restored(response: &ApiResponse<BackupData>, screen: &Screen) -> String {
     let data = &response.data;
-    let mut details = vec![Fact::new(screen, "backup-digits", &data.check_digits)];
+    let mut details = vec![Fact::new(screen, msg!("backup-digits"), &data.check_digits)];
     if let Some(replaced) = &data.replaced {
-        details.push(Fact::new(screen, "backup-replaced", replaced));
+        details.push(Fact::new(screen, msg!("backup-replaced"), replaced));
     }
 
-    outcome(data, "backup-restored", screen)
+    let done = msg!(
+        "backup-restored",
+        county = data.slug,
+        day = creation_day(data, screen),
+        home = data.home.as_deref().unwrap_or_default(),
+        seq = %data.seq,
+        records = data.records
+    );
+    outcome(data, done, screen)
         + &facts(screen, &details)
-        + &next_hint(screen, "backup-restored-next", &Args::default())
+        + &next_hint(screen, msg!("backup-restored-next"))
 }
 
 /// Renders one line per backup, newest first.
 fn render_list(response: &ApiResponse<BackupListData>, screen: &Screen) -> String {
     if response.data.items.is_empty() {
-        return message_line(screen, "backup-none", &Args::default());
+        return message_line(screen, msg!("backup-none"));
     }
     let lines = response.data.items.iter().map(|backup_file| {
         let bytes = if screen.is_terminal {
@@ -454,19 +490,8 @@ fn render_list(response: &ApiResponse<BackupListData>, screen: &Screen) -> Strin
     lines.collect()
 }
 
-fn message_args(data: &BackupData, screen: &Screen) -> Args {
-    let day = data
-        .created
+fn creation_day(data: &BackupData, screen: &Screen) -> String {
+    data.created
         .map(|created| utc_day(screen.language, created))
-        .unwrap_or_default();
-    args![
-        "file" => &data.file,
-        "size" => size(screen.language, data.bytes),
-        "home" => data.home.as_deref().unwrap_or_default(),
-        "county" => terminal::line(&data.slug),
-        "day" => day,
-        "seq" => data.seq.to_string(),
-        "records" => data.records,
-        "members" => data.members,
-    ]
+        .unwrap_or_default()
 }

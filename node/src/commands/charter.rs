@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{Message, msg, shell_quote};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, ApiResult, ApplyCharter, CharterChange, CharterData, CharterEffect,
     CharterOperation, CharterPredecessor, CharterProposal, CharterRelation, CharterRequest,
@@ -22,7 +22,6 @@ use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
-use crate::shell::shell_quote;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "charter", alias = "satzung")]
@@ -143,7 +142,7 @@ async fn examine(session: &Session<'_>, chain: &Chain) -> ApiResult<CharterData>
                 session.output.now,
                 AnswerSource::Files,
             );
-            Ok(response.warn("charter_no_node", None))
+            Ok(response.warn(msg!("warning-charter_no_node")))
         }
         response => response,
     }
@@ -213,7 +212,7 @@ async fn sign(
     charter::require_signable(&chain, &response.data)?;
 
     if !session.global.dry_run {
-        confirm(session, &response.data, "charter-sign-go-on")?;
+        confirm(session, &response.data, msg!("charter-sign-go-on"))?;
         let secret = SecretScreen::new(session);
         if sheets.is_empty() {
             sheets.push(secret.read_key(1)?.into());
@@ -243,14 +242,15 @@ async fn take(
     }
 
     if let Some(effect) = plan.data.effect.as_ref().filter(|effect| effect.by_hand) {
-        confirm(session, &plan.data, "charter-take-go-on").map_err(|failure| {
-            match failure.code() {
-                ErrorCode::MissingInput => failure
-                    .hint("digits")
-                    .with("digits", &plan.data.check_digits),
+        confirm(session, &plan.data, msg!("charter-take-go-on")).map_err(
+            |failure| match failure.code() {
+                ErrorCode::MissingInput => failure.hint(msg!(
+                    "hint-missing_input-digits",
+                    digits = plan.data.check_digits
+                )),
                 _ => failure,
-            }
-        })?;
+            },
+        )?;
         request.replaces = Some(effect.held.clone());
     }
 
@@ -284,11 +284,15 @@ pub(super) async fn send(
     }
 }
 
-fn confirm(session: &mut Session<'_>, data: &CharterData, prompt_key: &str) -> Result<(), Failure> {
+fn confirm(
+    session: &mut Session<'_>,
+    data: &CharterData,
+    question: Message,
+) -> Result<(), Failure> {
     if session.global.yes {
         return Ok(());
     }
-    session.confirm_plan(&render_details(data, session.screen), prompt_key)
+    session.confirm_plan(&render_details(data, session.screen), question)
 }
 
 /// The `charter` subcommand whose result is being rendered.
@@ -303,13 +307,12 @@ enum Action {
 /// Renders a charter version, the action taken and the next step.
 fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
     let file = data.file.as_deref().map(shell_quote).unwrap_or_default();
-    let args = args!["file" => file, "version" => data.version];
     let is_current = data
         .effect
         .as_ref()
         .is_some_and(|effect| effect.relation == CharterRelation::Held);
     if action == Action::Take && is_current {
-        return message_line(screen, "charter-held", &args);
+        return message_line(screen, msg!("charter-held", version = data.version));
     }
 
     let mut out = render_details(data, screen);
@@ -317,66 +320,61 @@ fn render(data: &CharterData, action: Action, screen: &Screen) -> String {
         return out;
     }
     if data.dry_run {
-        return out + &message_line(screen, "nothing-written", &args);
+        return out + &message_line(screen, msg!("nothing-written"));
     }
 
-    let done_key = match action {
-        Action::Show | Action::Propose => "charter-written",
-        Action::Sign => "charter-signed",
-        Action::Take => "charter-taken",
+    let message = match action {
+        Action::Show | Action::Propose => msg!("charter-written", file),
+        Action::Sign => msg!("charter-signed", file),
+        Action::Take => msg!("charter-taken", version = data.version),
     };
-    out += &marked_line(screen, Mark::Success, done_key, &args);
+    out += &marked_line(screen, Mark::Success, message);
     if matches!(action, Action::Propose | Action::Sign) {
-        out += &command(screen, next_step_key(data), &args);
+        out += &command(screen, next_step(data, &file));
     }
     out
 }
 
-/// Returns the key of the command that follows proposing or signing a version.
-fn next_step_key(data: &CharterData) -> &'static str {
+/// Returns the command that follows proposing or signing a version.
+fn next_step(data: &CharterData, file: &str) -> Message {
     match &data.predecessor {
-        None => "charter-next-found",
-        Some(before) if before.signed.len() as u64 >= before.needed => "charter-next-take",
-        Some(_) => "charter-next-sign",
+        None => msg!("charter-next-found", file),
+        Some(before) if before.signed.len() as u64 >= before.needed => {
+            msg!("charter-next-take", file)
+        }
+        Some(_) => msg!("charter-next-sign", file),
     }
 }
 
 /// Renders the details of a charter version for the user to review.
 fn render_details(data: &CharterData, screen: &Screen) -> String {
     if data.trustees.is_empty() && data.predecessor.is_none() {
-        return message_line(screen, "charter-unfounded", &Args::default());
+        return message_line(screen, msg!("charter-unfounded"));
     }
 
     let mut text = facts(
         screen,
         &[
-            Fact::new(screen, "charter-name", &data.name),
-            Fact::new(screen, "charter-version", data.version.to_string()),
-            Fact::new(screen, "charter-digits", &data.check_digits),
+            Fact::new(screen, msg!("charter-name"), &data.name),
+            Fact::new(screen, msg!("charter-version"), data.version.to_string()),
+            Fact::new(screen, msg!("charter-digits"), &data.check_digits),
         ],
     );
     text += &render_terms(data, screen);
     if let Some(predecessor) = &data.predecessor {
         text += &render_predecessor(predecessor, screen);
-        let is_block =
-            |change: &CharterChange| matches!(change.kind.as_str(), "blocked" | "entry_blocked");
+        let is_block = |change: &CharterChange| change.kind.starts_block();
         if predecessor.changes.iter().any(is_block) {
-            text += &marked_line(
-                screen,
-                Mark::Warning,
-                "charter-block-final",
-                &Args::default(),
-            );
+            text += &marked_line(screen, Mark::Warning, msg!("charter-block-final"));
         }
     }
 
-    let warn = |key: &str, args: &Args| marked_line(screen, Mark::Warning, key, args);
     if data
         .trustees
         .iter()
         .all(|trustee| trustee.addresses.is_empty())
     {
-        text += &warn("charter-unreachable", &Args::default());
+        text += &marked_line(screen, Mark::Warning, msg!("charter-unreachable"));
     }
 
     if let Some(effect) = &data.effect {
@@ -387,7 +385,7 @@ fn render_details(data: &CharterData, screen: &Screen) -> String {
 
 /// Renders what taking a version would change for this node.
 fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
-    let heading = screen.language.say("charter-changes-held");
+    let heading = screen.say(msg!("charter-changes-held"));
     let changes = effect
         .changes
         .iter()
@@ -395,19 +393,17 @@ fn render_effect(effect: &CharterEffect, screen: &Screen) -> String {
     let mut text = render_list(screen, &heading, changes);
     text += &lapsing(&effect.lapsing, screen);
 
-    let warn = |key: &str| marked_line(screen, Mark::Warning, key, &Args::default());
     if effect.other_identity {
-        text += &warn("charter-other-identity");
+        text += &marked_line(screen, Mark::Warning, msg!("charter-other-identity"));
     }
     if effect.relation == CharterRelation::Fork {
-        text += &warn("charter-fork");
+        text += &marked_line(screen, Mark::Warning, msg!("charter-fork"));
     }
     text
 }
 
 fn render_terms(data: &CharterData, screen: &Screen) -> String {
-    let heading = |key| screen.language.say(key);
-    let mut text = screen.bold(&heading("charter-trustees")) + "\n";
+    let mut text = screen.bold(&screen.say(msg!("charter-trustees"))) + "\n";
     for trustee in &data.trustees {
         text += &indented(screen, 2, &name_with_digits(&trustee.party));
         for address in &trustee.addresses {
@@ -421,35 +417,41 @@ fn render_terms(data: &CharterData, screen: &Screen) -> String {
         .blocked_entries
         .iter()
         .map(|entry| format!("{}: {}", name(&entry.party), entry.slug));
-    text += &render_list(screen, &heading("charter-former"), former);
-    text += &render_list(screen, &heading("charter-blocked"), blocked);
-    text += &render_list(screen, &heading("charter-blocked-entries"), entries);
+    text += &render_list(screen, &screen.say(msg!("charter-former")), former);
+    text += &render_list(screen, &screen.say(msg!("charter-blocked")), blocked);
+    text += &render_list(
+        screen,
+        &screen.say(msg!("charter-blocked-entries")),
+        entries,
+    );
     text
 }
 
 fn render_predecessor(predecessor: &CharterPredecessor, screen: &Screen) -> String {
-    let args = args![
-        "version" => predecessor.charter.version,
-        "digits" => &predecessor.charter.check_digits,
-        "have" => predecessor.signed.len(),
-        "need" => predecessor.needed,
-        "signed" => names(&predecessor.signed),
-        "unsigned" => names(&predecessor.unsigned),
-    ];
-
-    let mut signatures = vec![screen.language.text("charter-signatures", &args)];
+    let mut signatures = vec![screen.say(msg!(
+        "charter-signatures",
+        have = predecessor.signed.len(),
+        need = predecessor.needed
+    ))];
     if !predecessor.signed.is_empty() {
-        signatures.push(screen.language.text("charter-signers", &args));
+        signatures.push(screen.say(msg!("charter-signers", signed = names(&predecessor.signed))));
     }
     if !predecessor.unsigned.is_empty() {
-        signatures.push(screen.language.text("charter-not-signed", &args));
+        signatures.push(screen.say(msg!(
+            "charter-not-signed",
+            unsigned = names(&predecessor.unsigned)
+        )));
     }
 
     let changes = predecessor
         .changes
         .iter()
         .map(|one| change(screen.language, one));
-    let heading = screen.language.text("charter-changes", &args);
+    let heading = screen.say(msg!(
+        "charter-changes",
+        version = predecessor.charter.version,
+        digits = predecessor.charter.check_digits
+    ));
     render_list(screen, &heading, changes.chain(signatures))
 }
 

@@ -3,8 +3,8 @@
 use std::iter::once;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{ApiResponse, CompareData, CompareRequest, Entry};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{ApiResponse, CompareData, CompareKey, CompareRequest, Entry};
 use kreisnetz_entries::county;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::comparison;
@@ -18,21 +18,25 @@ use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
 
 /// Keys of the rows that are too wide for a terminal.
-const WIDE_ROWS: [&str; 3] = ["publisher", "used_by", "contact"];
+const WIDE_ROWS: [CompareKey; 3] = [
+    CompareKey::Publisher,
+    CompareKey::UsedBy,
+    CompareKey::Contact,
+];
 
 /// Keys of the comparison rows, most important first.
-const ROW_PRIORITY: [&str; 11] = [
-    "mirrored_from",
-    "title",
-    "in_use",
-    "year",
-    "once",
-    "state",
-    "licence",
-    "released",
-    "maintenance",
-    "privacy",
-    "accessibility",
+const ROW_PRIORITY: [CompareKey; 11] = [
+    CompareKey::MirroredFrom,
+    CompareKey::Title,
+    CompareKey::InUse,
+    CompareKey::Year,
+    CompareKey::Once,
+    CompareKey::State,
+    CompareKey::Licence,
+    CompareKey::Released,
+    CompareKey::MaintainedUntil,
+    CompareKey::Privacy,
+    CompareKey::Accessibility,
 ];
 
 /// Minimum number of rows, regardless of terminal height.
@@ -68,13 +72,14 @@ pub(super) async fn run(session: &mut Session<'_>, args: CompareArgs) -> Result<
     let result = open(session).await?.call(&request).await;
     let response = result.map_err(|failure| match failure.code() {
         // The profiles of other counties are no substitute.
-        ErrorCode::NotFound if are_counties => failure
-            .with_suggestions(Vec::new())
-            .hint("compare_counties"),
+        ErrorCode::NotFound if are_counties => {
+            Failure::new(ErrorCode::NotFound, failure.message().clone())
+                .hint(msg!("hint-not_found-compare_counties"))
+        }
         _ => failure,
     })?;
 
-    let mut screen = *session.screen;
+    let mut screen = session.screen.clone();
     if args.all {
         screen.height = None;
     }
@@ -91,14 +96,14 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
     if screen.layout() == Layout::Pipe {
         let mut table = empty_table(data, screen);
         for row in rows {
-            let texts = once(row.key.to_owned()).chain(row.texts);
+            let texts = once(row.key.name().to_owned()).chain(row.texts);
             table.row(texts.map(Cell::literal).collect());
         }
         return table.render();
     }
 
     if screen.layout() == Layout::Terminal && data.items.iter().all(Entry::is_adoptable) {
-        rows.retain(|row| !WIDE_ROWS.contains(&row.key));
+        rows.retain(|row| !WIDE_ROWS.contains(row.key));
     }
 
     let mut out = render_page(data, &rows, false, screen);
@@ -112,13 +117,13 @@ pub fn render(response: &ApiResponse<CompareData>, screen: &Screen) -> String {
 
 /// Ranks a row for removal when the table does not fit the screen. The row with the greatest value
 /// is dropped first.
-fn drop_order(key: &str) -> usize {
-    let position = ROW_PRIORITY.iter().position(|important| *important == key);
+fn drop_order(key: &CompareKey) -> usize {
+    let position = ROW_PRIORITY.iter().position(|important| important == key);
     position.unwrap_or(usize::MAX)
 }
 
 fn empty_table<'a>(data: &CompareData, screen: &'a Screen) -> Table<'a> {
-    let mut columns = vec![Column::text(screen, "column-compared")];
+    let mut columns = vec![Column::text(screen, msg!("column-compared"))];
     columns.extend(data.items.iter().map(|item| Column::named(&item.reference)));
     Table::new(screen, columns)
 }
@@ -137,11 +142,7 @@ fn render_page(
     let mut text = table.render_wrapped();
     text += &render_notes(data, rows, screen);
     if is_truncated {
-        text.push_str(&message_line(
-            screen,
-            "compared-shortened",
-            &Args::default(),
-        ));
+        text.push_str(&message_line(screen, msg!("compared-shortened")));
     }
 
     text
@@ -161,24 +162,22 @@ fn render_notes(data: &CompareData, rows: &[Row<'_>], screen: &Screen) -> String
     if !common.is_empty() {
         text.push_str(&message_line(
             screen,
-            "compared-common",
-            &args!["facts" => common.join("; ")],
+            msg!("compared-common", facts = common.join("; ")),
         ));
     }
     if data.equal > 0 {
         text.push_str(&message_line(
             screen,
-            "compare_equal",
-            &args!["count" => data.equal],
+            msg!("compare_equal", count = data.equal),
         ));
     }
 
     let has_costs = data
         .rows
         .iter()
-        .any(|row| matches!(row.key.as_str(), "year" | "once"));
+        .any(|row| matches!(row.key, CompareKey::Year | CompareKey::Once));
     if has_costs {
-        text.push_str(&message_line(screen, "cost-compared", &Args::default()));
+        text.push_str(&message_line(screen, msg!("cost-compared")));
     }
     let has_counties = data
         .items

@@ -3,8 +3,8 @@
 use std::io::ErrorKind;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey, Problem};
+use kreisnetz_api::i18n::{Message, msg, shell_quote};
+use kreisnetz_api::{AnswerSource, ApiResponse, ConfigData, ConfigKey, ConfigLayer, Problem};
 use kreisnetz_daemon::daemon;
 use kreisnetz_home::config::{Key, LoadedConfig, find, load_lenient};
 use kreisnetz_home::{Home, charter_file, io_failure, open_file, policy, read_key};
@@ -16,7 +16,6 @@ use crate::invocation::Invocation;
 use crate::render::screen::Screen;
 use crate::render::table::{Cell, Column, Table};
 use crate::session::Session;
-use crate::shell::shell_quote;
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "config", alias = "einstellungen")]
@@ -92,8 +91,8 @@ fn run(session: &mut Session<'_>, args: ConfigArgs) -> Result<u8, Failure> {
             note_unpublishable(session, loaded);
             note_missing_backup_folder(session, loaded);
             session.note_ignored_settings();
-            let language = session.output.language;
-            print_data(session, loaded.describe(None), language.say("config-ok"))?;
+            let text = session.say(msg!("config-ok"));
+            print_data(session, loaded.describe(None), text)?;
         }
     }
     Ok(0)
@@ -109,13 +108,11 @@ fn set(session: &mut Session<'_>, name: &str, value: &str, system: bool) -> Resu
         .map_err(|failure| blame_the_value(failure, name))?;
 
     let before = shell_quote(&first_value(&loaded.describe(Some(key))));
-    let msg_args = args!["key" => name, "value" => value, "before" => before, "undo" => undo];
-    let language = session.output.language;
     let text = if session.global.dry_run {
-        language.text("config-would-set", &msg_args)
+        session.say(msg!("config-would-set", key = name, value, before))
     } else {
-        let done = language.text("config-set", &msg_args);
-        format!("{done}\n{}", language.say(effect_message(key)))
+        let done = session.say(msg!("config-set", key = name, value, undo));
+        format!("{done}\n{}", session.say(effect_message(key)))
     };
     print_data(session, changed.describe(Some(key)), text)?;
     note_unpublishable(session, &changed);
@@ -135,25 +132,24 @@ fn blame_the_value(failure: Failure, name: &str) -> Failure {
         file: "config set".to_owned(),
         ..problem.clone().at(None, None)
     };
-    Failure::new(ErrorCode::ConfigInvalid)
-        .detail("not_saved")
-        .hint("not_saved")
-        .with("key", name)
-        .with_problems(failure.problems().iter().map(relocate).collect())
+    Failure::new(
+        ErrorCode::ConfigInvalid,
+        msg!("error-config_invalid-not_saved"),
+    )
+    .hint(msg!("hint-config_invalid-not_saved", key = %name))
+    .with_problems(failure.problems().iter().map(relocate).collect())
 }
 
 /// Removes a setting, known or not, and prints the value that applies instead.
 fn unset(session: &mut Session<'_>, name: &str, system: bool) -> Result<(), Failure> {
     let loaded = session.loaded;
-    let language = session.output.language;
     let file = loaded.file(system).display().to_string();
-    let msg_args = args!["key" => name, "file" => file];
 
     let Some(changed) = loaded.unset(name, system, session.global.dry_run)? else {
         // An unknown name may stand in another file.
         session.note_ignored_settings();
         let data = loaded.describe(Some(find(name)?));
-        let absent = language.text("config-unset-absent", &msg_args);
+        let absent = session.say(msg!("config-unset-absent", key = name, file));
         let text = format!("{absent}\n{}", effective_value(&data, session.screen));
         return print_data(session, data, text);
     };
@@ -162,12 +158,12 @@ fn unset(session: &mut Session<'_>, name: &str, system: bool) -> Result<(), Fail
     data.items.retain(|item| item.key == name);
     let mut lines = Vec::new();
     if session.global.dry_run {
-        lines.push(language.text("config-would-unset", &msg_args));
+        lines.push(session.say(msg!("config-would-unset", key = name, file)));
     } else {
-        lines.push(language.text("config-unset", &msg_args));
+        lines.push(session.say(msg!("config-unset", key = name, file)));
         if let Ok(key) = find(name) {
             lines.push(effective_value(&data, session.screen));
-            lines.push(language.say(effect_message(key)));
+            lines.push(session.say(effect_message(key)));
         }
     }
     print_data(session, data, lines.join("\n"))?;
@@ -184,19 +180,23 @@ fn undo_arguments(loaded: &LoadedConfig, key: &Key, system: bool) -> Result<Stri
     })
 }
 
-const fn effect_message(key: &Key) -> &'static str {
+fn effect_message(key: &Key) -> Message {
     if key.reload {
-        "config-set-reload"
+        msg!("config-set-reload")
     } else {
-        "config-set-restart"
+        msg!("config-set-restart")
     }
 }
 
 /// Words the value and the origin of the one setting in `data`.
 fn effective_value(data: &ConfigData, screen: &Screen) -> String {
     let sentence = |item: &ConfigKey| {
-        let msg_args = args!["value" => value(&item.value), "origin" => origin_label(item, screen)];
-        screen.language.text("config-effective", &msg_args)
+        let message = msg!(
+            "config-effective",
+            value = value(&item.value),
+            origin = origin_label(item, screen)
+        );
+        screen.say(message)
     };
     data.items.first().map(sentence).unwrap_or_default()
 }
@@ -207,16 +207,15 @@ fn warn_if_invalid(session: &mut Session<'_>, changed: &LoadedConfig) {
         return;
     }
     if let Err(failure) = check_settings(changed) {
-        let language = session.output.language;
-        let why = args!["why" => failure.message(language)];
-        session.output.note(&language.text("config-set-but", &why));
+        session
+            .output
+            .note(&session.say(msg!("config-set-but", why = failure.message())));
     }
 }
 
 fn note_unpublishable(session: &mut Session<'_>, loaded: &LoadedConfig) {
-    let language = session.output.language;
     for address in unpublishable_addresses(loaded) {
-        let note = language.text("config-unpublishable", &args!["address" => address]);
+        let note = session.say(msg!("config-unpublishable", address));
         session.output.note(&note);
     }
 }
@@ -226,8 +225,7 @@ fn note_missing_backup_folder(session: &mut Session<'_>, loaded: &LoadedConfig) 
     if let Some(folder) = loaded.config.backup.folder(&Home::new(loaded.home()))
         && !folder.is_dir()
     {
-        let folder = args!["folder" => folder.display().to_string()];
-        let note = session.output.language.text("config-no-backups", &folder);
+        let note = session.output.say(msg!("config-no-backups", folder));
         session.output.note(&note);
     }
 }
@@ -294,11 +292,11 @@ fn require_readable(home: &Home) -> Result<(), Failure> {
 /// Renders the effective settings, including their sources if `origin` is set.
 fn render(response: &ApiResponse<ConfigData>, screen: &Screen, origin: bool) -> String {
     let mut columns = vec![
-        Column::reference(screen, "column-key"),
-        Column::reference(screen, "column-value"),
+        Column::reference(screen, msg!("column-key")),
+        Column::reference(screen, msg!("column-value")),
     ];
     if origin {
-        columns.push(Column::reference(screen, "column-origin"));
+        columns.push(Column::reference(screen, msg!("column-origin")));
     }
     let mut table = Table::new(screen, columns);
     for item in &response.data.items {
@@ -319,8 +317,8 @@ fn value(value: &Value) -> String {
 fn origin_label(item: &ConfigKey, screen: &Screen) -> String {
     match &item.origin.file {
         Some(_) => origin_value(item),
-        None if item.origin.layer == "default" => screen.language.say("origin-default"),
-        None => item.origin.layer.clone(),
+        None if item.origin.layer == ConfigLayer::Default => screen.say(msg!("origin-default")),
+        None => item.origin.layer.name().to_owned(),
     }
 }
 
@@ -328,6 +326,6 @@ fn origin_value(item: &ConfigKey) -> String {
     match (&item.origin.file, item.origin.line) {
         (Some(file), Some(line)) => format!("{file}:{line}"),
         (Some(file), None) => file.clone(),
-        (None, _) => item.origin.layer.clone(),
+        (None, _) => item.origin.layer.name().to_owned(),
     }
 }

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AnswerSource, ApiResponse, BundleIntegrity, ConnectData, DialRequest, ImportData, SyncData,
     SyncProgressRequest,
@@ -55,8 +55,11 @@ impl Input {
             parse_invitation(text)?;
             Ok(Self::Invitation(text.to_owned()))
         } else {
-            let failure = Failure::new(ErrorCode::Usage).detail("connect_source");
-            Err(failure.with("source", text))
+            Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-connect_source", source = text),
+            )
+            .hint(msg!("hint-usage-connect_source")))
         }
     }
 }
@@ -126,16 +129,18 @@ async fn run(session: &mut Session<'_>, text: &str) -> Result<u8, Failure> {
     let connected = store(session, &found).await?;
 
     let next = if connected.advice.needs_vouches {
-        "connect-next-init"
+        msg!("connect-next-init")
     } else {
-        "connect-next"
+        msg!("connect-next")
     };
     session.print(&connected.response, |response, screen| {
-        let digits = args!["digits" => &response.data.check_digits];
         let mut out = connected.render(screen);
-        out += &message_line(screen, "connect-digits", &digits);
+        out += &message_line(
+            screen,
+            msg!("connect-digits", digits = response.data.check_digits),
+        );
         if !response.data.dry_run {
-            out += &next_hint(screen, next, &Args::default());
+            out += &next_hint(screen, next);
         }
         out
     })?;
@@ -231,10 +236,14 @@ async fn require_dialable(session: &Session<'_>, network: &Network) -> Result<()
     if network.private_ranges.is_empty() || !session.client().is_running().await {
         return Ok(());
     }
-    Err(Failure::new(ErrorCode::HomeInUse)
-        .detail("connect")
-        .hint("connect")
-        .with("ranges", network.private_ranges.join(", ")))
+    Err(Failure::new(
+        ErrorCode::HomeInUse,
+        msg!(
+            "error-home_in_use-connect",
+            ranges = network.private_ranges.join(", ")
+        ),
+    )
+    .hint(msg!("hint-home_in_use-connect")))
 }
 
 /// Finds the network that `input` names. If a page's network cannot be reached, uses the bundle
@@ -276,10 +285,7 @@ async fn set_up_home(
         None
     };
 
-    let filled = fill(session, found).await.map_err(|failure| match input {
-        Input::Page(url) if failure.context().contains_key("file") => failure.with("file", url),
-        _ => failure,
-    })?;
+    let filled = fill(session, found).await?;
 
     uninterrupted(|| {
         if is_new {
@@ -313,10 +319,11 @@ async fn follow_charter(
     if own.digest() == new.digest() {
         return Ok(false);
     }
-    let mismatch = Failure::new(ErrorCode::NetworkMismatch)
-        .detail("connect")
-        .with("home", session.home().display())
-        .with("name", &new.name);
+    let mismatch = Failure::new(
+        ErrorCode::NetworkMismatch,
+        msg!("error-network_mismatch-connect", home = session.home(), name = %new.name),
+    )
+    .hint(msg!("hint-network_mismatch-connect"));
     if own.network() != new.network() {
         return Err(mismatch);
     }
@@ -332,11 +339,11 @@ async fn follow_charter(
     if let Some(effect) = switch {
         // A web server must not be able to lead a member away from its network.
         if !is_invited && !effect.is_only_member {
-            return Err(mismatch.hint("invitation"));
+            return Err(mismatch.hint(msg!("hint-network_mismatch-invitation")));
         }
         let statement = render_switch(&own, new, &plan.data, session.screen);
         if session.needs_confirmation() {
-            session.confirm_statement(&statement, "connect-replace")?;
+            session.confirm_statement(&statement, msg!("connect-replace"))?;
         } else {
             session.output.note(statement.trim_end());
         }
@@ -349,15 +356,16 @@ async fn follow_charter(
 
 /// Renders both charters, and the blocks that end with the switch.
 fn render_switch(own: &Chain, new: &Chain, plan: &CharterData, screen: &Screen) -> String {
-    let values = args![
-        "own" => &own.name,
-        "own_version" => own.number(),
-        "own_digits" => own.check_digits().to_string(),
-        "new" => &new.name,
-        "new_version" => new.number(),
-        "new_digits" => new.check_digits().to_string(),
-    ];
-    let mut text = marked_line(screen, Mark::Warning, "connect-other-charter", &values);
+    let message = msg!(
+        "connect-other-charter",
+        own = own.name,
+        own_version = own.number(),
+        own_digits = %own.check_digits(),
+        new = new.name,
+        new_version = new.number(),
+        new_digits = %new.check_digits()
+    );
+    let mut text = marked_line(screen, Mark::Warning, message);
 
     let changes = if new.predecessor() == Some(own.digest()) {
         plan.predecessor.as_ref().map(|before| &before.changes)
@@ -367,15 +375,15 @@ fn render_switch(own: &Chain, new: &Chain, plan: &CharterData, screen: &Screen) 
     let ending: Vec<_> = changes
         .into_iter()
         .flatten()
-        .filter(|change| matches!(change.kind.as_str(), "unblocked" | "entry_unblocked"))
+        .filter(|change| change.kind.ends_block())
         .collect();
     if ending.is_empty() {
         return text;
     }
 
     let lines = ending.iter().map(|one| change(screen.language, one));
-    text += &charter::render_list(screen, &screen.language.say("connect-blocks-end"), lines);
-    text += &message_line(screen, "connect-blocks-repeat", &Args::default());
+    text += &charter::render_list(screen, &screen.say(msg!("connect-blocks-end")), lines);
+    text += &message_line(screen, msg!("connect-blocks-repeat"));
     let flags: String = ending.into_iter().filter_map(block_flag).collect();
     text + &format!("  charter propose -o next.cbor{flags}\n")
 }
@@ -401,8 +409,16 @@ async fn fill(session: &mut Session<'_>, found: &Found<'_>) -> Result<Filled, Fa
         let imported = import::send(session, &node, path).await?;
         let counts = imported.data.catalogs;
         if counts.stored + counts.held == 0 {
-            let failure = Failure::new(ErrorCode::HashMismatch).detail("connect_bundle");
-            return Err(failure.with("file", path.display()));
+            // The name of a temporary file would mean nothing to the user.
+            let file = match &found.input {
+                Input::Page(url) => url.clone(),
+                Input::Invitation(_) | Input::Bundle(_) => path.display().to_string(),
+            };
+            return Err(Failure::new(
+                ErrorCode::HashMismatch,
+                msg!("error-hash_mismatch-connect_bundle", file),
+            )
+            .hint(msg!("hint-hash_mismatch-connect_bundle")));
         }
         Filled {
             totals: node.call(&SyncProgressRequest {}).await?,
@@ -437,22 +453,24 @@ async fn start(session: &Session<'_>, found: &Found<'_>) -> Result<Node, Failure
 }
 
 fn render(data: &ConnectData, advice: Advice, screen: &Screen) -> String {
-    let values = args![
-        "network" => &data.network,
-        "counts" => sync::counts(screen, data.catalogs, data.entries),
-        "ranges" => data.private_ranges.join(", ")
-    ];
-
     let mut out = if data.dry_run {
-        message_line(screen, "connect-would", &values)
+        message_line(screen, msg!("connect-would", network = data.network))
     } else {
-        marked_line(screen, Mark::Success, "connect-done", &values)
+        let done = msg!(
+            "connect-done",
+            network = data.network,
+            counts = sync::counts(data.catalogs, data.entries)
+        );
+        marked_line(screen, Mark::Success, done)
     };
     if advice.should_compare {
-        out += &message_line(screen, "connect-compare", &values);
+        out += &message_line(screen, msg!("connect-compare"));
     }
     if !data.dry_run && !data.private_ranges.is_empty() {
-        out += &message_line(screen, "connect-private", &values);
+        out += &message_line(
+            screen,
+            msg!("connect-private", ranges = data.private_ranges.join(", ")),
+        );
     }
     out
 }

@@ -4,13 +4,13 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AnswerSource, ApiResponse, Check, DoctorData, Level, PeerItem, PeerState, PeersRequest,
     ReachRequest, StatusRequest,
 };
 use kreisnetz_daemon::doctor::{
-    Target, diagnose, reachability_check, report, send_test, slots_check,
+    Target, adapt_hint, diagnose, reachability_check, report, send_test, slots_check,
 };
 use kreisnetz_home::{SECRET_MODE, require_absent, write_new};
 
@@ -73,7 +73,7 @@ struct OwnNode {
 impl OwnNode {
     async fn inspect(session: &Session<'_>) -> Result<Self, Failure> {
         let backend = try_open(&session.client(), session.loaded).await?;
-        let failing = failing_checks(&backend, session.lang()).await?;
+        let failing = failing_checks(&backend).await?;
         let client = match backend {
             Backend::Node(client, _) => Some(client),
             Backend::Store(_) => None,
@@ -94,25 +94,27 @@ async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<
         Some(client) => client.call(&PeersRequest::default()).await?.data.items,
         None => Vec::new(),
     };
-    let unreached = peers.iter().filter_map(|peer| peer.unreached.as_ref());
-    let slots = slots_check(unreached, session.output.language);
+    let unreached: Vec<_> = peers
+        .iter()
+        .filter_map(|peer| peer.unreached.clone())
+        .collect();
     if args.targets.is_empty() {
         // Put the peers' addresses first, because only a few targets are tried and the addresses in
         // the charter may be outdated.
         targets.splice(..0, peer_addresses(peers)?);
     }
 
-    let language = session.output.language;
-    session.output.note(&language.say("doctor-begins"));
+    let begins = session.say(msg!("doctor-begins"));
+    session.output.note(&begins);
     let loaded = session.loaded;
     let now = loaded.clock()?.now();
     let sends_mail = !args.pre && args.targets.is_empty() && !session.global.dry_run;
     let (checks, reach, mail) = tokio::join!(
-        diagnose(&targets, loaded, now, language),
+        diagnose(&targets, loaded, now),
         async { Some(node.client.as_ref()?.call(&ReachRequest {}).await) },
         async {
             if sends_mail {
-                send_test(loaded, now, language).await
+                send_test(loaded, now).await
             } else {
                 None
             }
@@ -120,11 +122,14 @@ async fn run_checks(session: &mut Session<'_>, args: &DoctorArgs) -> Result<Vec<
     );
 
     let mut checks = checks?;
-    checks.extend(slots);
+    checks.extend(slots_check(&unreached));
     if let Some(reach) = reach.transpose()? {
-        checks.push(reachability_check(&reach.data, loaded, language));
+        checks.push(reachability_check(&reach.data, loaded));
     }
     let mut failing = node.failing;
+    for check in &mut failing {
+        adapt_hint(check, &unreached);
+    }
     if let Some(test) = mail {
         // The test and the running node may report the same failure.
         failing.retain(|check| check.id != test.id || check.hint != test.hint);
@@ -159,8 +164,8 @@ fn exit_code(checks: &[Check]) -> u8 {
 }
 
 /// Returns the failing `status` checks.
-async fn failing_checks(node: &Backend, lang: Option<String>) -> Result<Vec<Check>, Failure> {
-    let mut checks = node.call(&StatusRequest { lang }).await?.data.checks;
+async fn failing_checks(node: &Backend) -> Result<Vec<Check>, Failure> {
+    let mut checks = node.call(&StatusRequest {}).await?.data.checks;
     checks.retain(|check| check.level != Level::Ok);
     Ok(checks)
 }
@@ -188,7 +193,7 @@ fn render(response: &ApiResponse<DoctorData>, report: Option<&Path>, screen: &Sc
         .map(|check| check_line(check, screen));
     let report = report.map(|path| {
         let file = path.display().to_string();
-        message_line(screen, "doctor-report", &args!["file" => file])
+        message_line(screen, msg!("doctor-report", file))
     });
     checks.chain(report).collect()
 }

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{
     AdoptionItem, AdoptionsRequest, AnswerSource, ApiResponse, FetchData, FetchRequest, ShowData,
     ShowRequest,
@@ -44,10 +44,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: DownloadArgs) -> Result
     let node = connect_synced(session).await?;
     let mut fetched = fetch(session, &node, &request).await?;
     if fetched.manifest.is_none() {
-        return Err(Failure::new(ErrorCode::NotFound)
-            .detail("no_files")
-            .hint("no_files")
-            .with("ref", &fetched.reference));
+        return Err(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-no_files", ref = %fetched.reference),
+        )
+        .hint(msg!("hint-not_found-no_files", ref = %fetched.reference)));
     }
 
     let to = args
@@ -135,32 +136,24 @@ fn slug_in(reference: &str) -> String {
     slug.unwrap_or_else(|| "download".to_owned())
 }
 
-fn file_args(data: &FetchData, screen: &Screen) -> Args {
-    args![
-        "count" => data.files.len(),
-        "size" => size(screen.language, data.total_bytes),
-        "to" => data.to.as_deref().unwrap_or_default(),
-        "ref" => &data.reference,
-    ]
-}
-
 fn render_plan(data: &FetchData, screen: &Screen) -> String {
-    let holders = data.holders.iter().map(|holder| holder.slug.clone());
-    let mut values = file_args(data, screen);
-    values.set("missing", size(screen.language, data.fetched_bytes));
-    values.set("holders", join_nonempty(holders, ", "));
-    let key = if data.fetched_bytes == 0 {
-        "adopt-would-held"
+    let count = data.files.len();
+    let size = Value::size(data.total_bytes);
+    let plan = if data.fetched_bytes == 0 {
+        msg!("adopt-would-held", count, size)
     } else {
-        "adopt-would-fetch"
+        let missing = Value::size(data.fetched_bytes);
+        let holders = Value::list(data.holders.iter().map(|holder| &holder.slug));
+        msg!("adopt-would-fetch", count, size, missing, holders)
     };
-    message_line(screen, key, &values) + &message_line(screen, "nothing-written", &Args::default())
+    message_line(screen, plan) + &message_line(screen, msg!("nothing-written"))
 }
 
 fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
-    let mut values = file_args(data, screen);
+    let reference = &data.reference;
+    let to = data.to.as_deref().unwrap_or_default();
     if !is_verified(data) {
-        return marked_line(screen, Mark::Warning, "adopt-saved", &values).into();
+        return marked_line(screen, Mark::Warning, msg!("adopt-saved", to)).into();
     }
 
     let shown = context.shown.as_ref();
@@ -170,14 +163,19 @@ fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
         None => (slug.to_owned(), county.to_owned()),
     };
     let version = data.version.as_ref().map(line);
-    values.set("title", join_nonempty([Some(title), version], " "));
-    values.set("name", signer);
-    let mut text = marked_line(screen, Mark::Success, "download-done", &values);
+    let done = msg!(
+        "download-done",
+        title = join_nonempty([Some(title), version], " "),
+        name = signer,
+        count = data.files.len(),
+        size = Value::size(data.total_bytes),
+        to
+    );
+    let mut text = marked_line(screen, Mark::Success, done);
 
     if let Some(file) = first_to_read(data, shown) {
-        let path = Path::new(data.to.as_deref().unwrap_or_default()).join(file);
-        let path = args!["path" => path.display().to_string()];
-        text += &format!("  {}", command(screen, "download-start", &path));
+        let path = Path::new(to).join(file);
+        text += &format!("  {}", command(screen, msg!("download-start", path)));
     }
 
     let is_update = context.may_adopt && context.ours.as_ref().is_some_and(|ours| ours.newer);
@@ -186,13 +184,16 @@ fn render(data: &FetchData, context: &Context, screen: &Screen) -> Page {
     }
     let mut unresolved = shown.iter().flat_map(|shown| &shown.unresolved);
     if unresolved.any(|item| item.reference == data.reference) {
-        text += &marked_line(screen, Mark::Warning, "download-install", &values);
-        text += &format!("  {}", command(screen, "download-resolve", &values));
+        text += &marked_line(screen, Mark::Warning, msg!("download-install"));
+        text += &format!(
+            "  {}",
+            command(screen, msg!("download-resolve", ref = reference))
+        );
     }
 
     let next = match context.ours {
-        Some(_) if is_update => screen.language.text("download-next-update", &values),
-        None if context.may_adopt => screen.language.text("download-next", &values),
+        Some(_) if is_update => screen.say(msg!("download-next-update", ref = reference)),
+        None if context.may_adopt => screen.say(msg!("download-next", ref = reference)),
         _ => String::new(),
     };
     Page::from(text).with_footer(String::new(), next)

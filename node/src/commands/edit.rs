@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_api::{AnswerSource, ApiResponse, DraftRequest, DraftText, ShowRequest, choice};
 use kreisnetz_authoring::draft_text;
 use kreisnetz_entries::draft::Draft;
@@ -24,7 +24,6 @@ use super::publish::{finish, sign};
 use crate::connect::node_or_embedded;
 use crate::render::problem;
 use crate::session::Session;
-use crate::shell::shell_quote;
 use crate::{handover, interrupt, page_url};
 
 /// Shell expression that selects the user's editor.
@@ -99,10 +98,10 @@ pub(super) async fn new(session: &mut Session<'_>, args: NewArgs) -> Result<u8, 
     } else if is_complete {
         publish_unedited(session, draft, path).await
     } else {
-        let failure = Failure::new(ErrorCode::MissingInput).detail("editor");
+        let failure = Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-editor"));
         match choice::kind("KIND", kind) {
-            Ok(Kind::Request) => Err(failure.hint("question")),
-            _ => Err(failure),
+            Ok(Kind::Request) => Err(failure.hint(msg!("hint-missing_input-question"))),
+            _ => Err(failure.hint(msg!("hint-missing_input-editor"))),
         }
     }
 }
@@ -131,7 +130,8 @@ async fn draft_from_template(
 ) -> Result<DraftText, Failure> {
     let mut template = match choice::kind("KIND", kind)? {
         Kind::Vouch | Kind::Recall | Kind::County | Kind::Node => {
-            return Err(Failure::new(ErrorCode::Usage).detail("new_kind"));
+            return Err(Failure::new(ErrorCode::Usage, msg!("error-usage-new_kind"))
+                .hint(msg!("hint-usage-new_kind")));
         }
         kind => Template::new(kind),
     };
@@ -141,9 +141,10 @@ async fn draft_from_template(
     }
     if let Some(name) = &args.task {
         let Some(task) = task::by_label(name) else {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("task")
-                .with("task", name));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-task", task = %name),
+            ));
         };
         template = template.with_item("tasks", task.id());
     }
@@ -235,10 +236,10 @@ async fn write(
 
     let is_edited = !input::read_draft(session, &path).is_ok_and(|saved| saved.text == text);
     if is_edited && (result.is_err() || session.global.dry_run) {
-        session.explain(
+        session.explain(msg!(
             "edit-kept",
-            &args!["path" => shell_quote(&path.display().to_string())],
-        );
+            path = shell_quote(&path.display().to_string())
+        ));
     } else {
         let _ = session.as_user(&path, || std::fs::remove_file(&path));
     }
@@ -257,9 +258,11 @@ async fn attempt(
         let draft = input::read_draft(session, path)?;
         if draft.text == original {
             if start == Start::Incomplete {
-                return Err(Failure::new(ErrorCode::Declined).hint("unchanged"));
+                return Err(
+                    Failure::from(ErrorCode::Declined).hint(msg!("hint-declined-unchanged"))
+                );
             }
-            session.explain("edit-text-unchanged", &Args::default());
+            session.explain(msg!("edit-text-unchanged"));
         }
         // Even a dry run copies the files.
         if start == Start::Published && !session.global.yes {
@@ -278,7 +281,7 @@ async fn attempt(
             {
                 session.output.explain_failure(&failure);
                 drop(node);
-                session.confirm_default_yes("edit-again")?;
+                session.confirm_default_yes(msg!("edit-again"))?;
             }
             Err(failure) => return Err(failure),
         }
@@ -314,7 +317,7 @@ fn confirm_files(
     if found.is_empty() {
         return Ok(());
     }
-    session.confirm_statement(&found, "edit-take-files")
+    session.confirm_statement(&found, msg!("edit-take-files"))
 }
 
 fn open_editor(session: &Session<'_>, path: &Path) -> Result<(), Failure> {
@@ -327,6 +330,7 @@ fn open_editor(session: &Session<'_>, path: &Path) -> Result<(), Failure> {
         .envs(session.loaded.variables());
     match interrupt::while_left_to_child(|| session.as_user(path, || command.status())) {
         Ok(status) if status.success() => Ok(()),
-        _ => Err(Failure::new(ErrorCode::Usage).detail("editor")),
+        _ => Err(Failure::new(ErrorCode::Usage, msg!("error-usage-editor"))
+            .hint(msg!("hint-usage-editor"))),
     }
 }

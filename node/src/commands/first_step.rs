@@ -1,6 +1,7 @@
 //! The hint below an empty list.
 
 use kreisnetz_api::OverviewRequest;
+use kreisnetz_api::i18n::msg;
 
 use crate::connect::open;
 use crate::session::Session;
@@ -13,8 +14,6 @@ pub(super) async fn note(session: &mut Session<'_>) {
         && let Ok(overview) = backend.call(&OverviewRequest::default()).await
         && overview.data.needs_first_entry
     {
-        session
-            .output
-            .note(&session.screen.language.say("first-step"));
+        session.output.note(&session.screen.say(msg!("first-step")));
     }
 }

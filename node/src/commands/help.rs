@@ -1,13 +1,14 @@
 //! `help`: describes all commands, one command, a topic or an error.
 
+use std::borrow::Borrow;
 use std::str::FromStr;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::CheckId;
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Family, Installation, Language, Message, msg};
 use kreisnetz_entries::task;
 
-use super::{GRAMMAR, command_names, find_command};
+use super::{command_names, find_command};
 use crate::invocation::{Invocation, try_drop_root};
 use crate::output::Output;
 use crate::process::Process;
@@ -52,128 +53,139 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: HelpArgs) -> Result<u8,
 pub(crate) fn print(process: &mut Process<'_>, topic: Option<&str>) -> Result<u8, Failure> {
     try_drop_root(process);
     let height = style::height(process);
-    let mut output = Output::fallback(process, &GRAMMAR);
-    let text = page(topic, output.language, output.widths.stdout, height)?;
+    let mut output = Output::fallback(process);
+    let help = Help {
+        language: output.language,
+        installation: output.installation.clone(),
+    };
+    let text = help.page(topic, output.widths.stdout, height)?;
     output.text(&text).map(|()| 0)
 }
 
-/// Formats a help page. Omits the global flags if the page is taller than `height`.
-fn page(
-    topic: Option<&str>,
-    language: Language,
-    width: usize,
-    height: Option<usize>,
-) -> Result<String, Failure> {
-    let text = help_text(topic, language)?;
-    let wrapped = fit::paragraphs(&text, width);
-    let is_too_tall = height.is_some_and(|height| wrapped.lines().count() >= height);
-    Ok(match text.strip_suffix(&language.say("help-global")) {
-        Some(command_help) if is_too_tall && !command_help.is_empty() => fit::paragraphs(
-            &format!("{command_help}{}", language.say("help-global-see")),
-            width,
-        ),
-        _ => wrapped,
-    })
-}
-
-/// Returns the help text for `topic`, or the overview for `None`.
-pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
-    let Some(topic) = topic else {
-        return Ok(language.say("help-top"));
-    };
-
-    if let Some(command) = find_command(&[topic.to_owned()]) {
-        let command_help = language.say(&format!("help-command-{command}"));
-        let examples = examples(command, language).replace('\n', "\n  ");
-        let heading = language.say("help-examples");
-        let global = language.say("help-global");
-        return Ok(format!(
-            "{command_help}\n\n{heading}\n  {examples}\n\n{global}"
-        ));
-    }
-
-    if let Ok(slug) = ErrorCode::from_str(topic) {
-        return Ok(error_help(slug, language));
-    }
-    if let Some(check) = CheckId::ALL
-        .iter()
-        .map(|check| check.as_str())
-        .find(|check| *check == topic)
-    {
-        let title = language.text("help-check", &args!["check" => check]);
-        return Ok(format!(
-            "{title}\n\n{}",
-            language.say(&format!("help-check-{check}"))
-        ));
-    }
-
-    match topic {
-        "flags" => Ok(language.say("help-global")),
-        "tasks" => Ok(tasks(language)),
-        "exit-codes" => Ok(exit_codes(language)),
-        _ if TOPICS.contains(&topic) => Ok(language.say(&format!("help-topic-{topic}"))),
-        _ => Err(unknown_topic(topic)),
-    }
-}
-
 /// Returns the examples of a command, one per line.
-fn examples(command: &str, language: Language) -> String {
-    language.say(&format!("help-examples-{command}"))
+pub(crate) fn examples(command: &str) -> Option<Message> {
+    Family::CommandExamples.lookup(command)
 }
 
-fn error_help(slug: ErrorCode, language: Language) -> String {
-    let error = Failure::new(slug);
-    let title = language.text(
-        "help-slug",
-        &args![
-            "slug" => slug.as_str(),
-            "exit" => slug.exit().to_string(),
-            "message" => error.message(language),
-        ],
-    );
-
-    let mut text = format!(
-        "{title}\n\n{}\n",
-        language.say(&format!("help-slug-{slug}"))
-    );
-    for hint in error.hints(language) {
-        text.push_str(&format!(
-            "  {}\n",
-            language.text("failure-hint", &args!["text" => hint])
-        ));
-    }
-    text
+/// Returns the help text for `topic` with commands in their plain form, as the manual needs it.
+pub(super) fn help_text(topic: Option<&str>, language: Language) -> Result<String, Failure> {
+    Help::plain(language).text(topic, &msg!("help-topic-flags"))
 }
 
-fn tasks(language: Language) -> String {
-    let mut text = language.say("help-topic-tasks") + "\n";
-    for (heading, tasks) in task::by_heading(language.tag()) {
-        text += &format!("\n{heading}\n");
-        for task in tasks {
-            let label = task.term.label(language.tag());
-            text += &format!("  {:<26} {label}\n", task.id());
+/// The help, as one reader sees it.
+struct Help {
+    language: Language,
+    installation: Installation,
+}
+
+impl Help {
+    fn plain(language: Language) -> Self {
+        Self {
+            language,
+            installation: Installation::default(),
         }
     }
-    text
-}
 
-fn exit_codes(language: Language) -> String {
-    let mut text = format!("{}\n", language.say("help-topic-exit-codes"));
-    let mut last = None;
-    for slug in ErrorCode::ALL {
-        let exit = if last == Some(slug.exit()) {
-            String::new()
-        } else {
-            slug.exit().to_string()
-        };
-        last = Some(slug.exit());
-        text.push_str(&format!(
-            "{exit:>5}  {:<22} {}\n",
-            slug.as_str(),
-            Failure::new(*slug).message(language)
-        ));
+    fn say(&self, message: impl Borrow<Message>) -> String {
+        self.language.say_for(&self.installation, message.borrow())
     }
-    text
+
+    /// Formats a help page. Omits the global flags if the page is taller than `height`.
+    fn page(
+        &self,
+        topic: Option<&str>,
+        width: usize,
+        height: Option<usize>,
+    ) -> Result<String, Failure> {
+        let full = self.text(topic, &msg!("help-topic-flags"))?;
+        let wrapped = fit::paragraphs(&full, width);
+        if height.is_none_or(|height| wrapped.lines().count() < height) {
+            return Ok(wrapped);
+        }
+
+        let short = self.text(topic, &msg!("help-global-see"))?;
+        Ok(fit::paragraphs(&short, width))
+    }
+
+    /// Returns the text for `topic`, or the overview for `None`. A command's ends with `footer`.
+    fn text(&self, topic: Option<&str>, footer: &Message) -> Result<String, Failure> {
+        let Some(topic) = topic else {
+            return Ok(self.say(msg!("help-top")));
+        };
+
+        if let Some(command) = find_command(&[topic.to_owned()]) {
+            return self
+                .command(command, footer)
+                .ok_or_else(|| unknown_topic(topic));
+        }
+        if let Ok(code) = ErrorCode::from_str(topic) {
+            return Ok(self.error(code));
+        }
+        if let Some(check) = CheckId::ALL.iter().find(|check| check.as_str() == topic) {
+            let title = self.say(msg!("help-check", check = topic));
+            return Ok(format!("{title}\n\n{}", self.say(check.explanation())));
+        }
+
+        let message = Family::TopicHelp
+            .lookup(topic)
+            .ok_or_else(|| unknown_topic(topic))?;
+        let text = self.say(message);
+        Ok(match topic {
+            "tasks" => format!("{text}\n{}", self.tasks()),
+            "exit-codes" => format!("{text}\n{}", self.exit_codes()),
+            _ => text,
+        })
+    }
+
+    fn command(&self, name: &str, footer: &Message) -> Option<String> {
+        let description = self.say(Family::CommandHelp.lookup(name)?);
+        let heading = self.say(msg!("help-examples"));
+        let examples = textwrap::indent(&self.say(examples(name)?), "  ");
+        let footer = self.say(footer);
+        Some(format!(
+            "{description}\n\n{heading}\n{examples}\n\n{footer}"
+        ))
+    }
+
+    fn error(&self, code: ErrorCode) -> String {
+        let slug = code.as_str();
+        let exit = code.exit();
+        let title = self.say(msg!("help-slug", slug, %exit, message = code.message()));
+
+        let mut text = format!("{title}\n\n{}\n", self.say(code.explanation()));
+        for hint in self.say(code.hint()).lines() {
+            text += &format!("  {}\n", self.say(msg!("failure-hint", text = hint)));
+        }
+        text
+    }
+
+    fn tasks(&self) -> String {
+        let tag = self.language.tag();
+        let mut text = String::new();
+        for (heading, tasks) in task::by_heading(tag) {
+            text += &format!("\n{heading}\n");
+            for task in tasks {
+                text += &format!("  {:<26} {}\n", task.id(), task.term.label(tag));
+            }
+        }
+        text
+    }
+
+    fn exit_codes(&self) -> String {
+        let mut text = String::new();
+        let mut last = None;
+        for code in ErrorCode::ALL {
+            let exit = if last == Some(code.exit()) {
+                String::new()
+            } else {
+                code.exit().to_string()
+            };
+            last = Some(code.exit());
+            let meaning = self.say(code.message());
+            text += &format!("{exit:>5}  {:<22} {meaning}\n", code.as_str());
+        }
+        text
+    }
 }
 
 fn unknown_topic(topic: &str) -> Failure {
@@ -185,24 +197,37 @@ fn unknown_topic(topic: &str) -> Failure {
         .into_iter()
         .chain(TOPICS.iter().copied())
         .chain(error_topics);
-    let failure = Failure::new(ErrorCode::NotFound)
-        .detail("topic")
-        .with("topic", topic);
+    let failure = Failure::new(ErrorCode::NotFound, msg!("error-not_found-topic", topic));
     match kreisnetz_home::config::nearest(topic, names.map(str::to_owned)) {
-        Some(nearest) => failure.hint("nearest").with("nearest", nearest),
-        None => failure,
+        Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
+        None => failure.hint(msg!("hint-not_found-topic")),
     }
 }
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use std::collections::BTreeSet;
 
     use super::*;
 
     #[test]
+    fn help_messages_are_exactly_those_of_the_commands_and_topics() {
+        for (family, names) in [
+            (Family::CommandHelp, command_names()),
+            (Family::CommandExamples, command_names()),
+            (Family::TopicHelp, TOPICS.to_vec()),
+            (Family::TopicHeading, TOPICS.to_vec()),
+        ] {
+            let expected: BTreeSet<_> = names.into_iter().collect();
+            let found: BTreeSet<_> = family.names().collect();
+            assert_eq!(found, expected, "{family:?}");
+        }
+    }
+
+    #[test]
     fn documents_every_flag_in_both_languages() {
-        let mut grammar = GRAMMAR.clone();
+        let mut grammar = crate::commands::GRAMMAR.clone();
         grammar.build();
         for language in Language::ALL {
             for name in command_names() {
@@ -239,7 +264,7 @@ mod tests {
             .chain([None, Some("all"), Some("flags")])
         {
             for language in Language::ALL {
-                let global = format!("\n\n{}", language.say("help-global"));
+                let global = format!("\n\n{}", language.say(msg!("help-topic-flags")));
                 pages.push(help_text(topic, language).unwrap().replace(&global, ""));
             }
         }
@@ -285,7 +310,7 @@ mod tests {
         let word = regex::Regex::new(r#"'([^']*)'|"([^"]*)"|(\S+)"#).unwrap();
         for language in Language::ALL {
             for name in command_names() {
-                for line in examples(name, language).lines() {
+                for line in language.say(examples(name).unwrap()).lines() {
                     let arguments = line
                         .strip_prefix("kreisnetz ")
                         .unwrap_or_else(|| panic!("{line}"));
@@ -322,7 +347,8 @@ mod tests {
 
     #[test]
     fn help_omits_global_flags_in_a_short_terminal() {
-        let page = |height| page(Some("adopt"), Language::German, 80, Some(height)).unwrap();
+        let help = Help::plain(Language::German);
+        let page = |height| help.page(Some("adopt"), 80, Some(height)).unwrap();
         assert!(!page(24).contains("--no-input"), "{}", page(24));
         assert!(page(60).contains("--no-input"));
     }
@@ -331,10 +357,10 @@ mod tests {
     fn error_for_unknown_topic_suggests_a_similar_one() {
         let failure = help_text(Some("admision"), Language::English).unwrap_err();
         assert_eq!(
-            (failure.code(), failure.hints(Language::English)),
+            (failure.code(), failure.hints().to_vec()),
             (
                 ErrorCode::NotFound,
-                vec!["did you mean \"admission\"?".to_owned()]
+                vec![msg!("hint-not_found-nearest", nearest = "admission")]
             )
         );
     }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicU64;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     ApiResponse, BundleIntegrity, ImportData, ImportRequest, RejectedCatalog, terminal,
 };
@@ -43,16 +43,17 @@ pub(super) async fn run(session: &mut Session<'_>, args: ImportArgs) -> Result<u
     let client = node_or_embedded(session).await?;
     let sent = Arc::new(AtomicU64::new(0));
     let progress = Progress::start(
-        if request.check { "check" } else { "import" },
+        if request.check {
+            msg!("progress-check")
+        } else {
+            msg!("progress-import")
+        },
         Unit::Bytes,
         Some(bytes),
     );
-    let importing = async {
-        let response = client.import(&request, file, Arc::clone(&sent)).await;
-        response.map_err(|failure| with_file_context(failure, &args.file))
-    };
+    let importing = client.import(&request, file, Arc::clone(&sent));
     let response = progress.track(importing, &sent, &mut session.output).await;
-    let response = map_lost_response(response, request.check, "kreisnetz status")?;
+    let response = map_lost_response(response, request.check, &SuggestedCommand::new(["status"]))?;
 
     session.print(&response, render)?;
     Ok(exit_code(&response.data))
@@ -68,7 +69,7 @@ pub(super) async fn send(
     let request = ImportRequest { check: false };
     let sent = Arc::new(AtomicU64::new(0));
     let importing = node.import(&request, file, Arc::clone(&sent));
-    Progress::start("import", Unit::Bytes, Some(bytes))
+    Progress::start(msg!("progress-import"), Unit::Bytes, Some(bytes))
         .track(importing, &sent, &mut session.output)
         .await
 }
@@ -84,32 +85,31 @@ const fn exit_code(data: &ImportData) -> u8 {
     }
 }
 
-fn with_file_context(failure: Failure, file: &Path) -> Failure {
-    if failure.code() == ErrorCode::ImportInvalid {
-        failure.with("file", file.display())
-    } else {
-        failure
-    }
-}
-
 /// Renders the number of imported catalogs, and the reason for each rejected one.
 pub(super) fn render(response: &ApiResponse<ImportData>, screen: &Screen) -> String {
     let data = &response.data;
     let counts = data.catalogs;
-    let msg_args = args!["stored" => counts.stored, "held" => counts.held];
     let mut out = match (data.check, counts.stored) {
-        (_, 0) if counts.held > 0 => message_line(screen, "import-nothing", &msg_args),
-        (true, _) => message_line(screen, "import-would", &msg_args),
+        (_, 0) if counts.held > 0 => {
+            message_line(screen, msg!("import-nothing", held = counts.held))
+        }
+        (true, _) => message_line(
+            screen,
+            msg!("import-would", stored = counts.stored, held = counts.held),
+        ),
         (false, 0) => String::new(),
-        (false, _) => marked_line(screen, Mark::Success, "import-done", &msg_args),
+        (false, _) => marked_line(
+            screen,
+            Mark::Success,
+            msg!("import-done", stored = counts.stored, held = counts.held),
+        ),
     };
 
     if !data.refused.is_empty() {
         out.push_str(&marked_line(
             screen,
             Mark::Error,
-            "import-refused",
-            &args!["count" => counts.refused],
+            msg!("import-refused", count = counts.refused),
         ));
         for refused in &data.refused {
             out.push_str(&render_rejection(refused, screen));
@@ -118,15 +118,15 @@ pub(super) fn render(response: &ApiResponse<ImportData>, screen: &Screen) -> Str
 
     let warning = match data.end {
         BundleIntegrity::Whole => None,
-        BundleIntegrity::CutOff => Some("import-cut_off"),
-        BundleIntegrity::Altered => Some("import-altered"),
+        BundleIntegrity::CutOff => Some(msg!("import-cut_off")),
+        BundleIntegrity::Altered => Some(msg!("import-altered")),
     };
-    if let Some(key) = warning {
-        out.push_str(&marked_line(screen, Mark::Warning, key, &Args::default()));
+    if let Some(warning) = warning {
+        out.push_str(&marked_line(screen, Mark::Warning, warning));
     }
 
     if data.check && data.end == BundleIntegrity::Whole {
-        out + &next_hint(screen, "import-next", &Args::default())
+        out + &next_hint(screen, msg!("import-next"))
     } else {
         out
     }
@@ -137,16 +137,13 @@ fn render_rejection(refused: &RejectedCatalog, screen: &Screen) -> String {
         refused
             .id
             .clone()
-            .unwrap_or_else(|| screen.language.say("import-nobody"))
+            .unwrap_or_else(|| screen.say(msg!("import-nobody")))
     };
     let publisher_name = refused
         .publisher
         .as_ref()
         .map_or_else(unknown, |publisher| terminal::line(&publisher.slug));
-    let reason = screen
-        .language
-        .try_text(&format!("refused-{}", refused.reason), &Args::default());
-    let reason = reason.unwrap_or_else(|| terminal::line(&refused.message));
+    let reason = screen.say(&refused.message);
 
     let indent = if screen.layout() == Layout::Accessible {
         0

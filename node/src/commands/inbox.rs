@@ -1,7 +1,7 @@
 //! `inbox`: lists messages that concern this county, and marks them as read.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, args, utc_day};
+use kreisnetz_api::i18n::{Language, SuggestedCommand, msg, utc_day};
 use kreisnetz_api::{
     InboxData, InboxItem, InboxKind, InboxRequest, ReadRequest, UntrustedText, terminal,
 };
@@ -10,7 +10,6 @@ use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{labels, notices, recalls};
 
 use crate::connect::{node_or_embedded, open};
-use crate::render::command_names::translate;
 use crate::render::layout::{command, hanging};
 use crate::render::page::{Page, Row};
 use crate::render::screen::{Layout, Mark, Screen};
@@ -59,11 +58,10 @@ pub(super) async fn run(session: &mut Session<'_>, args: InboxArgs) -> Result<u8
 
 /// Renders one row for each message.
 pub fn render(data: &InboxData, screen: &Screen) -> Page {
-    let language = screen.language;
     let items = &data.items;
     let rows = items.iter().map(|item| Row {
         steps: steps(item, items, screen),
-        ..row(item, language)
+        ..row(item, screen)
     });
     let page = Page::new(screen, String::new(), rows.collect());
     // Cron sends a mail for any output, also on stderr.
@@ -72,19 +70,19 @@ pub fn render(data: &InboxData, screen: &Screen) -> Page {
     }
 
     let Some(first) = items.first() else {
-        let nothing = language.text("inbox-none", &args!["read" => data.read]);
+        let nothing = screen.say(msg!("inbox-none", read = data.read));
         return nothing.into();
     };
-    let count = language.text("inbox-count", &args!["unread" => data.unread]);
+    let count = screen.say(msg!("inbox-count", unread = data.unread));
     let is_question = matches!(first.what, InboxKind::Request | InboxKind::Questions);
-    if is_question || first.next.starts_with("kreisnetz show ") {
+    if is_question || first.next.runs("show") {
         page.with_details_footer(screen, count)
     } else if first.unresolved.is_some() {
         // Reading ends no warning, and the row has the steps.
         page.with_footer(count, String::new())
     } else {
         let id = if screen.is_terminal { "1" } else { &first.id };
-        page.with_footer(count, language.text("inbox-read", &args!["id" => id]))
+        page.with_footer(count, screen.say(msg!("inbox-read", id)))
     }
 }
 
@@ -109,24 +107,22 @@ fn steps(item: &InboxItem, items: &[InboxItem], screen: &Screen) -> String {
         if first.is_some_and(|first| first.id != item.id) {
             return String::new();
         }
-        return command(screen, "recall-steps", &args!["ref" => &item.reference]);
+        return command(screen, msg!("recall-steps", ref = item.reference));
     }
 
-    let key = match item.what {
-        InboxKind::HandedOver => "inbox-follow",
+    let shows_entry = item.next == SuggestedCommand::new(["show", &item.reference]);
+    let step = match item.what {
+        InboxKind::HandedOver => msg!("inbox-follow", command = item.next),
         InboxKind::Request | InboxKind::Adoption | InboxKind::Withdrawn => return String::new(),
         InboxKind::Questions if item.questions.len() == 1 => return String::new(),
-        _ if item.next == format!("kreisnetz show {}", item.reference) => return String::new(),
-        _ => "inbox-next",
+        _ if shows_entry => return String::new(),
+        _ => msg!("inbox-next", command = item.next),
     };
-    command(
-        screen,
-        key,
-        &args!["command" => translate(screen.language, &item.next)],
-    )
+    command(screen, step)
 }
 
-fn row(item: &InboxItem, language: Language) -> Row {
+fn row(item: &InboxItem, screen: &Screen) -> Row {
+    let language = screen.language;
     let name = item.title.as_ref().map(line);
     let mut title = name.unwrap_or_else(|| item.reference.clone());
     let text = match recalls::in_row(language, item) {
@@ -134,7 +130,7 @@ fn row(item: &InboxItem, language: Language) -> Row {
             title = format!("{title} {versions}");
             text
         }
-        None => text(item, language),
+        None => text(item, screen),
     };
     let mut texts = vec![text];
     texts.extend(notices::held_back(language, item));
@@ -154,27 +150,36 @@ fn row(item: &InboxItem, language: Language) -> Row {
         reference: item.reference.clone(),
         needs_action: item.what.needs_decision(),
         title,
-        sort: language.say(&format!("inbox-what-{}", item.what.name())),
+        sort: language.say(item.what.label()),
         texts,
         details,
         ..Row::default()
     }
 }
 
-fn text(item: &InboxItem, language: Language) -> String {
+fn text(item: &InboxItem, screen: &Screen) -> String {
+    let language = screen.language;
     if let Some(problem) = item.problems.first() {
-        return join_nonempty([problem.key.clone(), Some(problem.text(language))], ": ");
+        return join_nonempty(
+            [problem.key.clone(), Some(screen.say(&problem.message))],
+            ": ",
+        );
     }
     let about = item.about_title.as_ref().map(line).or(item.about.clone());
     let about = about.unwrap_or_default();
 
     match item.what {
         InboxKind::VouchRequest => {
-            let applicant = args![
-                "name" => item.publisher.as_ref().map(labels::publisher).unwrap_or_default(),
-                "digits" => item.reason.as_deref().unwrap_or_default(),
-            ];
-            language.text("inbox-vouch-request", &applicant)
+            let applicant = msg!(
+                "inbox-vouch-request",
+                name = item
+                    .publisher
+                    .as_ref()
+                    .map(labels::publisher)
+                    .unwrap_or_default(),
+                digits = item.check_digits.as_deref().unwrap_or_default()
+            );
+            language.say(applicant)
         }
         InboxKind::Request | InboxKind::Answer => item.text.as_ref().map(line).unwrap_or_default(),
         InboxKind::NewVersion => {
@@ -182,7 +187,7 @@ fn text(item: &InboxItem, language: Language) -> String {
             join_nonempty([Some(change_detail(item, language)), notes], ": ")
         }
         InboxKind::Offer | InboxKind::Report | InboxKind::Variant => {
-            language.text("inbox-about-own", &args!["title" => about])
+            language.say(msg!("inbox-about-own", title = about))
         }
         InboxKind::Adoption | InboxKind::Revised => notices::summary(language, item, &about),
         _ => notices::text(language, item).unwrap_or_else(|| change_detail(item, language)),
@@ -196,15 +201,12 @@ fn change_detail(item: &InboxItem, language: Language) -> String {
             .map(|text| terminal::line(text.as_untrusted()))
     };
     match (line(&item.version_before), line(&item.version_after)) {
-        (Some(before), Some(after)) => language.text(
-            "version-change",
-            &args!["before" => before, "after" => after],
-        ),
+        (Some(before), Some(after)) => language.say(msg!("version-change", before, after)),
         (None, Some(after)) => after,
         (before, None) => {
             let state = item.stage.map(|stage| labels::stage(language, stage));
             let reason = item
-                .reason
+                .withdrawal_reason
                 .as_ref()
                 .map(|reason| labels::withdrawal(language, reason));
             [state, before, reason]
@@ -231,9 +233,10 @@ fn record(item: &InboxItem) -> Vec<String> {
 fn plain_detail(item: &InboxItem) -> String {
     let versions = [&item.version_before, &item.version_after]
         .map(|version| version.as_ref().map(|version| version.as_untrusted()));
+    let cause = plain_cause(item);
     let words = versions
         .into_iter()
-        .chain([item.stage.map(Stage::value), item.reason.as_deref()]);
+        .chain([item.stage.map(Stage::value), cause.as_deref()]);
     let mailboxes = item.other_users.iter().map(UntrustedText::as_untrusted);
     let recall = item
         .recall
@@ -245,4 +248,26 @@ fn plain_detail(item: &InboxItem) -> String {
         .chain(mailboxes)
         .collect::<Vec<_>>()
         .join(" ")
+}
+
+/// Returns the value that tells a script what has caused the message.
+fn plain_cause(item: &InboxItem) -> Option<String> {
+    match item.what {
+        InboxKind::Recall | InboxKind::RecallOther | InboxKind::AllClear => {
+            Some(InboxKind::Recall.name().to_owned())
+        }
+        InboxKind::Blocked => Some(item.blocked_by?.name().to_owned()),
+        InboxKind::Charter | InboxKind::RivalCharter => Some(item.charter_version?.to_string()),
+        InboxKind::Refused => {
+            let rules = item.problems.iter().map(|problem| {
+                let field = problem.key.as_deref().unwrap_or_default();
+                format!("{field}: {}", problem.slug)
+            });
+            Some(join_nonempty(rules, ", "))
+        }
+        InboxKind::Withdrawn => item.withdrawal_reason.clone(),
+        InboxKind::HandedOver => Some(item.successor.as_ref()?.reference.clone()),
+        InboxKind::VouchRequest => item.check_digits.clone(),
+        _ => Some(item.last_day?.to_string()),
+    }
 }

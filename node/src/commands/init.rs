@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{Admission, moment_of};
 use kreisnetz_api::{AnswerSource, ApiResponse, Application, InitData, terminal};
 use kreisnetz_api::{PublisherRequest, VouchersRequest, Warning};
@@ -21,7 +21,6 @@ use super::connect::{self, Connected, Input};
 use crate::connect::{open, open_store};
 use crate::invocation::{Invocation, block_on};
 use crate::output::OutputFormat;
-use crate::render::command_names::translate;
 use crate::render::layout::{Fact, command, facts, hanging, marked_line, message_line};
 use crate::render::members::digit_rows;
 use crate::render::screen::{Mark, Screen};
@@ -101,7 +100,7 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: InitArgs) -> Result
     let mut flags = Vec::new();
     if home.is_used_by_root() {
         let loaded = load(invocation.sources())?;
-        let screen = style::screen(invocation.process, &invocation.global, &loaded.config);
+        let screen = style::screen(invocation.process, &invocation.global, &loaded);
         flags = prepare_as_root(&mut invocation.session(&loaded, &screen), &args)?;
     }
     home.become_owner(&flags)?;
@@ -163,7 +162,7 @@ fn run(session: &mut Session<'_>, args: &InitArgs, sources: Sources) -> Result<u
         if outcome.unchanged {
             session
                 .output
-                .note(&session.screen.language.say("init-unchanged"));
+                .note(&session.screen.say(msg!("init-unchanged")));
         }
         finish(session, &request, sources, outcome, Vec::new())?;
         return Ok(0);
@@ -218,9 +217,9 @@ async fn connect_home(
 /// the node would not have later.
 fn with_init_hints(failure: Failure) -> Failure {
     // The hint for a site says why its bundle was no help either.
-    let is_about_site = failure.context().contains_key("url");
+    let is_about_site = matches!(failure.cause(), Some(Cause::Download { .. }));
     match failure.code() {
-        ErrorCode::Timeout if !is_about_site => failure.hint("init"),
+        ErrorCode::Timeout if !is_about_site => failure.hint(msg!("hint-timeout-init")),
         _ => failure,
     }
 }
@@ -243,7 +242,7 @@ fn finish(
     warnings: Vec<Warning>,
 ) -> Result<(), Failure> {
     if !request.dry_run {
-        outcome.data.next = Some(next_command(session, request, &outcome).to_owned());
+        outcome.data.next = Some(next_command(session, request, &outcome));
     }
 
     let now = moment_of(session.loaded.clock()?.now());
@@ -251,15 +250,15 @@ fn finish(
     response.warnings = warnings;
     if let Some(founder) = &request.found {
         for ip in &founder.private_ips {
-            response = response.warn("founder_private", Some(ip.to_string()));
+            response = response.warn(msg!("warning-founder_private", where = %ip));
         }
     } else if !request.dry_run && response.data.network.trustees > 0 {
         // The identity exists by now and its check digits must be printed, whatever happens here.
         match apply(session, sources, &response.data) {
             Ok(application) => response.data.application = application,
             Err(failure) => {
-                let cause = failure.message(session.screen.language);
-                response = response.warn("application", Some(cause));
+                let cause = failure.message();
+                response = response.warn(msg!("warning-application", where = cause));
             }
         }
     }
@@ -272,16 +271,16 @@ fn next_command(
     session: &Session<'_>,
     request: &InitRequest,
     outcome: &InitOutcome,
-) -> &'static str {
+) -> SuggestedCommand {
     if outcome.needs_charter {
-        "kreisnetz charter take FILE"
+        SuggestedCommand::new(["charter", "take", "FILE"])
     } else if outcome.unchanged && !lacks_catalog(session) {
         // It names whatever is still missing, such as vouches or a running node.
-        "kreisnetz status"
+        SuggestedCommand::new(["status"])
     } else if request.found.is_some() {
-        "kreisnetz publish konzept.pdf --starter"
+        SuggestedCommand::new(["publish", "konzept.pdf", "--starter"])
     } else {
-        "kreisnetz publish"
+        SuggestedCommand::new(["publish"])
     }
 }
 
@@ -315,12 +314,8 @@ fn print(
     }
     let screen = session.screen;
     end += &match &data.next {
-        Some(next) => command(
-            screen,
-            "init-next",
-            &args!["command" => translate(screen.language, next)],
-        ),
-        None => message_line(screen, "nothing-written", &Args::default()),
+        Some(next) => command(screen, msg!("init-next", command = next)),
+        None => message_line(screen, msg!("nothing-written")),
     };
     session.output.text(&end)
 }
@@ -371,9 +366,9 @@ fn build_request(
 
     let is_prompting = session.is_interactive() && (args.lacks_county() || args.contact.is_none());
     if is_prompting {
-        session.explain("init-begin", &Args::default());
+        session.explain(msg!("init-begin"));
         if args.sheet.is_none() {
-            session.explain("init-sheet-option", &Args::default());
+            session.explain(msg!("init-sheet-option"));
         }
     }
 
@@ -429,7 +424,7 @@ fn ask_county(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Fail
         }
     };
     session
-        .flag_or_prompt(args.county.clone(), "--county", "init-county", check)
+        .flag_or_prompt(args.county.clone(), "--county", msg!("init-county"), check)
         .map_err(|failure| with_example(failure, args))
 }
 
@@ -444,7 +439,7 @@ fn ask_name(
     }
     let check = |answer: &str| init::validate_name(answer, "--name").map(drop);
     session
-        .flag_or_prompt(args.name.clone(), "--name", "init-name", check)
+        .flag_or_prompt(args.name.clone(), "--name", msg!("init-name"), check)
         .map(Some)
 }
 
@@ -452,7 +447,12 @@ fn ask_name(
 fn ask_contact(session: &mut Session<'_>, args: &InitArgs) -> Result<String, Failure> {
     let check = |answer: &str| init::check_contact(&answer.to_lowercase());
     let contact = session
-        .flag_or_prompt(args.contact.clone(), "--contact", "init-contact", check)
+        .flag_or_prompt(
+            args.contact.clone(),
+            "--contact",
+            msg!("init-contact"),
+            check,
+        )
         .map_err(|failure| with_example(failure, args))?;
     // Mailboxes are stored in lowercase.
     Ok(contact.trim().to_lowercase())
@@ -465,26 +465,23 @@ fn ask_host(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
         "" => Ok(()),
         _ => Founder::new(&[host.to_owned()], &loaded.config).map(drop),
     };
-    let host = session.prompt_checked("found-address", check)?;
+    let host = session.prompt_checked(msg!("found-address"), check)?;
     Ok((!host.is_empty()).then_some(host))
 }
 
 fn ask_proxy(session: &mut Session<'_>) -> Result<Option<String>, Failure> {
-    let url = session.prompt_checked("init-proxy", init::check_proxy)?;
+    let url = session.prompt_checked(msg!("init-proxy"), init::check_proxy)?;
     Ok((!url.is_empty()).then_some(url))
 }
 
 /// Shows which county was understood, and asks whether to go on.
 fn confirm(session: &mut Session<'_>, county: &str) -> Result<(), Failure> {
     if let Ok(county) = find_strict(county) {
-        let summary = args![
-            "name" => county.full_name(),
-            "land" => county.land(),
-            "ags" => county.ags().to_string(),
-        ];
-        session.explain("init-for", &summary);
+        let summary =
+            msg!("init-for", name = county.full_name(), land = county.land(), ags = %county.ags());
+        session.explain(summary);
     }
-    session.confirm_default_yes("init-plan")
+    session.confirm_default_yes(msg!("init-plan"))
 }
 
 /// Adds a complete command line as a hint if `failure` is about a missing flag.
@@ -497,7 +494,7 @@ fn with_example(failure: Failure, args: &InitArgs) -> Failure {
         "init"
     };
     match failure.code() {
-        ErrorCode::MissingInput => failure.hint("init").with("start", start),
+        ErrorCode::MissingInput => failure.hint(msg!("hint-missing_input-init", start)),
         _ => failure,
     }
 }
@@ -521,10 +518,11 @@ fn require_no_member(session: &Session<'_>, args: &InitArgs, county: &str) -> Re
     let found = open_store(session.loaded).and_then(|store| store.query(&request));
     match found.map(|response| response.data.publisher) {
         Ok(known) if matches!(known.admission, Admission::Founding | Admission::Admitted) => {
-            Err(Failure::new(ErrorCode::AlreadyInitialised)
-                .detail("member")
-                .hint("member")
-                .with("name", known.name.as_untrusted()))
+            Err(Failure::new(
+                ErrorCode::AlreadyInitialised,
+                msg!("error-already_initialised-member", name = %known.name.as_untrusted()),
+            )
+            .hint(msg!("hint-already_initialised-member")))
         }
         _ => Ok(()),
     }
@@ -537,55 +535,44 @@ fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
         return render_plan(data, screen);
     }
 
-    let key = if is_unchanged {
-        "init-keys-kept"
-    } else {
-        "init-keys"
-    };
     let network = &data.network;
-    let names =
-        args!["publisher" => labels::publisher(&data.publisher), "network" => &network.name];
-    let mut out = marked_line(screen, Mark::Success, key, &names);
+    let publisher = labels::publisher(&data.publisher);
+    let message = if is_unchanged {
+        msg!("init-keys-kept", publisher, network = network.name)
+    } else {
+        msg!("init-keys", publisher, network = network.name)
+    };
+    let mut out = marked_line(screen, Mark::Success, message);
     out.push_str(&digit_rows(
         &data.check_digits,
         &network.check_digits,
         screen,
     ));
     if network.trustees == 0 {
-        out.push_str(&marked_line(
-            screen,
-            Mark::Warning,
-            "init-unfounded",
-            &Args::default(),
-        ));
+        out.push_str(&marked_line(screen, Mark::Warning, msg!("init-unfounded")));
     }
     if data.application.is_some() {
-        let message = screen.language.say("init-not-admitted");
+        let message = screen.say(msg!("init-not-admitted"));
         out.push_str(&hanging(
             screen,
             &screen.mark(Mark::Warning),
             2,
             &message,
-            Some("kreisnetz help admission"),
+            Some(&screen.command(&SuggestedCommand::new(["help", "admission"]))),
         ));
     }
 
     out.push_str(&facts(screen, &path_facts(data, screen)));
     if !data.sheets.is_empty() {
-        out.push_str(&marked_line(
-            screen,
-            Mark::Warning,
-            "init-print",
-            &Args::default(),
-        ));
+        out.push_str(&marked_line(screen, Mark::Warning, msg!("init-print")));
     }
 
     out.push_str(&hanging(
         screen,
         "",
         0,
-        &screen.language.say("init-signs"),
-        Some("kreisnetz help reachability"),
+        &screen.say(msg!("init-signs")),
+        Some(&screen.command(&SuggestedCommand::new(["help", "reachability"]))),
     ));
     if let Some(application) = &data.application {
         out.push_str(&render_application(application, screen));
@@ -596,9 +583,8 @@ fn render(data: &InitData, is_unchanged: bool, screen: &Screen) -> String {
 /// Renders instructions for applying for membership.
 fn render_application(application: &Application, screen: &Screen) -> String {
     let members = &application.members;
-    let language = screen.language;
     let mut text = "\n".to_owned();
-    text += &message_line(screen, "join-ask", &args!["count" => members.len()]);
+    text += &message_line(screen, msg!("join-ask", count = members.len()));
     if members.is_empty() {
         return text;
     }
@@ -608,11 +594,11 @@ fn render_application(application: &Application, screen: &Screen) -> String {
             .email
             .as_ref()
             .map(|email| terminal::line(email.as_untrusted()));
-        let mailbox = mailbox.unwrap_or_else(|| language.say("join-no-mailbox"));
-        let state = language.say(if member.notified {
-            "join-notified"
+        let mailbox = mailbox.unwrap_or_else(|| screen.say(msg!("join-no-mailbox")));
+        let state = screen.say(if member.notified {
+            msg!("join-notified")
         } else {
-            "join-not-notified"
+            msg!("join-not-notified")
         });
         let line = format!("{} ({}) · {mailbox} · {state}", member.name, member.land);
         text += &hanging(screen, "  ", 4, &line, None);
@@ -621,17 +607,16 @@ fn render_application(application: &Application, screen: &Screen) -> String {
         screen,
         "",
         0,
-        &language.say("join-call"),
-        Some("kreisnetz trust self"),
+        &screen.say(msg!("join-call")),
+        Some(&screen.command(&SuggestedCommand::new(["trust", "self"]))),
     );
-    text + &message_line(screen, "join-send", &args!["file" => &application.file])
+    text + &message_line(screen, msg!("join-send", file = application.file))
 }
 
 fn render_plan(data: &InitData, screen: &Screen) -> String {
     let mut text = message_line(
         screen,
-        "init-would",
-        &args!["publisher" => labels::publisher(&data.publisher)],
+        msg!("init-would", publisher = labels::publisher(&data.publisher)),
     );
     text.push_str(&render_charter(data, screen));
     for path in data.files.iter().map(|file| &file.path).chain(&data.sheets) {
@@ -641,9 +626,9 @@ fn render_plan(data: &InitData, screen: &Screen) -> String {
 }
 
 fn path_facts(data: &InitData, screen: &Screen) -> Vec<Fact> {
-    let mut rows = vec![Fact::new(screen, "init-home", &data.home)];
+    let mut rows = vec![Fact::new(screen, msg!("init-home"), &data.home)];
     for sheet in &data.sheets {
-        rows.push(Fact::new(screen, "init-sheet", sheet));
+        rows.push(Fact::new(screen, msg!("init-sheet"), sheet));
     }
     rows
 }
@@ -654,8 +639,12 @@ fn render_charter(data: &InitData, screen: &Screen) -> String {
         return String::new();
     }
     if network.trustees == 0 {
-        return marked_line(screen, Mark::Warning, "init-unfounded", &Args::default());
+        return marked_line(screen, Mark::Warning, msg!("init-unfounded"));
     }
-    let args = args!["name" => &network.name, "digits" => &network.check_digits];
-    marked_line(screen, Mark::Success, "init-network", &args)
+    let done = msg!(
+        "init-network",
+        name = network.name,
+        digits = network.check_digits
+    );
+    marked_line(screen, Mark::Success, done)
 }

@@ -2,7 +2,7 @@
 
 use kreisnetz_api::InvitationRequest;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 
 use crate::connect;
 use crate::session::Session;
@@ -23,8 +23,7 @@ pub(super) async fn run(session: &mut Session<'_>, _: InviteArgs) -> Result<u8, 
     session
         .output
         .content(&response, &format!("{}\n", data.invitation))?;
-    let language = session.screen.language;
-    let note = language.text("invite-note", &args!["network" => &data.network]);
+    let note = session.say(msg!("invite-note", network = data.network));
     session.output.note(&note);
     Ok(0)
 }

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, RecoverData};
 use kreisnetz_home::Home;
 use kreisnetz_lifecycle::recover::{self, RecoverRequest};
@@ -45,8 +45,7 @@ fn run(session: &mut Session<'_>, args: &LeaveArgs) -> Result<u8, Failure> {
 
     if response.data.dry_run {
         session.print(&response, |response, screen| {
-            render_preview(&response.data, screen)
-                + &message_line(screen, "nothing-written", &Args::default())
+            render_preview(&response.data, screen) + &message_line(screen, msg!("nothing-written"))
         })?;
         return Ok(0);
     }
@@ -68,16 +67,16 @@ async fn finish(
     };
     node.stop()?;
     if !is_complete {
-        return Err(Failure::new(ErrorCode::Timeout)
-            .detail("leave")
-            .hint("leave"));
+        return Err(
+            Failure::new(ErrorCode::Timeout, msg!("error-timeout-leave"))
+                .hint(msg!("hint-timeout-leave")),
+        );
     }
 
     home.remove_keys()?;
     session.print(response, |_, screen| {
         let held = handover.map(|handover| handover.render(screen));
-        held.unwrap_or_default()
-            + &marked_line(screen, Mark::Success, "leave-done", &Args::default())
+        held.unwrap_or_default() + &marked_line(screen, Mark::Success, msg!("leave-done"))
     })?;
     Ok(0)
 }

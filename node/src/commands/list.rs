@@ -7,7 +7,7 @@ pub(super) mod tasks;
 
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{ApiResponse, Document, FacetValue, PublisherData, SearchData, SearchRequest};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::lenient;
@@ -154,12 +154,10 @@ async fn find_publisher(
     typed: &str,
 ) -> Result<PublisherData, Failure> {
     match county::find(backend, name).await {
-        Err(failure) if failure.code() == ErrorCode::NotFound && !county::is_official(name) => {
-            Err(Failure::new(ErrorCode::Usage)
-                .detail("list")
-                .with("value", typed)
-                .with("words", search::shell_safe(name)))
-        }
+        Err(failure) if failure.code() == ErrorCode::NotFound && !county::is_official(name) => Err(
+            Failure::new(ErrorCode::Usage, msg!("error-usage-list", value = %typed))
+                .hint(msg!("hint-usage-list", words = %search::shell_safe(name))),
+        ),
         result => result,
     }
 }
@@ -279,10 +277,10 @@ async fn topics(session: &mut Session<'_>, query: Query) -> Result<u8, Failure> 
     let rows = items.iter().map(|topic| Row {
         reference: topic.value.clone(),
         title: capitalize(&label(topic)),
-        sort: language.say("row-topic"),
+        sort: screen.say(msg!("row-topic")),
         details: vec![
             topic.value.clone(),
-            language.text("row-entries", &args!["count" => topic.count]),
+            screen.say(msg!("row-entries", count = topic.count)),
         ],
         ..Row::default()
     });

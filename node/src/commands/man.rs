@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Family, Language, msg};
 use kreisnetz_home::{PLAIN_MODE, create_folder, replace};
 
 use super::{GRAMMAR, command_names, help};
@@ -29,23 +29,29 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: ManArgs) -> Result<
 
 /// Returns the main man page, kreisnetz(1).
 fn overview(language: Language) -> Result<String, Failure> {
-    let mut page = title("kreisnetz", &language.say("man-summary"), language);
+    let mut page = title("kreisnetz", &language.say(msg!("man-summary")), language);
     page += &section(
-        &language.say("man-description"),
+        &language.say(msg!("man-description")),
         &help::help_text(None, language)?,
     );
     for topic in help::TOPICS {
+        let heading = Family::TopicHeading
+            .lookup(topic)
+            .ok_or_else(|| Failure::internal(format!("the topic {topic} has no heading")))?;
         page += &section(
-            &language.say(&format!("man-topic-{topic}")),
+            &language.say(heading),
             &help::help_text(Some(topic), language)?,
         );
     }
-    page += &section(&language.say("man-files"), &language.say("man-files-list"));
+    page += &section(
+        &language.say(msg!("man-files")),
+        &language.say(msg!("man-files-list")),
+    );
     let others: Vec<_> = command_names()
         .iter()
         .map(|command| format!("kreisnetz-{command}(1)"))
         .collect();
-    Ok(page + &section(&language.say("man-see"), &others.join(",\n")))
+    Ok(page + &section(&language.say(msg!("man-see")), &others.join(",\n")))
 }
 
 /// Returns all pages with their file names.
@@ -58,9 +64,9 @@ fn pages(language: Language) -> Result<Vec<(String, String)>, Failure> {
         let text = help::help_text(Some(command.get_name()), language)?;
         let page = [
             title(&name, &summary(&text), language),
-            section(&language.say("man-synopsis"), &synopsis(command)),
-            section(&language.say("man-description"), &text),
-            section(&language.say("man-see"), "kreisnetz(1)"),
+            section(&language.say(msg!("man-synopsis")), &synopsis(command)),
+            section(&language.say(msg!("man-description")), &text),
+            section(&language.say(msg!("man-see")), "kreisnetz(1)"),
         ];
         pages.push((format!("{name}.1"), page.concat()));
     }
@@ -99,7 +105,7 @@ fn title(name: &str, summary: &str, language: Language) -> String {
     format!(
         ".\\\" -*- coding: UTF-8 -*-\n.TH {} 1 \"\" \"kreisnetz {version}\"\n.nh\n.ad l\n.SH {}\n{name} \\- {}\n",
         name.to_uppercase(),
-        language.say("man-name"),
+        language.say(msg!("man-name")),
         escape_roff(summary)
     )
 }

@@ -1,9 +1,10 @@
 //! `peers`: lists the known peers.
 
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, ago, args};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, ago, msg};
 use kreisnetz_api::{
-    ApiResponse, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest, terminal,
+    ApiResponse, PeerItem, PeerPath, PeerState, PeerTransport, PeersData, PeersRequest,
+    UnreachedReason, terminal,
 };
 use kreisnetz_wording::text::join_nonempty;
 
@@ -24,7 +25,10 @@ pub(super) struct PeersArgs {}
 pub(super) async fn run(session: &mut Session<'_>, _: PeersArgs) -> Result<u8, Failure> {
     let client = require_node(session)
         .await
-        .map_err(|failure| failure.hint("peers"))?;
+        .map_err(|failure| match failure.code() {
+            ErrorCode::NodeNotRunning => failure.hint(msg!("hint-node_not_running-peers")),
+            _ => failure,
+        })?;
     let response = client.call(&PeersRequest::default()).await?;
     session.print(&response, text)?;
     Ok(0)
@@ -33,18 +37,18 @@ pub(super) async fn run(session: &mut Session<'_>, _: PeersArgs) -> Result<u8, F
 /// Renders the connections, and what is wrong with other peers. A pipe gets a row for every peer.
 fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
     if response.data.items.is_empty() && screen.layout() != Layout::Pipe {
-        return message_line(screen, "peers-none", &Args::default());
+        return message_line(screen, msg!("peers-none"));
     }
     let columns = vec![
-        Column::reference(screen, "column-county"),
-        Column::text(screen, "column-state").pipe_only(),
-        Column::text(screen, "column-path"),
-        Column::number(screen, "column-delay"),
-        Column::text(screen, "column-reconciled"),
-        Column::text(screen, "column-address").hide_on_terminal(),
-        Column::text(screen, "column-peer").hide_on_terminal(),
-        Column::text(screen, "column-reason").pipe_only(),
-        Column::text(screen, "column-version"),
+        Column::reference(screen, msg!("column-county")),
+        Column::text(screen, msg!("column-state")).pipe_only(),
+        Column::text(screen, msg!("column-path")),
+        Column::number(screen, msg!("column-delay")),
+        Column::text(screen, msg!("column-reconciled")),
+        Column::text(screen, msg!("column-address")).hide_on_terminal(),
+        Column::text(screen, msg!("column-peer")).hide_on_terminal(),
+        Column::text(screen, msg!("column-reason")).pipe_only(),
+        Column::text(screen, msg!("column-version")),
     ];
 
     let mut table = Table::new(screen, columns);
@@ -67,7 +71,7 @@ fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
             screen,
             &[Fact::new(
                 screen,
-                "status-silent",
+                msg!("status-silent"),
                 silent_members(silent, silent.len(), screen),
             )],
         );
@@ -78,13 +82,12 @@ fn text(response: &ApiResponse<PeersData>, screen: &Screen) -> String {
 /// Names the peers that this node fails to reach. In a large network, it needs no connection to most
 /// others, so those are only counted.
 fn unconnected(items: &[&PeerItem], screen: &Screen) -> String {
-    let language = screen.language;
     let mut lines = Vec::new();
     for item in items {
-        let key = match item.state {
-            PeerState::Dialling => "peer-dialling",
-            PeerState::Backoff => "peer-backoff",
-            PeerState::Banned => "peer-banned",
+        let label = match item.state {
+            PeerState::Dialling => msg!("peer-dialling"),
+            PeerState::Backoff => msg!("peer-backoff"),
+            PeerState::Banned => msg!("peer-banned"),
             PeerState::Connected | PeerState::Idle | PeerState::Unreachable => continue,
         };
         let address = item
@@ -92,8 +95,8 @@ fn unconnected(items: &[&PeerItem], screen: &Screen) -> String {
             .as_ref()
             .and_then(|failed| failed.address.as_deref());
         let parts = [
-            Some(language.say(key)),
-            language.try_text(&format!("unreached-{}", reason(item)), &Args::default()),
+            Some(screen.say(label)),
+            reason(item).map(|reason| screen.say(reason.label())),
             address.map(terminal::line),
         ];
         lines.push(Fact::with_label(&name(item), join_nonempty(parts, "; ")));
@@ -102,7 +105,7 @@ fn unconnected(items: &[&PeerItem], screen: &Screen) -> String {
     let mut text = facts(screen, &lines);
     let unneeded = items.len() - lines.len();
     if unneeded > 0 {
-        text += &message_line(screen, "peers-others", &args!["count" => unneeded]);
+        text += &message_line(screen, msg!("peers-others", count = unneeded));
     }
     text
 }
@@ -114,14 +117,14 @@ fn name(item: &PeerItem) -> String {
     }
 }
 
-fn reason(item: &PeerItem) -> &str {
-    item.unreached.as_ref().map_or("", |failed| &failed.reason)
+fn reason(item: &PeerItem) -> Option<UnreachedReason> {
+    item.unreached.as_ref().map(|failed| failed.reason)
 }
 
 fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
     let (path, path_value) = path_labels(item.path, item.transport);
     let path_text =
-        path.map(|key| screen.language.say(key)).unwrap_or_default() + transport(item.transport);
+        path.map(|label| screen.say(label)).unwrap_or_default() + transport(item.transport);
 
     let slug = item.publisher.as_ref().map_or("", |owner| &owner.slug);
     let at = item.reconciled_at;
@@ -134,13 +137,17 @@ fn row(item: &PeerItem, screen: &Screen) -> Vec<Cell> {
             item.rtt_ms.map(|ms| ms.to_string()).unwrap_or_default(),
         ),
         Cell::new(
-            at.map(|at| ago(screen.language, at, screen.now))
+            at.map(|at| screen.say(ago(at, screen.now)))
                 .unwrap_or_default(),
             at.map(|at| at.to_string()).unwrap_or_default(),
         ),
         Cell::literal(item.address.as_deref().unwrap_or_default()),
         Cell::literal(&item.peer_id),
-        Cell::literal(reason(item)),
+        Cell::literal(
+            reason(item)
+                .map(|reason| reason.to_string())
+                .unwrap_or_default(),
+        ),
         Cell::literal(item.version.as_deref().unwrap_or_default()),
     ]
 }
@@ -164,10 +171,10 @@ const fn state(state: PeerState) -> &'static str {
 fn path_labels(
     path: Option<PeerPath>,
     transport: Option<PeerTransport>,
-) -> (Option<&'static str>, String) {
-    let (key, value) = match path {
-        Some(PeerPath::Direct) => (Some("path-direct"), "direct"),
-        Some(PeerPath::Proxy) => (Some("path-proxy"), "proxy"),
+) -> (Option<Message>, String) {
+    let (label, value) = match path {
+        Some(PeerPath::Direct) => (Some(msg!("path-direct")), "direct"),
+        Some(PeerPath::Proxy) => (Some(msg!("path-proxy")), "proxy"),
         None => (None, ""),
     };
     let value = match transport {
@@ -175,7 +182,7 @@ fn path_labels(
         Some(PeerTransport::Https) => format!("{value}/https"),
         None => value.to_owned(),
     };
-    (key, value)
+    (label, value)
 }
 
 const fn transport(transport: Option<PeerTransport>) -> &'static str {

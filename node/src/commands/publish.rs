@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use kreisnetz_api::endpoint::Endpoint;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
@@ -113,7 +113,7 @@ fn add_paths(
 /// Renders the note below the result. Empty if there is nothing to explain.
 fn closing_note(args: &PublishArgs, data: &PublishData, screen: &Screen) -> String {
     if args.paths.is_empty() && !args.starter && data.changes.is_empty() {
-        message_line(screen, "publish-what", &Args::default())
+        message_line(screen, msg!("publish-what"))
     } else {
         String::new()
     }
@@ -131,7 +131,7 @@ pub(super) async fn sign(
         .iter()
         .any(|problem| problem.level == ProblemLevel::Error)
     {
-        return Err(Failure::new(ErrorCode::DraftInvalid).with_problems(input.problems.clone()));
+        return Err(Failure::from(ErrorCode::DraftInvalid).with_problems(input.problems.clone()));
     }
 
     consent::ask_incomplete(session, input)?;
@@ -144,7 +144,7 @@ pub(super) async fn sign(
             }
             Ok(planned) => planned,
         };
-        Some(confirm(session, planned, "publish-go-on")?)
+        Some(confirm(session, planned, msg!("publish-go-on"))?)
     } else {
         None
     };
@@ -155,11 +155,15 @@ pub(super) async fn sign(
         ..input.request.clone()
     };
 
-    let phase = if request.dry_run { "check" } else { "publish" };
+    let phase = if request.dry_run {
+        msg!("progress-check")
+    } else {
+        msg!("progress-publish")
+    };
     let result = waiting(&mut session.output, phase, input.call(node, &request)).await;
     if result
         .as_ref()
-        .is_err_and(|failure| failure.context().contains_key("held_by"))
+        .is_err_and(|failure| failure.cause() == Some(&Cause::TooFewHolders))
     {
         // Too few nodes have the head for `--wait`, but those that do still need the files.
         input.mark_published(session, node).await;
@@ -189,14 +193,19 @@ async fn plan(
         dry_run: true,
         ..input.request.clone()
     };
-    waiting(&mut session.output, "check", input.call(client, &request)).await
+    waiting(
+        &mut session.output,
+        msg!("progress-check"),
+        input.call(client, &request),
+    )
+    .await
 }
 
 /// Shows a plan that changes something, and asks for confirmation. Returns the plan's digest.
 pub(super) fn confirm(
     session: &mut Session<'_>,
     planned: ApiResponse<PublishData>,
-    prompt: &str,
+    prompt: Message,
 ) -> Result<String, Failure> {
     if !planned.data.changes.is_empty() {
         session.confirm_plan(&preview::with_warnings(&planned, session.screen), prompt)?;
@@ -207,7 +216,7 @@ pub(super) fn confirm(
 /// Previews, confirms and sends the request that `request` builds from `shown` and `dry_run`.
 pub(super) async fn write<R>(
     session: &mut Session<'_>,
-    prompt: &str,
+    prompt: Message,
     request: impl Fn(Option<String>, bool) -> R,
 ) -> Result<u8, Failure>
 where
@@ -263,7 +272,7 @@ pub(super) fn render(
 ) -> String {
     let mut out = preview::render(data, has_values, screen);
     if let Some(handover) = handover {
-        return out + &handover.render(screen) + &undo(screen, data.undo.as_deref());
+        return out + &handover.render(screen) + &undo(screen, data.undo.as_ref());
     }
     if data.changes.is_empty() {
         return out;
@@ -272,16 +281,16 @@ pub(super) fn render(
         // The words come first, so that they do not push the warnings off the screen.
         return preview::words(data, screen)
             + &out
-            + &message_line(screen, "nothing-written", &Args::default());
+            + &message_line(screen, msg!("nothing-written"));
     }
     if data.is_alone {
         return out
-            + &undo(screen, data.undo.as_deref())
-            + &next_hint(screen, "publish-next-alone", &Args::default());
+            + &undo(screen, data.undo.as_ref())
+            + &next_hint(screen, msg!("publish-next-alone"));
     }
 
     out += &render_replicas(data, screen);
-    out + &undo(screen, data.undo.as_deref())
+    out + &undo(screen, data.undo.as_ref())
 }
 
 /// Renders which peers hold the new head, and how many hold the files of each change.
@@ -291,8 +300,7 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
         out.push_str(&marked_line(
             screen,
             Mark::Warning,
-            "publish-not-held",
-            &Args::default(),
+            msg!("publish-not-held"),
         ));
     } else {
         let names: Vec<String> = data
@@ -300,8 +308,12 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
             .iter()
             .map(|publisher| terminal::line(&publisher.slug))
             .collect();
-        let held = args!["count" => names.len(), "names" => names.join(", ")];
-        out.push_str(&marked_line(screen, Mark::Success, "publish-held", &held));
+        let done = msg!(
+            "publish-held",
+            count = names.len(),
+            names = names.join(", ")
+        );
+        out.push_str(&marked_line(screen, Mark::Success, done));
     }
 
     let mut by_holders: BTreeMap<u64, Vec<&str>> = BTreeMap::new();
@@ -311,16 +323,12 @@ fn render_replicas(data: &PublishData, screen: &Screen) -> String {
         }
     }
     for (count, references) in by_holders {
-        let language = screen.language;
         let slugs: Vec<&str> = references
             .iter()
             .filter_map(|reference| reference.rsplit('/').next())
             .collect();
-        let held = language.text(
-            "publish-files-held",
-            &args!["count" => count, "slug" => slugs.join(", ")],
-        );
-        let more = language.text("show-command", &args!["ref" => references[0]]);
+        let held = screen.say(msg!("publish-files-held", count, slug = slugs.join(", ")));
+        let more = screen.say(msg!("show-command", ref = references[0]));
         out.push_str(&hanging(screen, "", 0, &held, Some(&more)));
     }
     out

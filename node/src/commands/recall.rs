@@ -1,6 +1,7 @@
 //! `recall`: warns the users of an own entry, or gives the all-clear.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResponse, PublishData, RecallRequest};
 
 use super::publish;
@@ -36,7 +37,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: RecallArgs) -> Result<u
     let node = handover::connect(session).await?;
     if session.needs_confirmation() {
         let planned = plan(session, &node, &mut request).await?;
-        request.shown = Some(publish::confirm(session, planned, "recall-go-on")?);
+        request.shown = Some(publish::confirm(session, planned, msg!("recall-go-on"))?);
     }
 
     request.dry_run = session.global.dry_run;
@@ -54,7 +55,8 @@ async fn plan(
     request.dry_run = true;
     match client.call(&*request).await {
         Err(failure) if failure.code() == ErrorCode::MissingInput && session.is_interactive() => {
-            let typed = session.flag_or_prompt(None, "--versions", "recall-which", |_| Ok(()))?;
+            let typed =
+                session.flag_or_prompt(None, "--versions", msg!("recall-which"), |_| Ok(()))?;
             request.versions = vec![typed];
             client.call(&*request).await
         }

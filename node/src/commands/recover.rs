@@ -6,9 +6,9 @@ use std::io::Write;
 use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 
-use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args, utc_day};
+use kreisnetz_api::failure::{Cause, ErrorCode};
+use kreisnetz_api::i18n::{Value, msg, shell_quote, utc_day};
 use kreisnetz_api::{
     ApiResponse, CatalogSource, IgnoredChange, LeafChange, RecoverData, RecoveredEntry,
 };
@@ -28,7 +28,6 @@ use crate::render::members::lapsing;
 use crate::render::screen::{Mark, Screen};
 use crate::secret_screen::SecretScreen;
 use crate::session::Session;
-use crate::shell::shell_quote;
 
 /// Maximum number of items shown per list in the preview. An attacker with a stolen key may have
 /// added thousands of entries.
@@ -155,16 +154,9 @@ fn run(session: &mut Session<'_>, args: RecoverArgs) -> Result<u8, Failure> {
 ///
 /// The backup is not used at once, because its unsigned parts need the review in `backup restore`.
 fn suggest_backup(session: &Session<'_>, failure: Failure) -> Failure {
-    let hint = failure.context().get("hint").map(String::as_str);
-    let lacks_source = matches!(
-        (failure.code(), hint),
-        (ErrorCode::MissingInput, Some("charter")) | (ErrorCode::NotFound, Some("no_addresses"))
-    );
+    let lacks_source = failure.cause() == Some(&Cause::NothingToRecover);
     match latest_backup(session) {
-        Ok(file) if lacks_source => Failure::new(ErrorCode::NotFound)
-            .detail("restore_first")
-            .hint("restore_first")
-            .with("backup", shell_quote(&file.display().to_string())),
+        Ok(file) if lacks_source => Failure::new(ErrorCode::NotFound, msg!("error-not_found-restore_first")).hint(msg!("hint-not_found-restore_first", backup = %shell_quote(&file.display().to_string()))),
         _ => failure,
     }
 }
@@ -178,9 +170,9 @@ impl Operator for Session<'_> {
         if !self.is_interactive() || self.global.yes {
             return Ok(false);
         }
-        let heading = message_line(self.screen, "recover-foreign", &Args::default());
+        let heading = message_line(self.screen, msg!("recover-foreign"));
         let statement = heading + &render_changes(changes, self.screen);
-        match self.confirm_statement(&statement, "recover-stolen") {
+        match self.confirm_statement(&statement, msg!("recover-stolen")) {
             Err(failure) if failure.code() == ErrorCode::Declined => Ok(false),
             answer => answer.map(|()| true),
         }
@@ -191,19 +183,19 @@ impl Operator for Session<'_> {
             return Ok(());
         }
         let summary = render_prompt(preview, self.screen);
-        let prompt_key = if preview.data.leave {
-            "leave-go-on"
+        let question = if preview.data.leave {
+            msg!("leave-go-on")
         } else {
-            "recover-go-on"
+            msg!("recover-go-on")
         };
-        self.confirm_plan(&summary, prompt_key)
+        self.confirm_plan(&summary, question)
     }
 }
 
 /// Renders the preview and its warnings for the confirmation prompt.
 fn render_prompt(response: &ApiResponse<RecoverData>, screen: &Screen) -> String {
     let warnings = response.warnings.iter().map(|warning| {
-        let text = warning.text(screen.language);
+        let text = screen.say(&warning.message);
         hanging(screen, &screen.mark(Mark::Warning), 2, &text, None)
     });
     render_preview(&response.data, screen) + &warnings.collect::<String>()
@@ -212,8 +204,7 @@ fn render_prompt(response: &ApiResponse<RecoverData>, screen: &Screen) -> String
 /// Renders the result. Set `with_preview` if the user has not seen the preview yet.
 fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
     let Some(peer_id) = &data.peer_id else {
-        return render_preview(data, screen)
-            + &message_line(screen, "nothing-written", &Args::default());
+        return render_preview(data, screen) + &message_line(screen, msg!("nothing-written"));
     };
 
     let before = if with_preview {
@@ -222,12 +213,14 @@ fn render(data: &RecoverData, with_preview: bool, screen: &Screen) -> String {
         String::new()
     };
     before
-        + &marked_line(screen, Mark::Success, "recover-done", &Args::default())
-        + &facts(screen, &[Fact::new(screen, "recover-peer-id", peer_id)])
+        + &marked_line(screen, Mark::Success, msg!("recover-done"))
+        + &facts(
+            screen,
+            &[Fact::new(screen, msg!("recover-peer-id"), peer_id)],
+        )
         + &next_hint(
             screen,
-            "recover-next",
-            &args!["command" => data.next.join(" · ")],
+            msg!("recover-next", command = Value::list(&data.next)),
         )
 }
 
@@ -236,12 +229,11 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
 
     if !data.dropped.is_empty() {
         let listed = &data.dropped[..data.dropped.len().min(LISTED_MAX)];
-        let slugs = args!["slugs" => listed.join(", ")];
-        text += &message_line(screen, "recover-dropped", &slugs);
+        text += &message_line(screen, msg!("recover-dropped", slugs = listed.join(", ")));
         text += &render_unlisted(data.dropped.len(), screen);
     }
     if !data.ignored.is_empty() {
-        text += &marked_line(screen, Mark::Warning, "recover-ignored", &Args::default());
+        text += &marked_line(screen, Mark::Warning, msg!("recover-ignored"));
         text += &render_changes(&data.ignored, screen);
     }
     if !data.ended_vouches.is_empty() {
@@ -249,7 +241,7 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
     }
 
     if !data.leave && !matches!(data.source, CatalogSource::Trusted | CatalogSource::None) {
-        text += &message_line(screen, "recover-check", &Args::default());
+        text += &message_line(screen, msg!("recover-check"));
     }
     text
 }
@@ -257,35 +249,38 @@ pub(super) fn render_preview(data: &RecoverData, screen: &Screen) -> String {
 /// Renders whose catalog is recovered, and where it was found.
 fn render_origin(data: &RecoverData, screen: &Screen) -> String {
     let language = screen.language;
-    let source = match data.source {
-        CatalogSource::Home => "recover-source-home",
-        CatalogSource::Trusted => "recover-source-trusted",
-        CatalogSource::File => "recover-source-file",
-        CatalogSource::Network => "recover-source-network",
-        CatalogSource::None => "recover-source-none",
-    };
     let day = data
         .source_issued
         .map(|issued| utc_day(language, issued))
         .unwrap_or_default();
-    let source = language.text(source, &args!["day" => day]);
-    let peers = args!["asked" => data.peers_asked, "answered" => data.peers_answered];
-    let peers = language.text("recover-answered", &peers);
-    let digits = args!["digits" => &data.network_check_digits];
-    let network = language.text("recover-digits", &digits);
+    let source = match data.source {
+        CatalogSource::Home => msg!("recover-source-home", day),
+        CatalogSource::Trusted => msg!("recover-source-trusted"),
+        CatalogSource::File => msg!("recover-source-file", day),
+        CatalogSource::Network => msg!("recover-source-network", day),
+        CatalogSource::None => msg!("recover-source-none"),
+    };
+    let source = screen.say(source);
+    let peers = msg!(
+        "recover-answered",
+        asked = data.peers_asked,
+        answered = data.peers_answered
+    );
+    let peers = screen.say(peers);
+    let network = screen.say(msg!("recover-digits", digits = data.network_check_digits));
 
     let rows = [
-        Fact::new(screen, "backup-digits", &data.check_digits),
-        Fact::new(screen, "recover-network", network),
-        Fact::new(screen, "recover-source", source),
-        Fact::new(screen, "recover-peers", peers),
+        Fact::new(screen, msg!("backup-digits"), &data.check_digits),
+        Fact::new(screen, msg!("recover-network"), network),
+        Fact::new(screen, msg!("recover-source"), source),
+        Fact::new(screen, msg!("recover-peers"), peers),
     ];
     let title = if data.leave {
-        "leave-title"
+        msg!("leave-title", name = data.name)
     } else {
-        "recover-title"
+        msg!("recover-title", name = data.name)
     };
-    message_line(screen, title, &args!["name" => data.name.as_untrusted()]) + &facts(screen, &rows)
+    message_line(screen, title) + &facts(screen, &rows)
 }
 
 fn render_entries(data: &RecoverData, screen: &Screen) -> String {
@@ -298,7 +293,7 @@ fn render_entries(data: &RecoverData, screen: &Screen) -> String {
     }
 
     let count = data.entries.len();
-    message_line(screen, "recover-entries", &args!["count" => count])
+    message_line(screen, msg!("recover-entries", count))
         + &facts(screen, &rows)
         + &render_unlisted(count, screen)
 }
@@ -314,16 +309,15 @@ fn describe_entry(entry: &RecoveredEntry, screen: &Screen) -> String {
 }
 
 fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {
-    let language = screen.language;
     let mut changes: Vec<_> = changes.iter().collect();
     changes.sort_by_key(|ignored| ignored.change == LeafChange::Withdrawn);
 
     let mut rows = Vec::new();
     for ignored in changes.iter().take(LISTED_MAX) {
         let change = match ignored.change {
-            LeafChange::Added => language.say("recover-added"),
-            LeafChange::Changed => language.say("recover-changed"),
-            LeafChange::Removed => language.say("recover-removed"),
+            LeafChange::Added => screen.say(msg!("recover-added")),
+            LeafChange::Changed => screen.say(msg!("recover-changed")),
+            LeafChange::Removed => screen.say(msg!("recover-removed")),
             LeafChange::Withdrawn => {
                 describe_withdrawal(ignored.reason.as_deref().unwrap_or_default(), screen)
             }
@@ -336,24 +330,30 @@ fn render_changes(changes: &[IgnoredChange], screen: &Screen) -> String {
 
 fn render_ended_vouches(data: &RecoverData, screen: &Screen) -> String {
     let listed = &data.ended_vouches[..data.ended_vouches.len().min(LISTED_MAX)];
-    let names = args!["names" => listed.join(", ")];
-    let mut text = marked_line(screen, Mark::Warning, "recover-vouches", &names);
+    let mut text = marked_line(
+        screen,
+        Mark::Warning,
+        msg!("recover-vouches", names = listed.join(", ")),
+    );
     text += &render_unlisted(data.ended_vouches.len(), screen);
     match &data.lapsing {
         Some(publishers) => text + &lapsing(publishers, screen),
-        None => text + &message_line(screen, "lapsing-unknown", &Args::default()),
+        None => text + &message_line(screen, msg!("lapsing-unknown")),
     }
 }
 
 fn describe_withdrawal(reason: &str, screen: &Screen) -> String {
-    let reason = args!["reason" => labels::withdrawal(screen.language, reason)];
-    screen.language.text("recover-withdrawn", &reason)
+    let reason = msg!(
+        "recover-withdrawn",
+        reason = labels::withdrawal(screen.language, reason)
+    );
+    screen.say(reason)
 }
 
 /// Renders how many of `total` items exceed [`LISTED_MAX`], if any do.
 fn render_unlisted(total: usize, screen: &Screen) -> String {
     match total.saturating_sub(LISTED_MAX) {
         0 => String::new(),
-        count => message_line(screen, "recover-more", &args!["count" => count]),
+        count => message_line(screen, msg!("recover-more", count)),
     }
 }

@@ -1,7 +1,7 @@
 //! `resolve`: ends the warning about a release that this home has saved or uses.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{HeldRelease, Resolution, ResolveData, ResolveRequest};
 use kreisnetz_wording::recalls::version_name;
 
@@ -39,44 +39,51 @@ pub(super) async fn run(session: &mut Session<'_>, args: ResolveArgs) -> Result<
 }
 
 fn render(data: &ResolveData, screen: &Screen) -> String {
-    let describe = |release: &HeldRelease| {
-        let version = version_name(screen.language, release.version.as_ref());
-        args!["ref" => &release.reference, "version" => version]
-    };
+    let name = |release: &HeldRelease| version_name(screen.language, release.version.as_ref());
 
     let mut out = String::new();
     if data.resolved.is_empty() {
-        out += &message_line(screen, "resolve-nothing", &Args::default());
+        out += &message_line(screen, msg!("resolve-nothing"));
     }
     if data.dry_run {
         for release in &data.resolved {
-            out += &message_line(screen, "resolve-would", &describe(release));
+            let reference = &release.reference;
+            let version = name(release);
+            out += &message_line(screen, msg!("resolve-would", ref = reference, version));
         }
-        return out + &message_line(screen, "nothing-written", &Args::default());
+        return out + &message_line(screen, msg!("nothing-written"));
     }
 
-    let done = match data.resolution {
-        Resolution::Gone => "resolve-gone",
-        Resolution::Keep => "resolve-kept",
-    };
     for release in &data.resolved {
-        out += &marked_line(screen, Mark::Success, done, &describe(release));
+        let reference = &release.reference;
+        let version = name(release);
+        let done = match data.resolution {
+            Resolution::Gone => msg!("resolve-gone", ref = reference, version),
+            Resolution::Keep => msg!("resolve-kept", ref = reference, version),
+        };
+        out += &marked_line(screen, Mark::Success, done);
     }
     for release in &data.recorded {
+        let reference = &release.reference;
+        let version = name(release);
         if release.has_warning {
-            out += &marked_line(screen, Mark::Warning, "resolve-open", &describe(release));
+            out += &marked_line(
+                screen,
+                Mark::Warning,
+                msg!("resolve-open", ref = reference, version),
+            );
         } else if data.resolution == Resolution::Gone {
             let has_returned = release.version.is_some()
                 && data
                     .resolved
                     .iter()
                     .any(|gone| gone.selector() == release.selector());
-            let key = if has_returned {
-                "resolve-stated"
+            let message = if has_returned {
+                msg!("resolve-stated", ref = reference, version)
             } else {
-                "resolve-recorded"
+                msg!("resolve-recorded", ref = reference, version)
             };
-            out += &message_line(screen, key, &describe(release));
+            out += &message_line(screen, message);
         }
     }
     out

@@ -1,7 +1,7 @@
 //! `search`: searches the local catalog and those of all members.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, Freshness, SearchData, SearchRequest, UntrustedText, quoted_words};
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{join_nonempty, line};
@@ -138,7 +138,7 @@ pub fn render(request: &SearchRequest, data: &SearchData, screen: &Screen) -> Pa
     if request.all || data.total == 0 {
         for hit in &data.related {
             let mut row = entry_row::of_hit(language, hit);
-            row.details.push(language.say("row-weak"));
+            row.details.push(screen.say(msg!("row-weak")));
             rows.push(row);
         }
     }
@@ -154,12 +154,9 @@ pub fn render(request: &SearchRequest, data: &SearchData, screen: &Screen) -> Pa
     if data.total == 0 {
         let words = shell_safe(&data.query);
         let title = if words.is_empty() { "…" } else { &words };
-        page.with_footer(
-            count,
-            language.text("next-request", &args!["words" => title]),
-        )
+        page.with_footer(count, screen.say(msg!("next-request", words = title)))
     } else if data.query.is_empty() && data.filters.is_empty() {
-        page.with_footer(count, language.say("next-topics"))
+        page.with_footer(count, screen.say(msg!("next-topics")))
     } else {
         page.with_details_footer(screen, count)
     }
@@ -170,8 +167,10 @@ fn count(request: &SearchRequest, data: &SearchData, screen: &Screen) -> String 
     let mut sentences = Vec::new();
     if !data.corrections.is_empty() {
         let words = data.corrections.iter().map(UntrustedText::as_untrusted);
-        let words = args!["words" => quoted_words(language, words)];
-        sentences.push(language.text("search-corrected", &words));
+        sentences.push(screen.say(msg!(
+            "search-corrected",
+            words = quoted_words(language, words)
+        )));
     }
 
     let window = Window {
@@ -179,13 +178,13 @@ fn count(request: &SearchRequest, data: &SearchData, screen: &Screen) -> String 
         limit: request.limit,
     };
     sentences.push(match data.total {
-        0 if !data.related.is_empty() => language.say("search-only-weak"),
-        0 if !data.filters.is_empty() => language.say("search-none-filtered"),
-        0 => language.say("search-none"),
+        0 if !data.related.is_empty() => screen.say(msg!("search-only-weak")),
+        0 if !data.filters.is_empty() => screen.say(msg!("search-none-filtered")),
+        0 => screen.say(msg!("search-none")),
         total => window.count(screen, data.items.len(), total),
     });
     if data.total == 0 && data.hidden_expired > 0 {
-        sentences.push(language.text("search-hidden", &args!["count" => data.hidden_expired]));
+        sentences.push(screen.say(msg!("search-hidden", count = data.hidden_expired)));
     }
     sentences.join(" ")
 }

@@ -9,10 +9,10 @@ mod versions;
 use std::path::PathBuf;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::i18n::{msg, shell_quote, size};
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsRequest, ApiResponse, CharterRequest, FetchRequest, File,
-    PublisherRequest, ShowData, ShowRequest, terminal,
+    PublisherRequest, ShowData, ShowRequest, WarningKind, terminal,
 };
 use kreisnetz_entries::task;
 use kreisnetz_entries::vocabulary::{Stage, TOPIC};
@@ -30,14 +30,13 @@ use crate::render::page::{Page, Window};
 use crate::render::screen::Screen;
 use crate::row_numbers::parse_row_number;
 use crate::session::Session;
-use crate::shell::shell_quote;
 use crate::{page_url, update};
 
 /// Flags that print one part of an entry, which has no rows.
 const PARTS: [&str; 4] = ["files", "versions", "diff", "file"];
 
 /// Warnings of a response that the view of an entry states itself.
-const WARNINGS_IN_VIEW: [&str; 2] = ["recalled", "mirrored"];
+const WARNINGS_IN_VIEW: [WarningKind; 2] = [WarningKind::Recalled, WarningKind::Mirrored];
 
 #[derive(clap::Parser, Debug)]
 #[command(name = "show", aliases = ["zeige", "zeigen", "anzeigen", "info", "view"])]
@@ -130,10 +129,11 @@ pub(super) async fn run(session: &mut Session<'_>, args: ShowArgs) -> Result<u8,
     };
 
     if is_bare && let Ok(found) = county::find(&backend, name).await {
-        let note = args!["name" => name, "county" => &found.publisher.slug];
-        session
-            .output
-            .note(&session.screen.language.text("show-also-county", &note));
+        session.output.note(&session.screen.say(msg!(
+            "show-also-county",
+            name,
+            county = found.publisher.slug
+        )));
     }
     show_entry(session, backend, response, &args).await
 }
@@ -145,8 +145,9 @@ fn is_namesake(found: &ShowData, name: &str) -> bool {
 
 /// Tells the user that `name` could also mean the entry `reference`.
 fn note_also_entry(session: &mut Session<'_>, name: &str, reference: &str) {
-    let values = args!["name" => name, "ref" => reference];
-    let note = session.screen.language.text("show-also-entry", &values);
+    let note = session
+        .screen
+        .say(msg!("show-also-entry", name, ref = reference));
     session.output.note(&note);
 }
 
@@ -180,8 +181,8 @@ async fn show_entry(
             Ok(files) => response.data.files = files,
             Err(failure) => {
                 exit = failure.exit_code();
-                let reason = failure.message(session.output.language);
-                response = response.warn("files_not_listed", Some(reason));
+                let reason = failure.message();
+                response = response.warn(msg!("warning-files_not_listed", where = reason));
             }
         }
     }
@@ -189,7 +190,11 @@ async fn show_entry(
     let is_view = args.all || !(args.diff || args.files || args.versions);
     if is_view && !session.global.json {
         let warnings = &mut response.warnings;
-        warnings.retain(|warning| !WARNINGS_IN_VIEW.contains(&warning.slug.as_str()));
+        warnings.retain(|warning| {
+            warning
+                .kind
+                .is_none_or(|kind| !WARNINGS_IN_VIEW.contains(&kind))
+        });
     }
     let page = render_selected(&response, args, ours.as_ref(), session);
     session.print_page(
@@ -218,8 +223,7 @@ fn render_selected(
     } else if args.files && !args.all {
         render_files(data, screen).into()
     } else if args.versions && !args.all {
-        Page::from(heading(data, screen))
-            .with_footer(String::new(), next_step(screen.language, data))
+        Page::from(heading(data, screen)).with_footer(String::new(), screen.say(next_step(data)))
     } else {
         render(data, args.all, args.window(session), screen)
     };
@@ -248,8 +252,9 @@ async fn show_county(
     // A reader has no publisher document, so scripts get the error.
     if name == "self" && session.output.is_reader && !session.global.json {
         let charter = backend.call(&CharterRequest { contents: false }).await?;
-        let network = args!["network" => &charter.data.name];
-        let text = session.screen.language.text("publisher-reader", &network);
+        let text = session
+            .screen
+            .say(msg!("publisher-reader", network = charter.data.name));
         return session.output.wrapped_text(&text).map(|()| 0);
     }
 
@@ -340,7 +345,7 @@ async fn fetch_file_list(session: &mut Session<'_>, reference: &str) -> Result<V
 pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     let text = heading(data, screen);
     let Some(summary) = wording::entry::files(screen.language, data) else {
-        return text + &message_line(screen, "show-no-files", &Args::default());
+        return text + &message_line(screen, msg!("show-no-files"));
     };
     let summary = wording::Fact {
         text: format!(
@@ -352,7 +357,7 @@ pub fn render_files(data: &ShowData, screen: &Screen) -> String {
     };
     let text = text + &render_facts(screen, &[summary]);
     if data.files.is_empty() {
-        return text + &message_line(screen, "show-files-not-listed", &Args::default());
+        return text + &message_line(screen, msg!("show-files-not-listed"));
     }
     text
 }
@@ -368,8 +373,8 @@ pub fn render_changes(response: &ApiResponse<ShowData>, screen: &Screen) -> Stri
         .map(|change| hanging(screen, "  ~ ", 4, &change, None))
         .collect();
     let summary = match lines.len() {
-        0 => message_line(screen, "show-diff-none", &Args::default()),
-        count => message_line(screen, "show-diff", &args!["count" => count]),
+        0 => message_line(screen, msg!("show-diff-none")),
+        count => message_line(screen, msg!("show-diff", count)),
     };
     let update = data
         .update

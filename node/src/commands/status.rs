@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{ago, args, utc_day};
+use kreisnetz_api::i18n::{Message, SuggestedCommand, ago, msg, utc_day};
 use kreisnetz_api::{
     AnswerSource, ApiResponse, CharterStatus, Check, ForeignHeads, Level, NodeState, StatusData,
     StatusRequest, terminal,
@@ -82,7 +82,13 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, args: StatusArgs) -> Resu
         (Err(failure), Some(monitor)) => {
             let service = service_name(Instance::of_home(invocation.home().root()).as_ref());
             let mut output = invocation.output();
-            let (line, exit) = monitoring::line(monitor, &service, Err(&failure), output.language);
+            let (line, exit) = monitoring::line(
+                monitor,
+                &service,
+                Err(&failure),
+                output.language,
+                &output.installation,
+            );
             output.text(&line).map(|()| exit)
         }
         (loaded, _) => invocation.with_settings(&loaded?, |session| block_on(run(session, args))),
@@ -102,13 +108,10 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
         session.note_ignored_settings();
     }
 
-    let request = StatusRequest {
-        lang: session.lang(),
-    };
     let result = if args.wait {
-        wait_until_ready(session, request).await
+        wait_until_ready(session).await
     } else {
-        query_once(session, request).await
+        query_once(session).await
     };
     if let Some(monitor) = args.monitor() {
         return print_for_monitor(session, monitor, result);
@@ -117,7 +120,7 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     let mut response = result?;
     for (key, origin) in session.loaded.hidden() {
         let file = origin.file.as_deref().unwrap_or_default();
-        response = response.warn("setting_hidden", Some(format!("{key} ({file})")));
+        response = response.warn(msg!("warning-setting_hidden", where = format!("{key} ({file})")));
     }
 
     let render = if session.global.quiet {
@@ -129,12 +132,9 @@ async fn run(session: &mut Session<'_>, args: StatusArgs) -> Result<u8, Failure>
     Ok(exit_code(&response))
 }
 
-async fn query_once(
-    session: &Session<'_>,
-    request: StatusRequest,
-) -> Result<ApiResponse<StatusData>, Failure> {
+async fn query_once(session: &Session<'_>) -> Result<ApiResponse<StatusData>, Failure> {
     let backend = try_open(&session.client(), session.loaded).await?;
-    backend.call(&request).await
+    backend.call(&StatusRequest {}).await
 }
 
 /// Prints the status, or the failure to get it, as the line that `monitor` expects.
@@ -145,26 +145,29 @@ fn print_for_monitor(
 ) -> Result<u8, Failure> {
     let language = session.output.language;
     if let Ok(response) = &mut result {
-        monitoring::require_node(&mut response.data, language);
+        monitoring::require_node(&mut response.data);
     }
 
     let status = result.as_ref().map(|response| &response.data);
     let service = service_name(Instance::of_home(session.loaded.home()).as_ref());
-    let (line, exit) = monitoring::line(monitor, &service, status, language);
+    let (line, exit) = monitoring::line(
+        monitor,
+        &service,
+        status,
+        language,
+        &session.output.installation,
+    );
     session.output.text(&line)?;
     Ok(exit)
 }
 
 /// Polls until the node is ready. On timeout, returns the last status if there is one.
-async fn wait_until_ready(
-    session: &Session<'_>,
-    request: StatusRequest,
-) -> Result<ApiResponse<StatusData>, Failure> {
+async fn wait_until_ready(session: &Session<'_>) -> Result<ApiResponse<StatusData>, Failure> {
     let client = session.client();
     let deadline = client.timeout().map(|timeout| Instant::now() + timeout);
 
     loop {
-        let result = client.call(&request).await;
+        let result = client.call(&StatusRequest {}).await;
         let timed_out = deadline.is_some_and(|deadline| Instant::now() >= deadline);
         match result {
             Ok(response) if response.data.state == NodeState::Ready || timed_out => {
@@ -172,8 +175,10 @@ async fn wait_until_ready(
             }
             Err(failure) if !is_transient(&failure) => return Err(failure),
             Err(_) if timed_out => {
-                return Err(Failure::new(ErrorCode::Timeout)
-                    .with("seconds", client.timeout().unwrap_or_default().as_secs()));
+                return Err(Failure::new(
+                    ErrorCode::Timeout,
+                    msg!("error-timeout-seconds", seconds = %client.timeout().unwrap_or_default().as_secs()),
+                ));
             }
             _ => tokio::time::sleep(POLL_INTERVAL).await,
         }
@@ -194,16 +199,16 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
     let state = state(data, screen);
     let publisher = match &data.publisher {
         Some(publisher) => labels::publisher(publisher),
-        None => screen.language.say("status-reader"),
+        None => screen.say(msg!("status-reader")),
     };
-    let program = program(data, screen);
+    let program = screen.say(program(data));
 
     let mut out = match screen.layout() {
         Layout::Accessible => {
             let rows = [
-                Fact::new(screen, "status-state", state),
-                Fact::new(screen, "status-county", publisher),
-                Fact::new(screen, "status-program", program),
+                Fact::new(screen, msg!("status-state"), state),
+                Fact::new(screen, msg!("status-county"), publisher),
+                Fact::new(screen, msg!("status-program"), program),
             ];
             facts(screen, &rows)
         }
@@ -225,7 +230,7 @@ pub(super) fn render(response: &ApiResponse<StatusData>, screen: &Screen) -> Str
     out.push_str(&foreign_heads(&data.keys.foreign_heads, screen));
     out.push_str(&format!(
         "{}\n",
-        screen.bold(&screen.language.say("status-health"))
+        screen.bold(&screen.say(msg!("status-health")))
     ));
     out + &health(response, screen)
 }
@@ -236,7 +241,7 @@ pub(super) fn foreign_heads(foreign: &ForeignHeads, screen: &Screen) -> String {
         return String::new();
     }
     let indented = |indent, line: &str| hanging(screen, &" ".repeat(indent), indent, line, None);
-    let mut text = screen.bold(&screen.language.say("status-foreign")) + "\n";
+    let mut text = screen.bold(&screen.say(msg!("status-foreign"))) + "\n";
     for head in &foreign.listed {
         let (title, lines) = heads::foreign(screen.language, head, foreign.unsaved);
         text.push_str(&indented(2, &title));
@@ -258,32 +263,29 @@ fn render_failing_checks(response: &ApiResponse<StatusData>, screen: &Screen) ->
 }
 
 fn state(data: &StatusData, screen: &Screen) -> String {
-    screen.language.say(match data.state {
-        NodeState::Ready => "status-state-ready",
-        NodeState::Degraded => "status-state-degraded",
-        NodeState::NotReady => "status-state-not-ready",
+    screen.say(match data.state {
+        NodeState::Ready => msg!("status-state-ready"),
+        NodeState::Degraded => msg!("status-state-degraded"),
+        NodeState::NotReady => msg!("status-state-not-ready"),
     })
 }
 
-fn program(data: &StatusData, screen: &Screen) -> String {
-    let mut args = args!["version" => &data.version];
+fn program(data: &StatusData) -> Message {
+    let version = &data.version;
     let Some(seconds) = data.uptime_s else {
-        let key = match data.reader {
-            Some(_) => "status-reader-program",
-            None if data.state == NodeState::NotReady => "status-stopped",
-            None => "status-serverless",
+        return match data.reader {
+            Some(_) => msg!("status-reader-program", version),
+            None if data.state == NodeState::NotReady => msg!("status-stopped", version),
+            None => msg!("status-serverless", version),
         };
-        return screen.language.text(key, &args);
     };
 
-    let (key, count) = match seconds {
-        0..MINUTE => ("status-up-seconds", seconds),
-        MINUTE..HOUR => ("status-up-minutes", seconds / MINUTE),
-        HOUR..DAY => ("status-up-hours", seconds / HOUR),
-        _ => ("status-up-days", seconds / DAY),
-    };
-    args.set("count", count);
-    screen.language.text(key, &args)
+    match seconds {
+        0..MINUTE => msg!("status-up-seconds", version, count = seconds),
+        MINUTE..HOUR => msg!("status-up-minutes", version, count = seconds / MINUTE),
+        HOUR..DAY => msg!("status-up-hours", version, count = seconds / HOUR),
+        _ => msg!("status-up-days", version, count = seconds / DAY),
+    }
 }
 
 fn reader_facts(
@@ -292,38 +294,45 @@ fn reader_facts(
     screen: &Screen,
 ) -> Vec<Fact> {
     let data = &response.data;
-    let language = screen.language;
     let synced = reader.synced.map_or_else(
-        || language.say("status-synced-never"),
-        |at| ago(language, at, screen.now),
+        || screen.say(msg!("status-synced-never")),
+        |at| screen.say(ago(at, screen.now)),
     );
-    let replica = replica(data, screen, "status-replica-reader");
-    let publishing = language.say("status-publishing-reader");
+    let replica = screen.say(msg!(
+        "status-replica-reader",
+        entries = data.replica.entries,
+        publishers = data.replica.publishers
+    ));
+    let publishing = screen.say(msg!("status-publishing-reader"));
     vec![
-        Fact::new(screen, "status-network", terminal::line(&data.network.name)),
-        Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"),
-        Fact::new(screen, "status-replica", replica),
+        Fact::new(
+            screen,
+            msg!("status-network"),
+            terminal::line(&data.network.name),
+        ),
+        Fact::new(screen, msg!("status-synced"), synced).with_hint(SuggestedCommand::new(["sync"])),
+        Fact::new(screen, msg!("status-replica"), replica),
         members(data, screen),
-        Fact::new(screen, "status-publishing", publishing).with_hint("kreisnetz init"),
+        Fact::new(screen, msg!("status-publishing"), publishing)
+            .with_hint(SuggestedCommand::new(["init"])),
     ]
 }
 
 fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     let data = &response.data;
-    let language = screen.language;
 
     let mut facts = vec![
-        Fact::new(screen, "publisher-digits", &data.keys.check_digits),
+        Fact::new(screen, msg!("publisher-digits"), &data.keys.check_digits),
         network(response, screen),
-        Fact::new(screen, "status-catalog", catalog(data, screen)),
+        Fact::new(screen, msg!("status-catalog"), catalog(data, screen)),
     ];
     if let Some(held_by) = data.catalog.held_by
         && data.catalog.seq > 0
     {
         facts.push(Fact::new(
             screen,
-            "status-current",
-            language.text("status-current-on", &args!["count" => held_by]),
+            msg!("status-current"),
+            screen.say(msg!("status-current-on", count = held_by)),
         ));
     }
 
@@ -339,21 +348,30 @@ fn all_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
 /// Returns the status lines about the stored catalogs and their last sync.
 fn replica_facts(response: &ApiResponse<StatusData>, screen: &Screen) -> Vec<Fact> {
     let data = &response.data;
-    let language = screen.language;
     let is_stopped = response.source == AnswerSource::Store;
-    let key = match data.replica.reconciled_at {
-        // Only commands record their syncs, so a missing time does not mean that there was none.
-        _ if is_stopped => "status-replica-reader",
-        Some(_) => "status-replica-reconciled",
-        None => "status-replica-never",
+    let entries = data.replica.entries;
+    let publishers = data.replica.publishers;
+    let contents = match data.replica.reconciled_at {
+        _ if is_stopped => msg!("status-replica-reader", entries, publishers),
+        Some(at) => msg!(
+            "status-replica-reconciled",
+            entries,
+            publishers,
+            ago = ago(at, screen.now)
+        ),
+        None => msg!("status-replica-never", entries, publishers),
     };
-    let contents = replica(data, screen, key);
-
-    let mut facts = vec![Fact::new(screen, "status-replica", contents)];
+    let mut facts = vec![Fact::new(
+        screen,
+        msg!("status-replica"),
+        screen.say(contents),
+    )];
     if is_stopped && let Some(at) = data.replica.reconciled_at {
-        let when = args!["ago" => ago(language, at, screen.now)];
-        let synced = language.text("status-synced-command", &when);
-        facts.push(Fact::new(screen, "status-synced", synced).with_hint("kreisnetz sync"));
+        let synced = screen.say(msg!("status-synced-command", ago = ago(at, screen.now)));
+        facts.push(
+            Fact::new(screen, msg!("status-synced"), synced)
+                .with_hint(SuggestedCommand::new(["sync"])),
+        );
     }
     facts
 }
@@ -364,100 +382,96 @@ fn charter_facts(charter: &CharterStatus, screen: &Screen) -> Vec<Fact> {
         return Vec::new();
     }
 
-    let language = screen.language;
-    let args = args!["version" => charter.version, "trustees" => charter.trustees];
-    let mut line = language.text("status-charter-version", &args);
+    let message = msg!(
+        "status-charter-version",
+        version = charter.version,
+        trustees = charter.trustees
+    );
+    let mut line = screen.say(message);
     if let Some(count) = charter.trustees_advised {
-        let advice = args!["charter" => line, "count" => count];
-        line = language.text("status-charter-advice", &advice);
+        line = screen.say(msg!("status-charter-advice", charter = line, count));
     }
 
-    let mut facts = vec![Fact::new(screen, "status-charter", line)];
+    let mut facts = vec![Fact::new(screen, msg!("status-charter"), line)];
     if let Some(trustee) = &charter.sole_trustee {
-        let name = args!["name" => labels::publisher(trustee)];
-        let alone = language.text("status-sole-trustee-decides", &name);
-        facts.push(Fact::new(screen, "status-sole-trustee", alone));
+        let alone = screen.say(msg!(
+            "status-sole-trustee-decides",
+            name = labels::publisher(trustee)
+        ));
+        facts.push(Fact::new(screen, msg!("status-sole-trustee"), alone));
     }
     facts
 }
 
 /// Returns the status lines about proposals and messages that wait for the user.
 fn waiting_facts(data: &StatusData, screen: &Screen) -> Vec<Fact> {
-    let language = screen.language;
     let mut facts = Vec::new();
     if let Some(count @ 1..) = data.proposals {
-        let text = language.text("status-proposals-waiting", &args!["count" => count]);
-        let fact = Fact::new(screen, "status-proposals", text);
-        facts.push(fact.with_hint("kreisnetz web --edit"));
+        let text = screen.say(msg!("status-proposals-waiting", count));
+        let fact = Fact::new(screen, msg!("status-proposals"), text);
+        facts.push(fact.with_hint(SuggestedCommand::new(["web", "--edit"])));
     }
     if let Some(unread) = data.inbox.unread {
-        let text = language.text("status-unread", &args!["count" => unread]);
-        let mut fact = Fact::new(screen, "status-inbox", text);
+        let text = screen.say(msg!("status-unread", count = unread));
+        let mut fact = Fact::new(screen, msg!("status-inbox"), text);
         if unread > 0 {
-            fact = fact.with_hint("kreisnetz inbox");
+            fact = fact.with_hint(SuggestedCommand::new(["inbox"]));
         }
         facts.push(fact);
     }
     facts
 }
 
-/// Formats the message `key` with the number of stored entries and publishers.
-fn replica(data: &StatusData, screen: &Screen, key: &str) -> String {
-    let replica = &data.replica;
-    let language = screen.language;
-    let mut args = args!["entries" => replica.entries, "publishers" => replica.publishers];
-    if let Some(at) = replica.reconciled_at {
-        args.set("ago", ago(language, at, screen.now));
-    }
-    language.text(key, &args)
-}
-
 fn network(response: &ApiResponse<StatusData>, screen: &Screen) -> Fact {
     let data = &response.data;
-    let language = screen.language;
     if response.source == AnswerSource::Store && data.state != NodeState::NotReady {
-        let text = language.say("status-peers-serverless");
-        return Fact::new(screen, "status-network", text).with_hint("kreisnetz sync");
+        let text = screen.say(msg!("status-peers-serverless"));
+        return Fact::new(screen, msg!("status-network"), text)
+            .with_hint(SuggestedCommand::new(["sync"]));
     }
     if response.source == AnswerSource::Store {
         return Fact::new(
             screen,
-            "status-network",
-            language.say("status-peers-stopped"),
+            msg!("status-network"),
+            screen.say(msg!("status-peers-stopped")),
         );
     }
     // The check `no_peers` comes later, so that a neighbour's restart alerts nobody.
     if data.peers.cut_off {
-        let text = language.say("status-peers-cut-off");
-        return Fact::new(screen, "status-network", text).with_hint("kreisnetz doctor");
+        let text = screen.say(msg!("status-peers-cut-off"));
+        return Fact::new(screen, msg!("status-network"), text)
+            .with_hint(SuggestedCommand::new(["doctor"]));
     }
-    let peers = language.text("status-peers", &args!["connected" => data.peers.connected]);
-    Fact::new(screen, "status-network", peers)
+    let peers = screen.say(msg!("status-peers", connected = data.peers.connected));
+    Fact::new(screen, msg!("status-network"), peers)
 }
 
 fn catalog(data: &StatusData, screen: &Screen) -> String {
     let catalog = &data.catalog;
     let Some(issued) = catalog.issued else {
-        return screen.language.say("status-head-none");
+        return screen.say(msg!("status-head-none"));
     };
-    let msg_args = args![
-        "seq" => catalog.seq.to_string(),
-        "entries" => catalog.entries,
-        "issued" => utc_day(screen.language, issued),
-    ];
-    screen.language.text("status-head", &msg_args)
+    let message = msg!(
+        "status-head",
+        seq = %catalog.seq,
+        entries = catalog.entries,
+        issued = utc_day(screen.language, issued)
+    );
+    screen.say(message)
 }
 
 fn kept_files(files: &kreisnetz_api::KeptFiles, screen: &Screen) -> Option<Fact> {
     if files.sets == 0 {
         return None;
     }
-    let counts = args!["sets" => files.sets, "few" => files.few_copies, "none" => files.no_copy, "damaged" => files.damaged];
-    Some(Fact::new(
-        screen,
-        "status-files",
-        screen.language.text("status-files-count", &counts),
-    ))
+    let counts = msg!(
+        "status-files-count",
+        sets = files.sets,
+        few = files.few_copies,
+        none = files.no_copy,
+        damaged = files.damaged
+    );
+    Some(Fact::new(screen, msg!("status-files"), screen.say(counts)))
 }
 
 /// Counts the `silent` members, and says of the first `limit` when they were last heard of.
@@ -468,76 +482,76 @@ pub(super) fn silent_members(
 ) -> String {
     let language = screen.language;
     let names = silent.iter().map(|member| {
-        let when = ago(language, member.last_heard, screen.now);
+        let when = screen.say(ago(member.last_heard, screen.now));
         format!("{} ({when})", member.publisher.slug)
     });
     let names = kreisnetz_wording::text::format_list(language, names, limit);
-    language.text(
-        "status-silent-names",
-        &args!["count" => silent.len(), "names" => names],
-    )
+    screen.say(msg!("status-silent-names", count = silent.len(), names))
 }
 
 /// Returns the status lines about network membership.
 fn membership(members: &kreisnetz_api::Members, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
-    let listed = |key: &str, publishers: &[kreisnetz_api::Publisher], limit| {
+    let listed = |publishers: &[kreisnetz_api::Publisher], limit| {
         let names = publishers.iter().map(labels::publisher);
-        let names = kreisnetz_wording::text::format_list(language, names, limit);
-        language.text(key, &args!["names" => names])
+        kreisnetz_wording::text::format_list(language, names, limit)
     };
 
     let mut rows = Vec::new();
     if let Some(advised) = members.vouches_advised {
         let text = if members.vouches < advised {
-            let args = args!["count" => members.vouches, "advised" => advised];
-            language.text("status-vouches-few", &args)
+            screen.say(msg!("status-vouches-few", count = members.vouches, advised))
         } else {
             members.vouches.to_string()
         };
-        rows.push(Fact::new(screen, "status-vouches", text));
+        rows.push(Fact::new(screen, msg!("status-vouches"), text));
     }
     if !members.sole_supports.is_empty() {
         let supports = &members.sole_supports;
-        let text = listed("status-supports-names", supports, supports.len());
-        rows.push(Fact::new(screen, "status-supports", text));
+        let names = listed(supports, supports.len());
+        let text = screen.say(msg!("status-supports-names", names));
+        rows.push(Fact::new(screen, msg!("status-supports"), text));
     }
     if !members.silent.is_empty() {
         rows.push(
             Fact::new(
                 screen,
-                "status-silent",
+                msg!("status-silent"),
                 silent_members(&members.silent, 5, screen),
             )
-            .with_hint("kreisnetz peers"),
+            .with_hint(SuggestedCommand::new(["peers"])),
         );
     }
     if !members.lapsed.is_empty() {
-        let text = listed("status-lapsed-names", &members.lapsed, 5);
-        rows.push(Fact::new(screen, "status-lapsed", text).with_hint("kreisnetz pending"));
+        let names = listed(&members.lapsed, 5);
+        let text = screen.say(msg!("status-lapsed-names", names));
+        rows.push(
+            Fact::new(screen, msg!("status-lapsed"), text)
+                .with_hint(SuggestedCommand::new(["pending"])),
+        );
     }
     rows
 }
 
 fn members(data: &StatusData, screen: &Screen) -> Fact {
     let members = &data.members;
-    let msg_args = args![
-        "admitted" => members.admitted,
-        "pending" => members.pending,
-        "disputed" => members.disputed,
-    ];
-    let key = if members.disputed > 0 {
-        "status-members-trouble"
+    let message = if members.disputed > 0 {
+        msg!(
+            "status-members-trouble",
+            admitted = members.admitted,
+            pending = members.pending,
+            disputed = members.disputed
+        )
     } else {
-        "status-members-count"
+        msg!(
+            "status-members-count",
+            admitted = members.admitted,
+            pending = members.pending
+        )
     };
-    let fact = Fact::new(
-        screen,
-        "status-members",
-        screen.language.text(key, &msg_args),
-    );
+    let fact = Fact::new(screen, msg!("status-members"), screen.say(message));
     if members.pending > 0 {
-        fact.with_hint("kreisnetz help admission")
+        fact.with_hint(SuggestedCommand::new(["help", "admission"]))
     } else {
         fact
     }
@@ -546,9 +560,7 @@ fn members(data: &StatusData, screen: &Screen) -> Fact {
 fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
     let failing = render_failing_checks(response, screen);
     if failing.is_empty() {
-        let message = screen
-            .language
-            .text("status-fine", &args!["count" => response.data.checks.len()]);
+        let message = screen.say(msg!("status-fine", count = response.data.checks.len()));
         return format!("  {}{message}\n", screen.mark(Mark::Success));
     }
 
@@ -557,16 +569,18 @@ fn health(response: &ApiResponse<StatusData>, screen: &Screen) -> String {
         .checks
         .iter()
         .filter(|check| check.level != Level::Ok)
-        .map(|check| format!("kreisnetz help {}", check.id))
+        .map(|check| SuggestedCommand::new(["help".to_owned(), check.id.to_string()]).to_string())
         .collect();
-    let commands = args!["commands" => commands.join(", ")];
-    let explained = screen.language.text("status-explained", &commands);
+    let explained = screen.say(msg!("status-explained", commands = commands.join(", ")));
     failing + &hanging(screen, "  ", 4, &explained, None)
 }
 
 pub(super) fn check_line(check: &Check, screen: &Screen) -> String {
-    let message = terminal::line(&check.message);
-    let hint = check.hint.as_deref().map(terminal::line);
+    let message = terminal::line(&screen.say(&check.message));
+    let hint = check
+        .hint
+        .as_ref()
+        .map(|hint| terminal::line(&screen.say(hint)));
     let (prefix, indent) = if screen.layout() == Layout::Accessible {
         (mark(check, screen), 0)
     } else {

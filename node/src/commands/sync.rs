@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::SyncProgressRequest;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, ApiResult, Document, InboxRequest, SyncData};
+use kreisnetz_api::{SyncProgressRequest, Warning, WarningKind};
 use kreisnetz_home::config::LoadedConfig;
 
 use super::import;
@@ -23,7 +23,10 @@ pub(super) struct SyncArgs {}
 
 pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Failure> {
     if session.global.dry_run {
-        return Err(Failure::new(ErrorCode::Usage).detail("sync_dry_run"));
+        return Err(
+            Failure::new(ErrorCode::Usage, msg!("error-usage-sync_dry_run"))
+                .hint(msg!("hint-usage-sync_dry_run")),
+        );
     }
 
     let node = connect::node_or_embedded(session).await?;
@@ -45,7 +48,10 @@ pub(super) async fn run(session: &mut Session<'_>, _: SyncArgs) -> Result<u8, Fa
     let unresolved = items.into_iter().filter(|item| item.unresolved.is_some());
     let references: BTreeSet<_> = unresolved.map(|item| item.reference).collect();
     for reference in references {
-        response = response.warn("unresolved", Some(reference));
+        let message = msg!("warning-unresolved", where = reference);
+        response
+            .warnings
+            .push(Warning::of_kind(WarningKind::Unresolved, message));
     }
     handover::print(session, node, response, render).await
 }
@@ -61,19 +67,19 @@ pub(super) async fn site_instead(
         result => return result,
     };
 
-    let context = failure.context();
     // Some servers answer every path with a page.
-    let (Some(url), Some(why)) = (context.get("url"), context.get("why")) else {
+    let Some(cause @ Cause::Download { url, why }) = failure.cause() else {
         return Err(unreached);
     };
     if unreached.code() == ErrorCode::Timeout {
-        return Err(unreached.hint("site").with("url", url).with("why", why));
+        let hint = msg!("hint-timeout-site", url, why);
+        return Err(unreached.hint(hint).with_cause(cause.clone()));
     }
     // A site without a reachable node has no invitation, so the error of its bundle matters more.
-    let is_same_cause = unreached
-        .context()
-        .get("why")
-        .is_none_or(|cause| cause == why);
+    let is_same_cause = match unreached.cause() {
+        Some(Cause::Download { why: earlier, .. }) => earlier == why,
+        _ => true,
+    };
     Err(if is_same_cause { unreached } else { failure })
 }
 
@@ -83,9 +89,9 @@ pub(super) fn from_site<T: Document>(
     url: &str,
     bundle: &Download,
 ) -> ApiResponse<T> {
-    let response = response.warn("from_site", Some(url.to_owned()));
+    let response = response.warn(msg!("warning-from_site", where = url));
     match bundle.newest {
-        Some(day) => response.warn("site_date", Some(day.to_string())),
+        Some(day) => response.warn(msg!("warning-site_date", where = %day)),
         None => response,
     }
 }
@@ -93,7 +99,7 @@ pub(super) fn from_site<T: Document>(
 /// Syncs with peers and shows the progress.
 pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> ApiResult<SyncData> {
     // The total is unknown, since each catalog can admit further members.
-    let mut progress = Progress::start("sync", Unit::Items, None);
+    let mut progress = Progress::start(msg!("progress-sync"), Unit::Items, None);
     let response = node
         .sync(|data: &SyncData| progress.update(&mut session.output, data.updated))
         .await;
@@ -102,17 +108,25 @@ pub(super) async fn with_progress(session: &mut Session<'_>, node: &Node) -> Api
 }
 
 /// Formats the number of catalogs and entries as localised text.
-pub(super) fn counts(screen: &Screen, catalogs: u64, entries: u64) -> String {
-    let counts = args!["catalogs" => catalogs, "entries" => entries];
-    screen.language.text("connect-counts", &counts)
+pub(super) fn counts(catalogs: u64, entries: u64) -> Message {
+    msg!("connect-counts", catalogs, entries)
 }
 
 fn render(response: &ApiResponse<SyncData>, screen: &Screen) -> String {
     let data = &response.data;
-    let counts = counts(screen, data.catalogs, data.entries);
-    let values = args!["updated" => data.updated, "missing" => data.missing, "counts" => counts];
+    let counts = counts(data.catalogs, data.entries);
     if data.missing > 0 {
-        return marked_line(screen, Mark::Warning, "sync-behind", &values);
+        let warning = msg!(
+            "sync-behind",
+            updated = data.updated,
+            missing = data.missing,
+            counts
+        );
+        return marked_line(screen, Mark::Warning, warning);
     }
-    marked_line(screen, Mark::Success, "sync-done", &values)
+    marked_line(
+        screen,
+        Mark::Success,
+        msg!("sync-done", updated = data.updated, counts),
+    )
 }

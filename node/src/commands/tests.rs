@@ -11,10 +11,10 @@ mod node;
 mod publisher;
 mod writing;
 
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Installation, Language};
 use kreisnetz_api::{
-    Admission, AdoptionCounts, AnswerSource, ApiResponse, CompareRow, Document, Entry, FactValue,
-    Freshness, Moment, Publisher, PublisherKind, UntrustedText, VocabularyTerm,
+    Admission, AdoptionCounts, AnswerSource, ApiResponse, CompareKey, CompareRow, Document, Entry,
+    FactValue, Freshness, Moment, Publisher, PublisherKind, UntrustedText, VocabularyTerm,
 };
 use kreisnetz_api::{Figure, Price, PriceRange};
 use kreisnetz_entries::vocabulary::Vocabulary;
@@ -34,6 +34,7 @@ pub(super) fn screen(language: Language) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        installation: Installation::default(),
         now,
     }
 }
@@ -92,7 +93,7 @@ fn entry(publisher: Publisher, slug: &str, kind: &str, in_use: u64, updated: &st
 
 fn compare_row(key: &str, cells: impl IntoIterator<Item = Option<FactValue>>) -> CompareRow {
     CompareRow {
-        key: key.to_owned(),
+        key: CompareKey::named(key),
         cells: cells.into_iter().collect(),
         differs: true,
     }

@@ -1,9 +1,10 @@
 //! `trust`: shows the check digits of a publisher, and changes the local policy for it.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
-    Admission, ApiResponse, ApiResult, LocalRule, SetTrustRequest, TrustData, TrustRequest,
+    Admission, ApiResponse, ApiResult, Decision, LocalRule, SetTrustRequest, TrustData,
+    TrustRequest,
 };
 use kreisnetz_entries::reference::from_page_url;
 use kreisnetz_home::policy;
@@ -42,17 +43,24 @@ pub(super) async fn run(session: &mut Session<'_>, args: TrustArgs) -> Result<u8
 /// Sets the local trust policy for a publisher.
 ///
 /// Prompts the user first if the change would end the membership of other publishers.
-async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiResult<TrustData> {
+async fn set_rule(
+    session: &mut Session<'_>,
+    county: String,
+    rule: Decision,
+) -> ApiResult<TrustData> {
     let client = node_or_embedded(session).await?;
     let mut request = SetTrustRequest {
         county,
-        rule: Some(rule.to_owned()),
+        rule,
         dry_run: true,
     };
     if session.needs_confirmation() {
         let plan = client.call(&request).await?.data;
         if !plan.lapsing.is_empty() {
-            session.confirm_plan(&lapsing(&plan.lapsing, session.screen), "trust-lapse-go-on")?;
+            session.confirm_plan(
+                &lapsing(&plan.lapsing, session.screen),
+                msg!("trust-lapse-go-on"),
+            )?;
         }
         // Use the ID, since the name could resolve to another publisher after the prompt.
         request.county = policy::key_of(&plan);
@@ -62,11 +70,11 @@ async fn set_rule(session: &mut Session<'_>, county: String, rule: &str) -> ApiR
 }
 
 impl TrustArgs {
-    const fn rule(&self) -> Option<&'static str> {
+    const fn rule(&self) -> Option<Decision> {
         match (self.allow, self.block, self.forget) {
-            (true, ..) => Some("allow"),
-            (_, true, _) => Some("block"),
-            (.., true) => Some("forget"),
+            (true, ..) => Some(Decision::Allow),
+            (_, true, _) => Some(Decision::Block),
+            (.., true) => Some(Decision::Forget),
             _ => None,
         }
     }
@@ -76,12 +84,12 @@ impl TrustArgs {
 pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> String {
     let data = &response.data;
     if let Some(slug) = &data.entry {
-        let key = match data.local {
-            LocalRule::Blocked => "trust-entry-hidden",
-            LocalRule::None | LocalRule::Allowed => "trust-entry-shown",
+        let reference = format!("{}/{slug}", data.publisher.slug);
+        let message = match data.local {
+            LocalRule::Blocked => msg!("trust-entry-hidden", ref = reference),
+            LocalRule::None | LocalRule::Allowed => msg!("trust-entry-shown", ref = reference),
         };
-        let reference = args!["ref" => format!("{}/{slug}", data.publisher.slug)];
-        return message_line(screen, key, &reference) + &render_decision(data, screen);
+        return message_line(screen, message) + &render_decision(data, screen);
     }
 
     let name = labels::publisher(&data.publisher);
@@ -92,7 +100,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
 
     let digits = digit_rows(&data.check_digits, &data.charter_check_digits, screen);
     if data.publisher.admission == Admission::Own {
-        let id = Fact::new(screen, "publisher-id", &data.publisher.id);
+        let id = Fact::new(screen, msg!("publisher-id"), &data.publisher.id);
         return out + &facts(screen, &[id]) + &digits;
     }
 
@@ -100,7 +108,7 @@ pub(super) fn render(response: &ApiResponse<TrustData>, screen: &Screen) -> Stri
     out.push_str(&digits);
 
     if data.decided.is_none() {
-        return out + &message_line(screen, "vouch-compare", &Args::default());
+        return out + &message_line(screen, msg!("vouch-compare"));
     }
     out + &render_decision(data, screen)
 }
@@ -111,13 +119,13 @@ fn render_decision(data: &TrustData, screen: &Screen) -> String {
         return String::new();
     }
     let mut out = lapsing(&data.lapsing, screen);
-    let key = if data.dry_run {
-        "trust-would"
+    let message = if data.dry_run {
+        msg!("trust-would", file = data.file)
     } else {
-        "trust-written"
+        msg!("trust-written", file = data.file)
     };
-    out.push_str(&message_line(screen, key, &args!["file" => &data.file]));
-    out + &undo(screen, data.undo.as_deref())
+    out.push_str(&message_line(screen, message));
+    out + &undo(screen, data.undo.as_ref())
 }
 
 /// Returns another publisher's id, and how this node treats it.
@@ -125,19 +133,19 @@ fn policy_facts(data: &TrustData, screen: &Screen) -> Vec<Fact> {
     let language = screen.language;
     let admission = labels::admission(language, data.publisher.admission);
     let local = match data.local {
-        LocalRule::None => "trust-local-none",
-        LocalRule::Allowed => "trust-local-allowed",
-        LocalRule::Blocked => "trust-local-blocked",
+        LocalRule::None => msg!("trust-local-none"),
+        LocalRule::Allowed => msg!("trust-local-allowed"),
+        LocalRule::Blocked => msg!("trust-local-blocked"),
     };
 
     let mut rows = vec![
-        Fact::new(screen, "publisher-id", &data.publisher.id),
-        Fact::new(screen, "trust-regard", admission),
-        Fact::new(screen, "trust-local", language.say(local)),
+        Fact::new(screen, msg!("publisher-id"), &data.publisher.id),
+        Fact::new(screen, msg!("trust-regard"), admission),
+        Fact::new(screen, msg!("trust-local"), screen.say(local)),
     ];
     if data.ignored {
-        let ignored = language.say("trust-ignored");
-        rows.push(Fact::new(screen, "trust-request", ignored));
+        let ignored = screen.say(msg!("trust-ignored"));
+        rows.push(Fact::new(screen, msg!("trust-request"), ignored));
     }
     rows
 }

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::UndoRequest;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 
 use super::publish;
 use crate::session::Session;
@@ -11,9 +12,8 @@ use crate::session::Session;
 pub(super) struct UndoArgs {}
 
 pub(super) async fn run(session: &mut Session<'_>, _: UndoArgs) -> Result<u8, Failure> {
-    publish::write(session, "publish-go-on", |shown, dry_run| UndoRequest {
-        shown,
-        dry_run,
+    publish::write(session, msg!("publish-go-on"), |shown, dry_run| {
+        UndoRequest { shown, dry_run }
     })
     .await
 }

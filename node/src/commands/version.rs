@@ -1,7 +1,7 @@
 //! `version`: shows the version of the program and of its formats.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, VersionData};
 
 use crate::invocation::Invocation;
@@ -26,20 +26,19 @@ pub(super) fn main(mut invocation: Invocation<'_, '_>, _: VersionArgs) -> Result
 
 /// Renders name, version, revision, target and licence on one line.
 fn render(response: &ApiResponse<VersionData>, screen: &Screen) -> String {
-    let data = &response.data;
-    let mut msg_args = args![
-        "version" => &data.version,
-        "target" => &data.target,
-        "format" => data.format.to_string(),
-        "counties" => &data.counties,
-        "licence" => &data.licence,
-    ];
-    let key = match &data.revision {
+    let VersionData {
+        version,
+        target,
+        format,
+        counties,
+        licence,
+        ..
+    } = &response.data;
+    let description = match &response.data.revision {
         Some(revision) => {
-            msg_args.set("revision", revision);
-            "version-revision"
+            msg!("version-revision", version, revision, target, %format, counties, licence)
         }
-        None => "version-plain",
+        None => msg!("version-plain", version, target, %format, counties, licence),
     };
-    screen.language.text(key, &msg_args) + "\n"
+    screen.say(description) + "\n"
 }

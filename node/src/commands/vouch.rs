@@ -1,7 +1,7 @@
 //! `vouch`: gives, lists and withdraws this county's vouches.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, IssuedVouch, PublishData, TrustRequest, VouchData, VouchItem,
     VouchRequest, VouchValidity, VouchesRequest, WithdrawRequest,
@@ -95,7 +95,10 @@ async fn vouch(
         ..request
     };
     if !session.global.yes {
-        session.confirm_statement(&render_plan(&planned.data, session.screen), "vouch-go-on")?;
+        session.confirm_statement(
+            &render_plan(&planned.data, session.screen),
+            msg!("vouch-go-on"),
+        )?;
     }
     client.call(&request).await
 }
@@ -113,10 +116,11 @@ async fn withdraw(
         .find(|vouch| vouch.id == target.id)
         .and_then(entry_slug);
     let slug = slug.ok_or_else(|| {
-        Failure::new(ErrorCode::NotFound)
-            .detail("vouch")
-            .hint("vouch")
-            .with("county", &target.slug)
+        Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-vouch", county = %target.slug),
+        )
+        .hint(msg!("hint-not_found-vouch"))
     })?;
 
     let request = WithdrawRequest {
@@ -133,10 +137,9 @@ async fn withdraw(
     if !session.global.yes {
         let text = session
             .screen
-            .language
-            .text("vouch-withdraw", &args!["name" => &target.slug]);
+            .say(msg!("vouch-withdraw", name = target.slug));
         let lapsing = lapsing(&planned.data.lapsing, session.screen);
-        session.confirm_statement(&format!("{text}\n{lapsing}"), "vouch-withdraw-go-on")?;
+        session.confirm_statement(&format!("{text}\n{lapsing}"), msg!("vouch-withdraw-go-on"))?;
     }
     client
         .call(&WithdrawRequest {
@@ -170,27 +173,22 @@ fn render(response: &ApiResponse<VouchData>, slug: Option<&str>, screen: &Screen
     };
     if data.dry_run {
         return render_plan(data, screen)
-            + &message_line(
-                screen,
-                "vouch-would",
-                &args!["seq" => given.seq_after.to_string()],
-            );
+            + &message_line(screen, msg!("vouch-would", seq = %given.seq_after));
     }
 
-    let msg_args =
-        args!["name" => labels::publisher(&given.publisher), "seq" => given.seq_after.to_string()];
+    let name = labels::publisher(&given.publisher);
     let is_new = given.seq_after > given.seq_before;
-    let key = if is_new {
-        "vouch-done"
+    let message = if is_new {
+        msg!("vouch-done", name, seq = %given.seq_after)
     } else {
-        "vouch-unchanged"
+        msg!("vouch-unchanged", name)
     };
-    let mut out = marked_line(screen, Mark::Success, key, &msg_args);
+    let mut out = marked_line(screen, Mark::Success, message);
 
     out.push_str(&render_consequences(given, screen));
-    out.push_str(&undo(screen, given.undo.as_deref()));
+    out.push_str(&undo(screen, given.undo.as_ref()));
     let name = slug.unwrap_or(&given.publisher.id);
-    out + &next_hint(screen, "vouch-next", &args!["name" => name])
+    out + &next_hint(screen, msg!("vouch-next", name))
 }
 
 /// Renders a planned vouch with the check digits to compare.
@@ -200,12 +198,11 @@ fn render_plan(data: &VouchData, screen: &Screen) -> String {
     };
     let mut text = message_line(
         screen,
-        "vouch-plan",
-        &args!["name" => labels::publisher(&given.publisher)],
+        msg!("vouch-plan", name = labels::publisher(&given.publisher)),
     );
     let details = [
-        Fact::new(screen, "publisher-id", &given.publisher.id),
-        Fact::new(screen, "vouch-entry", &given.reference),
+        Fact::new(screen, msg!("publisher-id"), &given.publisher.id),
+        Fact::new(screen, msg!("vouch-entry"), &given.reference),
     ];
     text.push_str(&facts(screen, &details));
     text.push_str(&render_consequences(given, screen));
@@ -214,23 +211,23 @@ fn render_plan(data: &VouchData, screen: &Screen) -> String {
         &data.charter_check_digits,
         screen,
     ));
-    text + &message_line(screen, "vouch-compare", &Args::default())
+    text + &message_line(screen, msg!("vouch-compare"))
 }
 
 fn render_consequences(given: &IssuedVouch, screen: &Screen) -> String {
     let mut text = String::new();
     if let Some(id) = &given.replaces {
-        text += &marked_line(screen, Mark::Warning, "vouch-replaces", &args!["id" => id]);
+        text += &marked_line(screen, Mark::Warning, msg!("vouch-replaces", id));
     }
     text + &lapsing(&given.lapsing, screen)
 }
 
 fn render_list(data: &VouchData, screen: &Screen) -> String {
     let columns = vec![
-        Column::reference(screen, "column-entry"),
-        Column::text(screen, "column-publisher"),
-        Column::text(screen, "column-counts"),
-        Column::text(screen, "column-digits").hide_on_terminal(),
+        Column::reference(screen, msg!("column-entry")),
+        Column::text(screen, msg!("column-publisher")),
+        Column::text(screen, msg!("column-counts")),
+        Column::text(screen, msg!("column-digits")).hide_on_terminal(),
     ];
     let mut table = Table::new(screen, columns);
     for item in &data.items {
@@ -244,22 +241,22 @@ fn vouch_row(item: &VouchItem, screen: &Screen) -> Vec<Cell> {
         .publisher
         .as_ref()
         .map_or_else(|| item.id.clone(), labels::publisher);
-    let (key, value) = counts(item.counts);
+    let (label, value) = counts(item.counts);
     vec![
         Cell::literal(&item.reference),
         Cell::new(name, &item.id),
-        Cell::new(screen.language.say(key), value),
+        Cell::new(screen.say(label), value),
         Cell::literal(&item.check_digits),
     ]
 }
 
-const fn counts(counts: VouchValidity) -> (&'static str, &'static str) {
+fn counts(counts: VouchValidity) -> (Message, &'static str) {
     match counts {
-        VouchValidity::Yes => ("counts-yes", "yes"),
-        VouchValidity::Duplicate => ("counts-duplicate", "duplicate"),
-        VouchValidity::OverLimit => ("counts-over_limit", "over_limit"),
-        VouchValidity::Unknown => ("counts-unknown", "unknown"),
-        VouchValidity::Mismatch => ("counts-mismatch", "mismatch"),
-        VouchValidity::NotEligible => ("counts-not_eligible", "not_eligible"),
+        VouchValidity::Yes => (msg!("counts-yes"), "yes"),
+        VouchValidity::Duplicate => (msg!("counts-duplicate"), "duplicate"),
+        VouchValidity::OverLimit => (msg!("counts-over_limit"), "over_limit"),
+        VouchValidity::Unknown => (msg!("counts-unknown"), "unknown"),
+        VouchValidity::Mismatch => (msg!("counts-mismatch"), "mismatch"),
+        VouchValidity::NotEligible => (msg!("counts-not_eligible"), "not_eligible"),
     }
 }

@@ -5,8 +5,8 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AnswerSource, ApiResponse, EditRequest, StatusRequest, WebData};
 use kreisnetz_daemon::daemon::Embedded;
 use kreisnetz_daemon::http::portal::Hosts;
@@ -37,7 +37,10 @@ pub(super) struct WebArgs {
 pub(super) async fn run(session: &mut Session<'_>, args: WebArgs) -> Result<u8, Failure> {
     let home = Home::new(session.home());
     if EmbeddedMark::is_set(&home) {
-        return Err(Failure::new(ErrorCode::HomeInUse).with("home", home.root().display()));
+        return Err(Failure::new(
+            ErrorCode::HomeInUse,
+            msg!("error-home_in_use-home", home = home.root().display()),
+        ));
     }
     if args.edit {
         return edit(session, &args).await;
@@ -69,20 +72,37 @@ async fn listening_addresses(session: &Session<'_>) -> Result<WebData, Failure> 
         // Users in the node's group cannot read the home's settings. For those users, we cannot
         // determine whether the listener is enabled.
         return Err(if Home::new(session.home()).is_own() {
-            Failure::new(ErrorCode::ConfigInvalid).detail("web_off")
+            Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-web_off"),
+            )
+            .hint(msg!("hint-config_invalid-web_off"))
         } else {
-            Failure::new(ErrorCode::PermissionDenied).with("path", session.home().display())
+            Failure::new(
+                ErrorCode::PermissionDenied,
+                msg!(
+                    "error-permission_denied-path",
+                    path = session.home().display()
+                ),
+            )
+            .with_cause(Cause::LocalFile)
         });
     }
 
-    let needs_restart = || Failure::new(ErrorCode::NodeNotRunning).detail("web");
+    let needs_restart = |address: &str| {
+        Failure::new(
+            ErrorCode::NodeNotRunning,
+            msg!("error-node_not_running-web", address),
+        )
+        .hint(msg!("hint-node_not_running-web"))
+    };
     if web.enabled && TcpStream::connect(&web.listen).await.is_err() {
-        return Err(needs_restart().with("address", &web.listen));
+        return Err(needs_restart(&web.listen));
     }
     if let Some(path) = &socket
         && matches!(path.try_exists(), Ok(false))
     {
-        return Err(needs_restart().with("address", path.display()));
+        return Err(needs_restart(&path.to_string_lossy()));
     }
 
     Ok(WebData {
@@ -106,7 +126,7 @@ async fn serve(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure>
         socket: None,
     };
     print(session, args, data)?;
-    let note = session.output.language.say("note-web-foreground");
+    let note = session.output.say(msg!("note-web-foreground"));
     session.output.note(&note);
 
     let node = node_or_embedded(session).await?;
@@ -128,7 +148,7 @@ async fn edit(session: &mut Session<'_>, args: &WebArgs) -> Result<u8, Failure> 
     let guard = Guard::start(session.loaded, Vec::new())?;
     let node = handover::connect(session).await?;
     print_link(session, args, &node).await?;
-    let note = session.output.language.say("note-web-edit-foreground");
+    let note = session.output.say(msg!("note-web-edit-foreground"));
     session.output.note(&note);
 
     // The first handover completes one that an earlier run may have left unfinished.
@@ -185,14 +205,13 @@ async fn print_link(
 ) -> Result<(), Failure> {
     let response = client.call(&EditRequest {}).await?;
     let url = response.data.url.clone().unwrap_or_default();
-    let language = session.output.language;
     session.print(&response, |_, _| format!("{url}\n"))?;
 
     let port = url
         .rsplit(':')
         .next()
         .and_then(|rest| rest.split('/').next());
-    let note = language.text("note-web-edit", &args!["port" => port.unwrap_or_default()]);
+    let note = session.say(msg!("note-web-edit", port = port.unwrap_or_default()));
     session.output.note(&note);
 
     if args.open {
@@ -204,7 +223,9 @@ async fn print_link(
         let page = format!("<meta http-equiv=\"refresh\" content=\"0; url={url}\">\n");
         replace(&path, SECRET_MODE, page.as_bytes())?;
         if !open_browser(browser(session), &path.to_string_lossy()) {
-            session.output.note(&language.say("note-web-no-browser"));
+            session
+                .output
+                .note(&session.say(msg!("note-web-no-browser")));
         }
     }
     Ok(())
@@ -222,7 +243,6 @@ fn loopback_address(configured: &str) -> SocketAddr {
 fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(), Failure> {
     let response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     let WebData { url, socket } = &response.data;
-    let language = session.output.language;
     session.print(&response, |_, _| {
         url.as_ref()
             .map(|url| format!("{url}\n"))
@@ -231,7 +251,7 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
     if let Some(socket) = socket {
         session
             .output
-            .note(&language.text("note-web-socket", &args!["socket" => socket]));
+            .note(&session.say(msg!("note-web-socket", socket)));
     }
 
     let browser = browser(session);
@@ -239,7 +259,9 @@ fn print(session: &mut Session<'_>, args: &WebArgs, data: WebData) -> Result<(),
         && !session.global.dry_run
         && !url.as_ref().is_some_and(|url| open_browser(browser, url))
     {
-        session.output.note(&language.say("note-web-no-browser"));
+        session
+            .output
+            .note(&session.say(msg!("note-web-no-browser")));
     }
     Ok(())
 }

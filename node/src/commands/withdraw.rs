@@ -1,6 +1,7 @@
 //! `withdraw`: removes entries from the local catalog after confirmation.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{WithdrawRequest, choice};
 use kreisnetz_entries::vocabulary::WITHDRAW_REASON;
 
@@ -40,7 +41,7 @@ pub(super) async fn run(session: &mut Session<'_>, args: WithdrawArgs) -> Result
         reason,
         ..WithdrawRequest::default()
     };
-    publish::write(session, "withdraw-go-on", |shown, dry_run| {
+    publish::write(session, msg!("withdraw-go-on"), |shown, dry_run| {
         WithdrawRequest {
             shown,
             dry_run,

@@ -1,6 +1,6 @@
 //! The row of an entry, which is the same in every list.
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{CostSummary, Entry, SearchHit};
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_wording::text::{join_nonempty, line};
@@ -24,7 +24,7 @@ pub(crate) fn of_hit(language: Language, hit: &SearchHit) -> Row {
 pub(crate) fn of_entry(language: Language, entry: &Entry, prices: &CostSummary) -> Row {
     let mut details = vec![entry.reference.clone()];
     if entry.adopters.in_use > 0 {
-        details.push(language.text("row-used-by", &args!["count" => entry.adopters.in_use]));
+        details.push(language.say(msg!("row-used-by", count = entry.adopters.in_use)));
     }
     details.extend(costs::in_row(language, prices, &entry.publisher.name));
     if entry.is_outside() {
@@ -33,10 +33,10 @@ pub(crate) fn of_entry(language: Language, entry: &Entry, prices: &CostSummary) 
 
     details.extend(notices::warning_badge(language, entry));
     if entry.state == Some(State::Planned) {
-        details.push(language.say("badge-unfinished"));
+        details.push(language.say(msg!("badge-unfinished")));
     }
     if entry.publisher.disputed {
-        details.push(language.say("admission-disputed"));
+        details.push(language.say(msg!("admission-disputed")));
     }
 
     Row {
@@ -52,8 +52,8 @@ pub(crate) fn of_entry(language: Language, entry: &Entry, prices: &CostSummary) 
 fn origin_of_mirror(language: Language, entry: &Entry) -> String {
     let maker = entry.maker();
     let parts = [
-        maker.map(|name| language.text("row-by", &args!["name" => name])),
-        Some(language.say("row-unverified")),
+        maker.map(|name| language.say(msg!("row-by", name))),
+        Some(language.say(msg!("row-unverified"))),
         labels::variant(language, entry),
     ];
     join_nonempty(parts, ", ")

@@ -1,11 +1,12 @@
 //! Text layout: labelled values, hints and wrapped paragraphs.
 
-use kreisnetz_api::i18n::{Args, args};
+use std::borrow::Borrow;
+
+use kreisnetz_api::i18n::{Message, SuggestedCommand, msg};
 use kreisnetz_api::terminal;
 use kreisnetz_entries::county;
 use unicode_width::UnicodeWidthStr;
 
-use super::command_names::translate;
 use super::screen::{Layout, Mark, Screen};
 use crate::fit;
 
@@ -18,14 +19,17 @@ const VALUE_MIN: usize = 20;
 pub(crate) struct Fact {
     name: String,
     value: String,
-    hint: Option<String>,
+    hint: Option<SuggestedCommand>,
 }
 
 impl Fact {
-    /// Creates a value whose label is the localised message `key`.
-    pub(crate) fn new(screen: &Screen, key: &str, value: impl AsRef<str>) -> Self {
+    pub(crate) fn new(
+        screen: &Screen,
+        label: impl Borrow<Message>,
+        value: impl AsRef<str>,
+    ) -> Self {
         Self {
-            name: screen.language.say(key),
+            name: screen.say(label),
             value: terminal::line(value.as_ref()),
             hint: None,
         }
@@ -40,19 +44,15 @@ impl Fact {
     }
 
     /// Attaches a command that shows further details.
-    pub(crate) fn with_hint(mut self, command: impl Into<String>) -> Self {
-        self.hint = Some(command.into());
+    pub(crate) fn with_hint(mut self, command: SuggestedCommand) -> Self {
+        self.hint = Some(command);
         self
     }
 }
 
 /// Renders one labelled value per line, with the values aligned.
 pub(crate) fn facts(screen: &Screen, facts: &[Fact]) -> String {
-    let min_width = screen
-        .language
-        .say("layout-names")
-        .parse()
-        .unwrap_or_default();
+    let min_width = screen.say(msg!("layout-names")).parse().unwrap_or_default();
     let label_width = facts
         .iter()
         .map(|fact| fact.name.width() + 2)
@@ -66,7 +66,8 @@ pub(crate) fn facts(screen: &Screen, facts: &[Fact]) -> String {
 }
 
 fn line(screen: &Screen, fact: &Fact, label_width: usize) -> String {
-    let hint = fact.hint.as_deref();
+    let command = fact.hint.as_ref().map(|hint| screen.command(hint));
+    let hint = command.as_deref();
     match screen.layout() {
         Layout::Accessible => hanging(screen, &format!("{}: ", fact.name), 0, &fact.value, hint),
         Layout::Terminal if INDENT + label_width + VALUE_MIN > screen.width => {
@@ -100,14 +101,12 @@ pub(crate) fn hanging(
     text: &str,
     hint: Option<&str>,
 ) -> String {
-    let hint = hint.map(|hint| translate(screen.language, hint));
     let available = screen.columns().saturating_sub(indent);
     let mut lines = wrapped(text, available);
 
     match hint {
         Some(hint) if screen.layout() == Layout::Accessible => {
-            let args = args!["command" => &hint];
-            lines.push(screen.language.text("layout-see", &args));
+            lines.push(screen.say(msg!("layout-see", command = hint)));
         }
         Some(hint) => append_fitting(&mut lines, format!("→ {hint}"), available),
         None => {}
@@ -161,33 +160,30 @@ fn indented(screen: &Screen, text: &str, indent: usize) -> String {
         .collect()
 }
 
-/// Renders the message `key` as a hint. Returns an empty string for piped output.
-pub(crate) fn next_hint(screen: &Screen, key: &str, args: &Args) -> String {
+/// Renders `message` as a hint. Returns an empty string for piped output.
+pub(crate) fn next_hint(screen: &Screen, message: impl Borrow<Message>) -> String {
     match screen.layout() {
         Layout::Pipe => String::new(),
-        Layout::Terminal | Layout::Accessible => command(screen, key, args),
+        Layout::Terminal | Layout::Accessible => command(screen, message),
     }
 }
 
-/// Renders the message `key` without wrapping, so that the command in it can be copied.
-pub(crate) fn command(screen: &Screen, key: &str, args: &Args) -> String {
-    screen.language.text(key, args) + "\n"
+/// Renders `message` without wrapping, so that the command in it can be copied.
+pub(crate) fn command(screen: &Screen, message: impl Borrow<Message>) -> String {
+    screen.say(message) + "\n"
 }
 
-/// Renders the message `key`, prefixed with a status mark.
-pub(crate) fn marked_line(screen: &Screen, mark: Mark, key: &str, args: &Args) -> String {
-    hanging(
-        screen,
-        &screen.mark(mark),
-        2,
-        &screen.language.text(key, args),
-        None,
-    )
+/// Renders `message`, prefixed with a status mark.
+pub(crate) fn marked_line(screen: &Screen, mark: Mark, message: impl Borrow<Message>) -> String {
+    let width = screen.columns().saturating_sub(INDENT);
+    let text = fit::fill("", &screen.say(message), width);
+    let line_break = format!("\n{}", " ".repeat(INDENT));
+    format!("{}{}\n", screen.mark(mark), text.replace('\n', &line_break))
 }
 
-/// Renders the message `key`, wrapped.
-pub(crate) fn message_line(screen: &Screen, key: &str, args: &Args) -> String {
-    hanging(screen, "", 0, &screen.language.text(key, args), None)
+/// Renders `message`, wrapped. A command in it stays on one line.
+pub(crate) fn message_line(screen: &Screen, message: impl Borrow<Message>) -> String {
+    fit::fill("", &screen.say(message), screen.columns()) + "\n"
 }
 
 /// Renders the source attributions that must accompany county statistics.
@@ -197,19 +193,12 @@ pub(crate) fn sources(screen: &Screen) -> String {
         .concat()
 }
 
-/// Renders the undo command, if any. A chain of more than two commands is shortened to the first
-/// one.
-pub(crate) fn undo(screen: &Screen, undo: Option<&str>) -> String {
-    const COMMANDS_MAX: usize = 2;
-    let Some(undo) = undo else {
-        return String::new();
-    };
-    let (key, line) = match undo.split_once(" && ") {
-        Some((first, _)) if undo.split(" && ").count() > COMMANDS_MAX => ("undo-each", first),
-        _ => ("undo", undo),
-    };
-    let line = translate(screen.language, line);
-    command(screen, key, &args!["command" => line])
+/// Renders the undo command, if any.
+pub(crate) fn undo(screen: &Screen, undo: Option<&SuggestedCommand>) -> String {
+    match undo {
+        Some(undo) => command(screen, msg!("undo", command = undo)),
+        None => String::new(),
+    }
 }
 
 /// Pads `text` with spaces to `width` columns.

@@ -1,7 +1,7 @@
 //! Renders changes in membership, and the check digits on which a vouch rests.
 
 use kreisnetz_api::Publisher;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_wording::labels;
 
 use crate::render::layout::{Fact, facts, hanging, marked_line};
@@ -11,8 +11,8 @@ use crate::render::screen::{Mark, Screen};
 /// depend on who is looking, so that both read the same lines.
 pub(crate) fn digit_rows(identity: &str, charter: &str, screen: &Screen) -> String {
     let rows = [
-        Fact::new(screen, "vouch-digits-identity", identity),
-        Fact::new(screen, "vouch-digits-charter", charter),
+        Fact::new(screen, msg!("vouch-digits-identity"), identity),
+        Fact::new(screen, msg!("vouch-digits-charter"), charter),
     ];
     facts(screen, &rows)
 }
@@ -22,8 +22,11 @@ pub(crate) fn lapsing(publishers: &[Publisher], screen: &Screen) -> String {
     if publishers.is_empty() {
         return String::new();
     }
-    let count = args!["count" => publishers.len()];
-    let mut text = marked_line(screen, Mark::Warning, "lapsing", &count);
+    let mut text = marked_line(
+        screen,
+        Mark::Warning,
+        msg!("lapsing", count = publishers.len()),
+    );
     for publisher in publishers {
         text += &hanging(screen, "    ", 6, &labels::publisher(publisher), None);
     }

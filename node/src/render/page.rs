@@ -1,13 +1,12 @@
 //! What the browsing commands print: a heading, numbered rows and one footer line.
 
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_api::terminal;
 use kreisnetz_wording::text::join_nonempty;
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::{hanging, wrapped};
 use super::screen::{Layout, Mark, Screen};
-use crate::shell::shell_quote;
 
 /// Number of rows on a terminal, unless `--limit` is given.
 pub(crate) const ROWS: u64 = 10;
@@ -80,7 +79,7 @@ impl Page {
             // Row numbers work only on a terminal.
             Some(reference) => shell_quote(reference),
         };
-        let next = screen.language.text("next-details", &args!["ref" => name]);
+        let next = screen.say(msg!("next-details", ref = name));
         self.with_footer(count, next)
     }
 }
@@ -122,7 +121,7 @@ impl Row {
         let mut title = terminal::line(&self.title).trim().to_owned();
         // An author must not be able to imitate the mark.
         if title.starts_with('!') {
-            title = screen.language.text("quotation", &args!["text" => title]);
+            title = screen.say(msg!("quotation", text = title));
         }
         // A pager ends bold type at each line break, so the title is wrapped first.
         let parts = wrapped(&title, screen.columns().saturating_sub(indent));
@@ -185,13 +184,12 @@ impl Window {
     /// Says how many of `total` rows are `shown`, and how to get the next ones.
     pub(crate) fn count(self, screen: &Screen, shown: usize, total: u64) -> String {
         let end = self.offset.saturating_add(shown as u64);
-        let key = match shown {
-            0 if total == 0 => "list-none",
-            0 => "list-past-end",
-            _ if end < total => "list-count-more",
-            _ => "list-count",
+        let message = match shown {
+            0 if total == 0 => msg!("list-none"),
+            0 => msg!("list-past-end", total),
+            _ if end < total => msg!("list-count-more", shown, total, offset = %end),
+            _ => msg!("list-count", shown, total),
         };
-        let values = args!["shown" => shown, "total" => total, "offset" => end.to_string()];
-        screen.language.text(key, &values)
+        screen.say(message)
     }
 }

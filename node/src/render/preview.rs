@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::i18n::{Message, Value, msg, size};
 use kreisnetz_api::{
     ApiResponse, Change, Difference, Operation, PlannedFile, Problem, PublishData, terminal,
 };
@@ -24,14 +24,12 @@ const MIRRORS_SHOWN_MAX: usize = 20;
 const FOLDER_DEPTH: usize = 2;
 /// Width to which the cells of a column are padded at most.
 const PADDING_MAX: usize = 26;
-/// The arguments in which a problem names files.
-const NAMING_ARGS: [&str; 2] = ["names", "path"];
 
 /// Renders the plan that the user is asked to confirm, with its warnings.
 pub(crate) fn with_warnings(response: &ApiResponse<PublishData>, screen: &Screen) -> String {
     let mut text = render(&response.data, true, screen);
     for warning in &response.warnings {
-        let line = warning.text(screen.language);
+        let line = screen.say(&warning.message);
         text += &hanging(screen, &screen.mark(Mark::Warning), 2, &line, None);
     }
     text
@@ -52,8 +50,13 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
         text += &searchable(&data.changes, screen);
         text += &render_addresses(&data.changes, screen);
         if let Some(contact) = &data.profile_contact {
-            let args = args!["contact" => labels::format_contact(contact)];
-            text += &message_line(screen, "publish-profile-contact", &args);
+            text += &message_line(
+                screen,
+                msg!(
+                    "publish-profile-contact",
+                    contact = labels::format_contact(contact)
+                ),
+            );
         }
         text += &problems(&data.problems, screen);
     }
@@ -62,31 +65,29 @@ pub(crate) fn render(data: &PublishData, has_values: bool, screen: &Screen) -> S
 
 /// Renders the line that says whether there are changes, and whether they are planned or signed.
 fn render_heading(data: &PublishData, screen: &Screen) -> String {
-    let args = args![
-        "name" => &data.publisher.name,
-        "before" => data.seq_before.to_string(),
-        "after" => data.seq_after.to_string(),
-    ];
-    let plain = |key: &str| message_line(screen, key, &args);
-    let success = |key: &str| marked_line(screen, Mark::Success, key, &args);
+    let name = &data.publisher.name;
+    let before = data.seq_before;
+    let after = data.seq_after;
+    let plain = |heading: Message| message_line(screen, heading);
+    let success = |heading: Message| marked_line(screen, Mark::Success, heading);
 
     let is_first = data.seq_before == 0;
     if data.changes.is_empty() {
         if is_first {
-            plain("publish-nothing-ever")
+            plain(msg!("publish-nothing-ever", name))
         } else {
-            plain("publish-nothing")
+            plain(msg!("publish-nothing", name, %before))
         }
     } else if data.dry_run {
         if is_first {
-            plain("publish-would-first")
+            plain(msg!("publish-would-first", name, %after))
         } else {
-            plain("publish-would")
+            plain(msg!("publish-would", name, %before, %after))
         }
     } else if is_first {
-        success("publish-done-first")
+        success(msg!("publish-done-first", name, %after))
     } else {
-        success("publish-done")
+        success(msg!("publish-done", name, %before, %after))
     }
 }
 
@@ -125,12 +126,11 @@ fn render_changes(
         }
     }
     if has_values && !shared.is_empty() {
-        text += &message_line(screen, "publish-shared", &Args::default());
+        text += &message_line(screen, msg!("publish-shared"));
         text += &shared.concat();
     }
     if has_many_mirrors {
-        let count = args!["count" => mirrors];
-        let summary = screen.language.text("publish-mirrors", &count);
+        let summary = screen.say(msg!("publish-mirrors", count = mirrors));
         text += &hanging(screen, "  +  ", 5, &summary, None);
     }
     text
@@ -164,14 +164,10 @@ fn is_own_asset(change: &Change) -> bool {
 fn problems(problems: &[Problem], screen: &Screen) -> String {
     let mut groups: Vec<(Problem, Vec<&Problem>)> = Vec::new();
     for problem in problems {
-        let mut common = Problem {
+        let common = Problem {
             file: String::new(),
-            message: String::new(),
-            ..problem.clone()
+            ..problem.clone().with_names("")
         };
-        common
-            .args
-            .retain(|key, _| !NAMING_ARGS.contains(&key.as_str()));
         // A line number belongs to one file.
         let group = groups
             .iter_mut()
@@ -197,24 +193,19 @@ fn merged(mut common: Problem, members: &[&Problem], screen: &Screen) -> Problem
     files.dedup();
     common.file = files.join(", ");
 
-    for key in NAMING_ARGS {
-        let names = members.iter().filter_map(|member| {
-            let name = member.args.get(key)?;
-            if files.len() == 1 || member.file.ends_with(name) {
-                Some(name.clone())
-            } else {
-                Some(format!("{name} [{}]", member.file))
-            }
-        });
-        let names: Vec<String> = names.collect();
-        if !names.is_empty() && files.len() > 1 {
-            common.file = screen
-                .language
-                .text("publish-entries", &args!["count" => files.len()]);
+    let names = members.iter().filter_map(|member| {
+        let name = member.names()?;
+        if files.len() == 1 || member.file.ends_with(&name) {
+            Some(name)
+        } else {
+            Some(format!("{name} [{}]", member.file))
         }
-        common.args.insert(key.to_owned(), names.join(", "));
+    });
+    let names: Vec<String> = names.collect();
+    if !names.is_empty() && files.len() > 1 {
+        common.file = screen.say(msg!("publish-entries", count = files.len()));
     }
-    common
+    common.with_names(&names.join(", "))
 }
 
 fn new_words(change: &Change) -> Option<&str> {
@@ -228,9 +219,8 @@ fn searchable(changes: &[Change], screen: &Screen) -> String {
     if words.is_empty() {
         return String::new();
     }
-    let count = args!["value" => words.len()];
-    message_line(screen, "document-searchable", &count)
-        + &message_line(screen, "document-searchable-how", &count)
+    message_line(screen, msg!("document-searchable", value = words.len()))
+        + &message_line(screen, msg!("document-searchable-how"))
 }
 
 /// Lists the words that become searchable.
@@ -238,7 +228,7 @@ pub(crate) fn words(data: &PublishData, screen: &Screen) -> String {
     let mut text = String::new();
     for change in &data.changes {
         if let Some(words) = new_words(change) {
-            text += &message_line(screen, "document-words", &args!["slug" => slug(change)]);
+            text += &message_line(screen, msg!("document-words", slug = slug(change)));
             text += &hanging(screen, "  ", 2, &terminal::line(words), None);
         }
     }
@@ -269,7 +259,7 @@ fn shown_fields(change: &Change, screen: &Screen) -> Vec<Difference> {
         }
         for value in field.before.iter_mut().chain(&mut field.after) {
             if is_path && *value == WHOLE_FOLDER {
-                *value = screen.language.say("publish-whole-folder").into();
+                *value = screen.say(msg!("publish-whole-folder")).into();
             }
         }
         fields.push(field);
@@ -279,7 +269,7 @@ fn shown_fields(change: &Change, screen: &Screen) -> Vec<Difference> {
         if is_own_asset(change) && fields.iter().all(|field| field.field != name) {
             let value = value
                 .clone()
-                .unwrap_or_else(|| screen.language.say("not-stated"));
+                .unwrap_or_else(|| screen.say(msg!("not-stated")));
             fields.push(Difference {
                 field: name.to_owned(),
                 before: None,
@@ -332,12 +322,15 @@ fn render_files(change: &Change, screen: &Screen) -> String {
         return String::new();
     }
     if let [file] = &change.files[..] {
-        let args = args!["path" => terminal::line(&file.path), "size" => size(screen.language, file.size_bytes)];
         return hanging(
             screen,
             "      ",
             8,
-            &screen.language.text("publish-file", &args),
+            &screen.say(msg!(
+                "publish-file",
+                path = file.path,
+                size = Value::size(file.size_bytes)
+            )),
             None,
         );
     }
@@ -345,8 +338,7 @@ fn render_files(change: &Change, screen: &Screen) -> String {
     let slug = slug(change);
     let mut text = message_line(
         screen,
-        "publish-files",
-        &args!["slug" => slug, "count" => change.files.len()],
+        msg!("publish-files", slug, count = change.files.len()),
     );
     for file in change.files.iter().take(FILES_SHOWN_MAX) {
         text.push_str(&format!(
@@ -362,10 +354,7 @@ fn render_files(change: &Change, screen: &Screen) -> String {
     }
     text.push_str(&format!(
         "    {}\n",
-        screen.language.text(
-            "publish-files-more",
-            &args!["count" => more.len(), "slug" => slug]
-        )
+        screen.say(msg!("publish-files-more", count = more.len()))
     ));
     text + &render_folders(more, screen)
 }
@@ -384,27 +373,27 @@ fn render_folders(files: &[PlannedFile], screen: &Screen) -> String {
 
     let mut text = String::new();
     for (folder, (count, bytes)) in folders.iter().take(FILES_SHOWN_MAX) {
-        let msg_args = args![
-            "folder" => terminal::line(folder),
-            "count" => *count,
-            "size" => size(screen.language, *bytes),
-        ];
         text.push_str(&format!(
             "    {}\n",
-            screen.language.text("publish-files-folder", &msg_args)
+            screen.say(msg!(
+                "publish-files-folder",
+                folder,
+                count,
+                size = Value::size(*bytes)
+            ))
         ));
     }
     text
 }
 
 fn operation(change: &Change, screen: &Screen) -> String {
-    let (symbol, key) = match change.op {
-        Operation::Add => ("+", "publish-add"),
-        Operation::Change => ("~", "publish-change"),
-        Operation::Withdraw => ("-", "publish-withdraw"),
+    let (symbol, label) = match change.op {
+        Operation::Add => ("+", msg!("publish-add")),
+        Operation::Change => ("~", msg!("publish-change")),
+        Operation::Withdraw => ("-", msg!("publish-withdraw")),
     };
     if screen.layout() == Layout::Accessible {
-        screen.language.say(key)
+        screen.say(label)
     } else {
         symbol.to_owned()
     }

@@ -2,16 +2,20 @@
 //!
 //! `style` derives them from the environment.
 
+use std::borrow::Borrow;
+
 use kreisnetz_api::Moment;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Installation, Language, Message, SuggestedCommand, msg};
 
 /// A line width at which no table is wrapped or truncated.
 const UNLIMITED_WIDTH: usize = 10_000;
 
 /// Output properties that affect rendering.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Screen {
     pub language: Language,
+    /// What suggested commands need in order to work.
+    pub installation: Installation,
     /// Line width in columns. Text is only wrapped and truncated on a terminal.
     pub width: usize,
     /// Terminal height in rows. `None` if the output is not a terminal or its size is unknown.
@@ -45,6 +49,15 @@ pub(crate) enum Mark {
 }
 
 impl Screen {
+    /// Renders `message`, with suggested commands that the user can paste.
+    pub fn say(&self, message: impl Borrow<Message>) -> String {
+        self.language.say_for(&self.installation, message.borrow())
+    }
+
+    pub(crate) fn command(&self, command: &SuggestedCommand) -> String {
+        command.render(self.language, &self.installation)
+    }
+
     /// Returns the layout to use for the output.
     pub const fn layout(&self) -> Layout {
         match (self.accessible, self.is_terminal) {
@@ -56,27 +69,27 @@ impl Screen {
 
     /// Returns the screen for a table that stands amid text. People read such a table even in a
     /// pipe, so it keeps its headings.
-    pub(crate) const fn amid_text(&self) -> Self {
+    pub(crate) fn amid_text(&self) -> Self {
         match self.layout() {
             Layout::Pipe => Self {
                 is_terminal: true,
                 width: UNLIMITED_WIDTH,
-                ..*self
+                ..self.clone()
             },
-            Layout::Terminal | Layout::Accessible => *self,
+            Layout::Terminal | Layout::Accessible => self.clone(),
         }
     }
 
     /// Returns the line prefix for `mark`, including a trailing space.
     pub(crate) fn mark(&self, mark: Mark) -> String {
-        let (symbol, key, code) = match mark {
-            Mark::Success => ("✓", "sign-good", "32"),
-            Mark::Warning => ("!", "sign-warning", "33"),
-            Mark::Error => ("✗", "sign-error", "31"),
-            Mark::Note => ("·", "mark-note", "2"),
+        let (symbol, label, code) = match mark {
+            Mark::Success => ("✓", msg!("sign-good"), "32"),
+            Mark::Warning => ("!", msg!("sign-warning"), "33"),
+            Mark::Error => ("✗", msg!("sign-error"), "31"),
+            Mark::Note => ("·", msg!("mark-note"), "2"),
         };
         match self.layout() {
-            Layout::Accessible => format!("{}: ", self.language.say(key)),
+            Layout::Accessible => format!("{}: ", self.language.say(label)),
             Layout::Terminal | Layout::Pipe => format!("{} ", self.paint(symbol, code)),
         }
     }

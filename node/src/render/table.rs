@@ -3,6 +3,9 @@
 
 mod wrapping;
 
+use std::borrow::Borrow;
+
+use kreisnetz_api::i18n::Message;
 use kreisnetz_api::terminal;
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
@@ -42,13 +45,13 @@ pub(crate) struct Table<'a> {
 }
 
 impl Column {
-    /// Creates a column that is never truncated. `key` identifies the localised heading.
-    pub(crate) fn reference(screen: &Screen, key: &str) -> Self {
-        Self::new(screen, key, ColumnKind::Reference)
+    /// Creates a column that is never truncated.
+    pub(crate) fn reference(screen: &Screen, heading: impl Borrow<Message>) -> Self {
+        Self::new(screen, heading, ColumnKind::Reference)
     }
 
-    pub(crate) fn text(screen: &Screen, key: &str) -> Self {
-        Self::new(screen, key, ColumnKind::Text)
+    pub(crate) fn text(screen: &Screen, heading: impl Borrow<Message>) -> Self {
+        Self::new(screen, heading, ColumnKind::Text)
     }
 
     /// Creates a text column with an entry's reference as its heading.
@@ -61,8 +64,8 @@ impl Column {
     }
 
     /// Creates a right-aligned numeric column.
-    pub(crate) fn number(screen: &Screen, key: &str) -> Self {
-        Self::new(screen, key, ColumnKind::Number)
+    pub(crate) fn number(screen: &Screen, heading: impl Borrow<Message>) -> Self {
+        Self::new(screen, heading, ColumnKind::Number)
     }
 
     /// Creates a row number column, which is shown only on a terminal.
@@ -86,9 +89,9 @@ impl Column {
         self
     }
 
-    fn new(screen: &Screen, key: &str, kind: ColumnKind) -> Self {
+    fn new(screen: &Screen, heading: impl Borrow<Message>, kind: ColumnKind) -> Self {
         Self {
-            heading: screen.language.say(key),
+            heading: screen.say(heading),
             kind,
             layouts: &[Layout::Terminal, Layout::Pipe, Layout::Accessible],
         }

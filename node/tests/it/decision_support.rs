@@ -1,7 +1,7 @@
 //! Costs and experience as shown by `show` and `compare`.
 
 use kreisnetz_api::CompareRequest;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Installation, Language};
 use kreisnetz_cli::commands::{compare, show};
 use kreisnetz_cli::render::screen::Screen;
 use kreisnetz_testworld::entries::{adoption, evaluation, kuubu};
@@ -20,6 +20,7 @@ fn screen(language: Language) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        installation: Installation::default(),
         now: at(9),
     }
 }

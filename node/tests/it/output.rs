@@ -1,6 +1,6 @@
 //! Renders a test world's entries for a terminal.
 
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Installation, Language};
 use kreisnetz_api::{ApiResponse, ShowData, ShowRequest};
 use kreisnetz_cli::commands::show;
 use kreisnetz_cli::render::page::Window;
@@ -16,6 +16,7 @@ pub(crate) fn wide_screen(days: u64) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        installation: Installation::default(),
         now: at(days),
     }
 }

@@ -1,6 +1,6 @@
 //! The card by which a page shows something that can be reused.
 
-use kreisnetz_api::i18n::day;
+use kreisnetz_api::i18n::{day, msg};
 use kreisnetz_api::{CostSummary, Entry, ReportInfo, SearchHit, UntrustedText};
 use kreisnetz_entries::vocabulary::Availability;
 use kreisnetz_wording::text::{capitalize, format_list, join_nonempty, line};
@@ -35,13 +35,13 @@ impl Tag {
     }
 
     pub(crate) fn of_recommendation(ui: &Ui<'_>, value: &str) -> Option<Self> {
-        let class = match value {
-            "rollout" => "good",
-            "adapt" => "warn",
-            "stop" => "bad",
+        let (class, verdict) = match value {
+            "rollout" => ("good", msg!("web-verdict-rollout")),
+            "adapt" => ("warn", msg!("web-verdict-adapt")),
+            "stop" => ("bad", msg!("web-verdict-stop")),
             _ => return None,
         };
-        let text = ui.say(&format!("web-verdict-{value}"));
+        let text = ui.say(verdict);
         Some(Self { class, text })
     }
 
@@ -87,10 +87,10 @@ impl Card {
         let language = ui.language;
         let cover = Image::cover(ui, entry);
         let origin = match entry.author() {
-            Some(author) => ui.fill("web-card-from", &author.name),
+            Some(author) => ui.say(msg!("web-card-from", value = author.name)),
             None => join_nonempty(
                 [
-                    Some(ui.say("web-card-mirror")),
+                    Some(ui.say(msg!("web-card-mirror"))),
                     labels::variant(language, entry),
                 ],
                 ", ",
@@ -102,7 +102,7 @@ impl Card {
             count if used_by.len() <= NAMES_MAX && count == used_by.len() as u64 => {
                 format_list(language, used_by.iter().map(line), NAMES_MAX)
             }
-            count => ui.fill("web-figure-counties", count),
+            count => ui.say(msg!("web-figure-counties", value = count)),
         };
         let licence = entry
             .licence
@@ -119,11 +119,11 @@ impl Card {
         };
         let released = entry.released.map(|date| day(language, date));
         let facts = [
-            ("web-card-use", usage),
-            ("web-costs", price.unwrap_or_default()),
-            ("cost-column-once", once),
-            ("label-licence", licence.unwrap_or_default()),
-            ("web-card-released", released.unwrap_or_default()),
+            (msg!("web-card-use"), usage),
+            (msg!("web-costs"), price.unwrap_or_default()),
+            (msg!("cost-column-once"), once),
+            (msg!("label-licence"), licence.unwrap_or_default()),
+            (msg!("web-card-released"), released.unwrap_or_default()),
         ];
         let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());
 
@@ -135,7 +135,7 @@ impl Card {
             lang: entry.lang.clone(),
             title: line(&entry.title),
             summary: entry.summary.as_ref().map(line).unwrap_or_default(),
-            facts: facts.map(|(key, value)| (ui.say(key), value)).collect(),
+            facts: facts.map(|(label, value)| (ui.say(label), value)).collect(),
         };
         card.warning(notices::warning_badge(language, entry))
     }

@@ -22,7 +22,7 @@ mod wording;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::terminal;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::text::join_nonempty;
@@ -58,7 +58,7 @@ pub fn edit(
     };
     outcome.or_else(|failure| {
         let text = match (failure.code(), segments.first()) {
-            (ErrorCode::NotFound, Some(&"proposals")) => ui.say("edit-gone"),
+            (ErrorCode::NotFound, Some(&"proposals")) => ui.say(msg!("edit-gone")),
             _ => wording::failure(ui, &failure),
         };
         message(ui, failure.http_status(), text, form).map(Outcome::Page)
@@ -134,40 +134,39 @@ fn post(editor: &Editor<'_>, segments: &[&str], form: &Submission) -> Result<Out
     }
 }
 
-const fn not_found() -> Failure {
-    Failure::new(ErrorCode::NotFound)
+fn not_found() -> Failure {
+    Failure::from(ErrorCode::NotFound)
 }
 
 fn rejection(ui: &Ui<'_>, why: Rejection, form: &Submission) -> Result<Response, Failure> {
     const NAME_CHARS_MAX: usize = 1000;
-    let (status, code) = match why {
-        Rejection::Login => (403, "login"),
+    let (status, reason) = match why {
+        Rejection::Login => (403, msg!("edit-refused-login")),
         Rejection::Role { name, groups } => {
             let quote = |text: &String| quoted(ui.language, &text.as_str().into(), NAME_CHARS_MAX);
-            let group_names: Vec<_> = groups.iter().map(quote).collect();
-            let values = args![
-                "name" => quote(&name),
-                "count" => groups.len(),
-                "groups" => group_names.join(", "),
-            ];
-            return message(ui, 403, ui.text("edit-refused-role", &values), Some(form));
+            let reason = msg!(
+                "edit-refused-role",
+                name = quote(&name),
+                count = groups.len(),
+                groups = Value::list(groups.iter().map(quote))
+            );
+            (403, reason)
         }
-        Rejection::Groups => (403, "groups"),
-        Rejection::Link => (403, "link"),
-        Rejection::Host => (403, "host"),
-        Rejection::Origin => (403, "origin"),
-        Rejection::Body => (400, "body"),
-        Rejection::Size => (413, "size"),
-        Rejection::Method => (405, "method"),
+        Rejection::Groups => (403, msg!("edit-refused-groups")),
+        Rejection::Link => (403, msg!("edit-refused-link")),
+        Rejection::Host => (403, msg!("edit-refused-host")),
+        Rejection::Origin => (403, msg!("edit-refused-origin")),
+        Rejection::Body => (400, msg!("edit-refused-body")),
+        Rejection::Size => (413, msg!("edit-refused-size")),
+        Rejection::Method => (405, msg!("edit-refused-method")),
     };
 
-    let text = ui.say(&format!("edit-refused-{code}"));
-    message(ui, status, text, Some(form))
+    message(ui, status, ui.say(reason), Some(form))
 }
 
 #[derive(Template)]
 #[template(path = "edit/message.html")]
-struct Message<'a> {
+struct MessagePage<'a> {
     ui: &'a Ui<'a>,
     /// The message to show, with one paragraph per line.
     text: String,
@@ -194,7 +193,7 @@ fn message(
     let mailbox = ui.feedback().map(|to| Link::new(&to, mailto(&to)));
     Ok(Response {
         status,
-        ..Response::html(&Message {
+        ..Response::html(&MessagePage {
             ui,
             text,
             typed,

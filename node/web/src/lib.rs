@@ -10,6 +10,7 @@
 
 mod assets;
 mod card;
+mod done;
 mod edit;
 mod exchange;
 mod file_names;

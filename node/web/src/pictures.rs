@@ -1,7 +1,7 @@
 //! Logos and screenshots. A page refers only to pictures that the node has already re-encoded.
 
 use askama::Template;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, ShowData, terminal};
 use kreisnetz_wording::fields::best_translation;
 use kreisnetz_wording::text::line;
@@ -22,10 +22,7 @@ pub(crate) struct Image {
 impl Image {
     /// Returns the first screenshot of `entry`.
     pub(crate) fn cover(ui: &Ui<'_>, entry: &Entry) -> Option<Self> {
-        let alt = ui.text(
-            "web-screenshot",
-            &args!["number" => 1u64, "title" => &entry.title],
-        );
+        let alt = ui.say(msg!("web-screenshot", number = 1u64, title = entry.title));
         Some(Self::new(
             ui,
             entry,
@@ -55,7 +52,14 @@ pub(crate) struct Logo {
 
 impl Logo {
     fn new(ui: &Ui<'_>, entry: &Entry, gallery: &Gallery) -> Self {
-        let image = |logo| Image::new(ui, entry, logo, ui.fill("web-logo", &entry.title));
+        let image = |logo| {
+            Image::new(
+                ui,
+                entry,
+                logo,
+                ui.say(msg!("web-logo", value = entry.title)),
+            )
+        };
         Self {
             image: gallery.logo.as_ref().map(image),
         }
@@ -81,24 +85,25 @@ impl Pictures {
         let entry = &data.entry;
         let gallery = gallery(ui, entry);
         let screenshot = |(number, picture): (u64, &Picture)| {
-            let values = args!["number" => number, "title" => &entry.title];
+            let alt = ui.say(msg!("web-screenshot", number, title = entry.title));
             Image {
                 caption: file_label(ui, data, &picture.declared_path),
-                ..Image::new(ui, entry, picture, ui.text("web-screenshot", &values))
+                ..Image::new(ui, entry, picture, alt)
             }
         };
 
         let note = if gallery.is_pending {
-            Some(ui.say("web-screenshots-pending"))
+            Some(ui.say(msg!("web-screenshots-pending")))
         } else {
             // Only the publisher can replace the files.
             let paths = terminal::line(&gallery.skipped.join(", "));
-            (entry.is_own() && !paths.is_empty()).then(|| ui.fill("web-pictures-skipped", paths))
+            (entry.is_own() && !paths.is_empty())
+                .then(|| ui.say(msg!("web-pictures-skipped", value = paths)))
         };
 
         Self {
             logo: Logo::new(ui, entry, &gallery),
-            heading: ui.say("web-screenshots"),
+            heading: ui.say(msg!("web-screenshots")),
             screenshots: (1..).zip(&gallery.screenshots).map(screenshot).collect(),
             note,
         }

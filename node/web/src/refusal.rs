@@ -4,7 +4,7 @@
 //! therefore self-contained, in both languages, and repeats nothing from the request.
 
 use askama::Template;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 
 /// The reason why a request was not handled.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -45,15 +45,20 @@ impl Refusal {
     }
 
     pub fn html(self) -> String {
-        let key = match self {
-            Self::Host => "web-refused-host",
-            Self::Forwarding => "web-refused-forwarding",
-            Self::Address => "web-refused-address",
-            Self::Method => "web-refused-method",
-            Self::Request => "web-refused-request",
-            Self::Unavailable => "web-refused-unavailable",
+        let reason = match self {
+            Self::Host => msg!("web-refused-host"),
+            Self::Forwarding => msg!("web-refused-forwarding"),
+            Self::Address => msg!("web-refused-address"),
+            Self::Method => msg!("web-refused-method"),
+            Self::Request => msg!("web-refused-request"),
+            Self::Unavailable => msg!("web-refused-unavailable"),
         };
-        let texts = |language: Language| ["web-refused-title", key].map(|key| language.say(key));
+        let texts = |language: Language| {
+            [
+                language.say(msg!("web-refused-title")),
+                language.say(&reason),
+            ]
+        };
         let page = Page {
             german: texts(Language::German),
             english: texts(Language::English),

@@ -83,7 +83,7 @@ fn public_route(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, Fail
         (["robots"], "txt") => Ok(public::robots(ui)),
         (["sitemap"], "xml") => public::sitemap(ui, source),
         (["opensearch"], "xml") => public::open_search(ui),
-        _ => Err(Failure::new(ErrorCode::NotFound)),
+        _ => Err(Failure::from(ErrorCode::NotFound)),
     }
 }
 
@@ -133,12 +133,14 @@ fn route(ui: &Ui<'_>) -> Result<Response, Failure> {
         (["new"], "") => news::page(ui),
         (["new"], "atom") => news::feed(ui),
         (["status"], "") => status::page(ui),
-        ([name @ ("about" | "accessibility" | "easy")], "") => info::page(ui, name),
-        (["contribute"], "") if !ui.can_edit() => info::page(ui, "contribute"),
+        (["about"], "") => info::page(ui, info::Topic::About),
+        (["accessibility"], "") => info::page(ui, info::Topic::Accessibility),
+        (["easy"], "") => info::page(ui, info::Topic::Easy),
+        (["contribute"], "") if !ui.can_edit() => info::page(ui, info::Topic::Contribute),
         (["licences"], "txt") => Ok(Response::new(
             "text/plain; charset=utf-8",
             [&NOTICES[..], ui.settings.notices].concat().join("\n\n"),
         )),
-        _ => Err(Failure::new(ErrorCode::NotFound)),
+        _ => Err(Failure::from(ErrorCode::NotFound)),
     }
 }

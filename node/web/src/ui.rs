@@ -2,7 +2,7 @@
 
 use kreisnetz_api::facets::OTHER_KINDS;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Args, Language, Value, args, integer, utc_day};
+use kreisnetz_api::i18n::{Language, Message, integer, msg, utc_day};
 use kreisnetz_api::{
     ApiResponse, Entry, Moment, OverviewData, OverviewRequest, Publisher, SearchRequest, ShowData,
     ShowRequest, StatusRequest,
@@ -13,6 +13,7 @@ use kreisnetz_entries::schema::{self, Listing};
 use crate::file_names;
 pub(crate) use kreisnetz_wording::labels::{county_of, full_name};
 use kreisnetz_wording::text::line;
+use std::borrow::Borrow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
@@ -80,36 +81,17 @@ impl<'a> Ui<'a> {
         })
     }
 
-    /// Returns the localised message `key`, which must take no arguments.
-    pub(crate) fn say(&self, key: &str) -> String {
-        self.text(key, &Args::default())
-    }
-
-    /// Returns the localised message for `key`. Uses the key `neutral` instead if this node does
-    /// not belong to a county.
-    pub(crate) fn say_ours(&self, key: &str, neutral: &str) -> String {
-        self.say(if self.has_county() { key } else { neutral })
-    }
-
-    /// Returns the localised message `key` with `value` filled in.
-    pub(crate) fn fill(&self, key: &str, value: impl Into<Value>) -> String {
-        self.text(key, &args!["value" => value])
-    }
-
-    pub(crate) fn text(&self, key: &str, args: &Args) -> String {
-        debug_assert!(
-            self.language.try_text(key, args).is_some(),
-            "there is no message {key}"
-        );
-        self.language.text(key, args)
+    /// Renders `message` in the language of the page.
+    pub(crate) fn say(&self, message: impl Borrow<Message>) -> String {
+        self.language.say(message)
     }
 
     pub(crate) fn number(&self, number: u64) -> String {
         integer(self.language, number)
     }
 
-    pub(crate) fn heading(&self, key: &str) -> Cell {
-        Cell::new(self.say(key))
+    pub(crate) fn heading(&self, message: impl Borrow<Message>) -> Cell {
+        Cell::new(self.say(message))
     }
 
     pub(crate) fn parameter(&self, name: &str) -> Option<&str> {
@@ -279,7 +261,14 @@ impl<'a> Ui<'a> {
     /// Explains in plain language what the entry's licence permits.
     pub(crate) fn licence_meaning(&self, entry: &Entry) -> Option<String> {
         let family = licence::family(entry.licence.as_ref()?.as_untrusted());
-        Some(self.say(&format!("web-licence-{}", family.name())))
+        let meaning = match family {
+            licence::Family::Permissive => msg!("web-licence-permissive"),
+            licence::Family::Copyleft => msg!("web-licence-copyleft"),
+            licence::Family::PublicDomain => msg!("web-licence-public-domain"),
+            licence::Family::OpenData => msg!("web-licence-open-data"),
+            licence::Family::NotOpen => msg!("web-licence-not-open"),
+        };
+        Some(self.say(meaning))
     }
 
     pub(crate) fn member(&self, slug: &str) -> Option<&Publisher> {
@@ -388,9 +377,8 @@ impl Ui<'_> {
         if self.overview.expected_catalogs <= 1 {
             return None;
         }
-        let request = StatusRequest { lang: self.lang() };
-        let peers = self.source.status(&request).ok()?.data.peers;
-        (peers.connected == 0 || peers.cut_off).then(|| self.say("edit-no-peers"))
+        let peers = self.source.status(&StatusRequest {}).ok()?.data.peers;
+        (peers.connected == 0 || peers.cut_off).then(|| self.say(msg!("edit-no-peers")))
     }
 
     /// Returns the path of our county's page. A reader has none, and gets the list of counties.
@@ -412,21 +400,22 @@ impl Ui<'_> {
 
     pub(crate) fn menu(&self) -> Vec<Link> {
         let own_path = self.own_county_path();
-        let item =
-            |key, path| Link::new(self.say(key), self.to(path)).current(self.section() == path);
+        let item = |label: Message, path: &str| {
+            Link::new(self.say(label), self.to(path)).current(self.section() == path)
+        };
         if !self.has_county() {
-            let entries_key = if self.is_static() {
-                "web-index"
+            let entries_label = if self.is_static() {
+                msg!("web-index")
             } else {
-                "web-search"
+                msg!("web-search")
             };
             let mut menu = vec![
-                item(entries_key, "/entries"),
-                item("tasks-title", "/tasks"),
-                item("web-counties", "/map"),
+                item(entries_label, "/entries"),
+                item(msg!("tasks-title"), "/tasks"),
+                item(msg!("web-counties"), "/map"),
             ];
             if self.is_public() {
-                menu.push(item("web-join", "/join"));
+                menu.push(item(msg!("web-join"), "/join"));
             }
             return menu;
         }
@@ -436,15 +425,15 @@ impl Ui<'_> {
             count => self.number(count as u64),
         };
         vec![
-            item("web-search", "/entries"),
-            item("tasks-title", "/tasks"),
-            item("web-counties", "/map"),
-            item("web-news", "/new").note(news_count),
-            item("web-our-county", &own_path),
+            item(msg!("web-search"), "/entries"),
+            item(msg!("tasks-title"), "/tasks"),
+            item(msg!("web-counties"), "/map"),
+            item(msg!("web-news"), "/new").note(news_count),
+            item(msg!("web-our-county"), &own_path),
             if self.can_edit() {
-                item("web-contribute", "/edit/").current(self.path.starts_with("/edit"))
+                item(msg!("web-contribute"), "/edit/").current(self.path.starts_with("/edit"))
             } else {
-                item("web-contribute", "/contribute")
+                item(msg!("web-contribute"), "/contribute")
             },
         ]
     }
@@ -456,7 +445,7 @@ impl Ui<'_> {
             Language::English => Language::German,
         };
         Link::new(
-            other.say("web-language"),
+            other.say(msg!("web-language")),
             build_href(&self.path_below_base(&self.path), self.pairs(), Some(other)),
         )
         .note(other.tag())
@@ -475,19 +464,21 @@ impl Ui<'_> {
             return None;
         }
         if is_starting {
-            return Some(self.text(
+            return Some(self.say(msg!(
                 "web-starting",
-                &args!["held" => catalogs, "all" => expected_catalogs],
-            ));
+                held = catalogs,
+                all = expected_catalogs
+            )));
         }
 
         let days = u64::try_from((self.now.unix() - compared_at?.unix()) / DAY_SECONDS)
             .ok()
             .filter(|days| *days > 0)?;
-        Some(self.text(
+        Some(self.say(msg!(
             "web-outdated",
-            &args!["days" => days, "day" => utc_day(self.language, compared_at?)],
-        ))
+            days,
+            day = utc_day(self.language, compared_at?)
+        )))
     }
 
     /// Returns the link with which a county enters its software, while no county has done so.
@@ -516,14 +507,13 @@ impl Ui<'_> {
 
     pub(crate) fn foot(&self) -> String {
         if let Some(exported) = self.public().and_then(|public| public.exported) {
-            return self.fill("web-exported", utc_day(self.language, exported));
+            return self.say(msg!(
+                "web-exported",
+                value = utc_day(self.language, exported)
+            ));
         }
         let when = utc_day(self.language, self.overview.compared_at.unwrap_or(self.now));
-        let args = args![
-            "when" => when,
-            "catalogs" => self.overview.catalogs,
-        ];
-        self.text("web-foot", &args)
+        self.say(msg!("web-foot", when, catalogs = self.overview.catalogs))
     }
 }
 

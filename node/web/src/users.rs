@@ -1,5 +1,6 @@
 //! The rows in which the pages of tasks and solutions show who uses something, and at what price.
 
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Admission, Adopter, ReportInfo};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::text::{join_nonempty, line, quoted};
@@ -55,7 +56,7 @@ impl UserRow {
     }
 
     pub(crate) fn new(ui: &Ui<'_>, row: &costs::Row<'_>) -> Self {
-        let once = (!row.once.is_empty()).then(|| ui.fill("web-once", &row.once));
+        let once = (!row.once.is_empty()).then(|| ui.say(msg!("web-once", value = row.once)));
         Self {
             year: row.year.clone(),
             price_note: join_nonempty([once, Some(row.note.clone())], "; "),

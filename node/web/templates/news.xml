@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="utf-8"?>
 <feed xmlns="http://www.w3.org/2005/Atom" xml:lang="{{ ui.language.tag() }}">
   <id>urn:kreisnetz:{{ ui.own_id() }}:news</id>
-  <title>{{ ui.say("web-news") }} – kreisnetz</title>
+  <title>{{ ui.say(msg!("web-news")) }} – kreisnetz</title>
   <author><name>{{ ui.own_name() }}</name></author>
   <updated>{{ updated }}</updated>
   <link href="{{ ui.to("/new") }}"/>

@@ -4,7 +4,7 @@ use kreisnetz_entries::vocabulary::{OPERATING_MODEL, STAGE, Stage};
 
 use super::text::{format_list, join_nonempty, line, quoted};
 use super::{costs, labels};
-use kreisnetz_api::i18n::{Language, args, day, integer};
+use kreisnetz_api::i18n::{Language, integer, msg};
 use kreisnetz_api::{Adopter, AdoptionCounts, Day, UntrustedText};
 
 /// Maximum number of counties named in a sentence.
@@ -17,10 +17,13 @@ pub fn usage_summary(
     names: &[UntrustedText],
 ) -> String {
     if counts == AdoptionCounts::default() {
-        return language.say("use-none");
+        return language.say(msg!("use-none"));
     }
 
-    let mut running = count_phrase(language, "use-running", counts.in_use).unwrap_or_default();
+    let mut running = match counts.in_use {
+        0 => String::new(),
+        count => language.say(msg!("use-running", count)),
+    };
     if !names.is_empty() {
         let names = format_list(language, names.iter().map(line), NAMES_MAX);
         running = join_nonempty([running, format!("({names})")], " ");
@@ -30,15 +33,14 @@ pub fn usage_summary(
 
 /// Formats the numbers of in-progress and ended adoptions.
 pub fn other_counts(language: Language, counts: AdoptionCounts) -> String {
-    let parts = [
-        count_phrase(language, "use-on-the-way", counts.on_the_way),
-        count_phrase(language, "use-ended", counts.ended),
-    ];
-    join_nonempty(parts, ", ")
-}
-
-fn count_phrase(language: Language, key: &str, count: u64) -> Option<String> {
-    (count > 0).then(|| language.text(key, &args!["count" => count]))
+    let mut parts = Vec::new();
+    if counts.on_the_way > 0 {
+        parts.push(language.say(msg!("use-on-the-way", count = counts.on_the_way)));
+    }
+    if counts.ended > 0 {
+        parts.push(language.say(msg!("use-ended", count = counts.ended)));
+    }
+    parts.join(", ")
 }
 
 /// Formats an adoption stage with its start date, such as "in Betrieb seit 01.12.2022".
@@ -49,21 +51,18 @@ pub fn stage(language: Language, stage: Stage, since: Option<Day>) -> String {
             _ => labels::stage(language, stage),
         };
     };
-    let key = match stage {
-        Stage::Ended => "course-on",
-        Stage::Operation => "course-running",
-        Stage::Interest | Stage::Introduction => "course-since",
-    };
-    language.text(
-        key,
-        &args!["stage" => labels::stage(language, stage), "day" => day(language, since)],
-    )
+    let label = labels::stage(language, stage);
+    language.say(match stage {
+        Stage::Ended => msg!("course-on", stage = label, day = since),
+        Stage::Operation => msg!("course-running", stage = label, day = since),
+        Stage::Interest | Stage::Introduction => msg!("course-since", stage = label, day = since),
+    })
 }
 
 /// Formats the adopter's size, such as "92.572 Einwohner".
 pub fn inhabitants(language: Language, adopter: &Adopter) -> Option<String> {
     let count = integer(language, adopter.inhabitants?);
-    Some(language.text("task-inhabitants", &args!["count" => count]))
+    Some(language.say(msg!("task-inhabitants", count)))
 }
 
 /// Describes the adopter's operating model.
@@ -77,10 +76,7 @@ pub fn operating_model(language: Language, adopter: &Adopter) -> Option<String> 
 
 /// Names the organisation that operates or supplies the solution for the adopter.
 pub fn provider(language: Language, adopter: &Adopter) -> Option<String> {
-    Some(language.text(
-        "sourcing-provider",
-        &args!["name" => adopter.provider.as_ref()?],
-    ))
+    Some(language.say(msg!("sourcing-provider", name = adopter.provider.as_ref()?)))
 }
 
 /// Formats an adopter's full report as lines of text.
@@ -88,7 +84,7 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
     let stage = stage(language, adopter.stage, adopter.since);
     let effort = adopter
         .effort_days
-        .map(|days| language.text("cost-days", &args!["count" => days]));
+        .map(|days| language.say(msg!("cost-days", count = days)));
     let mut lines = vec![
         join_nonempty([Some(stage), operating_model(language, adopter)], "; "),
         provider(language, adopter).unwrap_or_default(),
@@ -99,7 +95,7 @@ pub fn report(language: Language, adopter: &Adopter) -> Vec<String> {
     ];
 
     let share = costs::per_inhabitant(language, adopter);
-    let share = share.map(|amount| language.text("cost-share", &args!["amount" => amount]));
+    let share = share.map(|amount| language.say(msg!("cost-share", amount)));
     lines.push(join_nonempty([inhabitants(language, adopter), share], "; "));
     lines.extend(
         adopter

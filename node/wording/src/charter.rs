@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::i18n::{Language, args};
-use kreisnetz_api::{CharterChange, CharterNotice, CharterParty, InboxKind};
+use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::{CharterChange, CharterChangeKind, CharterNotice, CharterParty, InboxKind};
 
 use super::labels;
 
@@ -27,34 +27,42 @@ pub fn name_with_digits(party: &CharterParty) -> String {
 
 pub fn change(language: Language, change: &CharterChange) -> String {
     // Omit the check digits for address changes; the trustee list already shows them.
-    let describe = if change.kind.starts_with("address") {
+    let describe = if change.kind.is_about_address() {
         name
     } else {
         name_with_digits
     };
-    let values = args![
-        "party" => change.party.as_ref().map(describe).unwrap_or_default(),
-        "value" => change.value.as_deref().unwrap_or_default(),
-    ];
-    language.text(&format!("charter-change-{}", change.kind), &values)
+    let party = change.party.as_ref().map(describe).unwrap_or_default();
+    let value = change.value.as_deref().unwrap_or_default();
+    language.say(match change.kind {
+        CharterChangeKind::Name => msg!("charter-change-name", value),
+        CharterChangeKind::TrusteeAdded => msg!("charter-change-trustee_added", party),
+        CharterChangeKind::TrusteeRemoved => msg!("charter-change-trustee_removed", party),
+        CharterChangeKind::AddressAdded => msg!("charter-change-address_added", party, value),
+        CharterChangeKind::AddressRemoved => msg!("charter-change-address_removed", party, value),
+        CharterChangeKind::StartAdded => msg!("charter-change-start_added", party),
+        CharterChangeKind::StartDropped => msg!("charter-change-start_dropped", party),
+        CharterChangeKind::Blocked => msg!("charter-change-blocked", party),
+        CharterChangeKind::Unblocked => msg!("charter-change-unblocked", party),
+        CharterChangeKind::EntryBlocked => msg!("charter-change-entry_blocked", party, value),
+        CharterChangeKind::EntryUnblocked => msg!("charter-change-entry_unblocked", party, value),
+    })
 }
 
 /// Says who has signed a version of the charter, and what it changes.
 pub(super) fn notice(language: Language, kind: InboxKind, notice: &CharterNotice) -> String {
-    let values = args![
-        "version" => notice.version,
-        "digits" => &notice.check_digits,
-        "signers" => notice.signed.len(),
-        "signed" => names(&notice.signed),
-    ];
-    let opening = language.text(&format!("notice-{}", kind.name()), &values);
+    let version = notice.version;
+    let digits = &notice.check_digits;
+    let signed = names(&notice.signed);
     if kind == InboxKind::RivalCharter {
-        return opening;
+        return language.say(msg!("notice-rival_charter", version, digits, signed));
     }
+    let signers = notice.signed.len();
+    let opening = language.say(msg!("notice-charter", version, digits, signers, signed));
 
     // Pages and mails turn the line breaks into spaces, so the lines need punctuation too.
     let changes = summarise(language, &notice.changes).join(";\n");
-    let advice = language.say("notice-charter-advice");
+    let advice = language.say(msg!("notice-charter-advice"));
     format!("{opening}\n{changes}.\n{advice}")
 }
 
@@ -62,16 +70,15 @@ pub(super) fn notice(language: Language, kind: InboxKind, notice: &CharterNotice
 fn summarise(language: Language, changes: &[CharterChange]) -> Vec<String> {
     // No number of blocks may push a change of the trustees out of the message.
     let mut changes: Vec<_> = changes.iter().collect();
-    changes.sort_by_key(|change| !change.kind.starts_with("trustee"));
+    changes.sort_by_key(|change| !change.kind.is_about_trustee());
 
     let mut lines = Vec::new();
     let mut readdressed = BTreeSet::new();
     for one in changes {
         match &one.party {
-            Some(party) if one.kind.starts_with("address") => {
+            Some(party) if one.kind.is_about_address() => {
                 if readdressed.insert(&party.id) {
-                    let party = args!["party" => name(party)];
-                    lines.push(language.text("notice-charter-address", &party));
+                    lines.push(language.say(msg!("notice-charter-address", party = name(party))));
                 }
             }
             _ => lines.push(change(language, one)),
@@ -79,9 +86,9 @@ fn summarise(language: Language, changes: &[CharterChange]) -> Vec<String> {
     }
 
     if lines.len() > CHANGES_MAX {
-        let more = args!["count" => lines.len() - CHANGES_MAX];
+        let count = lines.len() - CHANGES_MAX;
         lines.truncate(CHANGES_MAX);
-        lines.push(language.text("notice-charter-more", &more));
+        lines.push(language.say(msg!("notice-charter-more", count)));
     }
     lines
 }
@@ -92,8 +99,8 @@ mod tests {
 
     #[test]
     fn notice_has_a_line_for_each_change_and_no_addresses() {
-        let changed = |kind: &str| CharterChange {
-            kind: kind.to_owned(),
+        let changed = |kind| CharterChange {
+            kind,
             party: Some(CharterParty {
                 id: "celle".to_owned(),
                 check_digits: "1234".to_owned(),
@@ -101,7 +108,11 @@ mod tests {
             }),
             value: Some("/ip4/192.0.2.1/tcp/4480".to_owned()),
         };
-        let kinds = ["address_removed", "address_added", "trustee_added"];
+        let kinds = [
+            CharterChangeKind::AddressRemoved,
+            CharterChangeKind::AddressAdded,
+            CharterChangeKind::TrusteeAdded,
+        ];
         let version = CharterNotice {
             version: 2,
             check_digits: "5678".to_owned(),

@@ -1,7 +1,9 @@
 //! The rows of a comparison, shared by terminal and page.
 
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{CompareData, CompareRow, Entry, FactValue, VocabularyTerm};
+use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::{
+    CompareData, CompareKey, CompareRow, Entry, FactValue, VocabularyTerm, terminal,
+};
 use kreisnetz_entries::vocabulary::STATE;
 
 use super::text::format_list;
@@ -13,7 +15,7 @@ const USERS_MAX: usize = 8;
 /// A localised row of the comparison table, with one value and one display text per compared entry.
 #[derive(Clone, Debug)]
 pub struct Row<'a> {
-    pub key: &'a str,
+    pub key: &'a CompareKey,
     pub label: String,
     pub values: &'a [Option<FactValue>],
     pub texts: Vec<String>,
@@ -38,19 +40,19 @@ pub fn rows(language: Language, data: &CompareData) -> Vec<Row<'_>> {
 
 impl<'a> Row<'a> {
     fn new(language: Language, data: &CompareData, row: &'a CompareRow) -> Self {
-        let key = row.key.as_str();
-        let field = data.field(&row.key);
+        let key = &row.key;
+        let field = data.field(key);
         let label = match field {
             Some((kind, field)) => fields::label(language, kind.name(), field),
-            None => language.say(&format!("compare-{key}")),
+            None => heading(language, key),
         };
 
         let text = |(cell, entry): (&Option<FactValue>, &Entry)| match (cell, field) {
             (None, _) => missing_text(language, data, key, entry),
             (Some(FactValue::Json(json)), Some((_, field))) => {
-                fields::phrase(language, key, field, json)
+                fields::phrase(language, field.name, field, json)
             }
-            (Some(FactValue::List(names)), _) if key == "used_by" => {
+            (Some(FactValue::List(names)), _) if *key == CompareKey::UsedBy => {
                 let names = names.iter().map(|name| value::text(language, name));
                 format_list(language, names, USERS_MAX)
             }
@@ -68,13 +70,12 @@ impl<'a> Row<'a> {
 
     fn standalone_text(&self, language: Language) -> Option<String> {
         match (self.key, self.values.first()?.as_ref()?) {
-            ("state", FactValue::Term(VocabularyTerm { term, .. })) => {
+            (CompareKey::State, FactValue::Term(VocabularyTerm { term, .. })) => {
                 Some(labels::inline(&STATE, language, term))
             }
             (_, FactValue::Json(json)) if json == "unknown" => None,
-            ("kind" | "type" | "tasks" | "licence", _) | ("privacy" | "accessibility", _) => {
-                self.texts.first().cloned()
-            }
+            (CompareKey::Kind | CompareKey::Type | CompareKey::Tasks | CompareKey::Licence, _)
+            | (CompareKey::Privacy | CompareKey::Accessibility, _) => self.texts.first().cloned(),
             _ => None,
         }
     }
@@ -96,14 +97,58 @@ impl<'a> Row<'a> {
     }
 }
 
+/// Returns the heading of a row that shows no field of the schema.
+fn heading(language: Language, key: &CompareKey) -> String {
+    language.say(match key {
+        CompareKey::MirroredFrom => msg!("compare-mirrored_from"),
+        CompareKey::Title => msg!("compare-title"),
+        CompareKey::Summary => msg!("compare-summary"),
+        CompareKey::Publisher => msg!("compare-publisher"),
+        CompareKey::Vendor => msg!("compare-vendor"),
+        CompareKey::Kind => msg!("compare-kind"),
+        CompareKey::Type => msg!("compare-type"),
+        CompareKey::Tasks => msg!("compare-tasks"),
+        CompareKey::State => msg!("compare-state"),
+        CompareKey::InUse => msg!("compare-in_use"),
+        CompareKey::UsedBy => msg!("compare-used_by"),
+        CompareKey::LikeMine => msg!("compare-like_mine"),
+        CompareKey::Experience => msg!("compare-experience"),
+        CompareKey::Year => msg!("compare-year"),
+        CompareKey::Once => msg!("compare-once"),
+        CompareKey::PublisherCosts => msg!("compare-publisher_costs"),
+        CompareKey::Free => msg!("compare-free"),
+        CompareKey::Licence => msg!("compare-licence"),
+        CompareKey::Contact => msg!("compare-contact"),
+        CompareKey::Updated => msg!("compare-updated"),
+        CompareKey::Evaluations => msg!("compare-evaluations"),
+        CompareKey::Population => msg!("compare-population"),
+        CompareKey::Density => msg!("compare-density"),
+        CompareKey::Land => msg!("compare-land"),
+        CompareKey::Programmes => msg!("compare-programmes"),
+        CompareKey::Services => msg!("compare-services"),
+        CompareKey::Assets => msg!("compare-assets"),
+        CompareKey::Adopted => msg!("compare-adopted"),
+        CompareKey::AdoptedBy => msg!("compare-adopted_by"),
+        // The schema names these, unless the row comes from a node of a later version.
+        CompareKey::Period
+        | CompareKey::Privacy
+        | CompareKey::Accessibility
+        | CompareKey::Released
+        | CompareKey::MaintainedUntil
+        | CompareKey::Other(_) => return terminal::line(key.name()),
+    })
+}
+
 /// Returns the text for an `entry` that has no value in the row `key`.
-fn missing_text(language: Language, data: &CompareData, key: &str, entry: &Entry) -> String {
+fn missing_text(language: Language, data: &CompareData, key: &CompareKey, entry: &Entry) -> String {
     match key {
-        "free" | "publisher_costs" => "–".to_owned(),
-        "used_by" => language.say("use-nobody"),
-        "evaluations" => "0".to_owned(),
-        "once" | "year" if is_free(data, entry) => language.say("cost-free"),
-        _ => language.say("not-stated"),
+        CompareKey::Free | CompareKey::PublisherCosts => "–".to_owned(),
+        CompareKey::UsedBy => language.say(msg!("use-nobody")),
+        CompareKey::Evaluations => "0".to_owned(),
+        CompareKey::Once | CompareKey::Year if is_free(data, entry) => {
+            language.say(msg!("cost-free"))
+        }
+        _ => language.say(msg!("not-stated")),
     }
 }
 
@@ -111,7 +156,7 @@ fn missing_text(language: Language, data: &CompareData, key: &str, entry: &Entry
 fn is_free(data: &CompareData, entry: &Entry) -> bool {
     data.rows
         .iter()
-        .filter(|row| row.key == "free")
+        .filter(|row| row.key == CompareKey::Free)
         .flat_map(|row| row.cells.iter().zip(&data.items))
         .any(|(cell, item)| cell.is_some() && item.reference == entry.reference)
 }

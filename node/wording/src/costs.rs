@@ -1,16 +1,17 @@
 //! Formats prices, and the rows of the users that state them.
 
-use kreisnetz_api::i18n::{Language, integer, with_fraction};
+use kreisnetz_api::i18n::{Label, Language, integer, msg, with_fraction};
 use kreisnetz_api::{
     Adopter, CostSummary, Costs, Price, PriceRange, PublisherKind, SearchHit, ShowData,
-    UntrustedText, args,
+    UntrustedText,
 };
 
 use super::labels;
 use super::text::{join_nonempty, line};
 
 /// How often an amount is paid.
-#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+#[derive(Clone, Copy, Debug, Eq, Label, PartialEq)]
+#[label(no_charge = "cost-zero-{}")]
 pub enum Period {
     Year,
     Once,
@@ -19,18 +20,12 @@ pub enum Period {
 }
 
 impl Period {
-    /// Returns the value by which messages select their variant.
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Year => "year",
-            Self::Once => "once",
-            Self::Implied => "implied",
-        }
-    }
-
     fn append_to(self, language: Language, amount: String) -> String {
-        let args = args!["amount" => amount, "period" => self.name()];
-        language.text("cost-period", &args)
+        match self {
+            Self::Year => language.say(msg!("cost-period-year", amount)),
+            Self::Once => language.say(msg!("cost-period-once", amount)),
+            Self::Implied => amount,
+        }
     }
 }
 
@@ -41,12 +36,11 @@ pub fn price(language: Language, period: Period, price: &Price) -> String {
         Price::Range(range) => paid(language, period, range),
         Price::Estimate(figure) => {
             let amount = period.append_to(language, labels::euros(language, figure.cents));
-            let args = args!["text" => amount, "name" => &figure.name];
-            language.text("cost-estimated-by", &args)
+            language.say(msg!("cost-estimated-by", text = amount, name = figure.name))
         }
         Price::Zero(counties) => {
-            let text = language.text("cost-zero", &args!["period" => period.name()]);
-            let source = language.text("cost-counties", &args!["count" => *counties]);
+            let text = language.say(period.no_charge());
+            let source = language.say(msg!("cost-counties", count = *counties));
             format!("{text} ({source})")
         }
     }
@@ -54,7 +48,7 @@ pub fn price(language: Language, period: Period, price: &Price) -> String {
 
 /// Words a price for a figure or a table: the amount, and who or how many state it.
 pub fn figure(language: Language, price: &Price) -> (String, String) {
-    let counties = |count: u64| language.text("cost-figure-counties", &args!["count" => count]);
+    let counties = |count: u64| language.say(msg!("cost-figure-counties", count));
     match price {
         Price::Range(paid) => {
             let source = match paid.counties {
@@ -68,9 +62,9 @@ pub fn figure(language: Language, price: &Price) -> (String, String) {
         }
         Price::Estimate(estimate) => (
             labels::euros(language, estimate.cents),
-            language.text("cost-figure-estimate", &args!["name" => &estimate.name]),
+            language.say(msg!("cost-figure-estimate", name = estimate.name)),
         ),
-        Price::Zero(count) => (language.say("cost-figure-zero"), counties(*count)),
+        Price::Zero(count) => (language.say(msg!("cost-figure-zero")), counties(*count)),
     }
 }
 
@@ -91,8 +85,11 @@ pub fn range(language: Language, lowest_cents: u64, highest_cents: u64) -> Strin
     if lowest_cents == highest_cents {
         return labels::euros(language, lowest_cents);
     }
-    let ends = args!["lowest" => labels::amount(language, lowest_cents), "highest" => labels::amount(language, highest_cents)];
-    language.text("cost-range", &ends)
+    language.say(msg!(
+        "cost-range",
+        lowest = labels::amount(language, lowest_cents),
+        highest = labels::amount(language, highest_cents)
+    ))
 }
 
 fn paid(language: Language, period: Period, range: &PriceRange) -> String {
@@ -100,17 +97,23 @@ fn paid(language: Language, period: Period, range: &PriceRange) -> String {
     let amount = self::range(language, range.lowest.cents, range.highest.cents);
     let amount = period.append_to(language, amount);
     if range.counties == 1 {
-        let args = args!["text" => amount, "name" => &range.lowest.name];
-        return language.text("according-to", &args);
+        return language.say(msg!(
+            "according-to",
+            text = amount,
+            name = range.lowest.name
+        ));
     }
 
-    let mut source = vec![language.text("cost-counties", &args!["count" => range.counties])];
+    let mut source = vec![language.say(msg!("cost-counties", count = range.counties))];
     if let Some(similar) = &range.most_similar
         && !is_one_amount
     {
         let euros = labels::euros(language, similar.cents);
-        let args = args!["name" => &similar.name, "amount" => euros];
-        source.push(language.text("cost-most-similar", &args));
+        source.push(language.say(msg!(
+            "cost-most-similar",
+            name = similar.name,
+            amount = euros
+        )));
     }
     format!("{amount} ({})", source.join("; "))
 }
@@ -139,7 +142,9 @@ fn amounts(language: Language, costs: &Costs) -> String {
 
 /// Says whether the amounts are estimates, and what they cover.
 pub fn note(language: Language, costs: &Costs) -> String {
-    let estimated = costs.is_estimate.then(|| language.say("cost-estimated"));
+    let estimated = costs
+        .is_estimate
+        .then(|| language.say(msg!("cost-estimated")));
     join_nonempty([estimated, costs.covers.as_ref().map(line)], "; ")
 }
 
@@ -165,10 +170,13 @@ pub fn expected(
     publisher: &UntrustedText,
 ) -> Option<String> {
     if costs.is_free {
-        return Some(language.say("cost-free"));
+        return Some(language.say(msg!("cost-free")));
     }
-    let args = args!["costs" => stated(language, costs.publisher.as_ref()?), "name" => publisher];
-    Some(language.text("cost-by-publisher", &args))
+    Some(language.say(msg!(
+        "cost-by-publisher",
+        costs = stated(language, costs.publisher.as_ref()?),
+        name = publisher
+    )))
 }
 
 fn prices(costs: &CostSummary) -> impl Iterator<Item = (Period, &Price)> {
@@ -209,7 +217,7 @@ pub fn in_view(language: Language, data: &ShowData, limit: usize) -> Vec<String>
     }
     lines.extend(ends_not_shown(language, &data.costs, &rows));
     if omitted > 0 {
-        lines.push(language.text("view-more", &args!["count" => omitted]));
+        lines.push(language.say(msg!("view-more", count = omitted)));
     }
     lines.extend(of_publisher(
         language,
@@ -241,13 +249,13 @@ fn of_publisher(
 }
 
 fn said_by(language: Language, costs: &Costs, name: &UntrustedText) -> Option<String> {
-    let key = if costs.is_estimate {
-        "cost-estimated-by"
+    let text = amounts(language, costs);
+    let message = if costs.is_estimate {
+        msg!("cost-estimated-by", text, name)
     } else {
-        "cost-says"
+        msg!("cost-says", text, name)
     };
-    let values = args!["text" => amounts(language, costs), "name" => name];
-    costs.has_amount().then(|| language.text(key, &values))
+    costs.has_amount().then(|| language.say(message))
 }
 
 /// Words what counties pay. Other prices name their source anyway.
@@ -256,12 +264,12 @@ fn attributed(language: Language, period: Period, stated: &Price) -> String {
         return price(language, period, stated);
     };
     let amount = range(language, paid.lowest.cents, paid.highest.cents);
-    let values = args![
-        "text" => period.append_to(language, amount),
-        "name" => &paid.lowest.name,
-        "count" => paid.counties,
-    ];
-    language.text("cost-pays", &values)
+    language.say(msg!(
+        "cost-pays",
+        text = period.append_to(language, amount),
+        name = paid.lowest.name,
+        count = paid.counties
+    ))
 }
 
 /// Names those who stated an end of a range, but are not among the `shown` rows.
@@ -277,8 +285,7 @@ pub fn ends_not_shown(language: Language, costs: &CostSummary, shown: &[Row<'_>]
         for end in [&range.lowest, &range.highest] {
             if shown.iter().all(|row| row.user.publisher.name != end.name) {
                 let amount = period.append_to(language, labels::euros(language, end.cents));
-                let args = args!["amount" => amount, "name" => &end.name];
-                sentences.push(language.text("cost-end", &args));
+                sentences.push(language.say(msg!("cost-end", amount, name = end.name)));
             }
         }
     }
@@ -330,7 +337,7 @@ pub fn rows(language: Language, users: &[Adopter]) -> Vec<Row<'_>> {
             row.year.clear();
             row.per_inhabitant.clear();
             row.once.clear();
-            row.note = language.text("cost-counted-once", &args!["name" => speaker]);
+            row.note = language.say(msg!("cost-counted-once", name = speaker));
         }
         rows.push(row);
     }
@@ -360,7 +367,7 @@ pub(crate) fn per_inhabitant(language: Language, user: &Adopter) -> Option<Strin
     // Whole euros keep their cents, so that a column aligns.
     let shown = cents.max(1);
     let amount = with_fraction(language, shown / 100, &format!("{:02}", shown % 100));
-    let text = language.text("money", &args!["amount" => amount]);
+    let text = language.say(msg!("money", amount));
     Some(if cents == 0 {
         format!("< {text}")
     } else {

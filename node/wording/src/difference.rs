@@ -1,7 +1,7 @@
 //! Formats a changed field using its schema. For example, `costs.once` is shown as a label and an
 //! amount in euros.
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{Difference, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Shape};
@@ -22,7 +22,7 @@ const TEXT: Shape = Shape::Line { max: 0 };
 /// Formats a change as `label: before → after`. Returns `None` for internal fields.
 pub fn change_text(kind: &str, change: &Difference, language: Language) -> Option<String> {
     if change.field == "manifest.digest" {
-        return Some(language.say("change-files"));
+        return Some(language.say(msg!("change-files")));
     }
     let (label, values) = labelled(kind, change, language)?;
 
@@ -30,13 +30,8 @@ pub fn change_text(kind: &str, change: &Difference, language: Language) -> Optio
         [Some(before), Some(after)] => {
             format!("{label}: {}", changed_text(&before, &after))
         }
-        [None, Some(added)] => {
-            language.text("change-added", &args!["label" => label, "value" => added])
-        }
-        [removed, None] => {
-            let values = args!["label" => label, "value" => removed?];
-            language.text("change-removed", &values)
-        }
+        [None, Some(added)] => language.say(msg!("change-added", label, value = added)),
+        [removed, None] => language.say(msg!("change-removed", label, value = removed?)),
     };
     // The path is as untrusted as the values.
     Some(terminal::line(&described))
@@ -117,11 +112,13 @@ fn descend(language: Language, shape: Shape, step: &str) -> Option<(String, Shap
             if step == language.tag() {
                 return Some((String::new(), TEXT));
             }
-            let name = language.text("language-name", &args!["tag" => step]);
+            let name = language.say(msg!("language-name", tag = step));
             Some((format!(" ({name})"), TEXT))
         }
         Shape::Ref(_) if step == "ref" => Some((String::new(), TEXT)),
-        Shape::Ref(_) if step == "seq" => Some((format!(", {}", language.say("column-seq")), TEXT)),
+        Shape::Ref(_) if step == "seq" => {
+            Some((format!(", {}", language.say(msg!("column-seq"))), TEXT))
+        }
         _ => None,
     }
 }

@@ -3,7 +3,7 @@
 use kreisnetz_entries::vocabulary::{STAGE, STATE};
 
 use super::{Fact, labels};
-use kreisnetz_api::i18n::{Language, args, size, utc_day};
+use kreisnetz_api::i18n::{Language, Value, msg, utc_day};
 use kreisnetz_api::{Admission, Freshness, ShowData, terminal};
 
 /// Returns the label of an entry's state, for use inside a sentence.
@@ -20,17 +20,17 @@ pub fn state(language: Language, entry: &kreisnetz_api::Entry) -> Option<String>
 pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
     let mut warnings = Vec::new();
     if data.entry.freshness == Freshness::Withdrawn {
-        let key = if data.entry.recalled {
-            "show-recalled"
+        let warning = if data.entry.recalled {
+            msg!("show-recalled")
         } else {
-            "show-withdrawn"
+            msg!("show-withdrawn")
         };
-        warnings.push(language.say(key));
+        warnings.push(language.say(warning));
     }
     warnings.extend(super::recalls::beside_entry(language, data).map(|(text, _)| text));
     let publisher = &data.entry.publisher;
     if matches!(publisher.admission, Admission::Pending | Admission::Blocked) {
-        warnings.push(language.text("view-not-admitted", &args!["name" => &publisher.name]));
+        warnings.push(language.say(msg!("view-not-admitted", name = publisher.name)));
     }
     warnings.extend(age_warnings(language, &data.entry));
     if let Some(copies) = data.copies
@@ -40,26 +40,30 @@ pub fn warnings(language: Language, data: &ShowData) -> Vec<String> {
             .files
             .is_some_and(|files| files.held_bytes < files.bytes)
     {
-        warnings.push(language.text(
+        warnings.push(language.say(msg!(
             "show-no-copy",
-            &args!["day" => utc_day(language, copies.checked)],
-        ));
+            day = utc_day(language, copies.checked)
+        )));
     }
     if is_altered(data) {
-        warnings.push(language.say("show-altered"));
+        warnings.push(language.say(msg!("show-altered")));
     }
     warnings
 }
 
 /// Returns warnings if the entry is old or expired, or if its publisher is inactive.
 pub fn age_warnings(language: Language, entry: &kreisnetz_api::Entry) -> Vec<String> {
-    let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let age = match entry.freshness {
-        Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
-        Freshness::Expired => Some(language.say("show-expired")),
+        Freshness::Unchanged => Some(language.say(msg!(
+            "freshness-unchanged",
+            day = utc_day(language, entry.updated)
+        ))),
+        Freshness::Expired => Some(language.say(msg!("show-expired"))),
         Freshness::Current | Freshness::Silent | Freshness::Withdrawn => None,
     };
-    let silence = entry.silent_since.map(|since| dated("show-silent", since));
+    let silence = entry
+        .silent_since
+        .map(|since| language.say(msg!("show-silent", day = utc_day(language, since))));
     silence.into_iter().chain(age).collect()
 }
 
@@ -79,13 +83,10 @@ pub fn age_notes(language: Language, entries: &[kreisnetz_api::Entry]) -> Vec<St
 /// Formats the number of confirmed copies of the entry's files.
 pub fn copies(language: Language, data: &ShowData) -> String {
     data.copies.map_or_else(
-        || language.say("show-copies-unknown"),
+        || language.say(msg!("show-copies-unknown")),
         |copies| {
             let day = utc_day(language, copies.checked);
-            language.text(
-                "show-copies",
-                &args!["count" => copies.confirmed, "day" => day],
-            )
+            language.say(msg!("show-copies", count = copies.confirmed, day))
         },
     )
 }
@@ -93,16 +94,19 @@ pub fn copies(language: Language, data: &ShowData) -> String {
 /// Describes an entry's files: their number and their total size.
 pub fn files(language: Language, data: &ShowData) -> Option<Fact> {
     let files = data.entry.files?;
-    let args = args!["count" => files.count, "size" => size(language, files.bytes)];
-    let text = language.text("show-files-known", &args);
-    Some(Fact::new(language, "show-files", text))
+    let text = language.say(msg!(
+        "show-files-known",
+        count = files.count,
+        size = Value::size(files.bytes)
+    ));
+    Some(Fact::new(language, msg!("show-files"), text))
 }
 
 /// Says who has signed an entry, and why that signature counts.
 pub fn signature(language: Language, data: &ShowData) -> Vec<Fact> {
     let mut facts = vec![Fact::new(
         language,
-        "show-signed",
+        msg!("show-signed"),
         signature_text(language, data),
     )];
     facts.extend(trust_chain(language, &data.trust));
@@ -112,31 +116,24 @@ pub fn signature(language: Language, data: &ShowData) -> Vec<Fact> {
 
 fn signature_text(language: Language, data: &ShowData) -> String {
     let head = &data.signed;
-    let args = args![
-        "name" => &data.entry.publisher.name,
-        "seq" => head.seq.to_string(),
-        "day" => utc_day(language, head.issued),
-    ];
-    language.text("show-signature", &args)
+    language.say(msg!("show-signature", name = data.entry.publisher.name, seq = %head.seq, day = utc_day(language, head.issued)))
 }
 
 fn trust_chain(language: Language, trust: &kreisnetz_api::TrustChain) -> [Fact; 4] {
     let key: String = trust.signing_key.chars().take(16).collect();
-    let key = language.text(
-        "show-key-value",
-        &args!["key" => key, "digits" => &trust.check_digits],
-    );
-    let basis = language.text("show-member-value", &args!["basis" => &trust.basis]);
+    let key = language.say(msg!("show-key-value", key, digits = trust.check_digits));
+    let basis = language.say(trust.basis.label());
     let vouchers: Vec<String> = trust.vouchers.iter().map(labels::publisher).collect();
-    let charter = language.text(
+    let charter = language.say(msg!(
         "show-charter-value",
-        &args!["version" => trust.charter_version, "digits" => &trust.charter_check_digits],
-    );
+        version = trust.charter_version,
+        digits = trust.charter_check_digits
+    ));
     [
-        ("show-key", key),
-        ("show-member", basis),
-        ("show-vouchers", vouchers.join(", ")),
-        ("status-charter", charter),
+        (msg!("show-key"), key),
+        (msg!("show-member"), basis),
+        (msg!("show-vouchers"), vouchers.join(", ")),
+        (msg!("status-charter"), charter),
     ]
     .map(|(name, text)| Fact::new(language, name, text))
 }

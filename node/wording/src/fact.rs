@@ -1,6 +1,6 @@
 //! Labelled statements.
 
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, Message};
 
 /// A statement under a short heading, such as "Wartung: durch die Entwickler, bis 31.12.2027".
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -13,9 +13,9 @@ pub struct Fact {
 }
 
 impl Fact {
-    pub(super) fn new(language: Language, key: &str, text: String) -> Self {
+    pub(super) fn new(language: Language, heading: Message, text: String) -> Self {
         Self {
-            name: language.say(key),
+            name: language.say(heading),
             text,
             see: None,
         }

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 
 use super::text::{capitalize, join_nonempty};
 use super::{Fact, labels};
-use kreisnetz_api::i18n::{Args, Language, args, day, integer};
+use kreisnetz_api::i18n::{Family, Language, day, integer, msg};
 use kreisnetz_api::{Day, ShowData, terminal};
 
 /// Formats all fields in `body`, in schema order.
@@ -104,13 +104,14 @@ fn fields_of(kind: &str) -> &'static [Field] {
 }
 
 pub(super) fn label(language: Language, kind: &str, field: &Field) -> String {
-    [
-        format!("label-{kind}-{}", field.name),
-        format!("label-{}", field.name),
-    ]
-    .iter()
-    .find_map(|key| language.try_text(key, &Args::default()))
-    .unwrap_or_else(|| capitalize(name(field, language)))
+    let specific = format!("{kind}-{}", field.name);
+    let heading = [specific.as_str(), field.name]
+        .into_iter()
+        .find_map(|name| Family::FieldHeading.lookup(name));
+    match heading {
+        Some(heading) => language.say(heading),
+        None => capitalize(name(field, language)),
+    }
 }
 
 /// Returns the field's label from the schema.
@@ -127,17 +128,16 @@ pub(super) fn phrase(language: Language, path: &str, field: &Field, raw: &Value)
     if text.is_empty() {
         return text;
     }
-    let mut args = args!["value" => &text];
-    // Pass the raw value too, because messages use it to select a variant.
-    match raw {
-        Value::Number(number) => args.set("raw", number.as_u64().unwrap_or_default()),
-        Value::String(word) => args.set("raw", word),
-        Value::Bool(flag) => args.set("raw", flag.to_string()),
-        _ => {}
-    }
-    language
-        .try_text(&format!("phrase-{path}"), &args)
-        .unwrap_or(text)
+    let Some(phrase) = Family::FieldPhrase.lookup(path) else {
+        return text;
+    };
+
+    // Pass the raw value too, because it selects the plural form or the negation.
+    let phrase = match raw.as_u64() {
+        Some(count) => phrase.with("raw", count),
+        None => phrase.with("raw", raw.to_string()),
+    };
+    language.say(phrase.with("value", text))
 }
 
 const fn may_contain_commas(shape: &Shape) -> bool {
@@ -175,18 +175,16 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
         (Shape::Date | Shape::PastDate, _) => {
             date(Some(raw)).map_or_else(|| text(Some(raw)), |parsed| day(language, parsed))
         }
-        (Shape::Bool, Value::Bool(flag)) => language.say(if *flag { "yes" } else { "no" }),
+        (Shape::Bool, Value::Bool(flag)) => {
+            language.say(if *flag { msg!("yes") } else { msg!("no") })
+        }
         (Shape::Uint { .. }, Value::Number(number)) => number
             .as_u64()
             .map_or_else(|| number.to_string(), |number| integer(language, number)),
         (Shape::Ref(_), Value::Object(_)) => reference(raw),
         (Shape::Table(fields), Value::Object(map)) => table(language, name, fields, map),
-        (_, Value::String(tag)) if name == "languages" => {
-            language.text("language-name", &args!["tag" => tag])
-        }
-        (_, Value::String(tag)) if name == "platforms" => {
-            language.text("platform-name", &args!["tag" => tag])
-        }
+        (_, Value::String(tag)) if name == "languages" => language.say(msg!("language-name", tag)),
+        (_, Value::String(tag)) if name == "platforms" => language.say(msg!("platform-name", tag)),
         (_, Value::String(word)) if name == "categories" => {
             field_of_use(language, publiccode::category(word), word)
         }
@@ -201,7 +199,7 @@ pub(super) fn value(language: Language, name: &str, shape: &Shape, raw: &Value) 
 /// Returns the label of a software category, or `word` in quotes if it is unknown.
 fn field_of_use(language: Language, known: Option<&FieldOfUse>, word: &str) -> String {
     known.map_or_else(
-        || language.text("quotation", &args!["text" => word]),
+        || language.say(msg!("quotation", text = word)),
         |known| known.term.label(language.tag()).to_owned(),
     )
 }
@@ -287,6 +285,42 @@ mod tests {
             ),
             "Kosten: 5.000 € im Jahr (geschätzt)"
         );
+    }
+
+    #[test]
+    fn every_field_has_a_heading_and_every_heading_a_field() {
+        let mut unused: Vec<_> = Family::FieldHeading.names().collect();
+        for schema in schema::all() {
+            for field in schema.body.iter().chain(&schema::envelope(schema)) {
+                let specific = format!("{}-{}", schema.name, field.name);
+                unused.retain(|name| *name != field.name && *name != specific);
+                for language in Language::ALL {
+                    let heading = label(language, schema.name, field);
+                    assert!(!heading.is_empty(), "{specific}");
+                }
+            }
+        }
+        assert!(unused.is_empty(), "{unused:?}");
+    }
+
+    /// `raw_values_are_never_displayed` finds the fields that lack a phrase.
+    #[test]
+    fn every_phrase_has_a_field() {
+        let mut unused: Vec<_> = Family::FieldPhrase.names().collect();
+        for field in schema::all().flat_map(|schema| schema.body) {
+            unused.retain(|name| *name != field.name);
+            let shape = match field.shape {
+                Shape::List { element, .. } => *element,
+                shape => shape,
+            };
+            if let Shape::Table(parts) = shape {
+                for part in parts {
+                    let path = format!("{}-{}", field.name, part.name);
+                    unused.retain(|name| *name != path);
+                }
+            }
+        }
+        assert!(unused.is_empty(), "{unused:?}");
     }
 
     fn example(shape: &Shape) -> Value {

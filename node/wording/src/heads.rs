@@ -1,6 +1,6 @@
 //! Describes foreign heads and conflicts, for the command line and the web pages.
 
-use kreisnetz_api::i18n::{Language, args, utc_day};
+use kreisnetz_api::i18n::{Language, Value, msg, utc_day};
 use kreisnetz_api::{ConflictHead, ForeignHead, ForeignHeads};
 
 use super::Fact;
@@ -11,21 +11,15 @@ use super::Fact;
 /// `unsaved` is the number of entries that a merge discarded and that are not yet saved in
 /// `conflicts/`.
 pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String, Vec<String>) {
-    let title = args![
-        "seq" => head.seq.to_string(),
-        "issued" => utc_day(language, head.issued),
-        "seen" => utc_day(language, head.seen),
-    ];
+    let issued = utc_day(language, head.issued);
+    let seen = utc_day(language, head.seen);
+    let title = msg!("foreign-title", seq = %head.seq, issued, seen);
 
-    let list = |key, slugs: &[String], count: u64| {
-        let more = count.saturating_sub(slugs.len() as u64);
-        language.text(key, &args!["slugs" => slugs.join(", "), "more" => more])
-    };
     let marked = |slug: &String| {
         if head.recalled.contains(slug) {
-            language.text("foreign-recalled", &args!["slug" => slug])
+            language.say(msg!("foreign-recalled", slug))
         } else if head.withdrawn.contains(slug) {
-            language.text("foreign-withdrawn", &args!["slug" => slug])
+            language.say(msg!("foreign-withdrawn", slug))
         } else {
             slug.clone()
         }
@@ -33,42 +27,46 @@ pub fn foreign(language: Language, head: &ForeignHead, unsaved: u64) -> (String,
 
     let changed: Vec<String> = head.changed.iter().map(marked).collect();
     let mut lines = vec![match (head.merged, head.changed_count) {
-        (false, 0) => language.say("foreign-unmerged"),
-        (true, 0) => language.say("foreign-unchanged"),
-        (_, count) => list("foreign-changed", &changed, count),
+        (false, 0) => language.say(msg!("foreign-unmerged")),
+        (true, 0) => language.say(msg!("foreign-unchanged")),
+        (_, count) => {
+            let more = count.saturating_sub(changed.len() as u64);
+            language.say(msg!("foreign-changed", slugs = Value::list(&changed), more))
+        }
     }];
     if head.skipped > 0 {
         // Pass the count as text, because an attacker can choose a number that a float cannot
         // represent.
         let count = head.skipped.to_string();
-        lines.push(language.text("foreign-skipped", &args!["count" => count]));
+        lines.push(language.say(msg!("foreign-skipped", count)));
     }
     if head.lost_count > 0 {
-        let key = if unsaved == 0 {
-            "foreign-lost"
+        let slugs = Value::list(&head.lost);
+        let more = head.lost_count.saturating_sub(head.lost.len() as u64);
+        lines.push(language.say(if unsaved == 0 {
+            msg!("foreign-lost", slugs, more)
         } else {
-            "foreign-lost-unsaved"
-        };
-        lines.push(list(key, &head.lost, head.lost_count));
+            msg!("foreign-lost-unsaved", slugs, more)
+        }));
     }
 
-    (language.text("foreign-title", &title), lines)
+    (language.say(title), lines)
 }
 
 /// Returns a note with the number of heads that the list omits, or `None` if the list is complete.
 pub fn unlisted(language: Language, heads: &ForeignHeads) -> Option<String> {
     let count = heads.count.saturating_sub(heads.listed.len() as u64);
-    (count > 0).then(|| language.text("foreign-unlisted", &args!["count" => count]))
+    (count > 0).then(|| language.say(msg!("foreign-unlisted", count)))
 }
 
 /// Formats the dates and digests of two conflicting heads.
 pub fn conflict(language: Language, [lower, higher]: &[ConflictHead; 2]) -> [Fact; 2] {
-    let fact = |key, head: &ConflictHead| {
+    let fact = |heading, head: &ConflictHead| {
         let text = format!("{} {}", utc_day(language, head.issued), head.digest);
-        Fact::new(language, key, text)
+        Fact::new(language, heading, text)
     };
     [
-        fact("publisher-conflict-lower", lower),
-        fact("publisher-conflict-higher", higher),
+        fact(msg!("publisher-conflict-lower"), lower),
+        fact(msg!("publisher-conflict-higher"), higher),
     ]
 }

@@ -1,6 +1,6 @@
 //! Localised labels for vocabulary terms and publishers.
 
-use kreisnetz_api::i18n::{Args, Language, args, day, integer, utc_day, with_fraction};
+use kreisnetz_api::i18n::{Family, Language, integer, msg, utc_day, with_fraction};
 use kreisnetz_api::{
     Admission, ContactInfo, Day, Entry, Freshness, Link, Operation, Publisher, PublisherKind,
     terminal,
@@ -29,12 +29,12 @@ pub fn vouch_title(language: Language, kind: &str, slug: &str) -> Option<String>
     }
     let ags = slug.strip_prefix("vouch-")?.parse().ok()?;
     let county = county::by_ags(ags).filter(|county| county.ags() == ags)?;
-    Some(language.text("vouch-title", &args!["name" => county.full_name()]))
+    Some(language.say(msg!("vouch-title", name = county.full_name())))
 }
 
 pub fn licence(language: Language, value: &str) -> String {
     match value {
-        PROPRIETARY => language.say("licence-proprietary"),
+        PROPRIETARY => language.say(msg!("licence-proprietary")),
         _ => terminal::line(value),
     }
 }
@@ -54,11 +54,11 @@ pub fn state(language: Language, entry: &Entry) -> Option<String> {
 /// Returns the label of a membership status.
 pub fn admission(language: Language, admission: Admission) -> String {
     language.say(match admission {
-        Admission::Own => "admission-self",
-        Admission::Founding => "admission-founding",
-        Admission::Admitted => "admission-admitted",
-        Admission::Pending => "admission-pending",
-        Admission::Blocked => "admission-blocked",
+        Admission::Own => msg!("admission-self"),
+        Admission::Founding => msg!("admission-founding"),
+        Admission::Admitted => msg!("admission-admitted"),
+        Admission::Pending => msg!("admission-pending"),
+        Admission::Blocked => msg!("admission-blocked"),
     })
 }
 
@@ -75,19 +75,21 @@ pub const fn admission_json_name(admission: Admission) -> &'static str {
 
 /// Returns a label that says how up to date an entry is.
 pub fn freshness(language: Language, entry: &Entry) -> String {
-    let dated = |key, at| language.text(key, &args!["day" => utc_day(language, at)]);
     let state = match entry.freshness {
-        _ if entry.recalled => Some(language.say("freshness-recalled")),
-        Freshness::Current => Some(language.say("freshness-current")),
-        Freshness::Unchanged => Some(dated("freshness-unchanged", entry.updated)),
+        _ if entry.recalled => Some(language.say(msg!("freshness-recalled"))),
+        Freshness::Current => Some(language.say(msg!("freshness-current"))),
+        Freshness::Unchanged => Some(language.say(msg!(
+            "freshness-unchanged",
+            day = utc_day(language, entry.updated)
+        ))),
         Freshness::Silent => None,
-        Freshness::Expired => Some(language.say("freshness-expired")),
-        Freshness::Withdrawn => Some(language.say("freshness-withdrawn")),
+        Freshness::Expired => Some(language.say(msg!("freshness-expired"))),
+        Freshness::Withdrawn => Some(language.say(msg!("freshness-withdrawn"))),
     };
 
     let silence = entry
         .silent_since
-        .map(|since| dated("freshness-silent", since));
+        .map(|since| language.say(msg!("freshness-silent", day = utc_day(language, since))));
     join_nonempty([state, silence], ", ")
 }
 
@@ -120,14 +122,14 @@ pub fn publisher(publisher: &Publisher) -> String {
 pub fn withdrawal(language: Language, value: &str) -> String {
     // Blocked entries are reported as withdrawn with the reason `blocked`.
     if value == "blocked" {
-        return language.say("withdrawal-blocked");
+        return language.say(msg!("withdrawal-blocked"));
     }
     term(&TOMBSTONE_REASON, language, value)
 }
 
 /// Formats an amount in euros, omitting zero cents.
 pub fn euros(language: Language, cents: u64) -> String {
-    language.text("money", &args!["amount" => amount(language, cents)])
+    language.say(msg!("money", amount = amount(language, cents)))
 }
 
 /// Formats an amount in euros without the currency symbol.
@@ -158,7 +160,7 @@ pub fn link(language: Language, link: &Link) -> String {
 /// Returns a label that names the source of a mirrored entry, or an empty string for other entries.
 pub fn mirror(language: Language, entry: &Entry) -> String {
     entry.mirror.as_ref().map_or_else(String::new, |mirror| {
-        let source = language.text("mirror-mark", &args!["source" => &mirror.source]);
+        let source = language.say(msg!("mirror-mark", source = mirror.source));
         join_nonempty([Some(source), variant(language, entry)], ", ")
     })
 }
@@ -167,55 +169,48 @@ pub fn mirror(language: Language, entry: &Entry) -> String {
 pub fn variant(language: Language, entry: &Entry) -> Option<String> {
     entry
         .is_contested()
-        .then(|| language.text("mirror-variant", &args!["name" => &entry.publisher.name]))
+        .then(|| language.say(msg!("mirror-variant", name = entry.publisher.name)))
 }
 
 /// Returns the advice for an asset that states no licence.
 pub fn missing_licence(language: Language, entry: &Entry) -> Option<String> {
-    let is_missing = entry.kind == "asset" && entry.licence.is_none();
-    is_missing.then(|| language.say("licence-unstated"))
+    let is_missing = entry.kind == Kind::Asset.name() && entry.licence.is_none();
+    is_missing.then(|| language.say(msg!("licence-unstated")))
 }
 
 /// Formats the day of the last change, such as "Stand 18.12.2026".
 pub fn updated(language: Language, date: Day) -> String {
-    language.text("origin-updated", &args!["day" => day(language, date)])
+    language.say(msg!("origin-updated", day = date))
 }
 
 /// Formats the day of an entry's release or last change, or of a mirror's listing.
 pub fn date_of(language: Language, entry: &Entry) -> String {
     match entry.mirror {
-        Some(_) => language.text(
-            "origin-listed-on",
-            &args!["day" => day(language, entry.updated.day())],
-        ),
+        Some(_) => language.say(msg!("origin-listed-on", day = entry.updated.day())),
         // Old code and old documents can be published today.
-        None if entry.kind == "asset" => released(language, entry).unwrap_or_else(|| {
-            language.text(
-                "view-listed",
-                &args!["day" => utc_day(language, entry.updated)],
-            )
-        }),
+        None if entry.kind == Kind::Asset.name() => {
+            released(language, entry).unwrap_or_else(|| {
+                language.say(msg!("view-listed", day = utc_day(language, entry.updated)))
+            })
+        }
         None => updated(language, entry.updated.day()),
     }
 }
 
 /// Formats the day of an asset's release, if its publisher states it.
 pub fn released(language: Language, entry: &Entry) -> Option<String> {
-    let date = day(language, entry.released?);
-    Some(language.text("origin-released", &args!["day" => date]))
+    let date = entry.released?;
+    Some(language.say(msg!("origin-released", day = date)))
 }
 
 /// Formats a period, such as "vom 01.03.2025 bis 15.04.2025". Empty if both ends are `None`.
 pub fn period(language: Language, from: Option<Day>, until: Option<Day>) -> String {
-    let key = match (from, until) {
-        (Some(_), Some(_)) => "period-between",
-        (Some(_), None) => "period-from",
-        (None, Some(_)) => "period-until",
+    language.say(match (from, until) {
+        (Some(from), Some(until)) => msg!("period-between", from, until),
+        (Some(from), None) => msg!("period-from", from),
+        (None, Some(until)) => msg!("period-until", until),
         (None, None) => return String::new(),
-    };
-    let [from, until] =
-        [from, until].map(|end| end.map(|end| day(language, end)).unwrap_or_default());
-    language.text(key, &args!["from" => from, "until" => until])
+    })
 }
 
 /// Returns the name of the federal state (Land) with this two-digit code.
@@ -236,12 +231,10 @@ pub fn term(vocabulary: &Vocabulary, language: Language, value: &str) -> String 
 
 /// Returns the label of a vocabulary value, for use inside a sentence.
 pub fn inline(vocabulary: &Vocabulary, language: Language, value: &str) -> String {
-    language
-        .try_text(
-            &format!("spoken-{}-{value}", vocabulary.name),
-            &Args::default(),
-        )
-        .unwrap_or_else(|| term(vocabulary, language, value))
+    match Family::SpokenTerm.lookup(&format!("{}-{value}", vocabulary.name)) {
+        Some(spoken) => language.say(spoken),
+        None => term(vocabulary, language, value),
+    }
 }
 
 /// Formats a contact with its email address and telephone number.
@@ -259,8 +252,8 @@ pub fn format_contact(contact: &ContactInfo) -> String {
 pub fn sort(language: Language, entry: &Entry) -> String {
     use kreisnetz_entries::vocabulary::{ASSET_TYPE, REPORT_TYPE};
     match entry.subtype.as_deref() {
-        _ if entry.is_joinable() => language.say("label-joinable-service"),
-        Some("answer") => language.say("label-answer"),
+        _ if entry.is_joinable() => language.say(msg!("sort-joinable-service")),
+        Some("answer") => language.say(msg!("sort-answer")),
         Some(value) if entry.is_adoptable() => term(&ASSET_TYPE, language, value),
         Some(value) => term(&REPORT_TYPE, language, value),
         None => kind(language, &entry.kind),
@@ -288,14 +281,35 @@ pub fn public_addresses<'a>(
     let mut refs = named.join(", ");
     if !others.is_empty() {
         refs.push(' ');
-        refs += &language.text("publish-files-more", &args!["count" => others.len()]);
+        refs += &language.say(msg!("publish-files-more", count = others.len()));
     }
-    let values = args!["count" => addresses.len(), "refs" => refs];
-    Some(language.text("publish-addresses", &values))
+    Some(language.say(msg!("publish-addresses", count = addresses.len(), refs)))
 }
 
 /// Only a slug that somebody has typed can reveal a name.
 fn has_chosen_slug(kind: &str) -> bool {
     let kind: Result<Kind, _> = kind.parse();
     kind.is_ok_and(|kind| kind.fixed_slug().is_none() && kind != Kind::Vouch)
+}
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_entries::vocabulary;
+
+    use super::*;
+
+    #[test]
+    fn every_term_has_a_spoken_form_and_every_spoken_form_a_term() {
+        let mut unused: Vec<_> = Family::SpokenTerm.names().collect();
+        for vocabulary in vocabulary::ALL {
+            for value in vocabulary.values() {
+                let name = format!("{}-{value}", vocabulary.name);
+                unused.retain(|other| *other != name);
+                for language in Language::ALL {
+                    assert!(!inline(vocabulary, language, value).is_empty(), "{name}");
+                }
+            }
+        }
+        assert!(unused.is_empty(), "{unused:?}");
+    }
 }

@@ -4,10 +4,10 @@ use super::solution;
 use super::text::quoted;
 use super::text::{entry_name, line};
 use super::{adopters, labels};
-use kreisnetz_api::Entry;
-use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{
-    AdoptionCounts, AdoptionItem, Day, Freshness, InboxItem, InboxKind, SearchHit,
+    AdoptionCounts, AdoptionItem, BlockSource, Entry, Freshness, InboxItem, InboxKind,
+    ProviderState, SearchHit,
 };
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_entries::vocabulary::State;
@@ -18,22 +18,42 @@ const ADDRESSES_MAX: usize = 20;
 /// Maximum length of a quoted question or answer.
 const QUOTE_CHARS_MAX: usize = 1_200;
 
+/// The reasons for a withdrawal that ask everybody to delete their copies.
+const ERASING_REASONS: [&str; 2] = ["legal", "personal-data"];
+
 /// Summarises an inbox item. `about` is the name of the entry concerned.
 pub fn summary(language: Language, item: &InboxItem, about: &str) -> String {
     let notice = text(language, item).or_else(|| super::recalls::release_notes(language, item));
-    notice.unwrap_or_else(|| {
-        let name = item
-            .publisher
-            .as_ref()
-            .map(|publisher| line(&publisher.name));
-        let values = args![
-            "about" => about,
-            "name" => name.unwrap_or_default(),
-            "stage" => item.stage.map_or("", Stage::value),
-            "title" => entry_name(language, item.title.as_ref(), &item.reference),
-        ];
-        language.text(&format!("web-news-text-{}", item.what.name()), &values)
-    })
+    notice.unwrap_or_else(|| language.say(news(language, item, about)))
+}
+
+/// Describes an item that has no notice.
+fn news(language: Language, item: &InboxItem, about: &str) -> Message {
+    let name = publisher_name(item);
+    let title = entry_name(language, item.title.as_ref(), &item.reference);
+    match item.what {
+        InboxKind::Adoption => match item.stage.unwrap_or(Stage::Operation) {
+            Stage::Interest => msg!("web-news-text-adoption-interest", name, about),
+            Stage::Introduction => msg!("web-news-text-adoption-introduction", name, about),
+            Stage::Operation => msg!("web-news-text-adoption-operation", name, about),
+            Stage::Ended => msg!("web-news-text-adoption-ended", name, about),
+        },
+        InboxKind::Answer => msg!("web-news-text-answer", about, name),
+        InboxKind::NewVersion => msg!("web-news-text-new_version", name),
+        InboxKind::Offer => msg!("web-news-text-offer", about, name, title),
+        InboxKind::Refused => msg!("web-news-text-refused"),
+        InboxKind::Report => msg!("web-news-text-report", about, name, title),
+        InboxKind::Request => msg!("web-news-text-request", about, name, title),
+        InboxKind::Revised => msg!("web-news-text-revised", name),
+        InboxKind::Variant => msg!("web-news-text-variant", about, name, title),
+        InboxKind::Withdrawn => msg!("web-news-text-withdrawn", name),
+        what => what.label(),
+    }
+}
+
+fn publisher_name(item: &InboxItem) -> String {
+    let publisher = item.publisher.as_ref();
+    publisher.map_or_else(String::new, |publisher| line(&publisher.name))
 }
 
 /// Returns the text of a notice, such as a recall. Returns `None` for other inbox items.
@@ -57,33 +77,23 @@ fn notice(language: Language, item: &InboxItem) -> Option<String> {
         return Some(text);
     }
 
-    let reason = item.reason.as_deref().unwrap_or_default();
-    match item.what {
-        InboxKind::Withdrawn if matches!(reason, "personal-data" | "legal") => {
-            let values =
-                args!["ref" => &item.reference, "reason" => labels::withdrawal(language, reason)];
-            Some(language.text("notice-erased", &values))
-        }
-        InboxKind::PublisherReturned | InboxKind::NewIdentity => Some(event(language, item)),
-        what if what.is_loss_of_support() => Some(format!(
-            "{} {}",
-            event(language, item),
-            other_users(language, item)
-        )),
-        _ => None,
+    let event = language.say(event(language, item)?);
+    if item.what.is_loss_of_support() {
+        return Some(format!("{event} {}", other_users(language, item)));
     }
+    Some(event)
 }
 
 /// Names the successor of an entry, if `item` has one.
 fn handover(language: Language, item: &InboxItem) -> Option<String> {
     let successor = item.successor.as_ref()?;
     let publisher = item.publisher.as_ref()?;
-    let values = args![
-        "name" => &publisher.name,
-        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
-        "successor" => solution::with_maker(&successor.title, successor.maker.as_ref()),
-    ];
-    Some(language.text("notice-handed_over", &values))
+    Some(language.say(msg!(
+        "notice-handed_over",
+        name = publisher.name,
+        entry = entry_name(language, item.title.as_ref(), &item.reference),
+        successor = solution::with_maker(&successor.title, successor.maker.as_ref())
+    )))
 }
 
 /// Quotes the question or answer, if `item` has one.
@@ -92,28 +102,55 @@ fn quotation(language: Language, item: &InboxItem) -> Option<String> {
     if item.what == InboxKind::Questions {
         return Some(line(text));
     }
-    let publisher = item.publisher.as_ref()?;
-    let values =
-        args!["name" => &publisher.name, "text" => quoted(language, text, QUOTE_CHARS_MAX)];
-    Some(language.text(&format!("notice-{}", item.what.name()), &values))
+    let name = &item.publisher.as_ref()?.name;
+    let text = quoted(language, text, QUOTE_CHARS_MAX);
+    Some(language.say(match item.what {
+        InboxKind::Answer => msg!("notice-answer", name, text),
+        InboxKind::Request => msg!("notice-request", name, text),
+        _ => return None,
+    }))
 }
 
-/// Says in one sentence what has happened to an entry or its publisher.
-fn event(language: Language, item: &InboxItem) -> String {
-    // Depending on the kind of item, the reason is a source or a day.
-    let reason = item.reason.as_deref().unwrap_or_default();
-    let name = item
-        .publisher
-        .as_ref()
-        .map(|publisher| line(&publisher.name));
-    let values = args![
-        "name" => name.unwrap_or_default(),
-        "ref" => &item.reference,
-        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
-        "source" => reason,
-        "day" => reason.parse::<Day>().map(|date| day(language, date)).unwrap_or_default(),
-    ];
-    language.text(&format!("notice-{}", item.what.name()), &values)
+/// Says what has happened to an entry or its publisher, if that deserves a notice.
+fn event(language: Language, item: &InboxItem) -> Option<Message> {
+    let name = publisher_name(item);
+    let entry = entry_name(language, item.title.as_ref(), &item.reference);
+    Some(match item.what {
+        InboxKind::Withdrawn => {
+            let reason = item.withdrawal_reason.as_deref()?;
+            if !ERASING_REASONS.contains(&reason) {
+                return None;
+            }
+            let reason = labels::withdrawal(language, reason);
+            msg!("notice-erased", ref = item.reference, reason)
+        }
+        InboxKind::Blocked => {
+            let block = match item.blocked_by? {
+                BlockSource::Charter => msg!("notice-blocked-charter", ref = item.reference),
+                BlockSource::Policy => msg!("notice-blocked-policy", ref = item.reference),
+            };
+            msg!("notice-blocked", block)
+        }
+        InboxKind::Discontinued => msg!("notice-discontinued", name, entry),
+        InboxKind::Unavailable => msg!("notice-unavailable", entry),
+        InboxKind::MaintenanceEnded => {
+            msg!("notice-maintenance_ended", entry, day = item.last_day?)
+        }
+        InboxKind::MaintenanceEnding => {
+            msg!("notice-maintenance_ending", entry, day = item.last_day?)
+        }
+        InboxKind::PublisherSilent => {
+            msg!("notice-publisher_silent", name, entry, day = item.last_day?)
+        }
+        InboxKind::PublisherReturned => msg!(
+            "notice-publisher_returned",
+            name,
+            entry,
+            day = item.last_day?
+        ),
+        InboxKind::NewIdentity => msg!("notice-new_identity", name, entry),
+        _ => return None,
+    })
 }
 
 /// Lists the email addresses of the other users of an entry.
@@ -124,9 +161,9 @@ fn other_users(language: Language, item: &InboxItem) -> String {
         mailboxes.push("…".to_owned());
     }
     if mailboxes.is_empty() {
-        language.say("other-users-none")
+        language.say(msg!("other-users-none"))
     } else {
-        language.text("other-users", &args!["mailboxes" => mailboxes.join(", ")])
+        language.say(msg!("other-users", mailboxes = mailboxes.join(", ")))
     }
 }
 
@@ -136,8 +173,11 @@ pub fn held_back(language: Language, item: &InboxItem) -> Option<String> {
         return None;
     }
     let publisher = item.publisher.as_ref()?;
-    let args = args!["count" => item.more, "name" => &publisher.name];
-    Some(language.text("inbox-held-back", &args))
+    Some(language.say(msg!(
+        "inbox-held-back",
+        count = item.more,
+        name = publisher.name
+    )))
 }
 
 pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = String> {
@@ -148,7 +188,7 @@ pub fn badges(language: Language, hit: &SearchHit) -> impl Iterator<Item = Strin
     }
     badges.extend(unsupported_badge(language, hit));
     if entry.state == Some(State::Planned) {
-        badges.push(language.say("badge-unfinished"));
+        badges.push(language.say(msg!("badge-unfinished")));
     }
     if entry.adopters != AdoptionCounts::default() {
         badges.push(adopters::usage_summary(language, entry.adopters, &[]));
@@ -161,33 +201,34 @@ pub fn warning_badge(language: Language, entry: &Entry) -> Option<String> {
     if entry.freshness != Freshness::Current || entry.recalled {
         return Some(labels::freshness(language, entry));
     }
-    (entry.state == Some(State::Discontinued)).then(|| language.say("inbox-what-discontinued"))
+    (entry.state == Some(State::Discontinued))
+        .then(|| language.say(InboxKind::Discontinued.label()))
 }
 
 /// Returns the badge for a hit that is discontinued or no longer maintained.
 pub fn unsupported_badge(language: Language, hit: &SearchHit) -> Option<String> {
     if hit.entry.state == Some(State::Discontinued) {
-        return Some(language.say("inbox-what-discontinued"));
+        return Some(language.say(InboxKind::Discontinued.label()));
     }
     hit.usage
         .maintenance_ended
-        .then(|| language.say("inbox-what-maintenance_ended"))
+        .then(|| language.say(InboxKind::MaintenanceEnded.label()))
 }
 
 /// Returns why an adopted entry is no longer offered.
 pub fn provider_state(language: Language, item: &AdoptionItem) -> Option<String> {
-    Some(language.say(match item.provider_state.as_deref()? {
-        "blocked" => "inbox-what-blocked",
-        "recalled" => "freshness-recalled",
-        "not_admitted" => "provider-not_admitted",
-        "withdrawn" => "freshness-withdrawn",
-        "discontinued" => "inbox-what-discontinued",
-        _ => return None,
+    Some(language.say(match item.provider_state? {
+        ProviderState::Blocked => InboxKind::Blocked.label(),
+        ProviderState::Recalled => msg!("freshness-recalled"),
+        ProviderState::NotAdmitted => msg!("provider-not_admitted"),
+        ProviderState::Withdrawn => msg!("freshness-withdrawn"),
+        ProviderState::Published(State::Discontinued) => InboxKind::Discontinued.label(),
+        ProviderState::Published(_) => return None,
     }))
 }
 
 /// Returns a warning badge if the publisher of an adopted entry is inactive.
 pub fn silence_badge(language: Language, item: &AdoptionItem) -> Option<String> {
     item.silent_since
-        .map(|_| language.say("inbox-what-publisher_silent"))
+        .map(|_| language.say(InboxKind::PublisherSilent.label()))
 }

@@ -1,6 +1,6 @@
 //! Text for recalls and releases.
 
-use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::i18n::{Language, Value, msg};
 use kreisnetz_api::{InboxItem, InboxKind, RecallInfo, ShowData, UntrustedText};
 
 use super::text::{entry_name, join_nonempty, line, quoted};
@@ -18,7 +18,7 @@ pub fn beside_entry(language: Language, data: &ShowData) -> impl Iterator<Item =
             return Some((text, true));
         }
         let base = entry_name(language, item.title.as_ref(), &item.reference);
-        let link = language.text("recall-of-base", &args!["entry" => base]);
+        let link = language.say(msg!("recall-of-base", entry = base));
         Some((format!("{link} {text}"), true))
     });
 
@@ -49,28 +49,31 @@ pub(crate) fn warning(
 ) -> Option<String> {
     let unresolved = item.unresolved.as_ref()?;
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
-    let about_entry = |key| language.text(key, &args!["entry" => &entry]);
 
     let mut sentences = vec![match (&item.recall, item.what) {
         (Some(recall), _) => describe(language, recall, &entry),
-        (None, InboxKind::Withdrawn) => event.unwrap_or_else(|| about_entry("recall-erased")),
-        (None, InboxKind::Blocked) => event.unwrap_or_else(|| about_entry("recall-blocked")),
-        (None, _) => about_entry("recall-vanished"),
+        (None, InboxKind::Withdrawn) => {
+            event.unwrap_or_else(|| language.say(msg!("recall-erased", entry)))
+        }
+        (None, InboxKind::Blocked) => {
+            event.unwrap_or_else(|| language.say(msg!("recall-blocked", entry)))
+        }
+        (None, _) => language.say(msg!("recall-vanished", entry)),
     }];
     match &item.recall {
         Some(recall) if recall.all_clear.is_some() => {
             sentences.push(sentence(language, recall, &entry));
-            sentences.push(language.say("recall-confirm"));
+            sentences.push(language.say(msg!("recall-confirm")));
         }
         None if item.what == InboxKind::Recall => {}
-        _ if !unresolved.is_in_force => sentences.push(language.say("recall-reversed")),
+        _ if !unresolved.is_in_force => sentences.push(language.say(msg!("recall-reversed"))),
         _ => {}
     }
 
     let versions = unresolved.versions.iter();
     let versions = versions.map(|version| version_name(language, version.as_ref()));
-    let versions = args!["versions" => join_nonempty(versions, ", ")];
-    sentences.push(language.text("recall-unresolved", &versions));
+    let versions = Value::list(versions);
+    sentences.push(language.say(msg!("recall-unresolved", versions)));
     Some(sentences.join(" "))
 }
 
@@ -87,14 +90,14 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
     let names = names?;
 
     let is_used = unresolved.versions == [item.version_before.clone()];
-    let key = if is_used {
-        "recall-row-used"
+    let holding = if is_used {
+        msg!("recall-row-used")
     } else {
-        "recall-row-saved"
+        msg!("recall-row-saved", count = names.len())
     };
-    let mut ours = vec![language.text(key, &args!["count" => names.len()])];
+    let mut ours = vec![language.say(holding)];
     if let Some(version) = &unresolved.unaffected {
-        ours.push(language.text("recall-row-unaffected", &args!["version" => version]));
+        ours.push(language.say(msg!("recall-row-unaffected", version)));
     }
 
     let reason = recall.reason.as_ref()?;
@@ -110,18 +113,15 @@ pub fn in_row(language: Language, item: &InboxItem) -> Option<(String, String)> 
 /// Names the version of a release that is recorded here.
 pub fn version_name(language: Language, version: Option<&UntrustedText>) -> String {
     match version {
-        Some(version) => language.text(
-            "recall-versions",
-            &args!["count" => 1_usize, "versions" => version],
-        ),
-        None => language.say("recall-unknown-version"),
+        Some(version) => language.say(msg!("recall-versions", count = 1_usize, versions = version)),
+        None => language.say(msg!("recall-unknown-version")),
     }
 }
 
 /// Appends "(recalled)" to the name of a solution if it is recalled.
 pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
     if is_recalled {
-        language.text("recall-marked", &args!["name" => name])
+        language.say(msg!("recall-marked", name))
     } else {
         name
     }
@@ -131,18 +131,17 @@ pub fn marked(language: Language, name: String, is_recalled: bool) -> String {
 pub fn message(language: Language, item: &InboxItem) -> Option<String> {
     let version = item.version_before.as_ref().map(line).unwrap_or_default();
     let entry = entry_name(language, item.title.as_ref(), &item.reference);
-    let values = args!["entry" => &entry, "version" => &version];
     if item.what == InboxKind::FilesChanged {
-        return Some(language.text("notice-files_changed", &values));
+        return Some(language.say(msg!("notice-files_changed", entry, version)));
     }
 
     let recall = item.recall.as_ref()?;
-    let key = match item.what {
-        InboxKind::RecallOther => Some("recall-other"),
-        InboxKind::Recall => Some("recall-check"),
+    let advice = match item.what {
+        InboxKind::RecallOther => Some(msg!("recall-other")),
+        InboxKind::Recall => Some(msg!("recall-check")),
         _ => None,
     };
-    let ours = key.map(|key| language.say(key));
+    let ours = advice.map(|advice| language.say(advice));
     let sentence = sentence(language, recall, &entry);
     Some(join_nonempty([Some(sentence), ours], " "))
 }
@@ -153,41 +152,41 @@ pub fn release_notes(language: Language, item: &InboxItem) -> Option<String> {
         .publisher
         .as_ref()
         .map(|publisher| line(&publisher.name));
-    let values = args![
-        "entry" => entry_name(language, item.title.as_ref(), &item.reference),
-        "name" => name.unwrap_or_default(),
-        "version" => item.version_after.as_ref().map(line).unwrap_or_default(),
-        "notes" => quoted(language, item.release_notes.as_ref()?, NOTES_CHARS_MAX),
-    ];
-    Some(language.text("notice-release", &values))
+    Some(language.say(msg!(
+        "notice-release",
+        entry = entry_name(language, item.title.as_ref(), &item.reference),
+        name = name.unwrap_or_default(),
+        version = item.version_after.as_ref().map(line).unwrap_or_default(),
+        notes = quoted(language, item.release_notes.as_ref()?, NOTES_CHARS_MAX)
+    )))
 }
 
 fn sentence(language: Language, recall: &RecallInfo, entry: &str) -> String {
     let Some(all_clear) = &recall.all_clear else {
         return describe(language, recall, entry);
     };
-    let values = args![
-        "entry" => entry,
-        "versions" => versions(language, recall),
-        "day" => day(language, all_clear.day),
-        "text" => quoted(language, &all_clear.text, REASON_CHARS_MAX),
-    ];
-    language.text("recall-cleared", &values)
+    language.say(msg!(
+        "recall-cleared",
+        entry,
+        versions = versions(language, recall),
+        day = all_clear.day,
+        text = quoted(language, &all_clear.text, REASON_CHARS_MAX)
+    ))
 }
 
 fn describe(language: Language, recall: &RecallInfo, entry: &str) -> String {
     let reason = recall.reason.as_ref().map_or_else(
-        || language.say("recall-no-reason"),
+        || language.say(msg!("recall-no-reason")),
         |reason| quoted(language, reason, REASON_CHARS_MAX),
     );
-    let values = args![
-        "entry" => entry,
-        "name" => &recall.by,
-        "versions" => versions(language, recall),
-        "day" => day(language, recall.day),
-        "reason" => reason,
-    ];
-    language.text("recall-text", &values)
+    language.say(msg!(
+        "recall-text",
+        entry,
+        name = recall.by,
+        versions = versions(language, recall),
+        day = recall.day,
+        reason
+    ))
 }
 
 fn versions(language: Language, recall: &RecallInfo) -> String {
@@ -196,8 +195,11 @@ fn versions(language: Language, recall: &RecallInfo) -> String {
         .map(|name| name.trim_start_matches('=').to_owned())
         .collect();
     if names.is_empty() {
-        return language.say("recall-all-versions");
+        return language.say(msg!("recall-all-versions"));
     }
-    let values = args!["count" => names.len(), "versions" => names.join(", ")];
-    language.text("recall-versions", &values)
+    language.say(msg!(
+        "recall-versions",
+        count = names.len(),
+        versions = names.join(", ")
+    ))
 }

@@ -2,7 +2,7 @@
 
 use super::Fact;
 use super::text::{join_nonempty, line};
-use kreisnetz_api::i18n::{Language, args, decimal};
+use kreisnetz_api::i18n::{Language, decimal, msg};
 use kreisnetz_api::{CountySize, ShowData};
 
 /// Formats each similar county with the entries that it has adopted.
@@ -15,10 +15,9 @@ pub fn similar(language: Language, data: &ShowData) -> Vec<Fact> {
                 parts.push(format!("({})", size(language, relative)));
             }
             if !county.adopted.is_empty() {
-                let args = args!["refs" => county.adopted.join(", ")];
-                parts.push(language.text("similar-uses", &args));
+                parts.push(language.say(msg!("similar-uses", refs = county.adopted.join(", "))));
             }
-            Fact::new(language, "heading-similar", join_nonempty(parts, " "))
+            Fact::new(language, msg!("heading-similar"), join_nonempty(parts, " "))
         })
         .collect()
 }
@@ -30,21 +29,16 @@ pub fn size(language: Language, size: CountySize) -> String {
 
 /// Formats a county's relative population and relative population density.
 pub fn ratios(language: Language, size: CountySize) -> [String; 2] {
-    let compared = |(metric, percent): (&str, u64)| {
-        let comparison = match percent {
-            ..90 => "less",
-            90..=110 => "same",
-            _ => "more",
-        };
-        let times = decimal(language, percent.saturating_add(5) / 10);
-        language.text(
-            &format!("ratio-{metric}-{comparison}"),
-            &args!["percent" => percent, "times" => times],
-        )
+    let times = |percent: u64| decimal(language, percent.saturating_add(5) / 10);
+    let population = match size.population_percent {
+        percent @ ..90 => msg!("ratio-population-less", percent),
+        90..=110 => msg!("ratio-population-same"),
+        percent => msg!("ratio-population-more", times = times(percent)),
     };
-    [
-        ("population", size.population_percent),
-        ("density", size.density_percent),
-    ]
-    .map(compared)
+    let density = match size.density_percent {
+        percent @ ..90 => msg!("ratio-density-less", percent),
+        90..=110 => msg!("ratio-density-same"),
+        percent => msg!("ratio-density-more", times = times(percent)),
+    };
+    [language.say(population), language.say(density)]
 }

@@ -2,7 +2,7 @@
 
 use super::text::{format_list, join_nonempty, line};
 use super::{Fact, fields, labels};
-use kreisnetz_api::i18n::{Language, args, day};
+use kreisnetz_api::i18n::{Language, day, msg};
 use kreisnetz_api::{Entry, KnownSolution, SearchHit, ShowData, UntrustedText};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
@@ -16,21 +16,18 @@ pub fn vendor(language: Language, entry: &Entry) -> String {
         .product
         .as_ref()
         .and_then(|product| product.vendor.as_ref());
-    let key = if entry.is_document() {
-        "solution-issuer"
-    } else {
-        "solution-vendor"
-    };
-    vendor
-        .map(|vendor| language.text(key, &args!["vendor" => vendor]))
-        .unwrap_or_default()
+    match vendor {
+        Some(vendor) if entry.is_document() => language.say(msg!("solution-issuer", vendor)),
+        Some(vendor) => language.say(msg!("solution-vendor", vendor)),
+        None => String::new(),
+    }
 }
 
 /// Formats a document's format and length, such as "PDF, 12 pages". Empty if neither is known.
 pub fn extent(language: Language, entry: &Entry) -> String {
     let pages = entry
         .pages
-        .map(|count| language.text("document-pages", &args!["count" => count]));
+        .map(|count| language.say(msg!("document-pages", count)));
     join_nonempty([entry.format.clone(), pages], ", ")
 }
 
@@ -40,7 +37,7 @@ pub fn in_document(language: Language, hit: &SearchHit) -> String {
         return String::new();
     }
     let words = join_nonempty(hit.in_document.iter().map(line), ", ");
-    language.text("search-in-document", &args!["words" => words])
+    language.say(msg!("search-in-document", words))
 }
 
 /// Returns the terms of a funding programme for its row in a list, each as "name: value".
@@ -55,10 +52,10 @@ pub fn programme_terms(language: Language, hit: &SearchHit) -> Vec<String> {
         .map(|fact| format!("{}: {}", fact.name, fact.text))
         .collect();
     if programme.results > 0 {
-        terms.push(language.text(
-            "label-programme-results",
-            &args!["count" => programme.results],
-        ));
+        terms.push(language.say(msg!(
+            "solution-programme-results",
+            count = programme.results
+        )));
     }
     terms
 }
@@ -86,13 +83,13 @@ pub fn known(language: Language, solution: &KnownSolution) -> String {
     let users = match solution.used_by.as_slice() {
         [] => None,
         [only] if Some(only) == solution.maker.as_ref() => {
-            Some(language.say("solution-used-there"))
+            Some(language.say(msg!("solution-used-there")))
         }
-        _ => Some(language.text("solution-used-by", &args!["names" => names])),
+        _ => Some(language.say(msg!("solution-used-by", names))),
     };
     let recall = solution
         .recalled
-        .then(|| language.say("freshness-recalled"));
+        .then(|| language.say(msg!("freshness-recalled")));
     join_nonempty([Some(title), recall, users], ", ")
 }
 
@@ -105,7 +102,7 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
         && let Some(mirror) = &product.reference
     {
         let text = join_nonempty([line(&product.name), vendor(language, entry)], ", ");
-        facts.push(Fact::new(language, "column-product", text).see(mirror));
+        facts.push(Fact::new(language, msg!("column-product"), text).see(mirror));
     }
 
     if let Some(date) = entry
@@ -115,7 +112,7 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
     {
         facts.push(Fact::new(
             language,
-            "heading-last-activity",
+            msg!("heading-last-activity"),
             day(language, date),
         ));
     }
@@ -125,7 +122,7 @@ pub fn product_facts(language: Language, data: &ShowData, max: usize) -> Vec<Fac
         && !mirror.used_by.is_empty()
     {
         let users = format_list(language, mirror.used_by.iter().map(line), names_max);
-        facts.push(Fact::new(language, "heading-quoted-users", users));
+        facts.push(Fact::new(language, msg!("heading-quoted-users"), users));
     }
     facts
 }
@@ -135,7 +132,7 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
     let listed = |solution: &KnownSolution| {
         Fact::new(
             language,
-            "heading-task-solutions",
+            msg!("heading-task-solutions"),
             known(language, solution),
         )
         .see(&solution.reference)
@@ -147,14 +144,14 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
         let label = labels::task(language, &task.id);
         facts.push(Fact {
             see: kreisnetz_entries::task::by_id(&task.id).map(|_| task.id.clone()),
-            ..Fact::new(language, "heading-task", label)
+            ..Fact::new(language, msg!("heading-task"), label)
         });
 
         facts.extend(task.solutions.iter().take(max).map(listed));
         if !task.planned_by.is_empty() {
             facts.push(Fact::new(
                 language,
-                "heading-task-planned",
+                msg!("heading-task-planned"),
                 names(&task.planned_by),
             ));
         }

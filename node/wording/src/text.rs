@@ -1,6 +1,6 @@
 //! Text formatting helpers.
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{UntrustedText, terminal};
 
 /// Sanitises untrusted text into a single line.
@@ -30,16 +30,13 @@ pub fn format_list(
     let mut names: Vec<String> = names.into_iter().collect();
     if names.len() > max {
         let more = names.split_off(max.saturating_sub(1)).len();
-        names.push(language.text("list-more", &args!["count" => more]));
+        names.push(language.say(msg!("list-more", count = more)));
     }
     let last = names.pop().unwrap_or_default();
     if names.is_empty() {
         return last;
     }
-    language.text(
-        "list-and",
-        &args!["first" => names.join(", "), "last" => last],
-    )
+    language.say(msg!("list-and", first = names.join(", "), last))
 }
 
 /// Truncates `text` to `max` characters at a word boundary, appending "…".
@@ -56,10 +53,10 @@ pub fn truncate_words(text: &str, max: usize) -> String {
 
 /// Quotes untrusted text, truncated to `max` characters.
 pub fn quoted(language: Language, text: &UntrustedText, max: usize) -> String {
-    language.text(
+    language.say(msg!(
         "quotation",
-        &args!["text" => truncate_words(line(text).trim(), max)],
-    )
+        text = truncate_words(line(text).trim(), max)
+    ))
 }
 
 /// Returns the text with its first letter in upper case.

@@ -1,6 +1,6 @@
 //! Formats typed values.
 
-use kreisnetz_api::i18n::{Language, args, day, decimal_from_str, integer, utc_day};
+use kreisnetz_api::i18n::{Language, day, decimal_from_str, integer, msg, utc_day};
 use kreisnetz_api::{FactValue, VocabularyTerm, terminal};
 use kreisnetz_entries::vocabulary;
 
@@ -10,11 +10,11 @@ use super::{adopters, costs, labels};
 pub(super) fn text(language: Language, value: &FactValue) -> String {
     match value {
         FactValue::Text(text) => line(text),
-        FactValue::Bool(flag) => language.say(if *flag { "yes" } else { "no" }),
+        FactValue::Bool(flag) => language.say(if *flag { msg!("yes") } else { msg!("no") }),
         FactValue::Number(number) => integer(language, *number),
         FactValue::Decimal(number) => terminal::line(&decimal_from_str(language, number)),
         FactValue::Cents(cents) => labels::euros(language, *cents),
-        FactValue::Counties(count) => language.text("compared-counties", &args!["count" => *count]),
+        FactValue::Counties(count) => language.say(msg!("compared-counties", count = *count)),
         FactValue::Day(date) => day(language, *date),
         FactValue::Time(at) => utc_day(language, *at),
         FactValue::Term(VocabularyTerm {

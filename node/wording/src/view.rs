@@ -1,6 +1,6 @@
 //! The type, the byline and the facts of an entry on the terminal.
 
-use kreisnetz_api::i18n::{Language, args, size, utc_day};
+use kreisnetz_api::i18n::{Language, Message, msg, size, utc_day};
 use kreisnetz_api::{Adopter, Entry, ShowData, UntrustedText, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
@@ -16,14 +16,14 @@ const LISTED_MAX: usize = 6;
 /// Returns the type of an entry, such as "software, link only".
 pub fn sort(language: Language, entry: &Entry) -> String {
     let name = if entry.is_joinable() {
-        language.say("row-joinable")
+        language.say(msg!("row-joinable"))
     } else if entry.kind == Kind::Request.name() {
-        language.say("inbox-what-request")
+        language.say(msg!("inbox-what-request"))
     } else {
         labels::sort(language, entry)
     };
     if entry.kind == Kind::Asset.name() && entry.files.is_none() {
-        return language.text("row-link-only", &args!["type" => name]);
+        return language.say(msg!("row-link-only", type = name));
     }
     name
 }
@@ -37,7 +37,7 @@ pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
 
     let mut maker = entry.maker().map(line).unwrap_or_default();
     if schema::by_name(&entry.kind).is_some_and(|schema| schema.third_party) {
-        maker = language.text("view-listed-by", &args!["name" => maker]);
+        maker = language.say(msg!("view-listed-by", name = maker));
     }
 
     let updated = utc_day(language, entry.updated);
@@ -45,7 +45,7 @@ pub fn byline(language: Language, entry: &Entry) -> Vec<String> {
         Some(released) => released,
         // A bare date would pass for the age of a document.
         None if entry.kind == Kind::Asset.name() || entry.is_outside() => {
-            language.text("view-listed", &args!["day" => updated])
+            language.say(msg!("view-listed", day = updated))
         }
         None => updated,
     };
@@ -84,31 +84,31 @@ impl View<'_> {
         let language = self.language;
         let data = self.data;
         let entry = &data.entry;
-        let fact = |key, text| Fact::new(language, key, text);
+        let fact = |heading, text| Fact::new(language, heading, text);
 
         self.link = self.main_link();
-        let mut facts = vec![fact("view-link", self.link.clone())];
+        let mut facts = vec![fact(msg!("view-link"), self.link.clone())];
         for price in costs::in_view(language, data, LISTED_MAX) {
-            facts.push(fact("view-price", price));
+            facts.push(fact(msg!("view-price"), price));
         }
-        facts.push(fact("view-terms", self.take("conditions")));
+        facts.push(fact(msg!("view-terms"), self.take("conditions")));
 
         let deadline = self.take("deadline") + &self.take("valid_until");
         let tasks = terminal::line(&entry.tasks.join(", "));
         let contact = data.contact.as_ref().map(labels::format_contact);
         let rest = [
-            fact("view-needs", self.take("requirements")),
-            fact("label-licence", self.licence()),
-            fact("view-upkeep", self.upkeep()),
-            fact("label-privacy", self.privacy()),
-            fact("view-used-by", self.users()),
-            fact("view-uses", self.take("uses")),
-            fact("view-related", self.related()),
-            fact("view-deadline", deadline),
-            fact("heading-task", tasks),
-            fact("show-files", self.files()),
-            fact("label-source", self.source()),
-            fact("heading-contact", contact.unwrap_or_default()),
+            fact(msg!("view-needs"), self.take("requirements")),
+            fact(msg!("label-licence"), self.licence()),
+            fact(msg!("view-upkeep"), self.upkeep()),
+            fact(msg!("label-privacy"), self.privacy()),
+            fact(msg!("view-used-by"), self.users()),
+            fact(msg!("view-uses"), self.take("uses")),
+            fact(msg!("view-related"), self.related()),
+            fact(msg!("view-deadline"), deadline),
+            fact(msg!("heading-task"), tasks),
+            fact(msg!("show-files"), self.files()),
+            fact(msg!("view-source"), self.source()),
+            fact(msg!("heading-contact"), contact.unwrap_or_default()),
         ];
 
         // A programme without its funder, or a recall without its reason, would say nothing.
@@ -122,7 +122,7 @@ impl View<'_> {
         let language = self.language;
         let data = self.data;
         let entry = &data.entry;
-        let fact = |key, text| Fact::new(language, key, text);
+        let fact = |heading, text| Fact::new(language, heading, text);
 
         let mut facts = fields::all(language, &entry.kind, &self.body);
         for link in data
@@ -131,15 +131,21 @@ impl View<'_> {
             .filter(|link| line(&link.url) != self.link)
         {
             let label = labels::link(language, link);
-            facts.push(fact("view-link", format!("{} ({label})", line(&link.url))));
+            facts.push(fact(
+                msg!("view-link"),
+                format!("{} ({label})", line(&link.url)),
+            ));
         }
         let website = data.contact.iter().filter_map(|office| office.url.as_ref());
-        facts.extend(website.map(|url| fact("heading-contact", line(url))));
+        facts.extend(website.map(|url| fact(msg!("heading-contact"), line(url))));
 
         let expected = costs::expected(language, &data.costs, &entry.publisher.name);
-        facts.extend(expected.map(|text| fact("heading-costs", text)));
+        facts.extend(expected.map(|text| fact(msg!("heading-costs"), text)));
         if data.costs.has_price() || data.costs.publisher.is_some() {
-            facts.push(fact("heading-costs", language.say("cost-basis")));
+            facts.push(fact(
+                msg!("heading-costs"),
+                language.say(msg!("cost-basis")),
+            ));
         }
 
         facts.extend(solution::product_facts(language, data, usize::MAX));
@@ -147,7 +153,7 @@ impl View<'_> {
             facts.extend(sourcing::related_facts(language, data));
         }
         let size = data.size.map(|size| related::size(language, size));
-        facts.extend(size.map(|text| fact("heading-size", text)));
+        facts.extend(size.map(|text| fact(msg!("heading-size"), text)));
         facts.extend(related::similar(language, data));
         facts
     }
@@ -196,10 +202,7 @@ impl View<'_> {
         }
 
         let last_day = self.take_fact("maintained_until");
-        let until = last_day.map(|last| {
-            let values = args!["value" => last.text];
-            self.language.text("phrase-maintenance-until", &values)
-        });
+        let until = last_day.map(|last| self.language.say(msg!("view-until", value = last.text)));
         join_nonempty([Some(self.take("maintenance")), until], ", ")
     }
 
@@ -241,11 +244,12 @@ impl View<'_> {
     fn related(&mut self) -> String {
         let language = self.language;
         let data = self.data;
-        let marked = |reference: &str, key| format!("{reference} ({})", language.say(key));
+        let marked =
+            |reference: &str, mark: Message| format!("{reference} ({})", language.say(mark));
 
         let mut texts = Vec::new();
         if let Some(successor) = self.take_fact("successor") {
-            texts.push(marked(&successor.text, "view-successor"));
+            texts.push(marked(&successor.text, msg!("view-successor")));
         }
         texts.extend(self.take_fact("about").map(|about| about.text));
         let product = data.entry.product.as_ref();
@@ -256,7 +260,7 @@ impl View<'_> {
             let listed = data.related_list.iter();
             let (joinable, others): (Vec<_>, Vec<_>) = listed.partition(|item| item.is_joinable);
             for service in joinable {
-                texts.push(marked(&service.reference, "row-joinable"));
+                texts.push(marked(&service.reference, msg!("row-joinable")));
             }
             texts.extend(others.iter().map(|item| item.reference.clone()));
         }
@@ -265,9 +269,9 @@ impl View<'_> {
 
     fn first_few(&self, mut texts: Vec<String>) -> String {
         if texts.len() > LISTED_MAX {
-            let omitted = args!["count" => texts.len() - LISTED_MAX];
+            let count = texts.len() - LISTED_MAX;
             texts.truncate(LISTED_MAX);
-            texts.push(self.language.text("view-more", &omitted));
+            texts.push(self.language.say(msg!("view-more", count)));
         }
         texts.join(", ")
     }
@@ -282,7 +286,7 @@ impl View<'_> {
             _ => entry::files(language, self.data).map(|fact| fact.text),
         };
         let pages = entry.pages;
-        let pages = pages.map(|count| language.text("document-pages", &args!["count" => count]));
+        let pages = pages.map(|count| language.say(msg!("document-pages", count)));
         join_nonempty([files, pages], ", ")
     }
 
@@ -291,7 +295,10 @@ impl View<'_> {
         let Some(mirror) = &entry.mirror else {
             return String::new();
         };
-        let values = args!["name" => &entry.publisher.name, "source" => &mirror.source];
-        self.language.text("view-copied", &values)
+        self.language.say(msg!(
+            "view-copied",
+            name = entry.publisher.name,
+            source = mirror.source
+        ))
     }
 }

@@ -15,7 +15,7 @@ import requests
 import schemathesis
 from schemathesis.cli import schemathesis as cli
 
-# Prefixes of the reasons (`context.detail`, or else the slug) for which a request that matches the schema may get status 400.
+# Prefixes of the reasons (`message_key` without "error-" and "usage-") for which a request that matches the schema may get status 400.
 BEYOND_SCHEMA = (
     # The outcome depends on the catalogs or the charter.
     "ambiguous", "charter_", "compare_kinds", "compare_same", "not_adoptable", "other_county", "own_entry",
@@ -88,9 +88,8 @@ def has_float(value):
 def usage_error_is_explained(ctx, response, case):
     if response.status_code == 400 and case.meta and case.meta.generation.mode.is_positive and not has_float(case.body):
         error = response.json()["error"]
-        context = error["context"]
-        reason = context.get("detail", error["slug"])
-        assert reason.startswith(BEYOND_SCHEMA) or context.get("flag", "").startswith(OPEN_FIELDS), (
+        reason = error["message_key"].removeprefix("error-").removeprefix("usage-")
+        assert reason.startswith(BEYOND_SCHEMA) or error["args"].get("flag", "").startswith(OPEN_FIELDS), (
             f"the schema allows a request that the node rejects: {reason}"
         )
 

@@ -1,6 +1,5 @@
 //! The status of a test world's node.
 
-use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{Level, StatusData};
 use kreisnetz_query::{QueryView, RuntimeStatus, StatusContext};
 
@@ -14,7 +13,6 @@ pub fn status(world: &World, catalogs: &QueryView, node: Option<&RuntimeStatus>)
             backups: None,
             disk_free_min: "0B".parse().unwrap(),
             node,
-            language: Language::English,
         })
         .unwrap()
         .data
@@ -25,6 +23,6 @@ pub fn warnings(status: &StatusData) -> Vec<&str> {
         .checks
         .iter()
         .filter(|check| check.level != Level::Ok)
-        .map(|check| check.id.as_str())
+        .map(|check| check.id.health().unwrap().as_str())
         .collect()
 }

@@ -20,8 +20,8 @@ backup-holds =
     }
 backup-incomplete = { $file } lässt sich zurückspielen, ist aber unvollständig: { $county }, { $day }, Katalog Nr. { $seq }
 backup-lacking-files = Diese Dateien waren auf dem Knoten beschädigt oder fehlten, daher fehlen sie in der Sicherung: { $names }. Siehe kreisnetz help files_damaged
-backup-left-out = Für diese Dateien anderer Kreise, die das Netz nicht ersetzen kann, fehlte der Platz: { $names }. Nehmen Sie eine größere Platte oder speichern Sie sie mit kreisnetz download.
-backup-next = Weiter: in ein anderes Gebäude kopieren · kreisnetz backup verify { $file }
+backup-left-out = Für diese Dateien anderer Kreise, die das Netz nicht ersetzen kann, fehlte der Platz: { $names }. Nehmen Sie eine größere Platte oder speichern Sie sie mit { $kreisnetz } download.
+backup-next = Weiter: in ein anderes Gebäude kopieren · { $kreisnetz } backup verify { $file }
 backup-none = Keine Sicherung vorhanden.
 backup-outside = Nicht gesichert, da außerhalb des Datenordners: { $paths }
 backup-removed = Ältere Sicherung gelöscht (backup.keep): { $file }
@@ -31,7 +31,7 @@ backup-restored =
         [one] 1 Datensatz
        *[other] { $records } Datensätzen
     }
-backup-restored-next = Weiter: kreisnetz recover, mit dem Wiederherstellungsblatt. Der Befehl erzeugt die Schlüssel und lädt Ihren neuesten Katalog.
+backup-restored-next = Weiter: { $kreisnetz } recover, mit dem Wiederherstellungsblatt. Der Befehl erzeugt die Schlüssel und lädt Ihren neuesten Katalog.
 backup-review = Nur der Katalog ist signiert. Wer Zugriff auf diese Sicherung hatte, kann die Vorschläge und die folgenden Angaben verändert haben. Prüfen Sie diese, bevor Sie den Knoten starten.
 backup-without = Sie enthält keine Schlüssel; Kataloge anderer Kreise werden erneut aus dem Netz geladen.
 backup-would = Vorschau: { $file } wird geschrieben.

@@ -1,13 +1,10 @@
 ### The checks of `status`, from `node/api/src/health.rs`. Both texts of a check get the same values.
 
 check-address_stale = andere Mitglieder erreichen diesen Knoten nicht unter { $addresses }
-check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: kreisnetz config check, dann kreisnetz doctor
-check-backup_old =
-    { $day ->
-        [never] in { $folder } liegt keine Sicherung, oder der Knoten kann den Ordner nicht lesen
-       *[other] die neueste Sicherung in { $folder } ist vom { $day }
-    }
-check-backup_old-hint = jetzt sichern: kreisnetz backup create; den Timer prüfen: systemctl status kreisnetz-backup.timer kreisnetz-backup.service
+check-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst: { $kreisnetz } config check, dann { $kreisnetz } doctor
+check-backup_old = die neueste Sicherung in { $folder } ist vom { $day }
+check-backup_old-hint = jetzt sichern: { $kreisnetz } backup create; den Timer prüfen: systemctl status { $backup_unit }.timer { $backup_unit }.service
+check-backup_old-never = in { $folder } liegt keine Sicherung, oder der Knoten kann den Ordner nicht lesen
 check-behind =
     { $count ->
         [one] 1 Katalog ist
@@ -15,7 +12,7 @@ check-behind =
     } seit { $since } nicht auf dem neuesten Stand: { $names }
 check-behind-hint = der Knoten ruft den neuen Stand ab, sobald ein anderer Knoten ihn liefert; bleibt es dabei, geben Sie dem Herausgeber Bescheid
 check-charter_rival = { $names } folgt einer anderen Satzung, vermutlich der konkurrierenden Fassung { $version } ({ $digits }), und sieht womöglich andere Mitglieder
-check-charter_rival-hint = fragen Sie einen Treuhänder, welche Satzung gilt; wer der falschen folgt, führt aus: kreisnetz verbinden EINLADUNG
+check-charter_rival-hint = fragen Sie einen Treuhänder, welche Satzung gilt; wer der falschen folgt, führt aus: { $kreisnetz } verbinden EINLADUNG
 check-clock_off = die Uhr dieses Rechners zeigt { $own }, bei den anderen Kreisen ist es { $others }
 check-clock_off-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true
 check-copies_full =
@@ -36,129 +33,112 @@ check-disk_low-hint = Platz auf dem Datenträger schaffen
 check-disk_scarce = der Datenträger ist fast voll; der Knoten nimmt keine Kataloge anderer Kreise mehr an, veröffentlichen und zurückziehen können Sie noch
 check-disk_scarce-hint = Platz auf dem Datenträger schaffen; der Knoten arbeitet dann von selbst weiter
 check-disputed = zwei Mitglieder beanspruchen den AGS von { $names }
-check-disputed-hint = die echte Identität am Telefon klären: kreisnetz zeige { $first }/
+check-disputed-hint = die echte Identität am Telefon klären: { $kreisnetz } zeige { $first }/
 check-entry_blocked = Die Satzung sperrt Ihre Einträge: { $names }
-check-entry_blocked-hint = fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt: kreisnetz zurückziehen { $first } --reason legal
+check-entry_blocked-hint = fragen Sie einen Treuhänder nach dem Grund. Ist die Sperre berechtigt: { $kreisnetz } zurückziehen { $first } --reason legal
 check-erasure_overdue = gesperrte oder zu löschende Einträge konnten noch nicht vom Datenträger entfernt werden
 check-erasure_overdue-hint = so viel Platz schaffen, wie store.redb belegt; der Knoten arbeitet dann von selbst weiter
+check-failed = Die Prüfung { $name } ist fehlgeschlagen.
 check-few_copies = weniger als drei bestätigte Kopien der Dateien von { $names } (Einträge insgesamt: { $count })
-check-few_copies-hint = diesen Knoten laufen lassen, bis andere die Dateien kopiert haben; kreisnetz doctor zeigt, ob er sie erreicht, kreisnetz zeige { $first } die Kopien
+check-few_copies-hint = diesen Knoten laufen lassen, bis andere die Dateien kopiert haben; { $kreisnetz } doctor zeigt, ob er sie erreicht, { $kreisnetz } zeige { $first } die Kopien
 check-files_damaged = Dateien auf dieser Platte sind beschädigt, und noch kein anderer Knoten hat Ersatz geliefert: { $names }
-check-files_damaged-hint = prüfen Sie die Platte; bleibt es dabei, halten Sie den Knoten an und führen Sie kreisnetz backup restore DATEI --files-only aus
+check-files_damaged-hint = prüfen Sie die Platte; bleibt es dabei, halten Sie den Knoten an und führen Sie { $kreisnetz } backup restore DATEI --files-only aus
 check-files_lost = der Knoten läuft, aber diese Dateien liegen nicht mehr an ihrem Platz oder wurden ausgetauscht: { $files }; er arbeitet nur noch zum Teil, und der nächste Start scheitert
 check-files_lost-hint = die Dateien wiederherstellen und den Knoten neu starten; wenn es sie nicht mehr gibt: kreisnetz hilfe backup
 check-files_to_delete = nachgenutzte Dateien sind ausgeblendet, weil diese Version des Eintrags gelöscht oder gesperrt wurde: { $names }
-check-files_to_delete-hint = ist der Eintrag wieder verfügbar, die aktuelle Version herunterladen, einspielen und die Warnung erledigen; sonst die Dateien löschen: kreisnetz adopt { $first } --stage ended
+check-files_to_delete-hint = ist der Eintrag wieder verfügbar, die aktuelle Version herunterladen, einspielen und die Warnung erledigen; sonst die Dateien löschen: { $kreisnetz } adopt { $first } --stage ended
 check-fine = kein Fehler gefunden
 check-foreign_head =
     { $count ->
         [one] 1 Stand wurde
        *[other] { $count } Stände wurden
-    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und kreisnetz recover --stolen ausführen
-check-foreign_head-hint = andernfalls: kreisnetz acknowledge
+    } mit dem Schlüssel dieses Kreises signiert, aber nicht auf diesem Rechner. Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen: den Knoten anhalten und { $kreisnetz } recover --stolen ausführen
+check-foreign_head-hint = andernfalls: { $kreisnetz } acknowledge
 check-holdings_damaged = das Verzeichnis der gespeicherten Versionen war beschädigt; Warnungen dazu können fehlen
 check-holdings_damaged-hint = den Knoten anhalten, holdings.cbor aus einer Sicherung kopieren, falls vorhanden, und { $path } löschen
 check-index_rebuilding = der Suchindex wird neu angelegt; manche Einträge werden noch nicht gefunden
-check-index_rebuilding-hint = bitte abwarten; den Stand zeigt: kreisnetz status
-check-key_missing = { $left ->
-        [1] Ihr Kreis ist ausgetreten, die Schlüssel sind vernichtet; für die Rückkehr benötigen Sie das Wiederherstellungsblatt
-       *[0] auf diesem Rechner liegt kein Signierschlüssel; der nächste Start des Knotens wird scheitern
-    }
-check-key_missing-hint = kreisnetz recover
-check-lag =
-    { $ago ->
-        [never] seit dem Start wurden die Kataloge mit keinem anderen Knoten abgeglichen
-       *[other] die Kataloge wurden zuletzt { $ago } mit einem anderen Knoten abgeglichen
-    }
-check-lag-hint = kreisnetz peers
+check-index_rebuilding-hint = bitte abwarten; den Stand zeigt: { $kreisnetz } status
+check-item = { $name } ({ $detail })
+check-key_missing = auf diesem Rechner liegt kein Signierschlüssel; der nächste Start des Knotens wird scheitern
+check-key_missing-hint = { $kreisnetz } recover
+check-key_missing-left = Ihr Kreis ist ausgetreten, die Schlüssel sind vernichtet; für die Rückkehr benötigen Sie das Wiederherstellungsblatt
+check-lag = die Kataloge wurden zuletzt { $ago } mit einem anderen Knoten abgeglichen
+check-lag-hint = { $kreisnetz } peers
+check-lag-never = seit dem Start wurden die Kataloge mit keinem anderen Knoten abgeglichen
 check-last_copy = dieser Knoten hat die letzte bekannte Kopie der Dateien von { $names }
-check-last_copy-hint = führen Sie kreisnetz backup create aus und lassen Sie den Knoten laufen, damit andere sie holen können
+check-last_copy-hint = führen Sie { $kreisnetz } backup create aus und lassen Sie den Knoten laufen, damit andere sie holen können
 check-mail =
-    { $cause ->
-        [unreachable] der Mailserver ist nicht erreichbar ({ $detail })
-        [timeout] der Mailserver antwortet nicht rechtzeitig
-        [no_starttls] der Mailserver bietet keine Verschlüsselung (STARTTLS) an
-        [tls] die verschlüsselte Verbindung zum Mailserver ist gescheitert ({ $detail })
-        [certificate] dieser Rechner erkennt das Zertifikat des Mailservers nicht an ({ $detail })
-        [other_certificate] der Mailserver zeigt ein anderes Zertifikat als das in mail.certificate
-        [certificate_file] die Datei { $detail } ist nicht lesbar oder enthält kein Zertifikat
-        [login_method] der Mailserver bietet keine Anmeldung mit Kennwort (PLAIN oder LOGIN) an, sondern nur NTLM, Kerberos oder gar keine
-        [login] die Anmeldung am Mailserver ist gescheitert ({ $detail })
-        [cleartext] ohne Verschlüsselung sendet der Knoten kein Kennwort an den Mailserver
-        [password_file] die Datei { $detail } ist nicht lesbar oder beginnt nicht mit Name:Kennwort
-        [settings] für E-Mails fehlt eine gültige Einstellung { $detail }
-        [program] der Versand von E-Mails ist abgeschaltet: mail.relay nennt das Programm { $detail }, gesendet wird aber nur über SMTP
-        [refused] eine E-Mail wurde nicht angenommen ({ $detail })
-       *[storage] der Versand von E-Mails kann seine Daten nicht lesen oder speichern ({ $detail })
-    }{ $waiting ->
+    { $problem }{ $waiting ->
         [0] {""}
         [one] ; 1 Nachricht wartet
        *[other] ; { $waiting } Nachrichten warten
     }
-check-mail-hint =
-    { $cause ->
-        [unreachable] mail.relay und die Firewall prüfen; einen Test sendet: kreisnetz doctor
-        [timeout] den Betreiber des Mailservers fragen
-        [no_starttls] einen Port mit STARTTLS eintragen, oder in einem vertrauenswürdigen Netz: kreisnetz config set mail.tls false
-        [tls] den Port in mail.relay prüfen: 465 nutzt TLS von Anfang an, alle anderen STARTTLS
-        [certificate] ein selbst signiertes oder internes Zertifikat als PEM-Datei speichern und festlegen: kreisnetz config set mail.certificate DATEI; sonst in mail.relay den Namen aus dem Zertifikat eintragen
-        [other_certificate] den Betreiber des Mailservers fragen, ob es erneuert wurde, dann die Datei ersetzen
-        [certificate_file] das Zertifikat im PEM-Format speichern und die Datei für den Benutzer des Knotens lesbar machen
-        [login_method] vom Betreiber des Mailservers die Standardauthentifizierung über TLS erlauben lassen, oder diesen Rechner nach seiner Adresse zulassen und mail.password_file leeren
-        [login] Name und Kennwort in der Datei aus mail.password_file berichtigen, dann: sudo systemctl reload kreisnetz
-        [cleartext] kreisnetz config set mail.tls true
-        [password_file] eine Zeile Name:Kennwort hineinschreiben und die Datei für den Benutzer des Knotens lesbar machen
-        [settings] kreisnetz config set { $detail } ADRESSE
-        [program] für einen Mailserver auf diesem Rechner mail.tls auf false setzen, dann: kreisnetz config set mail.relay localhost:25
-        [refused] mail.to, mail.admins und mail.from prüfen oder den Betreiber des Mailservers fragen: kreisnetz hilfe mail
-       *[storage] den freien Platz und die Rechte im Datenordner prüfen
-    }
+check-mail-certificate = dieser Rechner erkennt das Zertifikat des Mailservers nicht an ({ $detail })
+check-mail-certificate-hint = ein selbst signiertes oder internes Zertifikat als PEM-Datei speichern und festlegen: { $kreisnetz } config set mail.certificate DATEI; sonst in mail.relay den Namen aus dem Zertifikat eintragen
+check-mail-certificate_file = die Datei { $detail } ist nicht lesbar oder enthält kein Zertifikat
+check-mail-certificate_file-hint = das Zertifikat im PEM-Format speichern und die Datei für den Benutzer des Knotens lesbar machen
+check-mail-cleartext = ohne Verschlüsselung sendet der Knoten kein Kennwort an den Mailserver
+check-mail-cleartext-hint = { $kreisnetz } config set mail.tls true
+check-mail-login = die Anmeldung am Mailserver ist gescheitert ({ $detail })
+check-mail-login-hint = Name und Kennwort in der Datei aus mail.password_file berichtigen, dann: sudo systemctl reload { $service_unit }
+check-mail-login_method = der Mailserver bietet keine Anmeldung mit Kennwort (PLAIN oder LOGIN) an, sondern nur NTLM, Kerberos oder gar keine
+check-mail-login_method-hint = vom Betreiber des Mailservers die Standardauthentifizierung über TLS erlauben lassen, oder diesen Rechner nach seiner Adresse zulassen und mail.password_file leeren
+check-mail-no_starttls = der Mailserver bietet keine Verschlüsselung (STARTTLS) an
+check-mail-no_starttls-hint = einen Port mit STARTTLS eintragen, oder in einem vertrauenswürdigen Netz: { $kreisnetz } config set mail.tls false
+check-mail-other_certificate = der Mailserver zeigt ein anderes Zertifikat als das in mail.certificate
+check-mail-other_certificate-hint = den Betreiber des Mailservers fragen, ob es erneuert wurde, dann die Datei ersetzen
+check-mail-password_file = die Datei { $detail } ist nicht lesbar oder beginnt nicht mit Name:Kennwort
+check-mail-password_file-hint = eine Zeile Name:Kennwort hineinschreiben und die Datei für den Benutzer des Knotens lesbar machen
+check-mail-program = der Versand von E-Mails ist abgeschaltet: mail.relay nennt das Programm { $detail }, gesendet wird aber nur über SMTP
+check-mail-program-hint = für einen Mailserver auf diesem Rechner mail.tls auf false setzen, dann: { $kreisnetz } config set mail.relay localhost:25
+check-mail-refused = eine E-Mail wurde nicht angenommen ({ $detail })
+check-mail-refused-hint = mail.to, mail.admins und mail.from prüfen oder den Betreiber des Mailservers fragen: kreisnetz hilfe mail
+check-mail-settings = für E-Mails fehlt eine gültige Einstellung { $detail }
+check-mail-settings-hint = { $kreisnetz } config set { $detail } ADRESSE
+check-mail-storage = der Versand von E-Mails kann seine Daten nicht lesen oder speichern ({ $detail })
+check-mail-storage-hint = den freien Platz und die Rechte im Datenordner prüfen
+check-mail-timeout = der Mailserver antwortet nicht rechtzeitig
+check-mail-timeout-hint = den Betreiber des Mailservers fragen
+check-mail-tls = die verschlüsselte Verbindung zum Mailserver ist gescheitert ({ $detail })
+check-mail-tls-hint = den Port in mail.relay prüfen: 465 nutzt TLS von Anfang an, alle anderen STARTTLS
+check-mail-unreachable = der Mailserver ist nicht erreichbar ({ $detail })
+check-mail-unreachable-hint = mail.relay und die Firewall prüfen
 check-members_silent =
     von { $count ->
         [one] 1 Mitglied
        *[other] { $count } Mitgliedern
     } fehlt ein Lebenszeichen
-check-members_silent-hint = kreisnetz peers zeigt jeweils den letzten Kontakt
+check-members_silent-hint = { $kreisnetz } peers zeigt jeweils den letzten Kontakt
 check-memory_short = der Arbeitsspeicher ist knapp, Gäste werden abgewiesen; die größten Kataloge sind { $names }
-check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: kreisnetz trust KREIS --block
+check-memory_short-hint = missbraucht einer davon das Netz, melden Sie es einem Treuhänder oder sperren Sie ihn hier: { $kreisnetz } trust KREIS --block
 check-moved = der Kreis ist auf einen anderen Rechner umgezogen; dieser signiert nichts mehr
-check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
+check-moved-hint = diesen Knoten abschalten; soll der Kreis hierher zurück, den Knoten anhalten, dann: { $kreisnetz } recover
 check-no_copy = von den Dateien von { $names } ist keine unversehrte Kopie bekannt
-check-no_copy-hint = benachrichtigen Sie den Herausgeber oder einen Kreis, der sie nutzt: kreisnetz show { $first }
+check-no_copy-hint = benachrichtigen Sie den Herausgeber oder einen Kreis, der sie nutzt: { $kreisnetz } show { $first }
 check-no_peers =
     kein anderes Mitglied ist verbunden{ $tried ->
         [0] {""}
        *[other] ; letzte Versuche: { $tries }
-    }{ $proxy ->
-        [none] {""}
-       *[other] ; die Verbindung läuft über den Proxy { $proxy }
     }
-check-no_peers-hint =
-    { $cause ->
-        [proxy_unreachable] das Rechenzentrum nach der Adresse des Proxys fragen, dann: kreisnetz config set proxy.url ADRESSE
-        [proxy_password] Name und Kennwort für den Proxy als eine Zeile name:kennwort in die Datei proxy.txt im Datenordner schreiben, dann: kreisnetz config set proxy.password_file proxy.txt
-        [proxy_refused] das Rechenzentrum bitten, am Proxy HTTPS von diesem Rechner freizugeben; die Zieladressen nennt: kreisnetz doctor
-        [certificate] das Zertifikat des Proxys vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
-       *[unknown] die Verbindungswege prüfen: kreisnetz doctor
-    }
-check-not_admitted =
-    { $cause ->
-        [charter] die Satzung sperrt diesen Herausgeber
-        [unfounded] das Netz ist noch nicht gegründet
-        [rival] Mitglied mit diesem AGS ist eine andere Identität
-        [stopped] nach dem hier gespeicherten Stand ist dieser Herausgeber kein Mitglied, weil Bürgschaften fehlen
-       *[vouches] dieser Herausgeber ist kein Mitglied, weil Bürgschaften fehlen
-    }; andere sehen den Katalog nicht
-check-not_admitted-hint =
-    { $cause ->
-        [charter] wenden Sie sich an die Treuhänder: kreisnetz charter show
-        [unfounded] die Satzung der Gründer übernehmen: kreisnetz charter take DATEI
-        [rival] deren Bürgen anrufen: kreisnetz zeige { $rival }/
-        [stopped] neue Bürgschaften abrufen: kreisnetz sync; was dann noch fehlt, zeigt kreisnetz pending
-       *[vouches] Kreise um eine Bürgschaft bitten; was fehlt, zeigt kreisnetz pending
-    }
+check-no_peers-certificate-hint = das Zertifikat des Proxys vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
+check-no_peers-hint = die Verbindungswege prüfen: { $kreisnetz } doctor
+check-no_peers-inbound-hint = dieser Knoten kennt keine Adresse eines anderen Mitglieds, die anderen müssen also ihn erreichen; network.external prüfen und seinen Port von außen öffnen lassen: kreisnetz hilfe reachability
+check-no_peers-proxied = { check-no_peers }; die Verbindung läuft über den Proxy { $proxy }
+check-no_peers-proxy_password-hint = Name und Kennwort für den Proxy als eine Zeile name:kennwort in die Datei proxy.txt im Datenordner schreiben, dann: { $kreisnetz } config set proxy.password_file proxy.txt
+check-no_peers-proxy_refused-hint = das Rechenzentrum bitten, am Proxy HTTPS von diesem Rechner freizugeben; die Zieladressen nennt: { $kreisnetz } peers
+check-no_peers-proxy_unreachable-hint = das Rechenzentrum nach der Adresse des Proxys fragen, dann: { $kreisnetz } config set proxy.url ADRESSE
+check-not_admitted-charter = die Satzung sperrt diesen Herausgeber; andere sehen den Katalog nicht
+check-not_admitted-charter-hint = wenden Sie sich an die Treuhänder: { $kreisnetz } charter show
+check-not_admitted-rival = Mitglied mit diesem AGS ist eine andere Identität; andere sehen den Katalog nicht
+check-not_admitted-rival-hint = deren Bürgen anrufen: { $kreisnetz } zeige { $rival }/
+check-not_admitted-stopped = nach dem hier gespeicherten Stand ist dieser Herausgeber kein Mitglied, weil Bürgschaften fehlen; andere sehen den Katalog nicht
+check-not_admitted-stopped-hint = neue Bürgschaften abrufen: { $kreisnetz } sync; was dann noch fehlt, zeigt { $kreisnetz } pending
+check-not_admitted-unfounded = das Netz ist noch nicht gegründet; andere sehen den Katalog nicht
+check-not_admitted-unfounded-hint = die Satzung der Gründer übernehmen: { $kreisnetz } charter take DATEI
+check-not_admitted-vouches = dieser Herausgeber ist kein Mitglied, weil Bürgschaften fehlen; andere sehen den Katalog nicht
+check-not_admitted-vouches-hint = Kreise um eine Bürgschaft bitten; was fehlt, zeigt { $kreisnetz } pending
 check-part_failed = diese Teile des Knotens arbeiten im Moment nicht und werden neu gestartet: { $parts }
-check-part_failed-hint = wenn es so bleibt, steht der Grund im Protokoll: journalctl -u kreisnetz -p warning
+check-part_failed-hint = wenn es so bleibt, steht der Grund im Protokoll: journalctl -u { $service_unit } -p warning
 check-pictures = Logos und Bildschirmfotos lassen sich nicht speichern oder löschen: { $why }
 check-pictures-hint = freien Platz, Eigentümer und Rechte des Ordners blobs/pictures prüfen; der Knoten versucht es von selbst erneut
 check-proposal_damaged = diese Vorschläge sind nicht lesbar und fehlen in den Listen: { $files }
@@ -166,27 +146,27 @@ check-proposal_damaged-hint = Eigentümer und Rechte prüfen; sonst die Datei au
 check-proposals_obsolete = es liegen noch Vorschläge aus Version 0.11 oder älter vor; sie werden nicht mehr gelesen und können personenbezogene Daten enthalten
 check-proposals_obsolete-hint = in { $folder } alles außer log.jsonl und dem Ordner waiting löschen
 check-provider_behind = Sie nutzen Lösungen von { $names }; der neueste Katalog fehlt seit über zehn Minuten und könnte einen Rückruf enthalten
-check-provider_behind-hint = führen Sie kreisnetz sync aus; hilft das nicht, bitten Sie dort um eine Datei aus kreisnetz export und lesen Sie diese ein
+check-provider_behind-hint = führen Sie { $kreisnetz } sync aus; hilft das nicht, bitten Sie dort um eine Datei aus kreisnetz export und lesen Sie diese ein
 check-recalled = bei Ihnen ist eine Version gespeichert oder im Einsatz, die zurückgerufen, gelöscht oder gesperrt wurde: { $names }
-check-recalled-hint = kreisnetz posteingang lesen; eine berichtigte Version herunterladen und einspielen; danach: kreisnetz erledigen { $first } --gone
+check-recalled-hint = { $kreisnetz } posteingang lesen; eine berichtigte Version herunterladen und einspielen; danach: { $kreisnetz } erledigen { $first } --gone
 check-reload_needed = diese geänderten Einstellungen hat der Knoten noch nicht gelesen: { $keys }
-check-reload_needed-hint = sudo systemctl reload kreisnetz
+check-reload_needed-hint = sudo systemctl reload { $service_unit }
 check-restart_needed = diese geänderten Einstellungen gelten erst nach einem Neustart: { $keys }
-check-restart_needed-hint = sudo systemctl restart kreisnetz
+check-restart_needed-hint = sudo systemctl restart { $service_unit }
 check-settings_refused = die geänderten Einstellungen enthalten einen Fehler; der Knoten arbeitet mit den bisherigen weiter und würde mit den neuen nicht starten
-check-settings_refused-hint = kreisnetz config check
+check-settings_refused-hint = { $kreisnetz } config check
 check-silent = der eigene Katalog wurde zuletzt am { $day } signiert; bei den anderen gilt dieser Kreis als inaktiv
-check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: kreisnetz peers
+check-silent-hint = der Knoten signiert ihn neu, sobald er einen anderen Knoten erreicht hat: { $kreisnetz } peers
 check-site_outdated = die zuletzt exportierte Website enthält Einträge, die inzwischen gelöscht, gesperrt oder zurückgerufen wurden: { $names }
-check-site_outdated-hint = erneut exportieren und hochladen: kreisnetz exportieren site ORDNER
+check-site_outdated-hint = erneut exportieren und hochladen: { $kreisnetz } exportieren site ORDNER
 check-slots_full = in der letzten Stunde wurden Mitglieder abgewiesen oder getrennt, weil kein Platz frei war ({ $count } seit dem Start)
-check-slots_full-hint = bitten Sie die Treuhänder um weitere erreichbare Knoten; wer verbunden ist, zeigt: kreisnetz peers
+check-slots_full-hint = bitten Sie die Treuhänder um weitere erreichbare Knoten; wer verbunden ist, zeigt: { $kreisnetz } peers
 check-stopped = der Knoten läuft nicht
-check-stopped-hint = kreisnetz run, oder als Dienst: sudo systemctl start kreisnetz
+check-stopped-hint = { $kreisnetz } run, oder als Dienst: sudo systemctl start { $service_unit }
 check-store_full = die Kataloge haben die Höchstgröße des Bestands erreicht; am größten sind { $names }
-check-store_full-hint = sprechen Sie diese oder einen Treuhänder an, oder sperren Sie einen Herausgeber hier: kreisnetz trust KREIS --block
+check-store_full-hint = sprechen Sie diese oder einen Treuhänder an, oder sperren Sie einen Herausgeber hier: { $kreisnetz } trust KREIS --block
 check-support_ending = von Ihnen nachgenutzt, aber die Wartung ist nicht mehr gesichert: { $names }
-check-support_ending-hint = kreisnetz posteingang nennt die weiteren Nachnutzer; die Warnung endet, wenn die Nachricht als gelesen markiert ist
+check-support_ending-hint = { $kreisnetz } posteingang nennt die weiteren Nachnutzer; die Warnung endet, wenn die Nachricht als gelesen markiert ist
 check-upgrade_needed = diese Version von kreisnetz kann nicht alles lesen, was Mitglieder veröffentlichen; ausgelassene Einträge: { $entries ->
         [0] 0
        *[other] { $entries } (von { $names })

@@ -30,18 +30,11 @@ cost-pays = { $count ->
         [one] { $name } zahlt { $text }
        *[other] { $count } Kreise zahlen { $text }
     }
-cost-period =
-    { $period ->
-        [year] { $amount } im Jahr
-        [once] { $amount } einmalig
-       *[implied] { $amount }
-    }
+cost-period-once = { $amount } einmalig
+cost-period-year = { $amount } im Jahr
 cost-range = { $lowest }–{ $highest }{"\u00A0"}€
 cost-says = { $text } laut { $name }
 cost-share = { $amount } je Einwohner im Jahr
-cost-zero =
-    { $period ->
-        [year] keine gesonderten laufenden Kosten
-        [once] keine gesonderten einmaligen Kosten
-       *[implied] keine gesonderten Kosten
-    }
+cost-zero-implied = keine gesonderten Kosten
+cost-zero-once = keine gesonderten einmaligen Kosten
+cost-zero-year = keine gesonderten laufenden Kosten

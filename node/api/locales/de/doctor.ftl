@@ -1,72 +1,47 @@
 ### Findings of `doctor`, to be forwarded to the data centre. None suggests bypassing a proxy.
 
+doctor-address_stale-hint = nach einem Umzug den DNS-Eintrag oder network.external berichtigen; sonst prüfen, ob der Port von außen offen ist, dann: { $kreisnetz } config check
 doctor-begins = Die Wege aus Ihrem Netz werden geprüft. Das dauert etwa eine halbe Minute.
+doctor-certificate-issuer = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; diesem Aussteller vertraut dieser Rechner nicht
+doctor-certificate-issuer-hint = falls Ihr Proxy TLS-Verbindungen aufbricht: sein Zertifikat vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
+doctor-certificate-name = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; es gilt für einen anderen Namen
+doctor-certificate-name-hint = den anderen Kreis fragen, ob sich seine Webadresse geändert hat; wenn nicht, ihn auf sein Zertifikat hinweisen
+doctor-certificate-other = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; es ist fehlerhaft
+doctor-certificate-other-hint = das Rechenzentrum fragen, wer dieses Zertifikat ausgestellt hat
+doctor-certificate-time = das Zertifikat für { $address } wurde ausgestellt von { $issuer }; nach der Uhr dieses Rechners ist es nicht gültig
+doctor-certificate-time-hint = die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true; geht sie richtig, dann den anderen Kreis auf sein Zertifikat hinweisen
 doctor-certificate-trusted = das Zertifikat von { $address } wurde ausgestellt von { $issuer }
-doctor-certificate-untrusted =
-    das Zertifikat für { $address } wurde ausgestellt von { $issuer }; { $fault ->
-        [issuer] diesem Aussteller vertraut dieser Rechner nicht
-        [time] nach der Uhr dieses Rechners ist es nicht gültig
-        [name] es gilt für einen anderen Namen
-       *[other] es ist fehlerhaft
-    }
-doctor-certificate-untrusted-hint =
-    { $fault ->
-        [issuer] falls Ihr Proxy TLS-Verbindungen aufbricht: sein Zertifikat vom Rechenzentrum holen, nach /usr/local/share/ca-certificates legen, sudo update-ca-certificates aufrufen und den Knoten neu starten
-        [time] die Uhr nach einem Zeitserver stellen: sudo timedatectl set-ntp true; geht sie richtig, dann den anderen Kreis auf sein Zertifikat hinweisen
-        [name] den anderen Kreis fragen, ob sich seine Webadresse geändert hat; wenn nicht, ihn auf sein Zertifikat hinweisen
-       *[other] das Rechenzentrum fragen, wer dieses Zertifikat ausgestellt hat
-    }
 doctor-clock-off =
     die Uhr dieses Rechners und die von { $address } gehen { $minutes ->
         [one] 1 Minute
        *[other] { $minutes } Minuten
     } auseinander
-doctor-clock-off-hint = { check-clock_off-hint }
 doctor-clock-right = die Uhr dieses Rechners stimmt mit der von { $address } überein
+doctor-few_copies-hint = diesen Knoten laufen lassen, bis andere die Dateien kopiert haben; die Prüfungen oben zeigen, ob er sie erreicht
 doctor-https-closed = über HTTPS ist kein anderer Kreis zu erreichen ({ $tries })
-doctor-https-closed-hint =
-    { $reason ->
-        [no_node] das Rechenzentrum bitten, Anfragen an { $address }/kreisnetz/ unverändert durchzulassen; tut es das schon, dann gibt der Webserver des anderen Kreises sie nicht weiter
-        [certificate] siehe „certificate“
-        [proxy_password] siehe „proxy“
-        [proxy_unreachable] siehe „proxy“
-        [node_gone] den anderen Kreis fragen, ob sein Knoten angehalten oder umgezogen ist: Unter { $address } antwortet ein Webserver, aber kein Knoten
-        [unknown_name] siehe „name“
-        [proxy_refused] siehe „proxy“
-        [full] später erneut versuchen: Anfragen erreichen den anderen Knoten, er nimmt aber keine Verbindung an und ist vermutlich ausgelastet
-        [certificate_date] siehe „certificate“
-        [certificate_name] siehe „certificate“
-        [no_ipv6] { doctor-no-ipv6 }
-        [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } das Rechenzentrum bitten, diesem Rechner HTTPS zu { $address } zu erlauben
-    }
+doctor-https-closed-hint = { $first_step } das Rechenzentrum bitten, diesem Rechner HTTPS zu { $address } zu erlauben
+doctor-https-full-hint = später erneut versuchen: Anfragen erreichen den anderen Knoten, er nimmt aber keine Verbindung an und ist vermutlich ausgelastet
+doctor-https-no_node-hint = das Rechenzentrum bitten, Anfragen an { $address }/kreisnetz/ unverändert durchzulassen; tut es das schon, dann gibt der Webserver des anderen Kreises sie nicht weiter
+doctor-https-node_gone-hint = den anderen Kreis fragen, ob sein Knoten angehalten oder umgezogen ist: Unter { $address } antwortet ein Webserver, aber kein Knoten
 doctor-https-open = HTTPS: { $address } antwortet
 doctor-name-known = der Name { $name } lässt sich auflösen
 doctor-name-unknown = der Name { $name } lässt sich auf diesem Rechner nicht auflösen
 doctor-name-unknown-hint = mit dem anderen Kreis klären, ob der Name { $name } noch gilt; wenn ja, das Rechenzentrum fragen, welchen Nameserver dieser Rechner braucht
 doctor-no-ipv6 = dieser Rechner hat keine IPv6-Verbindung zu { $address }; den anderen Kreis nach einer IPv4- oder Webadresse fragen
+doctor-no_peers-hint = siehe die oben geprüften Wege; wenn andere Mitglieder diesen Knoten anwählen sollen, prüfen, ob sein Port von außen offen ist
 doctor-not-allowed = den anderen Kreis nach einer öffentlichen Adresse fragen; in einem privaten Netz dessen Adressbereich in network.private_ranges eintragen
 # The start of a hint for a failed dial. The firewall comes last: an outdated address or a full node
 # looks much the same.
-doctor-other-side =
-    { $reason ->
-        [refused] den anderen Kreis fragen, ob sein Knoten angehalten oder von { $address } umgezogen ist; nur wenn er dort läuft,
-        [broken] später erneut versuchen: Die Verbindung wurde angenommen und wieder beendet, der andere Knoten ist möglicherweise ausgelastet; nur wenn es dabei bleibt,
-       *[other] mit dem anderen Kreis klären, ob die Adresse { $address } noch gilt; wenn ja,
-    }
-doctor-own_certificate-invalid =
-    das Zertifikat Ihrer eigenen Webadresse { $address }, ausgestellt von { $issuer }, { $fault ->
-        [time] ist abgelaufen oder noch nicht gültig
-        [name] gilt für einen anderen Namen
-        [issuer] ist für diesen Rechner nicht vertrauenswürdig
-       *[other] ist fehlerhaft
-    }
-doctor-own_certificate-invalid-hint =
-    { $fault ->
-        [time] das Zertifikat erneuern und den Webserver neu laden; stimmt die Laufzeit, die Uhr dieses Rechners prüfen
-        [name] auf dem Webserver ein Zertifikat für diesen Namen einrichten oder network.external berichtigen
-       *[other] der Webserver muss die vollständige Kette einer öffentlichen Zertifizierungsstelle senden; ist der Aussteller Ihr eigener Proxy, sind andere Kreise nicht betroffen
-    }
+doctor-other-side = mit dem anderen Kreis klären, ob die Adresse { $address } noch gilt; wenn ja,
+doctor-other-side-broken = später erneut versuchen: Die Verbindung wurde angenommen und wieder beendet, der andere Knoten ist möglicherweise ausgelastet; nur wenn es dabei bleibt,
+doctor-other-side-refused = den anderen Kreis fragen, ob sein Knoten angehalten oder von { $address } umgezogen ist; nur wenn er dort läuft,
+doctor-own_certificate-issuer = das Zertifikat Ihrer eigenen Webadresse { $address }, ausgestellt von { $issuer }, ist für diesen Rechner nicht vertrauenswürdig
+doctor-own_certificate-name = das Zertifikat Ihrer eigenen Webadresse { $address }, ausgestellt von { $issuer }, gilt für einen anderen Namen
+doctor-own_certificate-name-hint = auf dem Webserver ein Zertifikat für diesen Namen einrichten oder network.external berichtigen
+doctor-own_certificate-other = das Zertifikat Ihrer eigenen Webadresse { $address }, ausgestellt von { $issuer }, ist fehlerhaft
+doctor-own_certificate-other-hint = der Webserver muss die vollständige Kette einer öffentlichen Zertifizierungsstelle senden; ist der Aussteller Ihr eigener Proxy, sind andere Kreise nicht betroffen
+doctor-own_certificate-time = das Zertifikat Ihrer eigenen Webadresse { $address }, ausgestellt von { $issuer }, ist abgelaufen oder noch nicht gültig
+doctor-own_certificate-time-hint = das Zertifikat erneuern und den Webserver neu laden; stimmt die Laufzeit, die Uhr dieses Rechners prüfen
 doctor-past_proxy = nichts zu tun: der Weg aus diesem Netz ist der Proxy
 doctor-peer-expected = unter allen Adressen antworten die erwarteten Knoten
 doctor-peer-other = bei { $address } antwortet ein anderer Knoten als erwartet: { $peer }
@@ -74,88 +49,56 @@ doctor-peer-other-hint = den Kreis fragen, ob sein Knoten neu eingerichtet wurde
 doctor-peer-unknown = bei { $address } antwortet der Knoten { $peer }
 doctor-proxy-excepted = der Proxy { $proxy } wird für diese Adressen nicht gebraucht
 doctor-proxy-missing = es ist kein Proxy eingestellt, und ohne Proxy ist kein anderer Kreis zu erreichen
-doctor-proxy-missing-hint =
-    falls Ihr Netz einen Proxy hat: { $pre ->
-        [yes] HTTPS_PROXY=http://proxy.intern:3128 vor den Befehl schreiben
-       *[no] kreisnetz config set proxy.url http://proxy.intern:3128
-    }
+doctor-proxy-missing-hint = falls Ihr Netz einen Proxy hat: { $kreisnetz } config set proxy.url http://proxy.intern:3128
+doctor-proxy-missing-hint-pre = falls Ihr Netz einen Proxy hat: HTTPS_PROXY=http://proxy.intern:3128 vor den Befehl schreiben
 doctor-proxy-none = es ist kein Proxy eingestellt
 doctor-proxy-not_reached = der Proxy { $proxy } hat { $address } selbst nicht erreicht (Antwort { $status })
 doctor-proxy-not_reached-hint = mit dem anderen Kreis klären, ob sein Knoten unter { $address } läuft; wenn ja, das Rechenzentrum fragen, ob der Proxy { $address } erreichen darf
 doctor-proxy-open = der Proxy { $proxy } lässt Verbindungen zu { $address } durch
-doctor-proxy-password =
-    der Proxy { $proxy } verlangt gültige Zugangsdaten (Antwort 407, Anmeldung mit { $schemes ->
-        [none] unbekanntem Verfahren
-       *[other] { $schemes }
-    })
-doctor-proxy-password-hint =
-    { $basic ->
-        [yes] { $pre ->
-            [yes] Name und Kennwort in HTTPS_PROXY nennen: http://name:kennwort@proxy.intern:3128
-           *[no] eine Zeile name:kennwort in die Datei proxy.txt im Datenordner schreiben, dann: kreisnetz config set proxy.password_file proxy.txt
-        }
-       *[no] das Rechenzentrum bitten, diesen Rechner mit Name und Kennwort (Basic) oder ohne Anmeldung durch den Proxy zu lassen
-    }
+doctor-proxy-password = der Proxy { $proxy } verlangt gültige Zugangsdaten (Antwort 407, Anmeldung mit { $schemes })
+doctor-proxy-password-hint = eine Zeile name:kennwort in die Datei proxy.txt im Datenordner schreiben, dann: { $kreisnetz } config set proxy.password_file proxy.txt
+doctor-proxy-password-hint-pre = Name und Kennwort in HTTPS_PROXY nennen: http://name:kennwort@proxy.intern:3128
+doctor-proxy-password-hint-scheme = das Rechenzentrum bitten, diesen Rechner mit Name und Kennwort (Basic) oder ohne Anmeldung durch den Proxy zu lassen
+doctor-proxy-password-unknown = der Proxy { $proxy } verlangt gültige Zugangsdaten (Antwort 407, Anmeldung mit unbekanntem Verfahren)
 doctor-proxy-refused = der Proxy { $proxy } verbietet die Verbindung zu { $address } (Antwort { $status })
 doctor-proxy-refused-hint = das Rechenzentrum bitten, am Proxy für diesen Rechner { $address } freizugeben
 doctor-proxy-unreachable = der Proxy { $proxy } ist nicht zu erreichen
-doctor-proxy-unreachable-hint =
-    { $pre ->
-        [yes] das Rechenzentrum nach der Adresse des Proxys fragen und sie in HTTPS_PROXY nennen
-       *[no] das Rechenzentrum nach der Adresse des Proxys fragen, dann: kreisnetz config set proxy.url ADRESSE
-    }
+doctor-proxy-unreachable-hint = das Rechenzentrum nach der Adresse des Proxys fragen, dann: { $kreisnetz } config set proxy.url ADRESSE
+doctor-proxy-unreachable-hint-pre = das Rechenzentrum nach der Adresse des Proxys fragen und sie in HTTPS_PROXY nennen
+doctor-reached-broken-hint = die Verbindung wurde angenommen und wieder beendet; dieser Knoten ist möglicherweise ausgelastet ({ $kreisnetz } peers), oder dort antwortet ein anderes Programm
+doctor-reached-certificate-hint = der Webserver muss die ganze Kette seines Zertifikats senden, nicht nur das eigene
+doctor-reached-certificate_date-hint = das Zertifikat erneuern und den Webserver neu laden
+doctor-reached-certificate_name-hint = auf dem Webserver ein Zertifikat für diesen Namen einrichten oder network.external berichtigen
 doctor-reached-everywhere = andere Kreise erreichen diesen Knoten unter { $reached }
+doctor-reached-no_node-hint = der Webserver antwortet, gibt aber /kreisnetz/ nicht an network.https_listen weiter: kreisnetz hilfe reachability
 doctor-reached-nowhere = andere Kreise erreichen diesen Knoten nicht ({ $tries })
-doctor-reached-nowhere-hint =
-    { $reason ->
-        [certificate] der Webserver muss die ganze Kette seines Zertifikats senden, nicht nur das eigene
-        [certificate_date] das Zertifikat erneuern und den Webserver neu laden
-        [certificate_name] auf dem Webserver ein Zertifikat für diesen Namen einrichten oder network.external berichtigen
-        [unknown_name] den Namen im öffentlichen DNS eintragen lassen
-        [no_node] der Webserver antwortet, gibt aber /kreisnetz/ nicht an network.https_listen weiter: kreisnetz hilfe reachability
-        [other_peer] die Adresse gehört inzwischen einem anderen Knoten; network.external berichtigen und den Knoten neu starten
-        [broken] die Verbindung wurde angenommen und wieder beendet; dieser Knoten ist möglicherweise ausgelastet (kreisnetz peers), oder dort antwortet ein anderes Programm
-       *[other] prüfen, ob network.external die aktuelle Adresse nennt; wenn ja{ $web ->
-            [yes] , den Webserver für Port 443 von außen öffnen lassen: kreisnetz hilfe reachability
-           *[no] {" "}und wenn andere Sie anwählen sollen, diesen Port in der Firewall öffnen lassen; ein Knoten ist auch ohne das volles Mitglied
-        }
-    }
+doctor-reached-other_peer-hint = die Adresse gehört inzwischen einem anderen Knoten; network.external berichtigen und den Knoten neu starten
 doctor-reached-partly = andere Kreise erreichen diesen Knoten unter { $reached }, aber nicht unter { $tries }
-doctor-reached-partly-hint = { doctor-reached-nowhere-hint }
+doctor-reached-port-hint = prüfen, ob network.external die aktuelle Adresse nennt; wenn ja und wenn andere Sie anwählen sollen, diesen Port in der Firewall öffnen lassen; ein Knoten ist auch ohne das volles Mitglied
 doctor-reached-unasked = kein verbundener Kreis konnte sagen, ob er diesen Knoten erreicht
-doctor-reached-unasked-hint = später noch einmal, wenn kreisnetz peers Verbindungen zeigt
+doctor-reached-unasked-hint = später noch einmal, wenn { $kreisnetz } peers Verbindungen zeigt
 doctor-reached-unknown = die verbundenen Kreise wissen noch nicht, wo dieser Knoten zu erreichen ist
-doctor-reached-unknown-hint = der Knoten teilt es mit, sobald Sie etwas veröffentlicht haben, spätestens nach zehn Minuten: kreisnetz veröffentlichen. Eine private Adresse muss in network.private_ranges stehen
+doctor-reached-unknown-hint = der Knoten teilt es mit, sobald Sie etwas veröffentlicht haben, spätestens nach zehn Minuten: { $kreisnetz } veröffentlichen. Eine private Adresse muss in network.private_ranges stehen
+doctor-reached-unknown_name-hint = den Namen im öffentlichen DNS eintragen lassen
 doctor-reached-unnamed = dieser Knoten nennt anderen keine Adresse; er wählt sie selbst an und ist volles Mitglied
 doctor-reached-untested = die verbundenen Kreise konnten die Adressen dieses Knotens selbst nicht anwählen; ob er erreichbar ist, bleibt offen ({ $tries })
+doctor-reached-web-hint = prüfen, ob network.external die aktuelle Adresse nennt; wenn ja, den Webserver für Port 443 von außen öffnen lassen: kreisnetz hilfe reachability
 doctor-report = Der Bericht steht in { $file }. Lesen Sie ihn, bevor Sie ihn weitergeben.
+doctor-see-certificate = siehe „certificate“
+doctor-see-name = siehe „name“
+doctor-see-proxy = siehe „proxy“
 doctor-slots-closed = die letzte Verbindung zu { $addresses } wurde sofort beendet; möglicherweise hat der andere Knoten keinen Platz frei
 doctor-slots-closed-hint = bleibt es dabei, den anderen Kreis fragen, ob sein Status slots_full meldet; dann benötigt das Netz weitere erreichbare Knoten
 doctor-targets-none = es ist keine Adresse eines anderen Kreises bekannt; kein Weg wurde geprüft
-doctor-targets-none-hint = die Satzung oder eine Adresse nennen: kreisnetz doctor --pre charter.cbor
+doctor-targets-none-hint = um die Wege zu prüfen, eine Adresse oder die Satzung an den Befehl anhängen, etwa charter.cbor
 doctor-tcp-closed = über TCP ist kein anderer Kreis zu erreichen ({ $tries })
-doctor-tcp-closed-hint =
-    { $reason ->
-        [no_ipv6] { doctor-no-ipv6 }
-        [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } das Rechenzentrum bitten, diesem Rechner ausgehende TCP-Verbindungen zu Port { $port } zu erlauben; ein offener Weg genügt
-    }
+doctor-tcp-closed-hint = { $first_step } das Rechenzentrum bitten, diesem Rechner ausgehende TCP-Verbindungen zu Port { $port } zu erlauben; ein offener Weg genügt
 doctor-tcp-open = TCP: { $address } antwortet
 doctor-tcp_443-closed = über TCP, Port 443, ist kein anderer Kreis zu erreichen ({ $tries })
-doctor-tcp_443-closed-hint =
-    { $reason ->
-        [no_ipv6] { doctor-no-ipv6 }
-        [not_allowed] { doctor-not-allowed }
-       *[other] { doctor-other-side } das Rechenzentrum bitten, diesem Rechner ausgehende TCP-Verbindungen zu Port { $port } zu erlauben, auch wenn sie kein HTTPS sind; ein offener Weg genügt
-    }
+doctor-tcp_443-closed-hint = { $first_step } das Rechenzentrum bitten, diesem Rechner ausgehende TCP-Verbindungen zu Port { $port } zu erlauben, auch wenn sie kein HTTPS sind; ein offener Weg genügt
 doctor-tcp_443-open = TCP, Port 443: { $address } antwortet
 doctor-tunnel-closed = durch den Proxy ist kein anderer Kreis direkt zu erreichen ({ $tries })
-doctor-tunnel-closed-hint =
-    { $reason ->
-        [proxy_password] siehe „proxy“
-        [proxy_unreachable] siehe „proxy“
-       *[other] nötig ist dieser Weg nicht, ein Kreis mit einer Webadresse genügt; fragen Sie einen anderen Kreis danach
-    }
+doctor-tunnel-closed-hint = nötig ist dieser Weg nicht, ein Kreis mit einer Webadresse genügt; fragen Sie einen anderen Kreis danach
 doctor-tunnel-open = durch den Proxy: { $address } antwortet
 doctor-unneeded = nichts zu tun: ein anderer Weg ist offen
 doctor-upload-passed = eine Anfrage mit 256 KiB kommt bei { $address } an

@@ -21,7 +21,6 @@ edit-change-use = Unsere Meldung
 edit-change-withdraw = Wird zurückgezogen: { $title } ({ $kind })
 
 edit-changed-meanwhile = Es wurde nichts veröffentlicht, weil sich der Vorschlag oder der Eintrag inzwischen geändert hat. Bitte prüfen Sie den neuen Stand.
-edit-chars-min = Mindestens { $value } Zeichen.
 
 edit-choice-accessibility-none = Nein
 edit-choice-adoption-operating_model-self-hosted = Wir selbst
@@ -61,7 +60,6 @@ edit-file-add = Neue Datei ({ $value }):
 edit-file-change = Ersetzte Datei ({ $value }):
 edit-file-withdraw = Entfernte Datei ({ $value }):
 
-edit-goal = Ziel { $value }
 edit-gone = Dieser Vorschlag ist nicht offen. Er wurde veröffentlicht, verworfen oder nach 30 Tagen oder zusammen mit seinem Eintrag gelöscht. Falls Sie sich soeben neu anmelden mussten, gehen Sie im Browser zurück und senden Sie das Formular noch einmal.
 
 edit-hint-adoption-experience = Was läuft gut, was war schwierig?
@@ -106,8 +104,8 @@ edit-item-entry = Eintrag
 edit-item-files = Datei
 edit-item-links = Link
 
-edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: kreisnetz veröffentlichen { $path }
-edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: kreisnetz bearbeiten NAME
+edit-kept = Ihr Text bleibt erhalten. Später veröffentlichen: { $kreisnetz } veröffentlichen { $path }
+edit-kept-removed = { $path } ist veröffentlicht und wurde gelöscht. Den Eintrag ändern: { $kreisnetz } bearbeiten NAME
 edit-kinds = Andere Einträge anlegen
 
 edit-label-adoption-about = Lösung
@@ -130,7 +128,7 @@ edit-label-costs-yearly = Euro im Jahr, brutto
 edit-label-despite_recall = Wir kennen den Rückruf und nutzen die Lösung trotzdem
 edit-label-effort_days = Aufwand in Personentagen
 edit-label-files = Dateien
-edit-label-files-label = Beschriftung (freiwillig)
+edit-label-files-label = Beschriftung
 edit-label-files-path = Name
 edit-label-files-role = Art der Datei
 edit-label-licence = Was dürfen andere damit tun?
@@ -193,6 +191,17 @@ edit-licence-software = Als freie Software nutzen, Lizenz der EU für Behörden 
 
 edit-lines = Eine Angabe je Zeile.
 edit-mailbox = Kontakt:
+edit-main-need = Andere Kreise fragen
+edit-main-need-text = Wir haben im Katalog nichts Passendes gefunden und fragen nach einer Lösung oder nach Rat.
+edit-main-report = Von Erfahrungen berichten
+edit-main-report-text = Wir haben etwas erprobt oder ausgewertet und sagen, was dabei herausgekommen ist.
+edit-main-service = Einen eigenen Dienst vorstellen
+edit-main-service-text = Wir betreiben ein Angebot, von dem andere Kreise lernen können.
+edit-main-solution = Dokument oder Software anbieten
+edit-main-solution-text = Wir haben ein Konzept, eine Satzung, eine Vorlage, einen Leitfaden oder ein Programm zur Nachnutzung.
+edit-main-use = Interesse oder Nutzung melden
+edit-main-use-text = Wir nutzen eine Lösung aus dem Katalog, interessieren uns dafür oder haben die Nutzung beendet.
+edit-missing-task = Bitte wählen Sie eine Aufgabe. Wenn keine passt, wählen Sie „Sonstiges“.
 edit-mistakes =
     { $value ->
         [one] Bitte prüfen Sie eine Angabe
@@ -216,16 +225,16 @@ edit-outdated-text = Ihre Angaben sind erhalten, enthalten diese Änderung aber 
 edit-owner = Administration
 edit-place = Name des Kreises oder achtstelliger Gemeindeschlüssel.
 
-edit-pointer-all-clear = Für diese Lösung gilt bereits ein Rückruf.
-edit-pointer-all-clear-link = Entwarnung geben
+edit-pointer-all_clear = Für diese Lösung gilt bereits ein Rückruf.
+edit-pointer-all_clear-link = Entwarnung geben
 edit-pointer-edition = Geht es um eine neue Fassung?
 edit-pointer-edition-link = Bisherigen Eintrag auswählen
 edit-pointer-open = Dazu ist bereits ein Vorschlag offen.
 edit-pointer-open-link = Zum Vorschlag
 edit-pointer-recall = Hat die Lösung einen schweren Fehler?
 edit-pointer-recall-link = Die nutzenden Kreise warnen (Rückruf)
-edit-pointer-recall-more = Sind im Gegenteil weitere Versionen betroffen?
-edit-pointer-recall-more-link = Weiteren Rückruf veröffentlichen
+edit-pointer-recall_more = Sind im Gegenteil weitere Versionen betroffen?
+edit-pointer-recall_more-link = Weiteren Rückruf veröffentlichen
 edit-pointer-search = Vielleicht gibt es die Lösung schon.
 edit-pointer-search-link = Im Katalog suchen
 edit-pointer-service = Möchten Sie nichts weitergeben, sondern nur ein Angebot vorstellen, etwa Ihren Rufbus?
@@ -235,34 +244,6 @@ edit-pointer-withdraw-link = Aus dem Katalog zurückziehen
 
 edit-preview = Vorschau
 
-edit-problem-bad_date = Bitte schreiben Sie ein Datum wie 01.03.2026.
-edit-problem-bad_email = Bitte schreiben Sie eine Adresse wie verkehr@kreis.example.
-edit-problem-bad_euro = Welchen Betrag meinen Sie mit „{ $actual }“? Bitte schreiben Sie etwa 1500, 1,50 oder 4.800,50.
-edit-problem-bad_phone = Bitte schreiben Sie die Nummer mit Vorwahl, etwa 0581 820.
-edit-problem-bad_url = Bitte schreiben Sie eine Internetadresse wie https://www.kreis.example/seite, ohne Leerzeichen und Zugangsdaten.
-edit-problem-bad_version = Bitte schreiben Sie die Version ohne Leerzeichen, etwa 2.1.
-edit-problem-choice = Diese Auswahl ist hier nicht möglich. Bitte wählen Sie eine andere.
-edit-problem-date_in_future = Der Tag darf nicht in der Zukunft liegen.
-edit-problem-dates_out_of_order = Dieser Tag liegt vor dem Beginn. Bitte prüfen Sie die Reihenfolge der Daten.
-edit-problem-entry_too_large = Der Eintrag ist insgesamt zu lang. Bitte kürzen Sie diese Angabe.
-edit-problem-file_missing = Diese Datei liegt nicht vor. Bitte laden Sie sie erneut hoch oder entfernen Sie sie.
-edit-problem-file_person = Die Datei nennt eine Person. Bitte laden Sie sie ohne Namen und Kontaktdaten hoch.
-edit-problem-file_secret = Die Datei enthält vermutlich ein Kennwort oder einen Schlüssel. Bitte entfernen Sie sie.
-edit-problem-image_too_large = Das Bild ist zu groß. Bitte laden Sie es in geringerer Auflösung hoch.
-edit-problem-licence = Bitte nennen Sie die Kurzbezeichnung einer Lizenz, etwa GPL-3.0-or-later, oder schreiben Sie „proprietär“.
-edit-problem-list_duplicate = Eine Angabe kommt doppelt vor. Bitte entfernen Sie die Wiederholung.
-edit-problem-list_too_long = Es sind höchstens { $limit } Angaben möglich.
-edit-problem-missing = Diese Angabe fehlt noch.
-edit-problem-no_german = Bitte geben Sie den Text auch auf Deutsch an.
-edit-problem-no_licence_file = Bitte laden Sie die Lizenz als Datei der Art „Lizenztext“ hoch.
-edit-problem-number_range = Bitte schreiben Sie eine Zahl von { $least } bis { $limit }.
-edit-problem-phone_in_text = „{ $actual }“ sieht nach einer Telefonnummer aus. Bitte tragen Sie sie unter „Kontakt“ ein.
-edit-problem-place = „{ $actual }“ ist nicht eindeutig. Schreiben Sie etwa „Landkreis Uelzen“ oder den amtlichen Schlüssel.
-edit-problem-reference = Bitte suchen Sie den Eintrag und wählen Sie einen Treffer, oder entfernen Sie die Angabe.
-edit-problem-task = Bitte wählen Sie eine Aufgabe. Wenn keine passt, wählen Sie „Sonstiges“.
-edit-problem-text_too_long = Es sind { $actual } Zeichen. Bitte kürzen Sie auf { $limit }.
-edit-problem-version_used = Version { $actual } wurde bereits mit anderen Dateien veröffentlicht. Bitte geben Sie eine neue Versionsnummer an.
-edit-problem-wrong_type = Bitte schreiben Sie eine ganze Zahl.
 
 edit-profile = Unser Profil ändern
 edit-profile-contact = Öffentlicher Kontakt (aus unserem Profil)
@@ -278,7 +259,7 @@ edit-refused-host =
     Für die IT: Der Webserver muss den Header Host weitergeben, und der Name muss in web.allowed_hosts stehen.
 edit-refused-link =
     Dieser Link wurde bereits verwendet oder ist abgelaufen. Gespeicherte Vorschläge bleiben erhalten.
-    Einen neuen Link erhalten Sie mit: kreisnetz web --edit
+    Einen neuen Link erhalten Sie mit: { $kreisnetz } web --edit
 edit-refused-login =
     Zum Bearbeiten müssen Sie angemeldet sein.
     Für die IT: Der Webserver muss genau einen Header Remote-User mit dem Anmeldenamen senden.
@@ -296,9 +277,6 @@ edit-refused-role =
 edit-refused-size = Die Angaben sind zu umfangreich. Bitte gehen Sie im Browser zurück und kürzen Sie den Text oder wählen Sie kleinere Dateien.
 
 edit-remove = Entfernen
-edit-request-same = Wir haben denselben Bedarf und möchten uns mit anderen Kreisen abstimmen.
-edit-request-summary = Wir suchen Unterstützung zum Thema „{ $title }“.
-edit-required-when = Erforderlich beim Status: { $value }.
 
 edit-row = { $label } { $number }
 edit-save = Zwischenspeichern
@@ -321,18 +299,8 @@ edit-strategy = Strategie
 
 edit-take-files = Der Eintrag nennt diese Dateien. Aus diesem Ordner übernehmen? [j/N]
 edit-task-add = Weitere Aufgabe angeben
-edit-task-need = Andere Kreise fragen
-edit-task-need-text = Wir haben im Katalog nichts Passendes gefunden und fragen nach einer Lösung oder nach Rat.
 edit-task-number = Aufgabe { $value }
-edit-task-report = Von Erfahrungen berichten
-edit-task-report-text = Wir haben etwas erprobt oder ausgewertet und sagen, was dabei herausgekommen ist.
-edit-task-service = Einen eigenen Dienst vorstellen
-edit-task-service-text = Wir betreiben ein Angebot, von dem andere Kreise lernen können.
-edit-task-solution = Dokument oder Software anbieten
-edit-task-solution-text = Wir haben ein Konzept, eine Satzung, eine Vorlage, einen Leitfaden oder ein Programm zur Nachnutzung.
 edit-task-suggested = Bitte prüfen Sie diesen Vorschlag:
-edit-task-use = Interesse oder Nutzung melden
-edit-task-use-text = Wir nutzen eine Lösung aus dem Katalog, interessieren uns dafür oder haben die Nutzung beendet.
 
 edit-text-unchanged = Der Text ist unverändert. Ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
 edit-title-all-clear = Entwarnung geben
@@ -367,8 +335,6 @@ edit-user = Angemeldet als { $value }. Ihr Name wird nicht veröffentlicht.
 edit-version = derzeit Version { $value }
 edit-version-in-use = Intern vermerkte Version (wird nicht veröffentlicht)
 edit-view = Zum Eintrag:
-edit-warning-earlier_files = Es bleibt bei der früheren Fassung, die Ihr Kreis übernommen hat. Der Herausgeber hat die Dateien seitdem geändert.
-edit-warning-objection = Vor dieser Version wird gewarnt. Den Grund finden Sie auf der Seite der Lösung.
 edit-warnings = Bitte beachten Sie:
 edit-was-closed = Dieser Vorschlag wurde bereits veröffentlicht oder verworfen. Ihre Eingaben sind als neuer Vorschlag gespeichert; bitte prüfen Sie, ob er noch nötig ist.
 edit-whole-entry = Den ganzen Eintrag ansehen

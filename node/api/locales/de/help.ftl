@@ -1,13 +1,14 @@
 ### Texts of `kreisnetz help`. Tests parse the examples, and check that each flag is listed.
 
-help-check = { $check }: eine Prüfung von `kreisnetz status`
+help-check = { $check }: eine Prüfung von `{ $kreisnetz } status`
 help-check-address_stale = Der Knoten veröffentlicht die Adressen aus network.external, doch Mitglieder haben dort nichts oder einen anderen Knoten erreicht. Die Einstellung kann aus einer Sicherung oder vom bisherigen Rechner stammen. Der Knoten fragt alle zwei Minuten erneut. Mit einem Hostnamen statt einer IP-Adresse genügt bei einem Umzug eine Änderung im DNS.
 help-check-backup_old = Im Ordner backup.dir soll eine Sicherung liegen, die nicht älter als eine Woche ist. Vorschläge und Einstellungen lassen sich nicht aus dem Netz wiederherstellen.
-help-check-behind = Diese Herausgeber haben nachweislich einen neueren Katalog signiert, der hier noch nicht gespeichert ist. Der bisherige Stand bleibt in Gebrauch. Nach vielen Änderungen in kurzer Folge kann das bis zu einer Minute dauern. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran. Von Änderungen, die ihn nie erreicht haben, weiß der Knoten nichts; ob er verbunden ist, zeigt `kreisnetz peers`.
-help-check-charter_rival = Zwei Fassungen der Satzung folgen auf dieselbe, und beide haben eine Mehrheit. Jeder Knoten behält die, die er zuerst erhalten hat, und übernimmt nichts aus der anderen. Klären Sie mit den Treuhändern anhand der Prüfziffern, welche gilt. Wer der anderen folgt, führt kreisnetz verbinden mit der Einladung eines Kreises aus, der der richtigen folgt. Die Warnung endet, sobald kein verbundenes Mitglied mehr einer anderen Satzung folgt.
+help-check-behind = Diese Herausgeber haben nachweislich einen neueren Katalog signiert, der hier noch nicht gespeichert ist. Der bisherige Stand bleibt in Gebrauch. Nach vielen Änderungen in kurzer Folge kann das bis zu einer Minute dauern. Meldet `status` zugleich, dass Datenträger oder Bestand voll sind, liegt es daran. Von Änderungen, die ihn nie erreicht haben, weiß der Knoten nichts; ob er verbunden ist, zeigt `{ $kreisnetz } peers`.
+help-check-charter_rival = Zwei Fassungen der Satzung folgen auf dieselbe, und beide haben eine Mehrheit. Jeder Knoten behält die, die er zuerst erhalten hat, und übernimmt nichts aus der anderen. Klären Sie mit den Treuhändern anhand der Prüfziffern, welche gilt. Wer der anderen folgt, führt { $kreisnetz } verbinden mit der Einladung eines Kreises aus, der der richtigen folgt. Die Warnung endet, sobald kein verbundenes Mitglied mehr einer anderen Satzung folgt.
 help-check-clock_off = Der Knoten arbeitet weiter, aber seine Veröffentlichungen tragen ein falsches Datum und der Kreis kann bei anderen als inaktiv gelten.
 help-check-copies_full = Der Knoten soll mehr Dateien für andere verwahren, als `assets.total` erlaubt. Er behält diejenigen, für die er an erster Stelle zuständig ist. Ihre eigenen und die nachgenutzten Dateien sind nicht betroffen.
 help-check-copies_refused = Dieser Knoten soll eine Kopie dieser Dateien aufbewahren, und kein anderes Mitglied hat eine bestätigt. Nimmt der Herausgeber keine Verbindungen an, kann niemand sie abrufen.
+help-check-disk_full = { help-slug-disk_full }
 help-check-disk_low = Der Betrieb ist noch nicht eingeschränkt. Wird der Platz noch knapper, nimmt der Knoten erst keine Dateien und dann keine fremden Kataloge mehr an. Die Warnschwelle steht in health.disk_free_min.
 help-check-disk_scarce = Der restliche Speicherplatz ist für Ihren Kreis reserviert: Sie können weiter veröffentlichen und zurückziehen. Kataloge und Dateien anderer werden geladen, sobald wieder Platz ist.
 help-check-disputed = Zwei Mitglieder haben denselben AGS: nach einem Wechsel der Identität oder weil sich jemand als der Kreis ausgibt. Beide sind überall als umstritten gekennzeichnet und zählen als eines. Die Bürgen rufen den Kreis an und bürgen für die echte Identität; das beendet ihre Bürgschaft für die andere. Ist die falsche Identität Treuhänder oder sind ihre Bürgen nicht erreichbar, sperren die Treuhänder sie in der Satzung.
@@ -16,22 +17,26 @@ help-check-erasure_overdue = Um gelöschte Einträge zu vernichten, kopiert der 
 help-check-few_copies = Außer dem Herausgeber und den Nachnutzern speichern einige automatisch bestimmte Mitglieder (die Verwahrer) eine Kopie der Dateien eines Eintrags. Der Knoten lässt sich täglich von allen ein zufälliges Stück schicken und prüft es. Entweder gelang das bei keinem anderen Mitglied, oder zu vielen fehlen die Dateien, etwa aus Platzmangel. Im Übrigen führt ein Mitglied, das von hier nicht erreichbar ist, zu keiner Warnung. Verwahrer laden die Dateien, sobald sie einen Knoten mit einer Kopie erreichen.
 help-check-files_damaged = Der Knoten liest alle Dateien einmal in vier Wochen und holt beschädigte Stücke von anderen Knoten. Hat sie niemand, hilft eine Sicherung. Fehlt auch die, veröffentlichen Sie eine neue Version Ihres Eintrags, oder aktualisieren oder beenden Sie die Nachnutzung.
 help-check-files_lost = Ein laufender Knoten arbeitet mit Dateien weiter, die inzwischen gelöscht oder ausgetauscht wurden; sein nächster Start fände sie nicht mehr. Legen Sie sie zurück und starten Sie den Knoten neu.
-help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `kreisnetz herunterladen EINTRAG --despite-recall` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `kreisnetz nachnutzen EINTRAG --update`.
-help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `kreisnetz status` nennt die Änderungen. Nach einem Diebstahl hilft `kreisnetz recover`, andernfalls `kreisnetz acknowledge`.
+help-check-files_to_delete = Der Herausgeber hat den Eintrag wegen personenbezogener Daten oder aus rechtlichen Gründen zurückgezogen, oder die Treuhänder haben ihn gesperrt. Der Knoten gibt die Dateien nicht mehr heraus. Gelöscht werden sie erst, wenn Sie die Nachnutzung beenden. Löschen Sie auch Kopien, die Sie selbst gespeichert haben. Wurde dem Herausgeber der Schlüssel entwendet, warten Sie ab: Mit dem Eintrag sind auch die Dateien wieder verfügbar. Bis dahin kann die IT die nachgenutzte Kopie mit `{ $kreisnetz } herunterladen EINTRAG --despite-recall` speichern. Nach dem Ende einer Sperre ist nur die aktuelle Version wieder verfügbar; zu ihr wechseln Sie mit `{ $kreisnetz } nachnutzen EINTRAG --update`.
+help-check-foreign_head = Ein anderer Rechner hat mit dem Schlüssel dieses Kreises signiert: ein zurückgesetzter Snapshot, eine Kopie oder ein Dieb. Der Knoten führt beide Kataloge zusammen und sichert unterlegene Einträge unter conflicts/. `{ $kreisnetz } status` nennt die Änderungen. Nach einem Diebstahl hilft `{ $kreisnetz } recover`, andernfalls `{ $kreisnetz } acknowledge`.
 help-check-holdings_damaged = Der Knoten hat die beschädigte Datei beiseitegelegt. Bei Ihren Nachnutzungen löst nun jeder Rückruf eine Warnung aus; was nur heruntergeladen wurde, ist nicht mehr bekannt. Eine Sicherung ist ein tar-Archiv und enthält holdings.cbor.
 help-check-index_rebuilding = Der Suchindex entsteht aus den gespeicherten Katalogen und wird neu aufgebaut, wenn er beschädigt ist oder sich seine Form geändert hat. Verloren geht dabei nichts.
+help-check-key_missing = { help-slug-key_missing }
 help-check-lag = Alle paar Minuten gleicht der Knoten seine Kataloge mit anderen ab. Gelingt das einen Tag lang nicht, kann ihm fehlen, was andere veröffentlicht haben.
 help-check-last_copy = Der Knoten fragt täglich nach, wer seine Dateien außerdem hat. Für diese konnte es niemand nachweisen. Die Warnung endet, sobald ein anderes Mitglied oder die letzte Sicherung sie enthält.
-help-check-mail = Der Knoten konnte eine E-Mail nicht zustellen. Sie bleibt in mail.json im Datenordner, auch über einen Neustart hinweg, und der Knoten versucht es weiter; nach `sudo systemctl reload kreisnetz` sofort. `kreisnetz doctor` sendet eine Testnachricht. Für Postfix oder Exim auf diesem Rechner setzen Sie mail.relay auf localhost:25 und mail.tls auf false. Um wartende Nachrichten zu verwerfen, halten Sie den Knoten an und löschen mail.json.
+help-check-mail = Der Knoten konnte eine E-Mail nicht zustellen. Sie bleibt in mail.json im Datenordner, auch über einen Neustart hinweg, und der Knoten versucht es weiter; nach `sudo systemctl reload { $service_unit }` sofort. `{ $kreisnetz } doctor` sendet eine Testnachricht. Für Postfix oder Exim auf diesem Rechner setzen Sie mail.relay auf localhost:25 und mail.tls auf false. Um wartende Nachrichten zu verwerfen, halten Sie den Knoten an und löschen mail.json.
 help-check-members_silent = Diese Mitglieder haben seit neun Tagen nichts signiert und waren in dieser Zeit nicht mit diesem Knoten verbunden. Ein laufender Knoten signiert einmal pro Woche. Die Einträge dieser Mitglieder bleiben verfügbar.
 help-check-memory_short = Der Knoten belegt mehr als 256 MiB, die Hälfte dessen, was dem Dienst zusteht. Mitglieder können sich weiterhin verbinden. Die Sperre eines Herausgebers gibt den Speicher seines Katalogs wieder frei. Die Gemeinden sind bei ihrem Kreis mitgezählt.
+help-check-moved = { help-slug-moved }
 help-check-no_copy = Die hiesige Kopie ist unvollständig oder beschädigt, und kein anderes Mitglied konnte eine nachweisen. Der Knoten behält die unversehrten Stücke und fragt weiter nach dem Rest.
 help-check-no_peers = Der Knoten hat seit zwei Minuten keine Verbindung zum Knoten eines anderen Mitglieds; Gäste zählen nicht. Sie können in den gespeicherten Katalogen suchen; Ihre Veröffentlichungen werden später übertragen. Abhilfe: kreisnetz hilfe reachability
+help-check-not_admitted = { help-slug-not_admitted }
 help-check-part_failed = Einen ausgefallenen Teil startet der Knoten binnen einer Minute selbst neu. Nur wenn die Meldung bleibt, ist etwas zu tun; das Protokoll nennt den Grund.
 help-check-pictures = Für die Webseiten legt der Knoten Kopien der Logos und Bildschirmfotos im Ordner blobs/pictures ab. Das Schreiben oder Löschen ist dort fehlgeschlagen. Fehlerhafte oder nicht erreichbare Bilder anderer Mitglieder lösen diese Meldung nicht aus.
 help-check-proposal_damaged = Jeder Vorschlag aus dem Browser ist eine Datei im Ordner proposals/waiting. Eine davon ist beschädigt oder für den Knoten nicht lesbar. Die übrigen Vorschläge sind nicht betroffen.
 help-check-proposals_obsolete = Jeder dieser Vorschläge ist eine JSON-Datei im Ordner proposals; seine Anlagen liegen im gleichnamigen Ordner. Der Knoten zeigt sie nicht an und entfernt sie auch dann nicht, wenn ihr Eintrag gelöscht wird. Geben Sie den Beschäftigten, was sie noch benötigen, und löschen Sie dann die Dateien. Behalten Sie log.jsonl und den Ordner waiting.
-help-check-provider_behind = Der Herausgeber hat einen neueren Katalog signiert, den noch kein Knoten geliefert hat. `kreisnetz peers` zeigt, wer verbunden ist.
+help-check-provider_behind = Der Herausgeber hat einen neueren Katalog signiert, den noch kein Knoten geliefert hat. `{ $kreisnetz } peers` zeigt, wer verbunden ist.
+help-check-recalled = { help-slug-recalled }
 help-check-reload_needed = Ein laufender Knoten liest geänderte Einstellungen erst nach `systemctl reload` (SIGHUP).
 help-check-restart_needed = Manche Einstellungen gelten erst nach einem Neustart. Alle übrigen sind in config/node.toml mit (reload) gekennzeichnet.
 help-check-settings_refused = Der laufende Knoten bleibt bei den bisherigen Einstellungen. Korrigieren Sie die Datei vor dem nächsten Start, der sonst scheitert.
@@ -40,7 +45,7 @@ help-check-site_outdated = Eine exportierte Website ändert sich nicht von selbs
 help-check-slots_full = Der Knoten hat 504 Plätze für Mitglieder; ein Kreis erhält mit seinen Gemeinden höchstens 120 davon. Mitglieder ohne Platz wechseln sich ab und erhalten Neuigkeiten und Rückrufe unter Umständen Minuten später. Die Warnung endet eine Stunde nach der letzten Abweisung.
 help-check-stopped = Der Knoten läuft nicht. Sie können in den gespeicherten Katalogen suchen; Daten werden erst nach dem Start wieder ausgetauscht. Wenn Sie künftig ohne Server arbeiten, löschen Sie im Datenordner die Datei run/service.
 help-check-store_full = Ein Knoten fasst 120.000 Einträge oder 256 MiB. Darüber hinaus nimmt er keine neuen Herausgeber auf und keinen Katalog, der auf einmal um mehr als 64 KiB wächst. Rückrufe und Bürgschaften kommen weiterhin an. Die Gemeinden sind bei ihrem Kreis mitgezählt.
-help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `kreisnetz posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `kreisnetz inbox read ID`; `kreisnetz adoptions` zeigt die Nachricht weiterhin.
+help-check-support_ending = Ein Eintrag, den Ihr Kreis nachnutzt, wurde gesperrt oder eingestellt, seine Wartung endet innerhalb von 180 Tagen oder ist beendet, oder sein Herausgeber ist seit 30 Tagen inaktiv oder kein Mitglied mehr. `{ $kreisnetz } posteingang` nennt die Postfächer der weiteren Nachnutzer, damit Sie sich abstimmen können. Die Warnung endet mit `{ $kreisnetz } inbox read ID`; `{ $kreisnetz } adoptions` zeigt die Nachricht weiterhin.
 help-check-upgrade_needed = Mitglieder verwenden ein Format, das diese Version nicht kennt. Betroffene Einträge fehlen in der Suche; betroffene Kataloge und die Satzung bleiben auf dem letzten lesbaren Stand. Nach dem Aktualisieren holt der Knoten alles von selbst nach. Gibt es keine neuere Version, ist die Software eines Mitglieds fehlerhaft.
 
 help-command-acknowledge =
@@ -48,7 +53,7 @@ help-command-acknowledge =
 
     `status` meldet solche Stände, bis Sie sie bestätigen. Sie sind harmlos, wenn
     dieser Rechner zurückgesetzt oder kopiert wurde. Andernfalls ist der
-    Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover` aus.
+    Signierschlüssel gestohlen: Führen Sie dann `{ $kreisnetz } recover` aus.
     Beim Zusammenführen verdrängte Einträge liegen als Dateien in conflicts/.
 help-command-adopt =
     kreisnetz nachnutzen EINTRAG: meldet die Nutzung durch Ihren Kreis
@@ -59,7 +64,7 @@ help-command-adopt =
     Ihre Kosten gehen nur bei Einführung und Betrieb in den Preisvergleich ein.
 
     Ein Dokument gilt ohne --stage als in Betrieb. Ein gekauftes Produkt ohne
-    Eintrag beschreiben Sie als Dienst: kreisnetz neu Dienst
+    Eintrag beschreiben Sie als Dienst: { $kreisnetz } neu Dienst
 
       --task AUFGABE       wofür Sie es nutzen; alle nennt: kreisnetz hilfe aufgaben
       --summary TEXT       was es bei Ihnen leistet, in einem Satz
@@ -98,7 +103,7 @@ help-command-backup =
           --files-only         nur beschädigte oder verlorene Dateien ersetzen
 
     restore zeigt die Einstellungen und Regeln der Sicherung und fragt nach.
-    Nach dem Zurückspielen erzeugt kreisnetz recover neue Schlüssel.
+    Nach dem Zurückspielen erzeugt { $kreisnetz } recover neue Schlüssel.
 help-command-charter =
     kreisnetz satzung [zeigen [DATEI]]: Treuhänder und Sperren des Netzes
 
@@ -185,7 +190,7 @@ help-command-edit =
 
     Aufgeführte Dateien werden dem aktuellen Ordner entnommen; fehlen sie dort,
     bleiben sie unverändert. Ein abgelehnter Text bleibt erhalten. Umgeleitet
-    erscheint nur der Text. Neue Version: kreisnetz veröffentlichen PFAD.
+    erscheint nur der Text. Neue Version: { $kreisnetz } veröffentlichen PFAD.
 help-command-export =
     kreisnetz export: gibt Kataloge als Website oder als Datei aus
 
@@ -453,7 +458,7 @@ help-command-web =
       --edit               Einmal-Link zum Bearbeiten, Freigeben und Veröffentlichen
 
     Läuft kein Knoten, zeigt der Befehl die Seite auf diesem Rechner bis Strg+C.
-    Im Knoten einschalten: kreisnetz config set web.enabled true, dann den Knoten
+    Im Knoten einschalten: { $kreisnetz } config set web.enabled true, dann den Knoten
     neu starten. Ihr Webserver erreicht sie auch über den Socket web.socket.
 help-command-withdraw =
     kreisnetz zurückziehen NAME…: zieht Einträge zurück, auch nach Muster ('alt-*')
@@ -461,7 +466,7 @@ help-command-withdraw =
     Ein Vermerk mit Grund bleibt sichtbar. Der Grund lässt sich nachträglich in
     rechtlich oder Personenbezug ändern. Nennen Sie dazu den genauen Namen:
     Muster und --all übergehen, was bereits zurückgezogen ist. Vor einer
-    fehlerhaften Lösung warnen Sie mit kreisnetz rückruf.
+    fehlerhaften Lösung warnen Sie mit { $kreisnetz } rückruf.
 
       --reason GRUND       Irrtum, ersetzt, rechtlich oder Personenbezug
       --all                alles außer Profil, Knoten, Bürgschaften und Rückrufen
@@ -469,134 +474,123 @@ help-command-withdraw =
 
 help-examples = Beispiele
 help-examples-acknowledge =
-    kreisnetz bestätigen --dry-run
+    { $kreisnetz } bestätigen --dry-run
 help-examples-adopt =
-    kreisnetz nachnutzen uelzen/heidehelfer
-    kreisnetz nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200
-    kreisnetz nachnutzen uelzen/verzeichnis-dorffunk
+    { $kreisnetz } nachnutzen uelzen/heidehelfer
+    { $kreisnetz } nachnutzen uelzen/heidehelfer --stage Betrieb --cost-year 1.200
+    { $kreisnetz } nachnutzen uelzen/verzeichnis-dorffunk
 help-examples-adoptions =
-    kreisnetz nachnutzungen --newer
+    { $kreisnetz } nachnutzungen --newer
 help-examples-backup =
-    kreisnetz sicherung anlegen /var/backups/kreisnetz
-    kreisnetz sicherung prüfen
+    { $kreisnetz } sicherung anlegen /var/backups/kreisnetz
+    { $kreisnetz } sicherung prüfen
 help-examples-charter =
-    kreisnetz satzung zeigen
-    kreisnetz satzung unterzeichnen charter.cbor
+    { $kreisnetz } satzung zeigen
+    { $kreisnetz } satzung unterzeichnen charter.cbor
 help-examples-compare =
-    kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
-    kreisnetz vergleiche 1 3
+    { $kreisnetz } vergleiche uelzen/heidehelfer coesfeld/raumkauz
+    { $kreisnetz } vergleiche 1 3
 help-examples-completions =
     kreisnetz completions bash
 help-examples-config =
-    kreisnetz einstellungen zeigen --origin
-    kreisnetz einstellungen setzen ui.lang de
+    { $kreisnetz } einstellungen zeigen --origin
+    { $kreisnetz } einstellungen setzen ui.lang de
 help-examples-connect =
-    kreisnetz verbinden https://katalog.landkreis-uelzen.de
-    kreisnetz verbinden kreise.bundle
+    { $kreisnetz } verbinden https://katalog.landkreis-uelzen.de
+    { $kreisnetz } verbinden kreise.bundle
 help-examples-doctor =
-    kreisnetz diagnose
-    kreisnetz diagnose --pre https://kreisnetz.kreis.example
+    { $kreisnetz } diagnose
+    { $kreisnetz } diagnose --pre https://kreisnetz.kreis.example
 help-examples-download =
-    kreisnetz herunterladen uelzen/heidehelfer
-    kreisnetz herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
+    { $kreisnetz } herunterladen uelzen/heidehelfer
+    { $kreisnetz } herunterladen uelzen/heidehelfer --to /tmp/heidehelfer
 help-examples-edit =
-    kreisnetz bearbeiten county
-    kreisnetz bearbeiten rufbus
+    { $kreisnetz } bearbeiten county
+    { $kreisnetz } bearbeiten rufbus
 help-examples-export =
-    kreisnetz exportieren site website
-    kreisnetz exportieren bundle -o kataloge.bundle
+    { $kreisnetz } exportieren site website
+    { $kreisnetz } exportieren bundle -o kataloge.bundle
 help-examples-help =
     kreisnetz hilfe suche
     kreisnetz hilfe alle
 help-examples-import =
-    kreisnetz importieren kataloge.bundle --dry-run
+    { $kreisnetz } importieren kataloge.bundle --dry-run
 help-examples-inbox =
-    kreisnetz posteingang
-    kreisnetz posteingang clear
+    { $kreisnetz } posteingang
+    { $kreisnetz } posteingang clear
 help-examples-init =
-    kreisnetz einrichten https://katalog.landkreis-uelzen.de
-    kreisnetz einrichten --county Uelzen --contact digital@kreis.example
-    kreisnetz einrichten --found --address kreisnetz.kreis.example
+    { $kreisnetz } einrichten https://katalog.landkreis-uelzen.de
+    { $kreisnetz } einrichten --county Uelzen --contact digital@kreis.example
+    { $kreisnetz } einrichten --found --address kreisnetz.kreis.example
 help-examples-invite =
-    kreisnetz einladen
+    { $kreisnetz } einladen
 help-examples-leave =
-    kreisnetz austreten --sheet blatt.txt --dry-run
+    { $kreisnetz } austreten --sheet blatt.txt --dry-run
 help-examples-list =
-    kreisnetz liste themen
-    kreisnetz liste neueste --topic Verkehr
-    kreisnetz liste andere uelzen
+    { $kreisnetz } liste themen
+    { $kreisnetz } liste neueste --topic Verkehr
+    { $kreisnetz } liste andere uelzen
 help-examples-man =
     kreisnetz man --to man1
 help-examples-new =
-    kreisnetz neu Dienst
+    { $kreisnetz } neu Dienst
 help-examples-peers =
-    kreisnetz verbindungen
+    { $kreisnetz } verbindungen
 help-examples-pending =
-    kreisnetz aufnahme
-    kreisnetz aufnahme ignore coesfeld
+    { $kreisnetz } aufnahme
+    { $kreisnetz } aufnahme ignore coesfeld
 help-examples-publish =
-    kreisnetz veröffentlichen konzept.pdf
-    kreisnetz veröffentlichen . --dry-run
+    { $kreisnetz } veröffentlichen konzept.pdf
+    { $kreisnetz } veröffentlichen . --dry-run
 help-examples-recall =
-    kreisnetz rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
-    kreisnetz rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
+    { $kreisnetz } rückruf heidehelfer --versions 2.1.0 --reason "Login umgehbar"
+    { $kreisnetz } rückruf heidehelfer --all-clear "Fehlalarm, der Login ist sicher"
 help-examples-recover =
-    kreisnetz wiederherstellen --sheet blatt.txt --dry-run
+    { $kreisnetz } wiederherstellen --sheet blatt.txt --dry-run
 help-examples-resolve =
-    kreisnetz erledigen uelzen/heidehelfer --gone
-    kreisnetz erledigen uelzen/heidehelfer@2.0.0 --keep
+    { $kreisnetz } erledigen uelzen/heidehelfer --gone
+    { $kreisnetz } erledigen uelzen/heidehelfer@2.0.0 --keep
 help-examples-run =
-    kreisnetz starten
-    kreisnetz starten --verbose
+    { $kreisnetz } starten
+    { $kreisnetz } starten --verbose
 help-examples-search =
-    kreisnetz suche Helfer für Vereine
-    kreisnetz suche Buchung --kind Lösung --land NI
+    { $kreisnetz } suche Helfer für Vereine
+    { $kreisnetz } suche Buchung --kind Lösung --land NI
 help-examples-show =
-    kreisnetz zeige ehrenamtjustiz
-    kreisnetz zeige terminvergabe
-    kreisnetz zeige self
+    { $kreisnetz } zeige ehrenamtjustiz
+    { $kreisnetz } zeige terminvergabe
+    { $kreisnetz } zeige self
 help-examples-status =
-    kreisnetz status
-    kreisnetz status --wait --timeout 60s
+    { $kreisnetz } status
+    { $kreisnetz } status --wait --timeout 60s
 help-examples-sync =
-    kreisnetz abgleichen
+    { $kreisnetz } abgleichen
 help-examples-trust =
-    kreisnetz vertrauen coesfeld
-    kreisnetz vertrauen coesfeld --block
+    { $kreisnetz } vertrauen coesfeld
+    { $kreisnetz } vertrauen coesfeld --block
 help-examples-undo =
-    kreisnetz rückgängig --dry-run
+    { $kreisnetz } rückgängig --dry-run
 help-examples-version =
     kreisnetz version --json
 help-examples-vouch =
-    kreisnetz bürgen
-    kreisnetz bürgen coesfeld
+    { $kreisnetz } bürgen
+    { $kreisnetz } bürgen coesfeld
 help-examples-web =
-    kreisnetz seite --open
+    { $kreisnetz } seite --open
 help-examples-withdraw =
-    kreisnetz zurückziehen rufbus --reason Irrtum
+    { $kreisnetz } zurückziehen rufbus --reason Irrtum
 
-help-global =
-    Optionen aller Befehle
-      --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
-      --json               ein Dokument auf stdout, auch bei Fehlern
-      --lang de|en         Sprache der Texte
-      -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
-      -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
-      -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
-      --no-input           nichts fragen
-      --timeout 30s        Frist je Anfrage; 0: keine; sonst solange es vorangeht
-      --color auto|always|never
 help-global-see = Optionen aller Befehle: kreisnetz hilfe flags
 
 help-slug = { $slug } (Code { $exit }): { $message }
 help-slug-address_in_use = Ein anderes Programm belegt die Adresse oder den Port. Nichts wurde geändert.
-help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `kreisnetz init` nichts, mit anderen bricht es ab.
+help-slug-already_initialised = Eine Identität wird nur einmal angelegt. Mit denselben Angaben ändert `{ $kreisnetz } init` nichts, mit anderen bricht es ab.
 help-slug-ambiguous = In 22 Fällen heißen ein Landkreis und eine Stadt gleich. Ihre Kurznamen enden auf -land und -stadt; der AGS ist immer eindeutig.
-help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `kreisnetz charter` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber oder einen Eintrag auch nur auf diesem Knoten sperren; `kreisnetz trust` mit `--forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `kreisnetz download EINTRAG`. Einen von den Treuhändern gesperrten Eintrag löschen alle Knoten außer dem des Herausgebers; nach dem Ende der Sperre ist er wieder verfügbar. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `kreisnetz adopt EINTRAG --stage ended` löschen.
+help-slug-blocked = Die Treuhänder können einen Eintrag oder einen Herausgeber für das ganze Netz sperren. `{ $kreisnetz } charter` nennt diese Sperren, den Grund erfahren Sie bei einem Treuhänder. Sie können einen Herausgeber oder einen Eintrag auch nur auf diesem Knoten sperren; `{ $kreisnetz } trust` mit `--forget` hebt das auf. Der Katalog eines gesperrten Herausgebers wird ausgeblendet, seine Rückrufe erreichen Sie nicht mehr. Nachgenutzte Dateien bleiben Ihnen erhalten: `{ $kreisnetz } download EINTRAG`. Einen von den Treuhändern gesperrten Eintrag löschen alle Knoten außer dem des Herausgebers; nach dem Ende der Sperre ist er wieder verfügbar. Seine nachgenutzten Dateien bleiben ausgeblendet, bis Sie sie mit `{ $kreisnetz } adopt EINTRAG --stage ended` löschen.
 help-slug-config_invalid = Einstellungen werden geprüft, bevor etwas startet. Dauern und Größen haben eine Einheit, Grenzen lassen sich nur senken, und was diese Version nicht unterstützt, lässt sich nicht einschalten.
 help-slug-config_unknown_key = Unbekannte Einstellungen werden abgelehnt, damit Tippfehler auffallen. Die Meldung schlägt den ähnlichsten Namen vor.
 help-slug-declined = Die Rückfrage wurde verneint.
-help-slug-degraded = Sie können suchen, anzeigen und veröffentlichen. Mindestens eine Prüfung meldet eine Warnung; Ursache und Abhilfe zeigt `kreisnetz status`.
+help-slug-degraded = Sie können suchen, anzeigen und veröffentlichen. Mindestens eine Prüfung meldet eine Warnung; Ursache und Abhilfe zeigt `{ $kreisnetz } status`.
 help-slug-disk_full = Es wurden keine unvollständigen Daten gespeichert. Die Datenbank bleibt lesbar.
 help-slug-draft_invalid = Jeder Fehler ist mit Datei, Zeile und Feld aufgeführt. Korrigieren Sie die Angaben und wiederholen Sie den Befehl.
 help-slug-encoding_invalid = Für signierte Daten ist genau eine Codierung zulässig. Jede andere wird abgelehnt, auch bei gleichem Inhalt.
@@ -607,37 +601,37 @@ help-slug-hash_mismatch = Ein Knoten oder der Datenträger lieferte andere Daten
 help-slug-home_in_use = Je Datenordner darf nur ein Knoten laufen; zwei würden dieselbe Nr. zweimal signieren. Die Sperre endet mit dem Prozess, auch nach einem Absturz.
 help-slug-import_invalid = Eine Eingabe ist nicht lesbar. Bei `recover` ist der Wiederherstellungsschlüssel vertippt, oder das Blatt oder die Datei ist beschädigt; die Meldung nennt die Stelle. Beim Import ist die Datei kein lesbares YAML oder keine publiccode.yml; kleinere Fehler sind dort nur Warnungen.
 help-slug-internal = Im Programm ist ein unerwarteter Fehler aufgetreten. Unvollständige Daten wurden nicht signiert. Näheres steht im Protokoll des Knotens.
-help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `kreisnetz status` zeigt den Stand des Katalogs.
+help-slug-interrupted = Strg+C beendet einen Befehl sofort. Einen bereits bestätigten Auftrag kann der Knoten noch ausführen; `{ $kreisnetz } status` zeigt den Stand des Katalogs.
 help-slug-key_missing = Der Signier- oder Transportschlüssel liegt nicht, wo der Knoten ihn sucht. Suchen und Anzeigen bleiben möglich.
 help-slug-missing_input = Mit --no-input oder ohne Terminal wird nichts gefragt. Jede Frage hat eine Option, die sie beantwortet.
 help-slug-moved = Jemand hat auf einem anderen Rechner `kreisnetz recover` mit dem Wiederherstellungsblatt dieses Kreises ausgeführt. Damit ist der Signierschlüssel dieses Rechners widerrufen. Suchen und Anzeigen bleiben möglich.
-help-slug-network_mismatch = Die Datei oder Seite gehört zu einem anderen Netz als dieser Ordner. Um in jenes Netz zu wechseln, führen Sie `kreisnetz verbinden` mit der Einladung eines seiner Mitglieder aus; Identität und Einträge bleiben erhalten. Ist Ihr Kreis das einzige Mitglied seines Netzes, genügt auch die Adresse einer Seite. Ein Wechsel zwischen Testnetz und echtem Netz ist nicht möglich.
+help-slug-network_mismatch = Die Datei oder Seite gehört zu einem anderen Netz als dieser Ordner. Um in jenes Netz zu wechseln, führen Sie `{ $kreisnetz } verbinden` mit der Einladung eines seiner Mitglieder aus; Identität und Einträge bleiben erhalten. Ist Ihr Kreis das einzige Mitglied seines Netzes, genügt auch die Adresse einer Seite. Ein Wechsel zwischen Testnetz und echtem Netz ist nicht möglich.
 help-slug-no_holder = Dateien liegen beim Herausgeber, bei Nachnutzern und bei einigen automatisch bestimmten Mitgliedern. Die angefragten Mitglieder haben nicht geantwortet oder haben die Dateien nicht. Wer keine Verbindungen annimmt, kann nur gefragt werden, solange er mit diesem Knoten verbunden ist. In den ersten drei Minuten nach einer Veröffentlichung fragt der Knoten wiederholt nach, da die Dateien noch unterwegs sein können.
 help-slug-node_busy = Die Warteschlange ist voll. Ihre Anfrage wurde nicht bearbeitet.
 help-slug-node_not_running = Für diesen Befehl muss der Knoten laufen. Suchen, Anzeigen und Veröffentlichen sind auch ohne ihn möglich.
-help-slug-node_starting = Der Knoten nimmt noch keine Anfragen an. `kreisnetz status --wait` kehrt zurück, sobald er bereit ist.
+help-slug-node_starting = Der Knoten nimmt noch keine Anfragen an. `{ $kreisnetz } status --wait` kehrt zurück, sobald er bereit ist.
 help-slug-not_admitted = Nur die Kataloge von Mitgliedern werden durchsucht und weitergegeben: die von Herausgebern, die in der Satzung stehen oder für die genug Mitglieder bürgen.
 help-slug-not_found = Kreis, Eintrag oder Thema kennt dieser Knoten nicht. Er kennt die Kataloge aufgenommener Kreise, die er abgeglichen hat.
-help-slug-not_initialised = Der Datenordner ist für diesen Befehl nicht eingerichtet. Zum Suchen und Lesen genügt `kreisnetz verbinden EINLADUNG`. Zum Veröffentlichen brauchen Sie eine Identität; `kreisnetz init` legt sie in etwa einer Minute an.
-help-slug-not_ready = Der Knoten läuft, aber eine Prüfung ist fehlgeschlagen, etwa wegen einer beschädigten Datenbank oder eines vollen Datenträgers. Näheres zeigt `kreisnetz status`.
+help-slug-not_initialised = Der Datenordner ist für diesen Befehl nicht eingerichtet. Zum Suchen und Lesen genügt `{ $kreisnetz } verbinden EINLADUNG`. Zum Veröffentlichen brauchen Sie eine Identität; `{ $kreisnetz } init` legt sie in etwa einer Minute an.
+help-slug-not_ready = Der Knoten läuft, aber eine Prüfung ist fehlgeschlagen, etwa wegen einer beschädigten Datenbank oder eines vollen Datenträgers. Näheres zeigt `{ $kreisnetz } status`.
 help-slug-outcome_unknown = Der Auftrag wurde an den Knoten gesendet, aber die Antwort blieb aus. Er kann trotzdem ausgeführt worden sein. Die Meldung nennt den Befehl, mit dem Sie das prüfen.
 help-slug-partial = Ein Teil des Auftrags ließ sich nicht ausführen. Erledigtes bleibt erhalten und wird nicht wiederholt.
 help-slug-permission_denied = Der Zugriff richtet sich nach den Dateirechten des Sockets, der Schlüsseldatei oder des Ordners. Schlüsseldateien, die andere lesen können, werden abgelehnt.
 help-slug-quota = Eine Grenze für Speicherplatz ist erreicht. Die Meldung nennt sie.
-help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `kreisnetz erledigen EINTRAG --gone` aufrufen. Eine Löschung oder Sperre löst dieselbe Warnung aus.
-help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `kreisnetz recover` widerruft diesen Schlüssel.
+help-slug-recalled = Ein Rückruf warnt vor einem Fehler. Die Dateien gibt es dann nur noch mit --despite-recall. Ist die Version bei Ihnen gespeichert oder im Einsatz, bleibt eine Warnung, bis Sie sie beenden: berichtigte Version herunterladen, einspielen und `{ $kreisnetz } erledigen EINTRAG --gone` aufrufen. Eine Löschung oder Sperre löst dieselbe Warnung aus.
+help-slug-seq_exhausted = Der neueste Stand dieses Kreises trägt die höchstmögliche Nummer. Im normalen Betrieb wird sie nie erreicht: Jemand anderes besitzt den Signierschlüssel. `{ $kreisnetz } recover` widerruft diesen Schlüssel.
 help-slug-signature_invalid = Die Daten sind nicht mit dem angegebenen Schlüssel signiert. Sie wurden nicht gespeichert.
 help-slug-signatures_missing = Eine neue Fassung der Satzung benötigt die Unterschriften von mehr als der Hälfte der Treuhänder. Die vorhandenen bleiben gültig; geben Sie die Datei an die übrigen Treuhänder weiter.
-help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `kreisnetz backup restore --replace DATEI` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
-help-slug-store_incompatible = Jede Version öffnet die Datenbanken früherer Versionen, aber nicht die einer späteren. Müssen Sie zu einer früheren Version zurückkehren, spielen Sie eine von ihr erstellte Sicherung zurück: `kreisnetz backup restore DATEI --replace`. Dafür benötigen Sie das Wiederherstellungsblatt.
+help-slug-store_damaged = Gespeicherte Daten stimmen nicht mit ihrer Prüfsumme überein. Halten Sie den Knoten an und spielen Sie mit `{ $kreisnetz } backup restore --replace DATEI` eine Sicherung ein. Die Kataloge anderer Kreise lassen sich erneut aus dem Netz laden.
+help-slug-store_incompatible = Jede Version öffnet die Datenbanken früherer Versionen, aber nicht die einer späteren. Müssen Sie zu einer früheren Version zurückkehren, spielen Sie eine von ihr erstellte Sicherung zurück: `{ $kreisnetz } backup restore DATEI --replace`. Dafür benötigen Sie das Wiederherstellungsblatt.
 help-slug-terminated = Der Prozess erhielt SIGTERM und endete geordnet.
-help-slug-timeout = Der Knoten hat nicht rechtzeitig geantwortet, bearbeitet den Auftrag aber möglicherweise noch. Ohne `--timeout` wartet ein Befehl, bis der Knoten 30 Sekunden lang nicht vorangekommen ist. Den Stand zeigt `kreisnetz status`. Bei `recover` war kein anderer Knoten erreichbar, und nichts wurde geändert. Einem neuen Rechner fehlen oft die Einstellungen für den Proxy oder für private Adressen: `kreisnetz hilfe recovery`.
+help-slug-timeout = Der Knoten hat nicht rechtzeitig geantwortet, bearbeitet den Auftrag aber möglicherweise noch. Ohne `--timeout` wartet ein Befehl, bis der Knoten 30 Sekunden lang nicht vorangekommen ist. Den Stand zeigt `{ $kreisnetz } status`. Bei `recover` war kein anderer Knoten erreichbar, und nichts wurde geändert. Einem neuen Rechner fehlen oft die Einstellungen für den Proxy oder für private Adressen: `kreisnetz hilfe recovery`.
 help-slug-too_large = Ein Eintrag hat höchstens 32 KiB, eine Datei oder eine Anfrage eine feste Größe. Die Meldung nennt die größten Felder.
 help-slug-unknown_command = Befehle können Sie auf Englisch oder Deutsch eingeben, etwa search oder suchen, publish oder veröffentlichen. Eine Übersicht zeigt `kreisnetz hilfe`.
 help-slug-unknown_field = Die Anfrage enthält einen Parameter, den es an dieser Stelle nicht gibt. Die Meldung zählt die vorhandenen auf.
 help-slug-usage = Eine Option oder Angabe fehlt, ist unbekannt oder ungültig. Es wurde nichts geändert.
 help-slug-vouch_limit = Zum Schutz vor Missbrauch bürgt ein Kreis für höchstens 24 Kreise und Partner (als Treuhänder für 400) sowie für 60 eigene Gemeinden.
-help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `kreisnetz adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
+help-slug-withdrawn = Der Herausgeber hat den Eintrag zurückgezogen. Ein Hinweis mit dem Grund bleibt 180 Tage sichtbar. Wenn Sie eine Nachnutzung beenden, führen Sie `{ $kreisnetz } adopt EINTRAG --stage ended` aus. Geht es um personenbezogene Daten oder rechtliche Gründe, blendet der Knoten die nachgenutzten Dateien aus und löscht sie mit dem Ende der Nachnutzung. Löschen Sie auch selbst gespeicherte Kopien, etwa Ordner aus adopt --to.
 
 help-top =
     Aufruf: kreisnetz BEFEHL [Angaben] [Optionen]
@@ -680,11 +674,11 @@ help-topic-admission =
     Eine Bürgschaft gilt bis zur Rücknahme, auch wenn der Bürge seinen Knoten
     abschaltet.
 
-    Was Sie tun: kreisnetz init EINLADUNG ausführen und die dabei
+    Was Sie tun: { $kreisnetz } init EINLADUNG ausführen und die dabei
     entworfene E-Mail versenden (buergschaft.txt im Datenordner). Die Mitglieder
     vergleichen am Telefon die Prüfziffern und bürgen für Sie. Sammeln Sie
     fünf Bürgschaften, damit Sie von keiner einzelnen abhängen. Was fehlt, zeigt
-    kreisnetz pending. Suchen und nachnutzen können Sie schon vorher.
+    { $kreisnetz } pending. Suchen und nachnutzen können Sie schon vorher.
 
     Wer zu wenige Bürgen behält, scheidet aus; sein Katalog wird ausgeblendet.
     Mit neuen Bürgschaften erscheint er wieder. Zwei Mitglieder mit demselben
@@ -745,6 +739,17 @@ help-topic-environment =
 help-topic-exit-codes =
     Code 0 bedeutet Erfolg, auch wenn es nichts zu tun oder keinen Treffer gab. Die
     Bedeutung eines Codes ändert sich nie. Unbekannte Codes gelten als Fehler.
+help-topic-flags =
+    Optionen aller Befehle
+      --home ORDNER        Datenordner oder @NAME einer Instanz (KREISNETZ_HOME)
+      --json               ein Dokument auf stdout, auch bei Fehlern
+      --lang de|en         Sprache der Texte
+      -q, --quiet          keine Hinweise und keine Fortschrittsanzeige
+      -n, --dry-run        nur eine Vorschau zeigen, nichts ändern
+      -y, --yes            Rückfragen bejahen; ersetzt keine fehlende Angabe
+      --no-input           nichts fragen
+      --timeout 30s        Frist je Anfrage; 0: keine; sonst solange es vorangeht
+      --color auto|always|never
 help-topic-formats =
     Formate
 
@@ -780,15 +785,15 @@ help-topic-reachability =
     direkt, über den Proxy des Kreises oder in gewöhnlichen HTTPS-Anfragen. Den
     Proxy kennt er aus HTTPS_PROXY oder von Ihnen:
 
-      kreisnetz config set proxy.url http://proxy.intern:3128
+    {"  "}{ $kreisnetz } config set proxy.url http://proxy.intern:3128
 
-    `kreisnetz doctor` sagt, welche Wege offen sind und wer die anderen öffnet.
+    `{ $kreisnetz } doctor` sagt, welche Wege offen sind und wer die anderen öffnet.
 
     Um angewählt zu werden, öffnen Sie tcp/4480. Ist er von außen unter
     einer anderen Adresse erreichbar als im eigenen Netz, etwa hinter einer Firewall,
     dann nennen Sie diese und starten den Knoten neu:
 
-      kreisnetz config set network.external '["/ip4/203.0.113.10/tcp/443"]'
+    {"  "}{ $kreisnetz } config set network.external '["/ip4/203.0.113.10/tcp/443"]'
 
     Den anderen teilt der Knoten das selbst mit: Sobald Sie etwas veröffentlicht
     haben, signiert er Kennung und Adressen im Eintrag „node“ Ihres Katalogs, wann
@@ -803,19 +808,19 @@ help-topic-recovery =
     Wiederherstellung
 
     Der Wiederherstellungsschlüssel auf Ihrem Blatt weist Ihren Kreis aus. Er
-    liegt auf keinem Rechner. Mit ihm erzeugt kreisnetz recover neue Schlüssel für
+    liegt auf keinem Rechner. Mit ihm erzeugt { $kreisnetz } recover neue Schlüssel für
     den Knoten und signiert Ihren Katalog erneut. Frühere Schlüssel gelten danach
     nicht mehr.
 
-    Rechner verloren: Führen Sie auf einem neuen Rechner kreisnetz connect EINLADUNG
-    aus, dann kreisnetz recover. Katalog und Dateien kommen von anderen Knoten. Mit
-    einer Sicherung tritt kreisnetz backup restore DATEI an die Stelle von connect.
+    Rechner verloren: Führen Sie auf einem neuen Rechner { $kreisnetz } connect EINLADUNG
+    aus, dann { $kreisnetz } recover. Katalog und Dateien kommen von anderen Knoten. Mit
+    einer Sicherung tritt { $kreisnetz } backup restore DATEI an die Stelle von connect.
     Ohne Sicherung stellen Sie bei Bedarf Proxy oder private Adressen voran:
       KREISNETZ_PROXY__URL=http://proxy.intern:3128
       KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
 
     Schlüssel gestohlen: Ist der Rechner noch vertrauenswürdig, halten Sie den
-    Knoten an und führen dort kreisnetz recover --stolen aus. Anderswo signierte
+    Knoten an und führen dort { $kreisnetz } recover --stolen aus. Anderswo signierte
     Änderungen werden rückgängig gemacht. Auf einem neuen Rechner geben Sie mit
     --from eine Sicherung von vor dem Diebstahl an oder lassen fremde Einträge mit
     --drop weg.
@@ -823,7 +828,7 @@ help-topic-recovery =
     Prüfen Sie die Liste von recover: Sie kann Einträge des Diebes enthalten.
 
     Blatt verloren oder gestohlen: Führen Sie in einem leeren Datenordner
-    kreisnetz init EINLADUNG --new-identity aus. Übernehmen Sie Ihre Einträge mit
-    kreisnetz veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
+    { $kreisnetz } init EINLADUNG --new-identity aus. Übernehmen Sie Ihre Einträge mit
+    { $kreisnetz } veröffentlichen --from KREIS, und bitten Sie Ihre Bürgen, für die
     neue statt für die alte Identität zu bürgen.
 help-topic-tasks = Aufgaben: wofür ein Kreis Software oder einen Dienst braucht. Bei --task gilt jede der beiden Spalten.

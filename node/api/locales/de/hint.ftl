@@ -1,63 +1,63 @@
 ### What helps after the error of the same name: one to three lines, each a command or an act.
 
-hint-address_in_use = das andere Programm beenden oder einen anderen Port wählen, etwa: kreisnetz config set network.listen /ip4/0.0.0.0/tcp/4481
-hint-address_in_use-listener = das andere Programm beenden oder einen anderen Port wählen: kreisnetz config set { $key } ADRESSE
+hint-address_in_use = das andere Programm beenden oder einen anderen Port wählen, etwa: { $kreisnetz } config set network.listen /ip4/0.0.0.0/tcp/4481
+hint-address_in_use-listener = das andere Programm beenden oder einen anderen Port wählen: { $kreisnetz } config set { $key } ADRESSE
 hint-address_in_use-socket = das andere Programm beenden oder mit { $key } einen anderen Pfad wählen
 
 hint-already_initialised =
-    kreisnetz status
+    { $kreisnetz } status
     für eine andere: --home ORDNER
-hint-already_initialised-address = die Adresse ändern: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+hint-already_initialised-address = die Adresse ändern: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480
     eine interne IP-Adresse muss außerdem in network.private_ranges stehen
 hint-already_initialised-member =
-    Einen verlorenen Rechner ersetzen Sie mit: kreisnetz recover --sheet DATEI
-    Nur wenn auch das Wiederherstellungsblatt verloren ist: kreisnetz init --new-identity
+    Einen verlorenen Rechner ersetzen Sie mit: { $kreisnetz } recover --sheet DATEI
+    Nur wenn auch das Wiederherstellungsblatt verloren ist: { $kreisnetz } init --new-identity
 hint-already_initialised-other_sheet = das passende Blatt verwenden oder mit --home ORDNER einen anderen Datenordner
 hint-already_initialised-replace = --replace legt das Vorhandene beiseite; --home ORDNER spielt anderswohin zurück
 
 hint-ambiguous = nehmen Sie einen der genannten Namen oder die Kennung
-hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt kreisnetz pending
+hint-ambiguous-identities = lassen Sie sich am Telefon die Kennung vorlesen; Kennungen und Prüfziffern zeigt { $kreisnetz } pending
 
-hint-blocked = kreisnetz satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
+hint-blocked = { $kreisnetz } satzung nennt die Sperren der Treuhänder; erfragen Sie den Grund bei einem von ihnen
 hint-blocked-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall
-hint-blocked-hidden = wieder einblenden: kreisnetz trust { $ref } --forget
-hint-blocked-policy = diese lokale Sperre aufheben: kreisnetz trust { $publisher } --forget
+hint-blocked-hidden = wieder einblenden: { $kreisnetz } trust { $ref } --forget
+hint-blocked-policy = diese lokale Sperre aufheben: { $kreisnetz } trust { $publisher } --forget
 
 hint-config_invalid =
-    kreisnetz config check
-    kreisnetz config show --origin
+    { $kreisnetz } config check
+    { $kreisnetz } config show --origin
 hint-config_invalid-charter = charter.cbor aus einer Sicherung oder von einem Mitglied dorthin kopieren
 hint-config_invalid-file_system = ein lokales Linux-Dateisystem wie ext4 verwenden, das Rechte, Sperren und Sockets kennt; in WSL keinen Ordner unter /mnt/c
 hint-config_invalid-key_log = unset { $key }
 hint-config_invalid-no_socket = die Datei verschieben oder mit { $key } einen anderen Pfad wählen
-hint-config_invalid-not_saved = den weiterhin geltenden Wert anzeigen: kreisnetz config get { $key }
-hint-config_invalid-proxy = kreisnetz config set proxy.url http://proxy.intern:3128; aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
+hint-config_invalid-not_saved = den weiterhin geltenden Wert anzeigen: { $kreisnetz } config get { $key }
+hint-config_invalid-proxy = { $kreisnetz } config set proxy.url http://proxy.intern:3128; aus einer wpad.dat- oder PAC-Datei übernehmen Sie Host und Port hinter PROXY
 hint-config_invalid-proxy_password = die Datei so schreiben, wie der Proxy Name und Kennwort verlangt
-hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: kreisnetz config set { $key } URL
+hint-config_invalid-public_links = Tragen Sie die Adressen von Impressum und Datenschutzerklärung ein: { $kreisnetz } config set { $key } URL
 hint-config_invalid-signing_key = { hint-key_missing }
 hint-config_invalid-socket_folder = den Ordner mit Schreibrecht für den Knoten anlegen; unter systemd in ReadWritePaths= eintragen
-hint-config_invalid-syntax = die Datei ist kein gültiges TOML. Berichtigen Sie sie in einem Editor; die Zeile nennt kreisnetz config check
+hint-config_invalid-syntax = die Datei ist kein gültiges TOML. Berichtigen Sie sie in einem Editor; die Zeile nennt { $kreisnetz } config check
 hint-config_invalid-web_off =
-    kreisnetz config set web.enabled true
-    danach den Knoten neu starten: systemctl restart kreisnetz
+    { $kreisnetz } config set web.enabled true
+    danach den Knoten neu starten: sudo systemctl restart { $service_unit }
 
-hint-config_unknown_key = den Namen berichtigen oder die Einstellung entfernen: kreisnetz config unset NAME
+hint-config_unknown_key = den Namen berichtigen oder die Einstellung entfernen: { $kreisnetz } config unset NAME
 hint-config_unknown_key-nearest = meinten Sie „{ $nearest }“?
 
 hint-declined = den Befehl wiederholen und mit „ja“ bestätigen, oder --yes angeben
 
 hint-declined-unchanged = der Text ist unverändert; ist Ihr Editor noch geöffnet, lassen Sie ihn warten: EDITOR="code --wait"
-hint-degraded = kreisnetz status
+hint-degraded = { $kreisnetz } status
 
 hint-disk_full = Platz schaffen, dann wiederholen
 
 hint-disk_full-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-draft_invalid = korrigieren Sie die Angaben und wiederholen Sie den Befehl
 
-hint-draft_invalid-older = falls das gewollt ist: kreisnetz publish PFAD --allow-older
+hint-draft_invalid-older = falls das gewollt ist: { $kreisnetz } publish PFAD --allow-older
 hint-draft_invalid-secrets = entfernen und ändern Sie echte Zugangsdaten; für jede unbedenkliche Datei oder ihren Ordner: --allow-secret PFAD
 hint-encoding_invalid = aus anderer Quelle noch einmal holen
-hint-encoding_invalid-entry_files = die Gründe nennt: kreisnetz zeige { $ref }
+hint-encoding_invalid-entry_files = die Gründe nennt: { $kreisnetz } zeige { $ref }
 
 hint-encoding_invalid-hazard = bitten Sie den Herausgeber um eine Fassung ohne diese Datei
 hint-encoding_invalid-node_file = Starten Sie den Knoten neu. Tritt der Fehler wieder auf, hat womöglich jemand sein Benutzerkonto übernommen
@@ -67,38 +67,39 @@ hint-exists-site = diese Datei stammt aus keinem früheren Export; verschieben S
 hint-exists-site_link = Der Export folgt keinen symbolischen Links. Entfernen Sie den Link, oder wählen Sie einen anderen Ordner
 hint-exists-yes = mit --yes ersetzen
 
-hint-expectation_failed = kreisnetz veröffentlichen --dry-run
-hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: kreisnetz satzung vorschlagen
+hint-expectation_failed = { $kreisnetz } veröffentlichen --dry-run
+hint-expectation_failed-charter_outdated = den Vorschlag neu erstellen: { $kreisnetz } satzung vorschlagen
 hint-expectation_failed-recover = wiederholt sich der Fehler, besitzt möglicherweise jemand anderes Ihren Wiederherstellungsschlüssel: kreisnetz hilfe recovery
 hint-expectation_failed-shown = rufen Sie den Befehl noch einmal auf und sehen Sie sich die Änderungen an
 
-hint-files_incomplete =
+hint-files_incomplete = später wiederholen, wenn mehr Knoten erreichbar sind
+hint-files_incomplete-adoption =
     später wiederholen, wenn mehr Knoten erreichbar sind
-    kreisnetz nachnutzen EINTRAG --no-files
-hint-files_incomplete-not_held = erneut abrufen mit: kreisnetz download EINTRAG
+    { $kreisnetz } nachnutzen EINTRAG --no-files
+hint-files_incomplete-not_held = erneut abrufen mit: { $kreisnetz } download EINTRAG
 
 hint-hash_mismatch = später wiederholen, wenn mehr Knoten erreichbar sind
-hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: kreisnetz backup list ORDNER
+hint-hash_mismatch-backup = eine andere Kopie nehmen, oder eine ältere: { $kreisnetz } backup list ORDNER
 hint-hash_mismatch-checksum = den Herausgeber bitten, die Dateien neu zu veröffentlichen
 hint-hash_mismatch-connect_bundle = ein Mitglied um ein neues Bündel oder eine Einladung bitten
 hint-hash_mismatch-invitation = prüfen Sie, ob die Einladung richtig kopiert wurde, oder bitten Sie um eine neue
 hint-hash_mismatch-site = den Betreiber der Website benachrichtigen oder ein Mitglied um eine Einladung bitten
 
 hint-home_in_use =
-    kreisnetz status
+    { $kreisnetz } status
     beenden Sie den anderen zuerst
 
 hint-home_in_use-connect = den Knoten anhalten, diesen Befehl wiederholen und den Knoten wieder starten
 hint-import_invalid = korrigieren Sie die Datei an der genannten Stelle
 hint-import_invalid-absent_entries = mit --from eine andere Sicherung oder ein anderes Bündel angeben, oder mit --network eine neuere Satzung; um einen Eintrag aufzugeben, ihn mit --drop nennen
 hint-import_invalid-application = den ganzen Befehl aus der E-Mail kopieren, mit beiden Anführungszeichen
-hint-import_invalid-backup = eine Sicherung erstellen: kreisnetz backup create ORDNER
+hint-import_invalid-backup = eine Sicherung erstellen: { $kreisnetz } backup create ORDNER
 hint-import_invalid-backup_newer = die neuere Version installieren oder eine frühere Sicherung wählen
 hint-import_invalid-bare = erstellen Sie mit git clone ein Arbeitsverzeichnis und veröffentlichen Sie dieses
 hint-import_invalid-bundle =
     ein anderer Kreis erstellt es mit: kreisnetz export bundle -o DATEI
-    eigene Software beschreiben: kreisnetz neu Dienst
-    eine publiccode.yml einlesen: kreisnetz veroeffentlichen DATEI
+    eigene Software beschreiben: { $kreisnetz } neu Dienst
+    eine publiccode.yml einlesen: { $kreisnetz } veroeffentlichen DATEI
 hint-import_invalid-bundle_charter = ein Mitglied um ein neues Bündel oder eine Einladung bitten
 hint-import_invalid-bundle_newer = das neuere kreisnetz installieren
 hint-import_invalid-charter = ein Mitglied erstellt sie mit: kreisnetz satzung zeigen -o DATEI
@@ -106,7 +107,7 @@ hint-import_invalid-charter_incomplete = nicht unterzeichnen, sondern einen neue
 hint-import_invalid-charter_irregular = nicht unterzeichnen; kreisnetz aktualisieren oder einen neuen Vorschlag anfordern
 hint-import_invalid-document_link = geben Sie die Datei selbst an
 hint-import_invalid-document_unreadable = prüfen Sie den Namen, die Größe und die Zugriffsrechte
-hint-import_invalid-download = die Datei mit dem Browser laden, dann: kreisnetz import DATEI
+hint-import_invalid-download = die Datei mit dem Browser laden, dann: { $kreisnetz } import DATEI
 hint-import_invalid-empty = nennen Sie eine Datei oder einen Ordner mit Inhalt
 hint-import_invalid-git = git muss installiert sein; das Verzeichnis muss Ihnen gehören und alle eingecheckten Dateien enthalten
 hint-import_invalid-identity = init legt identity.cbor im Datenordner ab
@@ -115,30 +116,30 @@ hint-import_invalid-invitation_download =
     hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
 hint-import_invalid-invitation_html = die Adresse im Browser öffnen: Sie ist vielleicht falsch, oder ein Proxy verlangt eine Anmeldung
 hint-import_invalid-invitation_page = geben Sie die Startseite des öffentlichen Katalogs an, oder kopieren Sie die Einladung von dort
-hint-import_invalid-login = die Datei mit dem Browser herunterladen, dann: kreisnetz import DATEI
+hint-import_invalid-login = die Datei mit dem Browser herunterladen, dann: { $kreisnetz } import DATEI
 hint-import_invalid-mistyped = mit dem Blatt vergleichen; jede Gruppe hat fünf Zeichen
 hint-import_invalid-no_commit = veröffentlicht wird nur, was eingecheckt ist: git commit
 hint-import_invalid-no_publiccode = prüfen Sie, ob es die richtige Datei ist
-hint-import_invalid-no_sheet = die von kreisnetz init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
+hint-import_invalid-no_sheet = die von { $kreisnetz } init geschriebene Datei angeben oder --sheet weglassen und den Schlüssel eintippen
 hint-import_invalid-not_a_file = aus Pipes, Geräten und Ordnern wird nicht gelesen; speichern Sie den Inhalt als Datei
 hint-import_invalid-not_text = speichern Sie die Datei als UTF-8
-hint-import_invalid-other_backup = wählen Sie eine eigene: kreisnetz backup list
-hint-import_invalid-packages = tragen Sie die neuen Dateien und ihre Version im Eintrag ein, oder entfernen Sie zuerst, was Sie nicht mehr anbieten: kreisnetz edit KURZNAME
+hint-import_invalid-other_backup = wählen Sie eine eigene: { $kreisnetz } backup list
+hint-import_invalid-packages = tragen Sie die neuen Dateien und ihre Version im Eintrag ein, oder entfernen Sie zuerst, was Sie nicht mehr anbieten: { $kreisnetz } edit KURZNAME
 hint-import_invalid-proposal = Stellen Sie die Datei aus einer Sicherung wieder her oder löschen Sie sie
 hint-import_invalid-sheet_data = --sheet weglassen, den Schlüssel eintippen und --network DATEI angeben
 hint-import_invalid-tree = veröffentlichen Sie ein Archiv davon, erstellt mit tar oder mit: git archive -o NAME-1.0.tar.gz HEAD
-hint-internal = kreisnetz status
+hint-internal = { $kreisnetz } status
 
 hint-interrupted = noch einmal ausführen; Erledigtes bleibt erhalten
 
-hint-key_missing = bei angehaltenem Knoten, mit dem Wiederherstellungsblatt: kreisnetz recover
-hint-key_missing-credential = die Unit kreisnetz benötigt LoadCredentialEncrypted=; siehe docs/de/handbuch.md, „Den Signaturschlüssel verschlüsseln“
-hint-key_missing-renew = das Credential erneuern: sudo systemd-creds encrypt --name=signing.key { $where } /etc/kreisnetz/signing.key.cred && sudo systemctl restart kreisnetz && sudo shred -u { $where }
+hint-key_missing = bei angehaltenem Knoten, mit dem Wiederherstellungsblatt: { $kreisnetz } recover
+hint-key_missing-credential = die Unit { $service_unit } benötigt LoadCredentialEncrypted=; siehe docs/de/handbuch.md, „Den Signaturschlüssel verschlüsseln“
+hint-key_missing-renew = das Credential erneuern: sudo systemd-creds encrypt --name=signing.key { $where } { $settings_folder }/signing.key.cred && sudo systemctl restart { $service_unit } && sudo shred -u { $where }
 hint-key_missing-sheets = --sheet DATEI für jedes Blatt einmal angeben
 
 hint-missing_input = geben Sie den Wert mit seiner Option an
 hint-missing_input-answers = ergänzen Sie sie oder führen Sie den Befehl im Terminal aus. Wurde ein vorhandener Eintrag nicht erkannt, nennen Sie ihn mit --replace KURZNAME
-hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: kreisnetz config set backup.dir ORDNER
+hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: { $kreisnetz } config set backup.dir ORDNER
 hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
@@ -146,21 +147,21 @@ hint-missing_input-editor = lassen Sie --yes weg, speichern die Ausgabe als NAME
 hint-missing_input-flag = geben Sie { $flag } an
 hint-missing_input-incomplete = veröffentlichen Sie ein Archiv eines frischen, vollständigen Klons (tar --exclude-vcs), oder bestätigen Sie im Terminal
 hint-missing_input-init =
-    zum Beispiel: kreisnetz { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
+    zum Beispiel: { $kreisnetz } { $start } --county Uelzen --contact digital@kreis.example --sheet /media/usb/blatt.html
     in einem Terminal fragt init diese Angaben ab
-hint-missing_input-like = nennen Sie ihn, etwa: kreisnetz liste andere uelzen
-hint-missing_input-neighbours = nennen Sie ihn, etwa: kreisnetz liste nachbarn uelzen
+hint-missing_input-like = nennen Sie ihn, etwa: { $kreisnetz } liste andere uelzen
+hint-missing_input-neighbours = nennen Sie ihn, etwa: { $kreisnetz } liste nachbarn uelzen
 hint-missing_input-network =
-    für den Beitritt bei einem Mitglied eine Einladung anfordern, dann: kreisnetz init EINLADUNG
-    stattdessen mit einer Satzungsdatei: kreisnetz init --network DATEI
-    ein neues Netz gründen: kreisnetz init --found
+    für den Beitritt bei einem Mitglied eine Einladung anfordern, dann: { $kreisnetz } init EINLADUNG
+    stattdessen mit einer Satzungsdatei: { $kreisnetz } init --network DATEI
+    ein neues Netz gründen: { $kreisnetz } init --found
 hint-missing_input-question = geben Sie für eine Frage --title und --task an
 hint-missing_input-recall_unmatched = falls Sie eine nicht mehr aufgeführte Version meinen, ergänzen Sie --allow-unknown
 hint-missing_input-recall_versions = zählen Sie sie mit --versions auf, etwa "=r11,=r12"
 hint-missing_input-sheet = die Datei des Wiederherstellungsblatts mit --sheet DATEI angeben oder den Befehl im Terminal ausführen
 
 hint-missing_input-spreadsheet = um alles zu teilen, nennen Sie die Art: --type Datensatz, Vorlage oder Software
-hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: kreisnetz recover
+hint-moved = auf dem anderen Rechner veröffentlichen; soll der Kreis hierher zurück, den Knoten anhalten, dann: { $kreisnetz } recover
 
 hint-network_mismatch = die bisherige Satzung wiederherstellen oder mit --home einen anderen Datenordner wählen
 hint-network_mismatch-bundle = ein Bündel des eigenen Netzes anfordern
@@ -168,7 +169,7 @@ hint-network_mismatch-charter = ein Wechsel zwischen Testnetz und echtem Netz is
 hint-network_mismatch-connect = um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 
 hint-network_mismatch-invitation =
-    für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: kreisnetz verbinden EINLADUNG
+    für einen Wechsel ein Mitglied jenes Netzes um eine Einladung bitten, dann: { $kreisnetz } verbinden EINLADUNG
     um beide Netze zu lesen, mit --home einen anderen Datenordner wählen
 hint-no_holder = später wiederholen, wenn mehr Knoten erreichbar sind
 hint-no_holder-no_copy = es ist keine Kopie bekannt, Warten hilft also womöglich nicht; bitten Sie den Herausgeber oder einen Kreis, der die Lösung nutzt, seinen Knoten zu starten oder die Dateien aus einer Sicherung zurückzuspielen
@@ -176,157 +177,157 @@ hint-no_holder-site = später wiederholen oder die Dateien von der Seite des Ein
 hint-node_busy = in einigen Sekunden wiederholen
 
 hint-node_not_running =
-    sudo systemctl start kreisnetz
-    kreisnetz run
-hint-node_not_running-broken_off = kreisnetz status
+    sudo systemctl start { $service_unit }
+    { $kreisnetz } run
+hint-node_not_running-broken_off = { $kreisnetz } status
 hint-node_not_running-peers =
-    wer teilnimmt: kreisnetz liste kreise
-    für die Verbindungen den Knoten starten: kreisnetz run
-    oder als Dienst: sudo systemctl start kreisnetz
-hint-node_not_running-web = neu starten, damit die Einstellungen gelten: systemctl restart kreisnetz
+    wer teilnimmt: { $kreisnetz } liste kreise
+    für die Verbindungen den Knoten starten: { $kreisnetz } run
+    oder als Dienst: sudo systemctl start { $service_unit }
+hint-node_not_running-web = neu starten, damit die Einstellungen gelten: sudo systemctl restart { $service_unit }
 
-hint-node_starting = kreisnetz status --wait
+hint-node_starting = { $kreisnetz } status --wait
 
 hint-not_admitted = kreisnetz hilfe admission
 
-hint-not_found = kreisnetz suche WORT
+hint-not_found = { $kreisnetz } suche WORT
 hint-not_found-compare_counties =
-    was ein Kreis anbietet: kreisnetz zeige KREIS
-    wer teilnimmt: kreisnetz liste kreise
-    Einträge vergleichen: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
+    was ein Kreis anbietet: { $kreisnetz } zeige KREIS
+    wer teilnimmt: { $kreisnetz } liste kreise
+    Einträge vergleichen: { $kreisnetz } vergleiche uelzen/heidehelfer coesfeld/raumkauz
 hint-not_found-county = geben Sie Kurznamen, AGS oder amtlichen Namen an: uelzen, 03360, Uelzen
 hint-not_found-file = den Pfad prüfen; Ordner, die es nicht gibt, werden nicht angelegt
 hint-not_found-held_version = vermerkte Versionen: { $versions }
-hint-not_found-holding = geben Sie KREIS/NAME oder einen Kreis an; offene Warnungen nennt: kreisnetz posteingang
+hint-not_found-holding = geben Sie KREIS/NAME oder einen Kreis an; offene Warnungen nennt: { $kreisnetz } posteingang
 hint-not_found-identity =
     den Befehl aus der E-Mail verwenden; er enthält die Kennung
-    der Knoten meldet sich, sobald er verbunden ist: kreisnetz pending
+    der Knoten meldet sich, sobald er verbunden ist: { $kreisnetz } pending
 hint-not_found-instance =
     die Instanzen auflisten: sudo kreisnetz status --all
     die Instanz anlegen: sudo kreisnetz-instance add { $name }
 hint-not_found-invitation =
-    die öffentliche Adresse dieses Knotens angeben: kreisnetz config set network.external /dns/HOSTNAME/tcp/4480
+    die öffentliche Adresse dieses Knotens angeben: { $kreisnetz } config set network.external /dns/HOSTNAME/tcp/4480
     eine interne IP-Adresse muss außerdem in network.private_ranges stehen
     danach den Knoten neu starten; er veröffentlicht die Adresse nach wenigen Sekunden
-    ohne Verbindung eine Datei weitergeben: kreisnetz export bundle -o DATEI
-hint-not_found-key = kreisnetz config show
+    ohne Verbindung eine Datei weitergeben: { $kreisnetz } export bundle -o DATEI
+hint-not_found-key = { $kreisnetz } config show
 hint-not_found-key_identity = die Datei des Blatts (--sheet DATEI), eine Sicherung (--from DATEI) oder eine neuere Satzung (--network DATEI) angeben
-hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: kreisnetz zeige NAME
+hint-not_found-mirror = den Namen der Quelle nennt jeder gespiegelte Eintrag: { $kreisnetz } zeige NAME
 hint-not_found-nearest = meinten Sie „{ $nearest }“?
 hint-not_found-no_addresses =
     die Satzung Ihres Netzes angeben: --network DATEI
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
-hint-not_found-no_backup = jetzt sichern: kreisnetz backup create
-hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: kreisnetz peers
-hint-not_found-no_files = Links und Kontakt: kreisnetz zeige { $ref }
-hint-not_found-no_readme = Dateien auflisten: kreisnetz zeige { $ref } --files
+hint-not_found-no_backup = jetzt sichern: { $kreisnetz } backup create
+hint-not_found-no_catalog = der Kreis nimmt noch nicht teil, oder sein Katalog wurde noch nicht übertragen: { $kreisnetz } peers
+hint-not_found-no_files = Links und Kontakt: { $kreisnetz } zeige { $ref }
+hint-not_found-no_readme = Dateien auflisten: { $kreisnetz } zeige { $ref } --files
 hint-not_found-not_in_file = eine eigene Sicherung verwenden oder ein Mitglied um ein Bündel bitten: kreisnetz export bundle -o DATEI
-hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis kreisnetz status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
-hint-not_found-own_asset = kreisnetz list mine
+hint-not_found-old_catalog = Ist diese Identität noch Mitglied, warten Sie, bis { $kreisnetz } status keinen Rückstand mehr meldet. Andernfalls importieren Sie ein Bündel, das ihren Katalog enthält.
+hint-not_found-own_asset = { $kreisnetz } list mine
 hint-not_found-own_catalog =
     später erneut versuchen oder ihn aus einer Sicherung oder einem Bündel nehmen: --from DATEI
     mit einem leeren Katalog beginnen: --offline
-hint-not_found-pattern = kreisnetz recover --dry-run listet die Einträge auf
-hint-not_found-restore_first = zuerst die Sicherung einspielen: kreisnetz backup restore --replace { $backup }
+hint-not_found-pattern = { $kreisnetz } recover --dry-run listet die Einträge auf
+hint-not_found-restore_first = zuerst die Sicherung einspielen: { $kreisnetz } backup restore --replace { $backup }
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe
 hint-not_found-undo = Was aus rechtlichen Gründen oder wegen personenbezogener Daten zurückgezogen wurde, bleibt zurückgezogen
-hint-not_found-unpublished = zuerst veröffentlichen: kreisnetz publish
+hint-not_found-unpublished = zuerst veröffentlichen: { $kreisnetz } publish
 hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
-hint-not_found-vouch = Ihre Bürgschaften: kreisnetz vouch
-hint-not_found-words = danach suchen: kreisnetz suche { $words }
+hint-not_found-vouch = Ihre Bürgschaften: { $kreisnetz } vouch
+hint-not_found-words = danach suchen: { $kreisnetz } suche { $words }
 
 hint-not_initialised =
-    zum Suchen und Lesen: kreisnetz verbinden EINLADUNG
-    zum Veröffentlichen: kreisnetz init EINLADUNG
+    zum Suchen und Lesen: { $kreisnetz } verbinden EINLADUNG
+    zum Veröffentlichen: { $kreisnetz } init EINLADUNG
     nach Verlust des Datenordners nicht init, sondern: kreisnetz hilfe recovery
-hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: kreisnetz init
+hint-not_initialised-reader = mit dem eigenen Kreis teilnehmen: { $kreisnetz } init
 
-hint-not_ready = kreisnetz status
+hint-not_ready = { $kreisnetz } status
 
-hint-outcome_unknown = kreisnetz status
+hint-outcome_unknown = { $kreisnetz } status
 hint-outcome_unknown-check =
     zuerst prüfen: { $check }
     fehlt die Änderung, wiederholen Sie den Befehl; es entsteht nichts doppelt
 
 hint-partial = noch einmal ausführen; Erledigtes bleibt erhalten
 
-hint-permission_denied = als Nutzer des Knotens ausführen: sudo -u kreisnetz kreisnetz …
+hint-permission_denied = mit sudo ausführen: sudo kreisnetz{ $home_flag } …
 hint-permission_denied-mode = chmod 600 { $path }
 hint-permission_denied-not_saved = wählen Sie einen Ort mit Schreibrecht und genug Platz: --to ORDNER
 hint-permission_denied-owner =
-    sudo systemctl start kreisnetz
-    sudo -u { $owner } kreisnetz run
+    sudo systemctl start { $service_unit }
+    sudo kreisnetz{ $home_flag } run
 hint-permission_denied-runs_as = dieser Befehl läuft als { $runs_as }, dem Eigentümer der Daten des Knotens, auch wenn root ihn aufruft: { $runs_as } braucht Zugriff auf die Datei oder den Ordner (chown { $runs_as }, bei einem FAT-Stick mount -o uid={ $runs_as }); /root ist dafür ungeeignet
 hint-permission_denied-site = die Website wird auch unter sudo mit Ihren eigenen Rechten geschrieben; zuvor ausführen: sudo install -d -o $USER { $path }
 hint-permission_denied-sudo = unter sudo werden die angegebenen Dateien mit Ihren eigenen Rechten geöffnet, ohne Ihre zusätzlichen Gruppen: Verwenden Sie Ihr Benutzerverzeichnis. Auf die Ordner des Knotens und auf backup.dir muss { $runs_as } zugreifen können (chown { $runs_as })
-hint-permission_denied-system = die Einstellungen des Rechners gehören root: sudo kreisnetz config set --system …
+hint-permission_denied-system = die Einstellungen des Rechners gehören root: sudo kreisnetz{ $home_flag } config set --system …
 
-hint-quota = kreisnetz config show
+hint-quota = { $kreisnetz } config show
 
 
 hint-recalled = fragen Sie den Herausgeber; der Kontakt steht in der Anzeige
 hint-recalled-release =
-    Grund und Kontakt: kreisnetz zeige { $ref }
+    Grund und Kontakt: { $kreisnetz } zeige { $ref }
     trotzdem verwenden: --despite-recall
-hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich sind: kreisnetz erledigen { $ref } --keep
-hint-seq_exhausted = den Knoten anhalten, dann auf einem sauberen Rechner: kreisnetz recover
+hint-recalled-unresolved = wenn der Herausgeber bestätigt, dass sie unbedenklich sind: { $kreisnetz } erledigen { $ref } --keep
+hint-seq_exhausted = den Knoten anhalten, dann auf einem sauberen Rechner: { $kreisnetz } recover
 
 hint-signature_invalid = aus anderer Quelle noch einmal holen
-hint-signature_invalid-charter_sheet = es unterzeichnen nur die Treuhänder der bisherigen Fassung: kreisnetz satzung zeigen DATEI
+hint-signature_invalid-charter_sheet = es unterzeichnen nur die Treuhänder der bisherigen Fassung: { $kreisnetz } satzung zeigen DATEI
 hint-signature_invalid-sheet = das Blatt mit diesen Prüfziffern verwenden
 
-hint-signatures_missing = kreisnetz satzung zeigen DATEI
+hint-signatures_missing = { $kreisnetz } satzung zeigen DATEI
 hint-signatures_missing-charter_majority =
-    fehlende Unterschriften nennt: kreisnetz satzung zeigen DATEI
+    fehlende Unterschriften nennt: { $kreisnetz } satzung zeigen DATEI
     wirken diese Treuhänder nicht mehr mit: --without-majority; Knoten mit deren Fassung müssen sie dann ebenso übernehmen
 hint-signatures_missing-charter_proposal = die geltende Satzung bei einem Mitglied anfordern: kreisnetz satzung zeigen -o DATEI
 
 hint-store_damaged =
-    den Knoten anhalten und die neueste Sicherung prüfen: kreisnetz backup verify
-    sie einspielen; die beschädigten Daten bleiben erhalten: kreisnetz backup restore --replace DATEI
+    den Knoten anhalten und die neueste Sicherung prüfen: { $kreisnetz } backup verify
+    sie einspielen; die beschädigten Daten bleiben erhalten: { $kreisnetz } backup restore --replace DATEI
     ohne Sicherung: kreisnetz hilfe backup
 hint-store_damaged-export = { hint-store_damaged-why }
-hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; ist sie verloren: kreisnetz backup restore --replace DATEI
-hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: kreisnetz recover
-hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: kreisnetz backup restore --replace DATEI
+hint-store_damaged-lost = die Datei wiederherstellen und den Knoten neu starten; ist sie verloren: { $kreisnetz } backup restore --replace DATEI
+hint-store_damaged-missing = die Datei zurücklegen; falls sie verloren ist: { $kreisnetz } recover
+hint-store_damaged-why = den Datenträger und das Protokoll des Knotens prüfen und es erneut versuchen; bleibt der Fehler: { $kreisnetz } backup restore --replace DATEI
 
 hint-store_incompatible = die zuletzt hier eingesetzte oder eine neuere Programmversion installieren; die Daten sind unverändert
 hint-terminated = noch einmal ausführen; Erledigtes bleibt erhalten
 
 hint-timeout =
     mehr Zeit geben: --timeout 2min
-    kreisnetz status
-hint-timeout-held_by = kreisnetz peers
+    { $kreisnetz } status
+hint-timeout-held_by = { $kreisnetz } peers
 hint-timeout-held_catalog =
-    die Verbindung mit kreisnetz doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
+    die Verbindung mit { $kreisnetz } doctor prüfen oder mit --network DATEI eine neuere Satzung angeben
     mit dem Katalog dieses Rechners fortfahren, der veraltet sein kann: --offline
 hint-timeout-init =
     hinter einem Proxy ergänzen: --proxy http://proxy.intern:3128
     später wiederholen oder um eine neue Einladung bitten; waren Sie schon verbunden, kann sie entfallen
-    ohne Verbindung um ein Bündel bitten: kreisnetz init DATEI
+    ohne Verbindung um ein Bündel bitten: { $kreisnetz } init DATEI
 hint-timeout-invitation =
     hinter einem Proxy dem Befehl voranstellen: HTTPS_PROXY=http://proxy.intern:3128
     bei einer älteren Einladung um eine neue bitten
-    ohne Verbindung um ein Bündel bitten: kreisnetz verbinden DATEI
-hint-timeout-leave = Führen Sie kreisnetz leave erneut aus, wenn andere Mitglieder erreichbar sind
+    ohne Verbindung um ein Bündel bitten: { $kreisnetz } verbinden DATEI
+hint-timeout-leave = Führen Sie { $kreisnetz } leave erneut aus, wenn andere Mitglieder erreichbar sind
 hint-timeout-private =
     dem Befehl Ihren Adressbereich voranstellen, etwa: KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
-    nach der Wiederherstellung dauerhaft eintragen: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
+    nach der Wiederherstellung dauerhaft eintragen: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
 hint-timeout-site =
     auch die Website liefert keine Kataloge; benachrichtigen Sie den Betreiber: { $url }: { $why }
-    die Verbindung prüfen: kreisnetz doctor
+    die Verbindung prüfen: { $kreisnetz } doctor
 hint-timeout-stuck = Datenträger und Protokoll prüfen; notfalls den Knoten neu starten
 hint-timeout-sync =
-    kreisnetz doctor zeigt, welche Verbindungen nach außen möglich sind
+    { $kreisnetz } doctor zeigt, welche Verbindungen nach außen möglich sind
     hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
 hint-timeout-sync_incomplete = den Befehl später wiederholen
-hint-timeout-sync_private = private Adressen werden nur angewählt, wenn network.private_ranges sie erlaubt, etwa: kreisnetz config set network.private_ranges '["10.0.0.0/8"]'
-hint-timeout-sync_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten: kreisnetz doctor
+hint-timeout-sync_private = private Adressen werden nur angewählt, wenn network.private_ranges sie erlaubt, etwa: { $kreisnetz } config set network.private_ranges '["10.0.0.0/8"]'
+hint-timeout-sync_proxy = der Proxy lässt die Verbindung nicht zu; Einzelheiten: { $kreisnetz } doctor
 hint-timeout-unreachable =
     hinter einem Proxy dem Befehl voranstellen: KREISNETZ_PROXY__URL=http://proxy.intern:3128
-    die Verbindung mit kreisnetz doctor --pre charter.cbor prüfen oder mit --network DATEI eine neuere angeben
+    die Verbindung mit { $kreisnetz } doctor --pre charter.cbor prüfen oder mit --network DATEI eine neuere angeben
     den Katalog aus einer Sicherung oder einem Bündel nehmen: --from DATEI
 
 hint-too_large = kürzen; große Texte gehören in eine Datei einer Lösung
@@ -336,7 +337,7 @@ hint-unknown_command = kreisnetz hilfe
 hint-unknown_command-actions = kreisnetz hilfe { $parent }
 hint-unknown_command-nearest = meinten Sie „{ $nearest }“?
 hint-unknown_command-search =
-    danach suchen: kreisnetz suche { $command }
+    danach suchen: { $kreisnetz } suche { $command }
     alle Befehle: kreisnetz hilfe
 
 hint-unknown_field = wählen Sie aus den genannten Feldern
@@ -345,30 +346,30 @@ hint-usage = kreisnetz hilfe
 hint-usage-charter_address = zum Beispiel --address uelzen=kreisnetz.example.de; ist noch keine Adresse des Knotens bekannt, mit Peer-ID: --address uelzen=/ip4/198.51.100.7/tcp/4480/p2p/12D3KooW…
 hint-usage-charter_blocked = zusätzlich --unblock { $id } angeben
 hint-usage-charter_few = weitere mit --trustee KREIS angeben, oder mit --trustee DATEI deren identity.cbor
-hint-usage-charter_first = die Prüfziffern abgleichen, dann: kreisnetz satzung übernehmen DATEI
-hint-usage-charter_identity = der Kreis benötigt eine Identität dieses Netzes: kreisnetz init --network DATEI
+hint-usage-charter_first = die Prüfziffern abgleichen, dann: { $kreisnetz } satzung übernehmen DATEI
+hint-usage-charter_identity = der Kreis benötigt eine Identität dieses Netzes: { $kreisnetz } init --network DATEI
 hint-usage-charter_invalid = ein Name hat 1 bis 100 Byte; zulässig sind höchstens 32 Treuhänder mit je 8 Adressen
 hint-usage-charter_no_member = identity.cbor aus dessen Datenordner anfordern und mit --trustee DATEI angeben
-hint-usage-charter_no_start = kreisnetz list counties
-hint-usage-charter_no_trustee = kreisnetz satzung
-hint-usage-charter_not_blocked = die Kennungen gesperrter Herausgeber nennt: kreisnetz satzung --json
+hint-usage-charter_no_start = { $kreisnetz } list counties
+hint-usage-charter_no_trustee = { $kreisnetz } satzung
+hint-usage-charter_not_blocked = die Kennungen gesperrter Herausgeber nennt: { $kreisnetz } satzung --json
 hint-usage-charter_twice = einen davon weglassen oder mit --drop KENNUNG streichen
 hint-usage-charter_unchanged = kreisnetz hilfe charter
 hint-usage-charter_unfounded = zuerst ein Netz gründen: kreisnetz hilfe charter
 hint-usage-command = kreisnetz hilfe { $command }
-hint-usage-compare_drop = lassen Sie { $odd } weg: kreisnetz vergleiche { $refs }
+hint-usage-compare_drop = lassen Sie { $odd } weg: { $kreisnetz } vergleiche { $refs }
 hint-usage-compare_number =
-    zum Beispiel: kreisnetz vergleiche uelzen/heidehelfer coesfeld/raumkauz
-    einen einzelnen Eintrag oder Kreis ansehen: kreisnetz zeige NAME
+    zum Beispiel: { $kreisnetz } vergleiche uelzen/heidehelfer coesfeld/raumkauz
+    einen einzelnen Eintrag oder Kreis ansehen: { $kreisnetz } zeige NAME
 hint-usage-compare_replace = nehmen Sie statt { $odd } einen Eintrag der Art { TERM($kind, of: "kind") }
-hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: kreisnetz vergleiche 1 2
+hint-usage-compare_same = nennen Sie verschiedene Einträge, nach einer Suche etwa: { $kreisnetz } vergleiche 1 2
 hint-usage-connect_source = bitten Sie ein Mitglied um eine Einladung; es erstellt sie mit dem Befehl „einladen“
 hint-usage-document_flags = mehrere Dateien werden zu einem Eintrag, wenn Sie ihren Ordner angeben
 hint-usage-draft_copy = um diesen Eintrag zu ändern, nennen Sie die Datei { $slug }.toml; für einen neuen Eintrag löschen Sie die Zeile „# kreisnetz: …“
 hint-usage-editor = nennen Sie in VISUAL oder EDITOR einen installierten Editor, etwa EDITOR=nano
 hint-usage-estimate = geben Sie --cost-once und --cost-year an, bei geschätzten Beträgen mit --estimate
 hint-usage-found_connected = für den Beitritt --found weglassen; für eine Gründung einen neuen Datenordner angeben: --home ORDNER
-hint-usage-hide_own = kreisnetz zurückziehen { $slug } --reason legal
+hint-usage-hide_own = { $kreisnetz } zurückziehen { $slug } --reason legal
 hint-usage-host = HOST, HOST:PORT (443 oder ab 1024) oder https://HOST/kreisnetz mit einem öffentlichen Namen angeben; andere Pfade verwenden Knoten nicht
 hint-usage-invalid_answer = geben Sie eine andere ein
 hint-usage-invitation = kopieren Sie alles von „kreisnetz:“ bis zu den 64 Zeichen nach dem letzten Komma; setzen Sie mehrere Zeilen in Anführungszeichen
@@ -376,31 +377,30 @@ hint-usage-leave_trustee = Geben Sie das Amt zuerst durch eine Änderung der Sat
 hint-usage-licence = nennen Sie eine SPDX-Kennung wie CC-BY-4.0 oder DL-DE-BY-2.0, oder „keine“
 hint-usage-list =
     möglich sind themen, kreise, nachbarn, aufgaben, andere, neueste, meistgenutzt, alle oder der Name eines Handlungsfelds, einer Art oder eines Kreises
-    danach suchen: kreisnetz suche { $words }
+    danach suchen: { $kreisnetz } suche { $words }
 hint-usage-name_alike = wählen Sie einen Namen mit Rechtsform: Stadt …, Zweckverband …, … GmbH
 hint-usage-name_invalid = 3 bis 100 Zeichen in lateinischer Schrift, in einer Zeile
 hint-usage-nearest = meinten Sie „{ $nearest }“?
-hint-usage-new_kind = verwenden Sie kreisnetz bearbeiten county, kreisnetz bearbeiten node, kreisnetz bürgen oder kreisnetz rückruf
+hint-usage-new_kind = verwenden Sie { $kreisnetz } bearbeiten county, { $kreisnetz } bearbeiten node, { $kreisnetz } bürgen oder { $kreisnetz } rückruf
 hint-usage-older = trotzdem zu ihr wechseln: --allow-older
 hint-usage-other_county =
-    um eine Lösung zu übernehmen, laden Sie ihre Dateien: kreisnetz herunterladen { $old }/NAME
-    veröffentlichen Sie sie als eigenen Eintrag: kreisnetz neu Lösung
-    danach trägt { $name } mit kreisnetz bearbeiten NAME ein: successor = "{ $own }/NAME"
+    um eine Lösung zu übernehmen, laden Sie ihre Dateien: { $kreisnetz } herunterladen { $old }/NAME
+    veröffentlichen Sie sie als eigenen Eintrag: { $kreisnetz } neu Lösung
+    danach trägt { $name } mit { $kreisnetz } bearbeiten NAME ein: successor = "{ $own }/NAME"
     alle Nachnutzer erhalten dann eine Nachricht mit dem Befehl zum Umstellen
-hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: kreisnetz verbinden ADRESSE
+hint-usage-page_url = die Seite eines Eintrags endet auf /entries/KREIS/NAME; die Kataloge einer öffentlichen Seite lesen: { $kreisnetz } verbinden ADRESSE
 hint-usage-read_only = Änderungen erfolgen über die Kommandozeile: kreisnetz hilfe
 hint-usage-row = suchen Sie erneut (die Nummern gelten zehn Minuten), oder nennen Sie den Eintrag als kreis/name
 hint-usage-sheet_in_home = einen anderen Speicherort angeben, etwa einen USB-Stick
-hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: kreisnetz status
+hint-usage-sync_dry_run = er ruft nur Daten ab; den bisherigen Stand zeigt: { $kreisnetz } status
 hint-usage-task = Die Aufgaben: kreisnetz hilfe aufgaben
 hint-usage-vouch_municipality = verweisen Sie die Gemeinde an ihren Kreis; dessen Bürgschaft genügt
-hint-usage-withdraw_recall = um vor einer Lösung zu warnen: kreisnetz rückruf NAME --reason TEXT
-hint-usage-words = danach suchen: kreisnetz suche { $words }
+hint-usage-withdraw_recall = um vor einer Lösung zu warnen: { $kreisnetz } rückruf NAME --reason TEXT
 hint-usage-wrong_proxy = zum Beispiel --proxy http://proxy.intern:3128; möglich sind auch env und none
 
 hint-vouch_limit =
     bitten Sie einen anderen Kreis zu bürgen, oder nehmen Sie eine Bürgschaft
-    zurück: kreisnetz bürgen KREIS --withdraw
+    zurück: { $kreisnetz } bürgen KREIS --withdraw
 
-hint-withdrawn = kreisnetz suche WORT
+hint-withdrawn = { $kreisnetz } suche WORT
 hint-withdrawn-copy = die Kopie aus Ihrer Nachnutzung trotzdem verwenden: --despite-recall

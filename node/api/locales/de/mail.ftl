@@ -2,38 +2,34 @@ mail-command = Unsere Nachnutzung stellt die IT mit diesem Befehl um: { $command
 mail-contact = Für Rückfragen: { $contact }
 mail-footer = Diese Nachricht wurde automatisch von kreisnetz versandt. Zeilen mit einem senkrechten Strich können Texte anderer Herausgeber enthalten. Empfänger und Häufigkeit stellt Ihre IT ein.
 mail-greeting = Guten Tag,
-mail-heading =
-    { $what ->
-        [recall] { $county } warnt vor einer Lösung, die wir nutzen oder erwägen
-        [recall_other] { $county } warnt vor anderen Versionen einer Lösung, die wir nutzen oder erwägen
-        [all_clear] { $county } gibt Entwarnung
-        [charter] Die Satzung des Netzes wurde geändert
-        [rival_charter] Eine konkurrierende Satzung wurde unterzeichnet
-        [blocked] Eine Lösung, die wir nutzen oder erwägen, wurde gesperrt
-        [publisher_returned] { $county } ist nach langer Pause wieder aktiv
-        [files_changed] { $county } hat Dateien ohne neue Version geändert
-        [refused] Einer unserer Einträge ist fehlerhaft
-        [withdrawn] { $county } hat eine Lösung zurückgezogen, die wir nutzen oder erwägen
-        [discontinued] { $county } hat eine Lösung eingestellt, die wir nutzen oder erwägen
-        [unavailable] Eine Lösung, die wir nutzen oder erwägen, ist nicht mehr verfügbar
-        [maintenance_ended] Eine Lösung, die wir nutzen oder erwägen, wird nicht mehr gewartet
-        [maintenance_ending] Die Wartung einer Lösung, die wir nutzen oder erwägen, endet bald
-        [publisher_silent] { $county } war längere Zeit nicht aktiv
-        [handed_over] { $county } hat den Nachfolger einer Lösung benannt, die wir nutzen oder erwägen
-        [continued] { $county } führt eine Lösung fort, die wir nutzen oder erwägen
-        [new_identity] { $county } ist dem Netz neu beigetreten
-        [new_version] { $county } hat eine neue Version veröffentlicht
-        [revised] { $county } hat einen Eintrag überarbeitet
-        [answer] { $county } hat geantwortet
-        [request] { $county } hat eine Frage
-        [questions] Andere Kreise haben Fragen
-        [offer] { $county } bietet Hilfe an
-        [variant] { $county } hat eine Lösung weiterentwickelt
-        [report] { $county } hat einen Bericht veröffentlicht
-       *[adoption] { $county } meldet sich zu einer unserer Lösungen
-    }
+mail-heading-adoption = { $county } meldet sich zu einer unserer Lösungen
+mail-heading-all_clear = { $county } gibt Entwarnung
+mail-heading-answer = { $county } hat geantwortet
+mail-heading-blocked = Eine Lösung, die wir nutzen oder erwägen, wurde gesperrt
+mail-heading-charter = Die Satzung des Netzes wurde geändert
+mail-heading-discontinued = { $county } hat eine Lösung eingestellt, die wir nutzen oder erwägen
+mail-heading-files_changed = { $county } hat Dateien ohne neue Version geändert
+mail-heading-handed_over = { $county } hat den Nachfolger einer Lösung benannt, die wir nutzen oder erwägen
+mail-heading-maintenance_ended = Eine Lösung, die wir nutzen oder erwägen, wird nicht mehr gewartet
+mail-heading-maintenance_ending = Die Wartung einer Lösung, die wir nutzen oder erwägen, endet bald
+mail-heading-new_identity = { $county } ist dem Netz neu beigetreten
+mail-heading-new_version = { $county } hat eine neue Version veröffentlicht
+mail-heading-offer = { $county } bietet Hilfe an
+mail-heading-publisher_returned = { $county } ist nach langer Pause wieder aktiv
+mail-heading-publisher_silent = { $county } war längere Zeit nicht aktiv
+mail-heading-questions = Andere Kreise haben Fragen
+mail-heading-recall = { $county } warnt vor einer Lösung, die wir nutzen oder erwägen
+mail-heading-recall_other = { $county } warnt vor anderen Versionen einer Lösung, die wir nutzen oder erwägen
+mail-heading-refused = Einer unserer Einträge ist fehlerhaft
+mail-heading-report = { $county } hat einen Bericht veröffentlicht
+mail-heading-request = { $county } hat eine Frage
+mail-heading-revised = { $county } hat einen Eintrag überarbeitet
+mail-heading-rival_charter = Eine konkurrierende Satzung wurde unterzeichnet
+mail-heading-unavailable = Eine Lösung, die wir nutzen oder erwägen, ist nicht mehr verfügbar
+mail-heading-variant = { $county } hat eine Lösung weiterentwickelt
+mail-heading-withdrawn = { $county } hat eine Lösung zurückgezogen, die wir nutzen oder erwägen
 mail-hint = Nächster Schritt: { $value }
-mail-lost = Die Datei mail.json im Datenordner war nicht lesbar und wurde neu angelegt. Bitte prüfen Sie den Datenträger und lesen Sie den Posteingang: kreisnetz posteingang
+mail-lost = Die Datei mail.json im Datenordner war nicht lesbar und wurde neu angelegt. Bitte prüfen Sie den Datenträger und lesen Sie den Posteingang: { $kreisnetz } posteingang
 mail-more-items = Weitere Nachrichten, die hier nicht aufgeführt sind: { $count }
 mail-outdated = Diese Nachricht konnte erst verspätet zugestellt werden und ist inzwischen überholt. Bitte sehen Sie sich den aktuellen Stand an.
 mail-partner = Ein Partner des Netzes
@@ -48,12 +44,9 @@ mail-subject-digest = Zusammenfassung: Neues für unseren Kreis
 mail-subject-health = Der Knoten meldet eine Störung: { $checks }
 mail-subject-lost = Nachrichten sind möglicherweise verloren gegangen
 mail-subject-test = Testnachricht
-mail-test = Diese Nachricht wurde mit „kreisnetz doctor“ versandt. Sie müssen nichts tun.
+mail-test = Diese Nachricht wurde mit „{ $kreisnetz } doctor“ versandt. Sie müssen nichts tun.
 mail-test-sent = der Mailserver hat eine Testnachricht angenommen; bitte sehen Sie in diesen Postfächern nach: { $mailboxes }
 mail-to-do-recall = Bitte lassen Sie die IT prüfen, ob wir eine betroffene Version einsetzen.
 mail-to-do-request = Wenn Sie helfen können, antworten Sie bitte auf der Seite der Frage.
-mail-versions =
-    { $before ->
-        [none] Angeboten wird Version { $after }.
-       *[other] Angeboten wird Version { $after }; bei uns ist Version { $before } vermerkt.
-    }
+mail-version = Angeboten wird Version { $after }.
+mail-versions = Angeboten wird Version { $after }; bei uns ist Version { $before } vermerkt.

@@ -1,9 +1,7 @@
 notice-answer = { $name } hat geantwortet: { $text }
-notice-blocked =
-    { $source ->
-        [policy] Der Herausgeber von { $ref } ist durch unsere IT gesperrt.
-       *[charter] Die Treuhänder des Netzes haben { $ref } oder dessen Herausgeber gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
-    } Rückrufe dazu erreichen Sie nicht mehr. kreisnetz blendet den Eintrag und seine Dateien aus. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls beenden Sie die Nachnutzung und löschen anderswo gespeicherte oder installierte Kopien.
+notice-blocked = { $block } Rückrufe dazu erreichen Sie nicht mehr. kreisnetz blendet den Eintrag und seine Dateien aus. Prüfen Sie, ob diese weiter genutzt werden dürfen; andernfalls beenden Sie die Nachnutzung und löschen anderswo gespeicherte oder installierte Kopien.
+notice-blocked-charter = Die Treuhänder des Netzes haben { $ref } oder dessen Herausgeber gesperrt. Erfragen Sie den Grund bei einem Treuhänder.
+notice-blocked-policy = Der Herausgeber von { $ref } ist durch unsere IT gesperrt.
 notice-charter =
     Fassung { $version } der Satzung ist in Kraft ({ $digits }), { $signers ->
         [0] ohne Unterschrift

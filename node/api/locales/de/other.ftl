@@ -5,7 +5,7 @@ according-to = { $text } (laut { $name })
 acknowledge-done = Bestätigt.
 acknowledge-go-on = Bestätigen? [j/N]
 acknowledge-nothing = Es gibt nichts zu bestätigen.
-acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `kreisnetz recover --stolen` aus.
+acknowledge-plan = Bestätigen Sie diese Stände nur, wenn dieser Rechner zurückgesetzt oder kopiert wurde. Die fremden Änderungen bleiben dann veröffentlicht, und der frühere Katalog wird nicht länger aufbewahrt. Andernfalls ist der Signierschlüssel gestohlen: Führen Sie dann `{ $kreisnetz } recover --stolen` aus.
 
 admission-admitted = aufgenommen
 admission-blocked = gesperrt
@@ -14,13 +14,10 @@ admission-founding = laut Satzung
 admission-pending = wartet auf Aufnahme
 admission-self = Ihr Kreis
 
-adoption-summary =
-    { $stage ->
-        [interest] { $adopter } interessiert sich für { $title } aus { $provider }.
-        [introduction] { $adopter } führt { $title } aus { $provider } ein.
-        [ended] { $adopter } hat die Prüfung oder Nutzung von { $title } aus { $provider } beendet.
-       *[other] { $adopter } nutzt { $title } aus { $provider }.
-    }
+adoption-summary-ended = { $adopter } hat die Prüfung oder Nutzung von { $title } aus { $provider } beendet.
+adoption-summary-interest = { $adopter } interessiert sich für { $title } aus { $provider }.
+adoption-summary-introduction = { $adopter } führt { $title } aus { $provider } ein.
+adoption-summary-operation = { $adopter } nutzt { $title } aus { $provider }.
 adoption-title = { $title } in { $adopter }
 
 adoptions-count =
@@ -31,8 +28,8 @@ adoptions-count =
         [0] {""}
        *[other] {" "}und { $ended } beendete
     }, { $newer } mit einer anderen Version beim Herausgeber
-adoptions-next = Weiter: kreisnetz zeige { $ref }
-adoptions-next-none = Weiter: kreisnetz suche WORT
+adoptions-next = Weiter: { $kreisnetz } zeige { $ref }
+adoptions-next-none = Weiter: { $kreisnetz } suche WORT
 adoptions-none = Ihr Kreis hat noch keine Nachnutzung gemeldet.
 
 adoptions-services = Außerdem für Ihre eigenen Dienste im Einsatz: { $names }
@@ -68,7 +65,8 @@ change-files = Die Dateien haben sich geändert.
 change-removed = { $label } entfernt: { $value }
 
 choice-number = Auswahl [1]:
-# Localised name of a suggested command. Empty to keep the English name.
+command-line = { $command }
+# Localised name of a suggested command.
 command-name =
     { $command ->
         [edit] bearbeiten
@@ -90,7 +88,7 @@ command-name =
         [adoptions] nachnutzungen
         [inbox] posteingang
         [help] hilfe
-       *[other] {""}
+       *[other] { $command }
     }
 compare_equal =
     { $count ->
@@ -111,10 +109,10 @@ config-effective = Es gilt { $value } ({ $origin }).
 config-ignored = Der Knoten startet erst wieder, wenn diese Einstellungen berichtigt oder entfernt sind.
 config-no-backups = Hinweis: Der Ordner { $folder } fehlt oder ist nicht zugänglich. Solange das so ist, schlagen Sicherungen fehl.
 config-ok = Die Einstellungen sind in Ordnung.
-config-set = { $key } ist jetzt { $value }. Rückgängig: kreisnetz config { $undo }
+config-set = { $key } ist jetzt { $value }. Rückgängig: { $kreisnetz } config { $undo }
 config-set-but = Hinweis: Mit diesen Einstellungen startet der Knoten nicht: { $why }
-config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload kreisnetz
-config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart kreisnetz
+config-set-reload = Damit der laufende Knoten die Änderung übernimmt: sudo systemctl reload { $service_unit }
+config-set-restart = Ein laufender Knoten übernimmt das erst nach einem Neustart: sudo systemctl restart { $service_unit }
 config-unpublishable = Hinweis: { $address } wird nicht veröffentlicht. network.external erfordert einen öffentlichen Hostnamen, eine öffentliche oder in network.private_ranges genannte IP-Adresse sowie Port 443 oder einen Port ab 1024. Nach https:// muss ein Hostname stehen.
 config-unset = { $key } wurde aus { $file } entfernt.
 config-unset-absent = { $key } ist in { $file } nicht gesetzt. Es wurde nichts geändert.
@@ -134,8 +132,8 @@ connect-counts =
     }
 connect-digits = Prüfziffern der Satzung: { $digits }
 connect-done = Netz „{ $network }“: { $counts }, Signaturen geprüft
-connect-next = Weiter: kreisnetz suche WORT · kreisnetz liste · kreisnetz web
-connect-next-init = Weiter: Bürgschaften erbitten, falls Sie dort noch nicht Mitglied sind: kreisnetz init
+connect-next = Weiter: { $kreisnetz } suche WORT · { $kreisnetz } liste · { $kreisnetz } web
+connect-next-init = Weiter: Bürgschaften erbitten, falls Sie dort noch nicht Mitglied sind: { $kreisnetz } init
 connect-other-charter = Dieser Ordner folgt der Satzung von „{ $own }“ (Fassung { $own_version }, Prüfziffern { $own_digits }). Ihre Eingabe führt zu einer anderen: „{ $new }“ (Fassung { $new_version }, Prüfziffern { $new_digits }).
 connect-private = Die Einladung nennt interne Adressen, die kreisnetz sonst nicht anwählt. Verbindungen dorthin sind jetzt erlaubt: { $ranges } (Einstellung network.private_ranges)
 connect-replace = Ihre Identität und Ihre Einträge bleiben erhalten. Rufen Sie im Zweifel einen Treuhänder an und vergleichen Sie die Prüfziffern. Der anderen Satzung folgen? [j/N]
@@ -184,16 +182,16 @@ download-done = { $title } in { $to } gespeichert: { $count ->
        *[other] { $count } Dateien
     }, { $size }, signiert von { $name }
 download-install = Bitte spielen Sie diese Version ein und entfernen Sie die betroffene.
-download-next = Bitte melden Sie eine Nutzung: kreisnetz nachnutzen { $ref }
-download-next-update = Nach der Umstellung: kreisnetz nachnutzen { $ref } --update
-download-resolve = Danach die Warnung beenden: kreisnetz erledigen { $ref } --gone
+download-next = Bitte melden Sie eine Nutzung: { $kreisnetz } nachnutzen { $ref }
+download-next-update = Nach der Umstellung: { $kreisnetz } nachnutzen { $ref } --update
+download-resolve = Danach die Warnung beenden: { $kreisnetz } erledigen { $ref } --gone
 download-start = Beginnen Sie mit { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 Katalog
        *[other] { $catalogs } Kataloge
     }, { $size }
-export-next = Weiter: kreisnetz import { $file }
+export-next = Weiter: { $kreisnetz } import { $file }
 export-sha256 = SHA-256
 export-skipped = bisher ohne Katalog: { $names }
 export-would =
@@ -202,6 +200,7 @@ export-would =
        *[other] { $catalogs } Kataloge
     }, { $size }
 
+failure-asked = { $summary }. Angefragt bei: { $asked }
 failure-code = [{ $slug }, Code { $exit }]
 failure-example = zum Beispiel: { $line }
 failure-first = Fehler: { $text }
@@ -215,7 +214,10 @@ failure-suggestions =
     }
 failure-unreached = { $address }: { $reason }
 
-file-next = Weiter: kreisnetz nachnutzen { $ref }
+failure-unreached-list =
+    { $summary }
+    { $unreached }
+file-next = Weiter: { $kreisnetz } nachnutzen { $ref }
 file-saved = { $path }, { $size }: nach { $to } geschrieben
 file-would-fetch = { $path }, { $size }, davon { $missing } zu holen bei { $holders }.
 file-would-held = { $path }, { $size }: bereits vorhanden.
@@ -232,7 +234,7 @@ finding-on-service = zum Dienst „{ $title }“
 finding-participants = Teilgenommen haben { $count } Personen.
 finding-period = Gilt für die Zeit { $period }.
 
-first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: kreisnetz veröffentlichen konzept.pdf --starter
+first-step = Veröffentlichen Sie ein erstes Dokument, samt Startbestand: { $kreisnetz } veröffentlichen konzept.pdf --starter
 found-address = Hostname, unter dem andere diesen Knoten erreichen (leer, wenn nicht erreichbar):
 
 freshness-current = aktuell
@@ -247,19 +249,19 @@ greeting =
     Willkommen bei kreisnetz. Hier teilen Landkreise ihre digitalen Lösungen.
 
     Die Kataloge abrufen, mit der Einladung eines Mitglieds:
-      kreisnetz verbinden EINLADUNG
+    {"  "}{ $kreisnetz } verbinden EINLADUNG
 
     Einen Überblick gewinnen:
-      kreisnetz liste
+    {"  "}{ $kreisnetz } liste
 
     Eine Lösung finden, mit Ihren eigenen Worten:
-      kreisnetz suche Helfer für Vereine
+    {"  "}{ $kreisnetz } suche Helfer für Vereine
 
     Sehen, was der erste Treffer kostet und wer ihn nutzt:
-      kreisnetz zeige 1
+    {"  "}{ $kreisnetz } zeige 1
 
     Eine eigene Lösung anbieten:
-      kreisnetz neu Lösung
+    {"  "}{ $kreisnetz } neu Lösung
 
     Weitere Befehle: kreisnetz hilfe
 handover-files-held = Die Dateien von { $slug } liegen bei: { $names }
@@ -367,11 +369,11 @@ lapsing =
         [one] Dadurch verliert 1 Herausgeber die Mitgliedschaft; seine
        *[other] Dadurch verlieren { $count } Herausgeber die Mitgliedschaft; ihre
     } Einträge erscheinen dann in keiner Suche mehr:
-lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit kreisnetz pending.
+lapsing-unknown = Wer dadurch die Mitgliedschaft verliert, lässt sich ohne die Kataloge der anderen nicht berechnen. Prüfen Sie es nach dem Start mit { $kreisnetz } pending.
 layout-names = 11
 layout-see = Siehe: { $command }
 
-leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit kreisnetz recover machen Sie den Austritt rückgängig.
+leave-done = Sie sind ausgetreten, die Schlüssel sind vernichtet. Schalten Sie den Dienst ab und bewahren Sie das Wiederherstellungsblatt auf: Mit { $kreisnetz } recover machen Sie den Austritt rückgängig.
 leave-go-on = Dies ist Ihre letzte Veröffentlichung. Sie wird an etwaige weitere Mitglieder übergeben; danach werden die Schlüssel auf diesem Rechner vernichtet. Austreten? [j/N]
 leave-title = { $name } tritt aus dem Netz aus; Einträge und Bürgschaften bleiben erhalten
 
@@ -389,16 +391,16 @@ mirror-mark = Angaben aus { $source }, ungeprüft
 mirror-variant = in der Fassung von { $name }
 money = { $amount }{"\u00A0"}€
 
-next-answer = Antworten: kreisnetz neu --answer { $ref }
-next-details = Näheres: kreisnetz zeige { $ref }
-next-download = Speichern: kreisnetz herunterladen { $ref }
-next-join = Interesse melden: kreisnetz nachnutzen { $ref }
-next-publisher = Mehr von dort: kreisnetz zeige { $ref }
-next-request = Andere fragen: kreisnetz neu Frage --title "{ $words }"
-next-request-task = Andere fragen: kreisnetz neu Frage --task { $id } --title "…"
-next-similar = Ähnliches: kreisnetz zeige { $ref }
+next-answer = Antworten: { $kreisnetz } neu --answer { $ref }
+next-details = Näheres: { $kreisnetz } zeige { $ref }
+next-download = Speichern: { $kreisnetz } herunterladen { $ref }
+next-join = Interesse melden: { $kreisnetz } nachnutzen { $ref }
+next-publisher = Mehr von dort: { $kreisnetz } zeige { $ref }
+next-request = Andere fragen: { $kreisnetz } neu Frage --title "{ $words }"
+next-request-task = Andere fragen: { $kreisnetz } neu Frage --task { $id } --title "…"
+next-similar = Ähnliches: { $kreisnetz } zeige { $ref }
 
-next-topics = Nach Themen: kreisnetz liste themen
+next-topics = Nach Themen: { $kreisnetz } liste themen
 no = nein
 not-stated = keine Angabe
 nothing-written = Es wurde nichts gespeichert. Zum Ausführen lassen Sie --dry-run weg.
@@ -425,7 +427,7 @@ peer-backoff = später erneut
 peer-banned = gesperrt
 peer-dialling = wird verbunden
 
-peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: kreisnetz einladen
+peers-none = Noch ist kein anderer Knoten bekannt. Einen Kreis laden Sie ein mit: { $kreisnetz } einladen
 
 peers-others = { $count ->
         [one] 1 weiterer Knoten hat keine Adresse oder wird derzeit nicht benötigt.
@@ -476,7 +478,7 @@ resolve-kept = { $ref }: { $version } bleibt im Einsatz; bei einem weiteren Rüc
 resolve-nothing = Es ist keine Warnung offen. Um eine Version ohne Warnung auszutragen, geben Sie EINTRAG@VERSION an.
 resolve-open = { $ref }: Für { $version } ist die Warnung noch offen
 resolve-recorded = Bei künftigen Rückrufen werden Sie gewarnt: { $ref }, { $version }.
-resolve-stated = Ihre veröffentlichte Nachnutzung nennt noch { $version }. Berichtigen: kreisnetz nachnutzen { $ref } --update
+resolve-stated = Ihre veröffentlichte Nachnutzung nennt noch { $version }. Berichtigen: { $kreisnetz } nachnutzen { $ref } --update
 resolve-would = Erledigt würde { $ref }, { $version }.
 row-answer = { $files ->
         [0] Antwort
@@ -503,6 +505,7 @@ row-used-by = { $count ->
 row-weak = passt nur bedingt
 service-status = { $state }: { $county }, verbundene Knoten: { $peers }, Einträge: { $entries }
 
+service-status-warning = { $line }; { $warning }
 sign-error = Fehler
 sign-good = ok
 sign-warning = Warnung
@@ -513,11 +516,18 @@ site-next = Öffnen Sie index.html in diesem Ordner, oder kopieren Sie den Ordne
 
 site-omitted = Wegen eines ausgeblendeten Eintrags fehlen im signierten Bündel der Website dessen Katalog und die Kataloge, die auf dessen Bürgschaften beruhen: { $names }. Ihre Seiten bleiben erhalten; wer sich nur mit der Website verbindet, erhält sie nicht.
 solution-issuer = Herausgeber: { $vendor }
+solution-programme-results = { $count ->
+        [one] 1 Eintrag
+       *[other] { $count } Einträge
+    } aus diesem Programm
 solution-used-by = genutzt von { $names }
 solution-used-there = dort genutzt
 solution-vendor = Hersteller: { $vendor }
 
+sort-answer = Antwort
+sort-joinable-service = Dienst zur Mitnutzung
 sourcing-free = kostenfrei
+sourcing-joinable = offen für andere Kreise
 sourcing-paid = gegen Entgelt
 sourcing-provider = Dienstleister: { $name }
 
@@ -548,7 +558,6 @@ tasks-lead = Wählen Sie eine Aufgabe, um zu sehen, was sich nachnutzen lässt u
 tasks-title = Aufgaben
 
 undo = Rückgängig: { $command }
-undo-each = Rückgängig, einzeln für jeden Eintrag: { $command }
 
 update-added = neu
 update-changed = geändert
@@ -598,15 +607,17 @@ view-needs = Benötigt
 view-not-admitted = { $name } ist nicht in das Netz aufgenommen. Den Namen kann jeder angeben.
 view-plans = Plant
 view-price = Preis
-view-readme = README lesen: kreisnetz zeige { $ref } --readme
+view-readme = README lesen: { $kreisnetz } zeige { $ref } --readme
 view-related = Siehe auch
 view-reports = { $count ->
         [one] 1 Bericht.
        *[other] { $count } Berichte.
     }
 view-reports-some = { $count } von { $total } Berichten (mehr: --all).
+view-source = Quelle
 view-successor = Nachfolger
 view-terms = Bedingungen
+view-until = bis { $value }
 view-upkeep = Wartung
 view-used-by = Genutzt von
 view-uses = Nutzt

@@ -13,7 +13,6 @@ phrase-effort_days =
        *[other] Personentage
     }
 phrase-maintenance-by = durch { $value }
-phrase-maintenance-until = bis { $value }
 phrase-nodes-addresses = erreichbar unter { $value }
 phrase-nodes-storage_gib = mit { $value } GiB für Dateien anderer
 phrase-own_share = { $value }{"\u00A0"}%
@@ -22,9 +21,7 @@ phrase-participants =
         [one] Person
        *[other] Personen
     }
-phrase-population-date = am { $value }
 phrase-product-vendor = von { $value }
-phrase-programmes-programme = in { $value }
 phrase-software-based_on = beruht auf { $value }
 phrase-software-categories = Einsatzgebiet { $value }
 phrase-software-depends_on = setzt { $value } voraus

@@ -30,7 +30,7 @@ publish-held =
     } vorhanden: { $names }
 publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/N]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
-publish-next-alone = Weiter: kreisnetz web · kreisnetz exportieren site ORDNER · kreisnetz einladen
+publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.
@@ -41,7 +41,7 @@ publish-secrets-go-on = Haben Sie jede geprüft, und dürfen alle öffentlich we
 publish-shared = Für jede dieser Lösungen gilt:
 publish-spreadsheet = Von { $names } werden alle Zeilen und Blätter öffentlich, auch ausgeblendete.
 publish-spreadsheet-go-on = Fortfahren? [j/N]
-publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: kreisnetz veröffentlichen konzept.pdf. Einen Eintrag schreiben: kreisnetz neu ART
+publish-what = Nennen Sie, was veröffentlicht werden soll, etwa: { $kreisnetz } veröffentlichen konzept.pdf. Einen Eintrag schreiben: { $kreisnetz } neu ART
 publish-whole-folder = der ganze Ordner
 publish-withdraw = zurückgezogen
 publish-would = Vorschau: Katalog von { $name }, Nr. { $after } (bisher { $before }):

@@ -1,8 +1,13 @@
-show-also-county = „{ $name }“ ist auch ein Herausgeber: kreisnetz zeige { $county }/
-show-also-entry = „{ $name }“ ist auch ein Eintrag: kreisnetz zeige { $ref }
+show-also-county = „{ $name }“ ist auch ein Herausgeber: { $kreisnetz } zeige { $county }/
+show-also-entry = „{ $name }“ ist auch ein Eintrag: { $kreisnetz } zeige { $ref }
 show-altered = aus den Texten wurden unsichtbare Zeichen entfernt; den Originaltext zeigt --json
+show-basis-charter = in der Satzung genannt
+show-basis-none = nicht aufgenommen
+show-basis-policy = nur hier, auf eigene Entscheidung
+show-basis-trustee = laut Satzung Treuhänder
+show-basis-vouches = genügend Mitglieder bürgen
 show-charter-value = Fassung { $version }, Prüfziffern { $digits }
-show-command = kreisnetz zeige { $ref }
+show-command = { $kreisnetz } zeige { $ref }
 show-copies =
     { $count ->
         [0] keine bestätigte Kopie
@@ -27,14 +32,6 @@ show-files-not-listed = Die Dateiliste liegt hier nicht vor. Ein laufender Knote
 show-key = Schlüssel
 show-key-value = { $key }…, beglaubigt von der Identität mit den Prüfziffern { $digits }
 show-member = Mitglied
-show-member-value =
-    { $basis ->
-        [trustee] laut Satzung Treuhänder
-        [charter] in der Satzung genannt
-        [vouches] genügend Mitglieder bürgen
-        [policy] nur hier, auf eigene Entscheidung
-       *[none] nicht aufgenommen
-    }
 show-no-copy = Von den Dateien ist keine Kopie bekannt: Am { $day } hatte sie keiner der erreichbaren Kreise.
 show-no-files = Dieser Eintrag hat keine Dateien.
 show-recalled = Vom Herausgeber ZURÜCKGERUFEN. Gezeigt wird die Version, die dieser Kreis nachnutzt. Bitte fragen Sie vor der weiteren Nutzung beim Herausgeber nach.

@@ -20,4 +20,3 @@ spoken-recommendation-stop = Einstellung empfohlen
 spoken-stage-introduction = in Einführung
 spoken-stage-operation = in Betrieb
 spoken-state-operation = in Betrieb
-spoken-state-trial = im Probebetrieb

@@ -1,3 +1,4 @@
+unreached-at-address = { $address }: { $reason }
 unreached-broken = abgebrochen
 unreached-certificate = das Zertifikat ist nicht vertrauenswürdig
 unreached-certificate_date = das Zertifikat ist abgelaufen oder noch nicht gültig

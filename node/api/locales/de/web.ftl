@@ -32,18 +32,18 @@ web-card-use = Im Einsatz
 web-changes = Änderungen
 web-check-digits = Prüfziffern
 web-check-digits-use = zum telefonischen Abgleich unter der Rufnummer von der amtlichen Internetseite
-web-command-adopt = kreisnetz nachnutzen { $value }
-web-command-update = kreisnetz nachnutzen { $value } --update
+web-command-adopt = { $kreisnetz } nachnutzen { $value }
+web-command-update = { $kreisnetz } nachnutzen { $value } --update
 
 web-compare = Vergleich
 web-compare-add = Eintrag hinzufügen
 web-compare-caption = Merkmale in Zeilen, Einträge in Spalten
 web-compare-common = Bei allen gleich:
-web-compare-costs = Gemeldete Kosten
+web-compare-group-costs = Gemeldete Kosten
+web-compare-group-operation = Betrieb und Recht
+web-compare-group-proof = Nutzung und Berichte
 web-compare-most = die meisten
-web-compare-operation = Betrieb und Recht
 web-compare-picked = Auswahl vergleichen
-web-compare-proof = Nutzung und Berichte
 web-compare-property = Merkmal
 web-compare-source = { $ref }, signiert von { $name } am { $day }
 web-compare-sources = Quellen
@@ -76,15 +76,15 @@ web-download-all = Alle Dateien anzeigen
 web-download-archive = Alle Dateien als ZIP-Archiv herunterladen
 web-download-asked = Angefragt bei: { $value }
 web-download-back = Zurück zum Eintrag
+web-download-text-empty = Möglicherweise nennt der Eintrag eine Internetseite oder einen Kontakt.
 web-download-text-list = Dateien, die noch nicht im Haus sind, werden bei anderen Kreisen abgerufen. Das kann einen Moment dauern. Sie erhalten sie so, wie sie veröffentlicht wurden, ohne Virenprüfung.
-web-download-text-none = Möglicherweise nennt der Eintrag eine Internetseite oder einen Kontakt.
 web-download-text-recalled = Sie stehen deshalb hier nicht zum Herunterladen bereit. Den Grund finden Sie im Eintrag. Wenn Sie sie dennoch benötigen, wenden Sie sich bitte an die IT.
 web-download-text-refused = Der Eintrag oder seine Dateien haben die Prüfung nicht bestanden. Bitte wenden Sie sich an den Herausgeber.
 web-download-text-slow = Bitte laden Sie diese Seite neu. Die Übertragung wird dann fortgesetzt.
 web-download-text-space = Sie sind zurzeit zu groß für einen Abruf über diese Seite. Bitte wenden Sie sich an die IT.
 web-download-text-unreachable = Zurzeit antwortet kein Kreis, der sie gespeichert hat. Bitte versuchen Sie es später noch einmal.
+web-download-title-empty = Zu { $value } gibt es keine Dateien
 web-download-title-list = Dateien zu { $value }
-web-download-title-none = Zu { $value } gibt es keine Dateien
 web-download-title-recalled = Vor den Dateien zu { $value } wird gewarnt
 web-download-title-refused = Die Dateien zu { $value } werden nicht herausgegeben
 web-download-title-slow = Der Abruf der Dateien zu { $value } dauert länger
@@ -312,7 +312,7 @@ web-join-contact = An wen Sie sich wenden
 web-join-download = Programm herunterladen
 web-join-it = Für Ihre IT
 web-join-program = Das Programm läuft unter Linux; alle anderen benötigen nur einen Browser.
-web-join-site = kreisnetz connect ADRESSE-DIESER-SEITE
+web-join-site = { $kreisnetz } connect ADRESSE-DIESER-SEITE
 web-join-text =
     Kreise beschaffen und entwickeln dieselbe Software, meist ohne voneinander zu wissen. kreisnetz ist ihr gemeinsamer Katalog. Einen zentralen Betreiber gibt es nicht: Jeder Kreis verantwortet seine eigenen Angaben.
     # Was Ihr Kreis davon hat
@@ -391,6 +391,7 @@ web-news-label-adoption = Nachnutzung
 web-news-label-all_clear = Entwarnung
 web-news-label-answer = Antwort
 web-news-label-blocked = Gesperrt
+web-news-label-charter = Satzung geändert
 web-news-label-discontinued = Eingestellt
 web-news-label-files_changed = Dateien geändert
 web-news-label-handed_over = Nachfolger benannt
@@ -408,20 +409,19 @@ web-news-label-refused = Fehlerhaft
 web-news-label-report = Bericht
 web-news-label-request = Frage
 web-news-label-revised = Überarbeitet
+web-news-label-rival_charter = Konkurrierende Satzung
 web-news-label-unavailable = Nicht mehr verfügbar
 web-news-label-variant = Weiterentwicklung
+web-news-label-vouch_request = Bitte um Bürgschaft
 web-news-label-withdrawn = Zurückgezogen
 web-news-lead = Neuigkeiten zu den Nachnutzungen, Lösungen und Fragen unseres Kreises.
 web-news-none = Zurzeit ist nichts zu entscheiden.
 web-news-other = Zur Kenntnis
 web-news-privacy = Es wird nicht gespeichert, wer welche Nachricht gelesen hat. Nachrichten werden 90 Tage lang angezeigt, offene Entscheidungen bis zu ihrer Erledigung.
-web-news-text-adoption =
-    { $stage ->
-        [interest] { $name } interessiert sich für „{ $about }“.
-        [introduction] { $name } führt „{ $about }“ ein.
-        [ended] { $name } hat die Prüfung oder Nutzung von „{ $about }“ beendet.
-       *[other] { $name } nutzt jetzt „{ $about }“.
-    }
+web-news-text-adoption-ended = { $name } hat die Prüfung oder Nutzung von „{ $about }“ beendet.
+web-news-text-adoption-interest = { $name } interessiert sich für „{ $about }“.
+web-news-text-adoption-introduction = { $name } führt „{ $about }“ ein.
+web-news-text-adoption-operation = { $name } nutzt jetzt „{ $about }“.
 web-news-text-answer = { $name } hat auf unsere Frage „{ $about }“ geantwortet.
 web-news-text-new_version = { $name } hat eine neue Version dieser Lösung veröffentlicht, die wir nachnutzen.
 web-news-text-offer = { $name } bietet Hilfe an, die zu „{ $about }“ passt: { $title }
@@ -432,7 +432,7 @@ web-news-text-revised = { $name } hat einen Eintrag geändert, den wir nachnutze
 web-news-text-variant = { $name } hat eine Weiterentwicklung von „{ $about }“ veröffentlicht: { $title }
 web-news-text-withdrawn = { $name } hat diesen Eintrag zurückgezogen. Unser Kreis nutzt ihn nach.
 web-news-tidy = Nachrichten als erledigt markieren
-web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „kreisnetz posteingang clear“ als erledigt markieren.
+web-news-tidy-command = Ihre IT kann Nachrichten mit dem Befehl „{ $kreisnetz } posteingang clear“ als erledigt markieren.
 web-news-urgent = Bitte entscheiden
 
 web-next = Nächste Seite
@@ -568,13 +568,13 @@ web-search-profile = { $value } im Profil
 
 web-shelf-evaluation = Evaluationen
 web-shelf-joinable = Dienste zum Mitnutzen
-web-shelf-model-region = Aus den Modellregionen
+web-shelf-model_region = Aus den Modellregionen
 web-shelf-offer = Hilfsangebote und Antworten
 web-shelf-participation = Beteiligung
 web-shelf-platform = Gemeinsame Plattform
 web-shelf-programme = Förderprogramme und ihre Ergebnisse
 web-shelf-strategy = Strategien
-web-shelf-training-material = Kurse und Lernmaterial
+web-shelf-training_material = Kurse und Lernmaterial
 web-shelf-trial = Erprobungen
 web-signature = { $name } hat diesen Eintrag elektronisch signiert. Die Signatur wurde geprüft. Sie belegt die Herkunft, nicht die Richtigkeit der Angaben.
 web-skip = Zum Inhalt
@@ -606,14 +606,14 @@ web-starting =
     } { $held } von { $all } vor.
 
 web-status = Technischer Betrieb
-web-status-checks = Befunde (Näheres für die IT: „kreisnetz status“)
+web-status-checks = Befunde (Näheres für die IT: „{ $kreisnetz } status“)
 web-status-compared = Letzter Abgleich
 web-status-entries =
     { $value ->
         [one] Eintrag
        *[other] Einträge
     }
-web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „kreisnetz recover --stolen“ aus, andernfalls „kreisnetz acknowledge“.
+web-status-foreign = Unser Katalog wurde auf einem anderen Rechner signiert. Für die IT: Hat niemand diesen Rechner zurückgesetzt oder kopiert, ist der Schlüssel gestohlen; führen Sie „{ $kreisnetz } recover --stolen“ aus, andernfalls „{ $kreisnetz } acknowledge“.
 web-status-members =
     { $value ->
         [one] Mitglied im Netz
@@ -640,23 +640,22 @@ web-step-adopter = Aus eigener Erfahrung berichten kann { $value }:
 web-step-author = Auskunft gibt { $value }:
 web-step-closest = Von den nutzenden Kreisen ist uns { $value } nach Größe und Lage am ähnlichsten:
 web-step-command = Befehl für die IT
-web-step-join = Mitmachen
 web-step-join-text = Kreise im Netz erfahren von neuen Versionen und Rückrufen.
-web-step-report = Nutzung melden
+web-step-join-title = Mitmachen
 web-step-report-text = Dann erfahren Sie von Neuigkeiten dazu, und andere Kreise finden Sie.
-web-step-take-part = Interesse melden
-web-step-take-part-text = Der betreibende Kreis wird benachrichtigt. Die Meldung ist öffentlich und verpflichtet Sie zu nichts.
+web-step-report-title = Nutzung melden
+web-step-take_part-text = Der betreibende Kreis wird benachrichtigt. Die Meldung ist öffentlich und verpflichtet Sie zu nichts.
+web-step-take_part-title = Interesse melden
 web-step-talk = Nachfragen
 
-web-step-try = Prüfen und erproben
 web-step-try-text = Geben Sie die Unterlagen an die Fachabteilung, bei Software auch an IT und Datenschutz.
-web-step-update = Angaben aktuell halten
+web-step-try-title = Prüfen und erproben
 web-step-update-text = Unser Kreis ist bereits eingetragen. Bitte melden Sie, wenn sich etwas ändert.
-web-step-visit = Ansehen und prüfen
+web-step-update-title = Angaben aktuell halten
 web-step-visit-text = Näheres steht auf einer Seite außerhalb von kreisnetz.
+web-step-visit-title = Ansehen und prüfen
 web-steps = So übernehmen Sie es
 web-steps-take-part = So nutzen Sie den Dienst mit
-web-superseded = Ein Mitglied veröffentlicht diese Software unter eigenem Namen; ob es der Hersteller ist, ist nicht geprüft:
 web-task-all = Alles zur Aufgabe „{ $value }“
 web-task-named = Aufgabe: { $value }
 web-tasks = Aufgaben und weitere Lösungen
@@ -679,10 +678,8 @@ web-verdicts-stop = { $value } { $value ->
     } ab
 web-verify = Echtheit prüfen
 web-version = Version { $value }
-web-what = { $value ->
-        [request] Die Frage
-        [programme] Das Programm
-        [report] Der Bericht
-       *[other] Beschreibung
-    }
+web-what = Beschreibung
+web-what-programme = Das Programm
+web-what-report = Der Bericht
+web-what-request = Die Frage
 web-write-to = An { $value } schreiben

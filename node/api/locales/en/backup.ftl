@@ -20,8 +20,8 @@ backup-holds =
     }
 backup-incomplete = { $file } can be restored, but is not complete: { $county }, { $day }, catalog no. { $seq }
 backup-lacking-files = These files were damaged or missing at the node, so the backup lacks them: { $names }. See kreisnetz help files_damaged
-backup-left-out = There was no room for these files of other counties, which the network cannot replace: { $names }. Use a larger disk, or save them with kreisnetz download.
-backup-next = Next: copy it to another building · kreisnetz backup verify { $file }
+backup-left-out = There was no room for these files of other counties, which the network cannot replace: { $names }. Use a larger disk, or save them with { $kreisnetz } download.
+backup-next = Next: copy it to another building · { $kreisnetz } backup verify { $file }
 backup-none = There are no backups.
 backup-outside = Outside the home, and not in it: { $paths }
 backup-removed = Removed, beyond backup.keep: { $file }
@@ -31,7 +31,7 @@ backup-restored =
         [one] 1 record
        *[other] { $records } records
     }
-backup-restored-next = Next: kreisnetz recover, with the recovery sheet. It creates the keys and fetches your newest catalog.
+backup-restored-next = Next: { $kreisnetz } recover, with the recovery sheet. It creates the keys and fetches your newest catalog.
 backup-review = Only the catalog is signed. Anybody who had access to this backup could have changed its proposals and the following. Check them before the node runs.
 backup-without = It holds no key; other counties' catalogs come back from the network.
 backup-would = Would write { $file }.

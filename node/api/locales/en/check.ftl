@@ -1,13 +1,10 @@
 ### The checks of `status`, from `node/api/src/health.rs`. Both texts of a check get the same values.
 
 check-address_stale = other members cannot reach this node at { $addresses }
-check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: kreisnetz config check, then kreisnetz doctor
-check-backup_old =
-    { $day ->
-        [never] there is no backup in { $folder }, or the node cannot read the folder
-       *[other] the newest backup in { $folder } is from { $day }
-    }
-check-backup_old-hint = make one: kreisnetz backup create; see why the timer did not: systemctl status kreisnetz-backup.timer kreisnetz-backup.service
+check-address_stale-hint = after a move, correct the DNS record or network.external; otherwise: { $kreisnetz } config check, then { $kreisnetz } doctor
+check-backup_old = the newest backup in { $folder } is from { $day }
+check-backup_old-hint = make one: { $kreisnetz } backup create; see why the timer did not: systemctl status { $backup_unit }.timer { $backup_unit }.service
+check-backup_old-never = there is no backup in { $folder }, or the node cannot read the folder
 check-behind =
     behind on { $count ->
         [one] 1 catalog
@@ -15,7 +12,7 @@ check-behind =
     } since { $since }: { $names }
 check-behind-hint = the node fetches the new version as soon as another node delivers it; if this lasts, tell the publisher
 check-charter_rival = { $names } follows another charter, probably the competing version { $version } ({ $digits }), and may see other members
-check-charter_rival-hint = ask a trustee which charter is right; whoever follows the wrong one runs: kreisnetz connect INVITATION
+check-charter_rival-hint = ask a trustee which charter is right; whoever follows the wrong one runs: { $kreisnetz } connect INVITATION
 check-clock_off = this machine's clock shows { $own }, but it is { $others } at the other counties
 check-clock_off-hint = sync the clock with a time server: sudo timedatectl set-ntp true
 check-copies_full =
@@ -36,129 +33,112 @@ check-disk_low-hint = free some disk space
 check-disk_scarce = the disk is nearly full; the node takes no catalogs of other counties, but you can still publish and withdraw
 check-disk_scarce-hint = free some disk space; the node resumes automatically
 check-disputed = two members claim the AGS of { $names }
-check-disputed-hint = establish the genuine identity by telephone: kreisnetz show { $first }/
+check-disputed-hint = establish the genuine identity by telephone: { $kreisnetz } show { $first }/
 check-entry_blocked = the charter blocks your entries: { $names }
-check-entry_blocked-hint = ask a trustee for the reason. If the block is justified: kreisnetz withdraw { $first } --reason legal
+check-entry_blocked-hint = ask a trustee for the reason. If the block is justified: { $kreisnetz } withdraw { $first } --reason legal
 check-erasure_overdue = blocked or erased entries could not be removed from the disk yet
 check-erasure_overdue-hint = free as much space as store.redb takes; the node then continues by itself
+check-failed = The check { $name } has failed.
 check-few_copies = fewer than three confirmed copies of the files of { $names } (entries in total: { $count })
-check-few_copies-hint = keep this node running until others have copied the files; kreisnetz doctor shows whether it reaches them, kreisnetz show { $first } the copies
+check-few_copies-hint = keep this node running until others have copied the files; { $kreisnetz } doctor shows whether it reaches them, { $kreisnetz } show { $first } the copies
 check-files_damaged = files are damaged on this disk, and no other node has supplied them yet: { $names }
-check-files_damaged-hint = check the disk; if this lasts, stop the node and run kreisnetz backup restore FILE --files-only
+check-files_damaged-hint = check the disk; if this lasts, stop the node and run { $kreisnetz } backup restore FILE --files-only
 check-files_lost = the node runs, but these files were removed or replaced: { $files }; parts of it do not work, and the next start will fail
 check-files_lost-hint = put the files back and restart the node; if they are lost: kreisnetz help backup
 check-files_to_delete = adopted files are hidden, because their version of the entry was erased or blocked: { $names }
-check-files_to_delete-hint = if the entry is back, download and install its current version, and resolve the warning; otherwise delete the files: kreisnetz adopt { $first } --stage ended
+check-files_to_delete-hint = if the entry is back, download and install its current version, and resolve the warning; otherwise delete the files: { $kreisnetz } adopt { $first } --stage ended
 check-fine = no problems found
 check-foreign_head =
     { $count ->
         [one] 1 head was
        *[other] { $count } heads were
-    } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run kreisnetz recover --stolen
-check-foreign_head-hint = otherwise: kreisnetz acknowledge
+    } signed with this county's key, but not on this machine. If nobody restored or cloned this machine, the key is stolen: stop the node and run { $kreisnetz } recover --stolen
+check-foreign_head-hint = otherwise: { $kreisnetz } acknowledge
 check-holdings_damaged = the record of the versions that you have saved was damaged; warnings about them may be missing
 check-holdings_damaged-hint = stop the node, copy holdings.cbor from a backup if you have one, and delete { $path }
 check-index_rebuilding = the search index is being rebuilt; some entries are not found yet
-check-index_rebuilding-hint = nothing to do; kreisnetz status says when it is done
-check-key_missing = { $left ->
-        [1] your county has left the network, and its keys are destroyed; to return, use the recovery sheet
-       *[0] this machine has no signing key; the next start of the node will fail
-    }
-check-key_missing-hint = kreisnetz recover
-check-lag =
-    { $ago ->
-        [never] the catalogs were not compared with another node's since the start
-       *[other] the catalogs were last compared with another node's { $ago }
-    }
-check-lag-hint = kreisnetz peers
+check-index_rebuilding-hint = nothing to do; { $kreisnetz } status says when it is done
+check-item = { $name } ({ $detail })
+check-key_missing = this machine has no signing key; the next start of the node will fail
+check-key_missing-hint = { $kreisnetz } recover
+check-key_missing-left = your county has left the network, and its keys are destroyed; to return, use the recovery sheet
+check-lag = the catalogs were last compared with another node's { $ago }
+check-lag-hint = { $kreisnetz } peers
+check-lag-never = the catalogs were not compared with another node's since the start
 check-last_copy = this node has the last known copy of the files of { $names }
-check-last_copy-hint = run kreisnetz backup create, and keep the node running so that others can fetch them
+check-last_copy-hint = run { $kreisnetz } backup create, and keep the node running so that others can fetch them
 check-mail =
-    { $cause ->
-        [unreachable] the mail server is unreachable ({ $detail })
-        [timeout] the mail server does not respond in time
-        [no_starttls] the mail server does not offer encryption (STARTTLS)
-        [tls] the encrypted connection to the mail server failed ({ $detail })
-        [certificate] this machine does not accept the certificate of the mail server ({ $detail })
-        [other_certificate] the mail server shows another certificate than the one in mail.certificate
-        [certificate_file] the file { $detail } is unreadable or contains no certificate
-        [login_method] the mail server offers no login with a password (PLAIN or LOGIN), but only NTLM, Kerberos or none
-        [login] the login at the mail server failed ({ $detail })
-        [cleartext] the node sends no password to the mail server without encryption
-        [password_file] the file { $detail } is unreadable or does not begin with name:password
-        [settings] mail needs a valid setting { $detail }
-        [program] mail is switched off: mail.relay names the program { $detail }, and mail is only sent by SMTP
-        [refused] a message was not accepted ({ $detail })
-       *[storage] mail delivery cannot read or store its data ({ $detail })
-    }{ $waiting ->
+    { $problem }{ $waiting ->
         [0] {""}
         [one] ; 1 message is waiting
        *[other] ; { $waiting } messages are waiting
     }
-check-mail-hint =
-    { $cause ->
-        [unreachable] check mail.relay and the firewall; to send a test: kreisnetz doctor
-        [timeout] ask the operator of the mail server
-        [no_starttls] use a port with STARTTLS, or in a trusted network: kreisnetz config set mail.tls false
-        [tls] check the port in mail.relay: 465 uses TLS from the start, all others use STARTTLS
-        [certificate] if it is self-signed or internal, save it as a PEM file and pin it: kreisnetz config set mail.certificate FILE; otherwise use the name from the certificate in mail.relay
-        [other_certificate] ask the operator of the mail server whether it was renewed, then replace the file
-        [certificate_file] save the certificate in PEM format, and make the file readable for the node's user
-        [login_method] have the operator of the mail server allow basic authentication over TLS, or admit this machine by its address and empty mail.password_file
-        [login] correct the name and password in the file named by mail.password_file, then: sudo systemctl reload kreisnetz
-        [cleartext] kreisnetz config set mail.tls true
-        [password_file] write one line name:password into it, and make it readable for the node's user
-        [settings] kreisnetz config set { $detail } ADDRESS
-        [program] for a mail server on this machine, set mail.tls to false and run: kreisnetz config set mail.relay localhost:25
-        [refused] check mail.to, mail.admins and mail.from, or ask the operator of the mail server: kreisnetz help mail
-       *[storage] check the free space and the permissions in the data folder
-    }
+check-mail-certificate = this machine does not accept the certificate of the mail server ({ $detail })
+check-mail-certificate-hint = if it is self-signed or internal, save it as a PEM file and pin it: { $kreisnetz } config set mail.certificate FILE; otherwise use the name from the certificate in mail.relay
+check-mail-certificate_file = the file { $detail } is unreadable or contains no certificate
+check-mail-certificate_file-hint = save the certificate in PEM format, and make the file readable for the node's user
+check-mail-cleartext = the node sends no password to the mail server without encryption
+check-mail-cleartext-hint = { $kreisnetz } config set mail.tls true
+check-mail-login = the login at the mail server failed ({ $detail })
+check-mail-login-hint = correct the name and password in the file named by mail.password_file, then: sudo systemctl reload { $service_unit }
+check-mail-login_method = the mail server offers no login with a password (PLAIN or LOGIN), but only NTLM, Kerberos or none
+check-mail-login_method-hint = have the operator of the mail server allow basic authentication over TLS, or admit this machine by its address and empty mail.password_file
+check-mail-no_starttls = the mail server does not offer encryption (STARTTLS)
+check-mail-no_starttls-hint = use a port with STARTTLS, or in a trusted network: { $kreisnetz } config set mail.tls false
+check-mail-other_certificate = the mail server shows another certificate than the one in mail.certificate
+check-mail-other_certificate-hint = ask the operator of the mail server whether it was renewed, then replace the file
+check-mail-password_file = the file { $detail } is unreadable or does not begin with name:password
+check-mail-password_file-hint = write one line name:password into it, and make it readable for the node's user
+check-mail-program = mail is switched off: mail.relay names the program { $detail }, and mail is only sent by SMTP
+check-mail-program-hint = for a mail server on this machine, set mail.tls to false and run: { $kreisnetz } config set mail.relay localhost:25
+check-mail-refused = a message was not accepted ({ $detail })
+check-mail-refused-hint = check mail.to, mail.admins and mail.from, or ask the operator of the mail server: kreisnetz help mail
+check-mail-settings = mail needs a valid setting { $detail }
+check-mail-settings-hint = { $kreisnetz } config set { $detail } ADDRESS
+check-mail-storage = mail delivery cannot read or store its data ({ $detail })
+check-mail-storage-hint = check the free space and the permissions in the data folder
+check-mail-timeout = the mail server does not respond in time
+check-mail-timeout-hint = ask the operator of the mail server
+check-mail-tls = the encrypted connection to the mail server failed ({ $detail })
+check-mail-tls-hint = check the port in mail.relay: 465 uses TLS from the start, all others use STARTTLS
+check-mail-unreachable = the mail server is unreachable ({ $detail })
+check-mail-unreachable-hint = check mail.relay and the firewall
 check-members_silent =
     { $count ->
         [one] 1 member is
        *[other] { $count } members are
     } silent
-check-members_silent-hint = kreisnetz peers shows when each was last heard of
+check-members_silent-hint = { $kreisnetz } peers shows when each was last heard of
 check-memory_short = memory is short, so guests are refused; the largest catalogs are { $names }
-check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: kreisnetz trust COUNTY --block
+check-memory_short-hint = if one of them abuses the network, tell a trustee or block it here: { $kreisnetz } trust COUNTY --block
 check-moved = the county has moved to another machine; this one signs nothing
-check-moved-hint = shut this node down; to move the county back here, stop the node and run: kreisnetz recover
+check-moved-hint = shut this node down; to move the county back here, stop the node and run: { $kreisnetz } recover
 check-no_copy = no intact copy is known of the files of { $names }
-check-no_copy-hint = tell the publisher or a county that uses them: kreisnetz show { $first }
+check-no_copy-hint = tell the publisher or a county that uses them: { $kreisnetz } show { $first }
 check-no_peers =
     no other member is connected{ $tried ->
         [0] {""}
        *[other] ; last tries: { $tries }
-    }{ $proxy ->
-        [none] {""}
-       *[other] ; outbound connections use the proxy { $proxy }
     }
-check-no_peers-hint =
-    { $cause ->
-        [proxy_unreachable] ask the data centre for the address of the proxy, then: kreisnetz config set proxy.url ADDRESS
-        [proxy_password] write the name and the password for the proxy as one line name:password into the file proxy.txt in the data folder, then: kreisnetz config set proxy.password_file proxy.txt
-        [proxy_refused] ask the data centre to allow HTTPS from this machine at the proxy; kreisnetz doctor lists the destinations
-        [certificate] get the proxy's certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
-       *[unknown] kreisnetz doctor shows which outbound routes are open
-    }
-check-not_admitted =
-    { $cause ->
-        [charter] the charter blocks this publisher
-        [unfounded] the network is not founded yet
-        [rival] another identity is the member with this AGS
-        [stopped] according to the data stored here, this publisher lacks the vouches to be a member
-       *[vouches] this publisher lacks the vouches to be a member
-    }; others do not see its catalog
-check-not_admitted-hint =
-    { $cause ->
-        [charter] contact the trustees: kreisnetz charter show
-        [unfounded] take the founders' charter: kreisnetz charter take FILE
-        [rival] call its vouchers: kreisnetz show { $rival }/
-        [stopped] fetch new vouches: kreisnetz sync; kreisnetz pending then shows what is missing
-       *[vouches] ask counties to vouch; kreisnetz pending shows what is missing
-    }
+check-no_peers-certificate-hint = get the proxy's certificate from the data centre, put it into /usr/local/share/ca-certificates, call sudo update-ca-certificates and restart the node
+check-no_peers-hint = { $kreisnetz } doctor shows which outbound routes are open
+check-no_peers-inbound-hint = this node has no address of another member to dial, so they have to reach it; check network.external, and have its port opened from outside: kreisnetz help reachability
+check-no_peers-proxied = { check-no_peers }; outbound connections use the proxy { $proxy }
+check-no_peers-proxy_password-hint = write the name and the password for the proxy as one line name:password into the file proxy.txt in the data folder, then: { $kreisnetz } config set proxy.password_file proxy.txt
+check-no_peers-proxy_refused-hint = ask the data centre to allow HTTPS from this machine at the proxy; { $kreisnetz } peers lists the destinations
+check-no_peers-proxy_unreachable-hint = ask the data centre for the address of the proxy, then: { $kreisnetz } config set proxy.url ADDRESS
+check-not_admitted-charter = the charter blocks this publisher; others do not see its catalog
+check-not_admitted-charter-hint = contact the trustees: { $kreisnetz } charter show
+check-not_admitted-rival = another identity is the member with this AGS; others do not see its catalog
+check-not_admitted-rival-hint = call its vouchers: { $kreisnetz } show { $rival }/
+check-not_admitted-stopped = according to the data stored here, this publisher lacks the vouches to be a member; others do not see its catalog
+check-not_admitted-stopped-hint = fetch new vouches: { $kreisnetz } sync; { $kreisnetz } pending then shows what is missing
+check-not_admitted-unfounded = the network is not founded yet; others do not see its catalog
+check-not_admitted-unfounded-hint = take the founders' charter: { $kreisnetz } charter take FILE
+check-not_admitted-vouches = this publisher lacks the vouches to be a member; others do not see its catalog
+check-not_admitted-vouches-hint = ask counties to vouch; { $kreisnetz } pending shows what is missing
 check-part_failed = these parts of the node have failed and are being restarted: { $parts }
-check-part_failed-hint = if this persists, look for the reason in the log: journalctl -u kreisnetz -p warning
+check-part_failed-hint = if this persists, look for the reason in the log: journalctl -u { $service_unit } -p warning
 check-pictures = logos and screenshots cannot be stored or deleted: { $why }
 check-pictures-hint = check the free space, owner and permissions of the folder blobs/pictures; the node tries again by itself
 check-proposal_damaged = these proposals cannot be read and are missing from the lists: { $files }
@@ -166,27 +146,27 @@ check-proposal_damaged-hint = check owner and permissions; otherwise restore the
 check-proposals_obsolete = proposals of version 0.11 or earlier are left; they are no longer read, and may contain personal data
 check-proposals_obsolete-hint = in { $folder }, delete everything except log.jsonl and the folder waiting
 check-provider_behind = you use work of { $names }, whose newest catalog has not arrived for over ten minutes; it may hold a recall
-check-provider_behind-hint = run kreisnetz sync; if that fails, ask them for a file from kreisnetz export, and import it
+check-provider_behind-hint = run { $kreisnetz } sync; if that fails, ask them for a file from kreisnetz export, and import it
 check-recalled = you have saved or use a version that was recalled, erased or blocked: { $names }
-check-recalled-hint = read kreisnetz inbox; download a corrected version and install it; then: kreisnetz resolve { $first } --gone
+check-recalled-hint = read { $kreisnetz } inbox; download a corrected version and install it; then: { $kreisnetz } resolve { $first } --gone
 check-reload_needed = changed settings that the node has not read yet: { $keys }
-check-reload_needed-hint = sudo systemctl reload kreisnetz
+check-reload_needed-hint = sudo systemctl reload { $service_unit }
 check-restart_needed = changed settings that take effect only after a restart: { $keys }
-check-restart_needed-hint = sudo systemctl restart kreisnetz
+check-restart_needed-hint = sudo systemctl restart { $service_unit }
 check-settings_refused = the changed settings are invalid; the node keeps using the previous ones and would not start with the new ones
-check-settings_refused-hint = kreisnetz config check
+check-settings_refused-hint = { $kreisnetz } config check
 check-silent = your catalog was last signed on { $day }; others show this county as silent
-check-silent-hint = the node signs it again as soon as it has reached another node: kreisnetz peers
+check-silent-hint = the node signs it again as soon as it has reached another node: { $kreisnetz } peers
 check-site_outdated = the last exported site holds entries that have since been erased, blocked or recalled: { $names }
-check-site_outdated-hint = export it again and upload it: kreisnetz export site FOLDER
+check-site_outdated-hint = export it again and upload it: { $kreisnetz } export site FOLDER
 check-slots_full = members were refused or disconnected for lack of slots in the last hour ({ $count } since the start)
-check-slots_full-hint = ask the trustees for more reachable nodes; to see who is connected: kreisnetz peers
+check-slots_full-hint = ask the trustees for more reachable nodes; to see who is connected: { $kreisnetz } peers
 check-stopped = the node is not running
-check-stopped-hint = kreisnetz run, or as a service: sudo systemctl start kreisnetz
+check-stopped-hint = { $kreisnetz } run, or as a service: sudo systemctl start { $service_unit }
 check-store_full = the catalogs have reached what a node can hold; the largest are { $names }
-check-store_full-hint = ask them or a trustee, or block one here: kreisnetz trust COUNTY --block
+check-store_full-hint = ask them or a trustee, or block one here: { $kreisnetz } trust COUNTY --block
 check-support_ending = adopted here, but its maintenance is no longer assured: { $names }
-check-support_ending-hint = kreisnetz inbox names the other users; this warning ends when the message is marked as read
+check-support_ending-hint = { $kreisnetz } inbox names the other users; this warning ends when the message is marked as read
 check-upgrade_needed = this version of kreisnetz cannot read everything that members publish; entries left out: { $entries ->
         [0] 0
        *[other] { $entries } (from { $names })

@@ -30,18 +30,11 @@ cost-pays = { $count ->
         [one] { $name } pays { $text }
        *[other] { $count } counties pay { $text }
     }
-cost-period =
-    { $period ->
-        [year] { $amount } a year
-        [once] { $amount } one-off
-       *[implied] { $amount }
-    }
+cost-period-once = { $amount } one-off
+cost-period-year = { $amount } a year
 cost-range = €{ $lowest }–{ $highest }
 cost-says = { $text }, says { $name }
 cost-share = { $amount } a year for each
-cost-zero =
-    { $period ->
-        [year] no separate yearly charge
-        [once] no separate one-off charge
-       *[implied] no separate charge
-    }
+cost-zero-implied = no separate charge
+cost-zero-once = no separate one-off charge
+cost-zero-year = no separate yearly charge

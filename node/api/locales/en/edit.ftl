@@ -21,7 +21,6 @@ edit-change-use = Our report
 edit-change-withdraw = To be withdrawn: { $title } ({ $kind })
 
 edit-changed-meanwhile = Nothing was published, because the proposal or the entry has changed in the meantime. Please check the new state.
-edit-chars-min = At least { $value } characters.
 
 edit-choice-accessibility-none = No
 edit-choice-adoption-operating_model-self-hosted = We do
@@ -61,7 +60,6 @@ edit-file-add = New file ({ $value }):
 edit-file-change = Replaced file ({ $value }):
 edit-file-withdraw = Removed file ({ $value }):
 
-edit-goal = Goal { $value }
 edit-gone = This proposal is not open. It has been published or discarded, or it was deleted after 30 days or together with its entry. If you have just had to sign in again, go back in your browser and send the form once more.
 
 edit-hint-adoption-experience = What works well, and what was difficult?
@@ -106,8 +104,8 @@ edit-item-entry = Entry
 edit-item-files = File
 edit-item-links = Link
 
-edit-kept = Your text is kept. To publish it later: kreisnetz publish { $path }
-edit-kept-removed = { $path } is published, and has been deleted. To change the entry: kreisnetz edit SLUG
+edit-kept = Your text is kept. To publish it later: { $kreisnetz } publish { $path }
+edit-kept-removed = { $path } is published, and has been deleted. To change the entry: { $kreisnetz } edit SLUG
 edit-kinds = Create other entries
 
 edit-label-adoption-about = Solution
@@ -130,7 +128,7 @@ edit-label-costs-yearly = Euros a year, gross
 edit-label-despite_recall = We know of the recall and use the solution anyway
 edit-label-effort_days = Effort in person-days
 edit-label-files = Files
-edit-label-files-label = Label (optional)
+edit-label-files-label = Label
 edit-label-files-path = Name
 edit-label-files-role = Type of file
 edit-label-licence = What may others do with it?
@@ -193,6 +191,17 @@ edit-licence-software = Use it as free software, under the EU's licence for publ
 
 edit-lines = One item per line.
 edit-mailbox = Contact:
+edit-main-need = Ask other counties
+edit-main-need-text = We found nothing suitable in the catalog, and ask for a solution or for advice.
+edit-main-report = Report on experience
+edit-main-report-text = We have tried or evaluated something, and say what came of it.
+edit-main-service = Present a service of ours
+edit-main-service-text = We run a service that other counties can learn from.
+edit-main-solution = Offer a document or software
+edit-main-solution-text = We have a concept, a statute, a template, a guide or a program that other counties can reuse.
+edit-main-use = Report interest or use
+edit-main-use-text = We use a solution from the catalog, are interested in it, or have stopped using it.
+edit-missing-task = Please choose a task. If none fits, choose “Other”.
 edit-mistakes =
     { $value ->
         [one] Please check one detail
@@ -216,16 +225,16 @@ edit-outdated-text = Your input has been kept, but it does not include that chan
 edit-owner = Administrator
 edit-place = Name of the county, or the eight-digit key of a municipality.
 
-edit-pointer-all-clear = A recall of this solution is already in force.
-edit-pointer-all-clear-link = Give the all-clear
+edit-pointer-all_clear = A recall of this solution is already in force.
+edit-pointer-all_clear-link = Give the all-clear
 edit-pointer-edition = Is it a new edition of something that you have shared?
 edit-pointer-edition-link = Choose the entry to replace
 edit-pointer-open = A proposal for this is already open.
 edit-pointer-open-link = View the proposal
 edit-pointer-recall = Does the solution have a serious defect?
 edit-pointer-recall-link = Warn the counties that use it (recall)
-edit-pointer-recall-more = Are more versions affected instead?
-edit-pointer-recall-more-link = Publish another recall
+edit-pointer-recall_more = Are more versions affected instead?
+edit-pointer-recall_more-link = Publish another recall
 edit-pointer-search = The solution may already exist.
 edit-pointer-search-link = Search the catalog
 edit-pointer-service = Do you have nothing to hand over, and only want to present a service, such as your dial-a-ride bus?
@@ -235,34 +244,6 @@ edit-pointer-withdraw-link = Withdraw from the catalog
 
 edit-preview = Preview
 
-edit-problem-bad_date = Please write a date such as 1 March 2026.
-edit-problem-bad_email = Please write an address such as verkehr@kreis.example.
-edit-problem-bad_euro = What does "{ $actual }" mean? Please write an amount such as 1500, 1.50 or 4,800.50.
-edit-problem-bad_phone = Please write the number with its area code, such as 0581 820.
-edit-problem-bad_url = Please write an address such as https://www.kreis.example/page, without spaces or a password.
-edit-problem-bad_version = Please write the version without spaces, such as 2.1.
-edit-problem-choice = This choice is not possible here. Please choose another.
-edit-problem-date_in_future = The date must not be in the future.
-edit-problem-dates_out_of_order = This date is before the start. Please check the order of the dates.
-edit-problem-entry_too_large = The entry as a whole is too long. Please shorten this part.
-edit-problem-file_missing = This file is not available. Please upload it again or remove it.
-edit-problem-file_person = The file names a person. Please upload it without names and contact details.
-edit-problem-file_secret = The file probably contains a password or a key. Please remove it.
-edit-problem-image_too_large = The picture is too large. Please upload it in a lower resolution.
-edit-problem-licence = Please give the short name of a licence, such as GPL-3.0-or-later, or write “proprietary”.
-edit-problem-list_duplicate = An item occurs twice. Please remove the repetition.
-edit-problem-list_too_long = Up to { $limit } items are possible.
-edit-problem-missing = This is still missing.
-edit-problem-no_german = Please give the text in German too.
-edit-problem-no_licence_file = Please upload the licence as a file of the type “Licence text”.
-edit-problem-number_range = Please write a number from { $least } to { $limit }.
-edit-problem-phone_in_text = “{ $actual }” looks like a telephone number. Please enter it under “Contact”.
-edit-problem-place = “{ $actual }” is not clear. Write, for example, “Landkreis Uelzen” or the official key.
-edit-problem-reference = Please search for the entry and choose a hit, or remove the value.
-edit-problem-task = Please choose a task. If none fits, choose “Other”.
-edit-problem-text_too_long = There are { $actual } characters. Please shorten the text to { $limit }.
-edit-problem-version_used = Version { $actual } has already been published with other files. Please enter a new version number.
-edit-problem-wrong_type = Please write a whole number.
 
 edit-profile = Change our profile
 edit-profile-contact = Public contact (from our profile)
@@ -278,7 +259,7 @@ edit-refused-host =
     For IT: the web server must pass on the Host header, and the name must be listed in web.allowed_hosts.
 edit-refused-link =
     This link has already been used or has expired. Saved proposals are kept.
-    To get a new link, run: kreisnetz web --edit
+    To get a new link, run: { $kreisnetz } web --edit
 edit-refused-login =
     You must be signed in to edit.
     For IT: the web server must send exactly one Remote-User header with the login name.
@@ -296,9 +277,6 @@ edit-refused-role =
 edit-refused-size = The input is too large. Please go back in the browser and shorten the text or choose smaller files.
 
 edit-remove = Remove
-edit-request-same = We have the same need and would like to coordinate with other counties.
-edit-request-summary = We are looking for support with “{ $title }”.
-edit-required-when = Required in the state: { $value }.
 
 edit-row = { $label } { $number }
 edit-save = Save for later
@@ -321,18 +299,8 @@ edit-strategy = Strategy
 
 edit-take-files = The entry lists these files. Take them from this folder? [y/N]
 edit-task-add = Name another task
-edit-task-need = Ask other counties
-edit-task-need-text = We found nothing suitable in the catalog, and ask for a solution or for advice.
 edit-task-number = Task { $value }
-edit-task-report = Report on experience
-edit-task-report-text = We have tried or evaluated something, and say what came of it.
-edit-task-service = Present a service of ours
-edit-task-service-text = We run a service that other counties can learn from.
-edit-task-solution = Offer a document or software
-edit-task-solution-text = We have a concept, a statute, a template, a guide or a program that other counties can reuse.
 edit-task-suggested = Please check this suggestion:
-edit-task-use = Report interest or use
-edit-task-use-text = We use a solution from the catalog, are interested in it, or have stopped using it.
 
 edit-text-unchanged = The text is unchanged. If your editor is still open, make it wait: EDITOR="code --wait"
 edit-title-all-clear = Give the all-clear
@@ -367,8 +335,6 @@ edit-user = Signed in as { $value }. Your name is not published.
 edit-version = currently version { $value }
 edit-version-in-use = Version noted internally (not published)
 edit-view = View the entry:
-edit-warning-earlier_files = Your county keeps the earlier version that it adopted. The publisher has changed the files since.
-edit-warning-objection = There is a warning against this version. The reason is on the solution’s page.
 edit-warnings = Please note:
 edit-was-closed = This proposal has already been published or discarded. Your text is saved as a new proposal; please check whether it is still needed.
 edit-whole-entry = View the whole entry

@@ -1,13 +1,14 @@
 ### Texts of `kreisnetz help`. Tests parse the examples, and check that each flag is listed.
 
-help-check = { $check }: a check of `kreisnetz status`
+help-check = { $check }: a check of `{ $kreisnetz } status`
 help-check-address_stale = The node publishes the addresses in network.external, but members that tried them reached nothing there, or another node. The setting may come from a backup or from the previous machine. The node asks again every two minutes. With a host name instead of an IP address, a move needs only a change in the DNS.
 help-check-backup_old = The folder backup.dir should hold a backup that is no older than a week. Proposals and settings do not come back from the network.
-help-check-behind = These publishers have provably signed a newer catalog, which is not stored here yet. The catalog that this node already has stays in use. After many changes in a row, this can take up to a minute. If `status` also reports a full disk or store, that is the cause. The node cannot know of changes that have never reached it; `kreisnetz peers` shows whether it is connected.
-help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first, and takes nothing from the other. Agree with the trustees on the right one, by its check digits. Each county that follows the other runs kreisnetz connect with an invitation from a county that follows the right one. The warning ends when no connected member follows another charter.
+help-check-behind = These publishers have provably signed a newer catalog, which is not stored here yet. The catalog that this node already has stays in use. After many changes in a row, this can take up to a minute. If `status` also reports a full disk or store, that is the cause. The node cannot know of changes that have never reached it; `{ $kreisnetz } peers` shows whether it is connected.
+help-check-charter_rival = Two versions of the charter succeed the same one, and each has a majority. Every node keeps the one that it got first, and takes nothing from the other. Agree with the trustees on the right one, by its check digits. Each county that follows the other runs { $kreisnetz } connect with an invitation from a county that follows the right one. The warning ends when no connected member follows another charter.
 help-check-clock_off = The node keeps working, but what it publishes carries a wrong date, and others may show this county as silent.
 help-check-copies_full = The node should keep more copies for others than `assets.total` allows. It keeps those for which it is the first choice. Your own and adopted files are not affected.
 help-check-copies_refused = This node should keep a copy of these files, and no other member has confirmed one. If the publisher accepts no connections, nobody can get them.
+help-check-disk_full = { help-slug-disk_full }
 help-check-disk_low = Nothing stops yet. With less space, the node first refuses files, and then the catalogs of others; health.disk_free_min sets the warning threshold.
 help-check-disk_scarce = The remaining disk space is reserved for this county: it can still publish and withdraw. Catalogs and files of others are fetched once there is space.
 help-check-disputed = Two members have one AGS, after a change of identity or because somebody poses as the county. Both are marked as disputed everywhere and count as one. The vouchers call the county and vouch for the genuine identity, which ends their vouch for the other. If the false identity is a trustee or its vouchers are silent, the trustees block it in the charter.
@@ -16,22 +17,26 @@ help-check-erasure_overdue = To destroy deleted entries, the node copies its dat
 help-check-few_copies = Besides the publisher and the adopters, a few members that are chosen automatically (the stewards) keep a copy of an entry's files. Each day the node asks them all for a random piece and verifies it. Either no other member passed, or too many answered that they lack the files, perhaps for lack of space. Otherwise, a member that cannot be reached from here causes no warning. Stewards fetch the files as soon as they reach a node that has them.
 help-check-files_damaged = The node reads all its files once in four weeks, and fetches damaged pieces from other nodes. If nobody has them, they must come from a backup. Without one, publish a new version of your own entry, or update or end the adoption.
 help-check-files_lost = A running node still works with files that were deleted or replaced underneath it, but its next start would not find them. Put them back, then restart the node.
-help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry. Meanwhile, the administrator can save the adopted copy with `kreisnetz download REF --despite-recall`. When a block ends, only the current version returns; `kreisnetz adopt REF --update` changes to it.
-help-check-foreign_head = Another machine signed with this county's key: a restored snapshot, a clone, or a thief. The node merges both catalogs and saves losing entries under conflicts/. `kreisnetz status` lists the changes. After a theft run `kreisnetz recover`, otherwise `kreisnetz acknowledge`.
+help-check-files_to_delete = The publisher has withdrawn the entry for personal data or legal reasons, or the trustees have blocked it. The node no longer hands out its files, but only you delete what you have adopted: end the adoption. Delete the copies that you saved too. If the publisher's key was stolen, wait; the files return with the entry. Meanwhile, the administrator can save the adopted copy with `{ $kreisnetz } download REF --despite-recall`. When a block ends, only the current version returns; `{ $kreisnetz } adopt REF --update` changes to it.
+help-check-foreign_head = Another machine signed with this county's key: a restored snapshot, a clone, or a thief. The node merges both catalogs and saves losing entries under conflicts/. `{ $kreisnetz } status` lists the changes. After a theft run `{ $kreisnetz } recover`, otherwise `{ $kreisnetz } acknowledge`.
 help-check-holdings_damaged = The node has set the damaged file aside. Every recall of what your county has adopted now raises a warning, but earlier downloads are forgotten. A backup is a tar archive and contains holdings.cbor.
 help-check-index_rebuilding = The search index is built from the stored catalogs, and rebuilt when it is damaged or its format has changed. No data is lost.
+help-check-key_missing = { help-slug-key_missing }
 help-check-lag = The node compares its catalogs with those of its peers every few minutes. If that fails for a day, it may miss what others published.
 help-check-last_copy = Each day the node asks who else has the files that it keeps. Nobody could prove it for these. The warning ends when another member has them, or the latest backup does.
-help-check-mail = The node could not deliver a message. It stays in mail.json in the data folder, also across a restart, and the node keeps trying; after `sudo systemctl reload kreisnetz` it tries at once. `kreisnetz doctor` sends a test message. For Postfix or Exim on this machine, set mail.relay to localhost:25 and mail.tls to false. To discard waiting messages, stop the node and delete mail.json.
+help-check-mail = The node could not deliver a message. It stays in mail.json in the data folder, also across a restart, and the node keeps trying; after `sudo systemctl reload { $service_unit }` it tries at once. `{ $kreisnetz } doctor` sends a test message. For Postfix or Exim on this machine, set mail.relay to localhost:25 and mail.tls to false. To discard waiting messages, stop the node and delete mail.json.
 help-check-members_silent = For nine days, these members have neither signed anything nor been connected to this node. A running node signs once a week. Their entries stay available.
 help-check-memory_short = The node uses more than 256 MiB, half of what its unit allows. Members can still connect. Blocking a publisher frees the memory that its catalog takes. A county is listed together with its municipalities.
+help-check-moved = { help-slug-moved }
 help-check-no_copy = The copy here is incomplete or damaged, and no other member could prove that it has one. The node keeps the intact pieces, and keeps asking for the rest.
 help-check-no_peers = For two minutes, the node has had no connection with another member's node; guests do not count. Reading works from its own disk; what it publishes reaches others later. See kreisnetz help reachability
+help-check-not_admitted = { help-slug-not_admitted }
 help-check-part_failed = The node restarts a failed part within a minute. You only need to act if the check keeps failing; the log gives the reason.
 help-check-pictures = For the web pages, the node keeps copies of logos and screenshots in the folder blobs/pictures. Writing or deleting has failed there. Invalid or unavailable pictures of other members do not fail this check.
 help-check-proposal_damaged = Each proposal from the browser is a file in the folder proposals/waiting. One of them is damaged, or the node may not read it. The other proposals are not affected.
 help-check-proposals_obsolete = Each of these proposals is a JSON file in the folder proposals, with its uploads in a folder of the same name. The node neither shows nor deletes them, not even if their entry is erased. Give the authors what they still need, then delete the files. Keep log.jsonl and the folder waiting.
-help-check-provider_behind = The publisher has signed a newer catalog, but no node has delivered it. `kreisnetz peers` shows who is connected.
+help-check-provider_behind = The publisher has signed a newer catalog, but no node has delivered it. `{ $kreisnetz } peers` shows who is connected.
+help-check-recalled = { help-slug-recalled }
 help-check-reload_needed = A running node reloads its settings on SIGHUP, which `systemctl reload` sends.
 help-check-restart_needed = Some settings can be changed while the node is running and others cannot; config/node.toml marks the former with (reload).
 help-check-settings_refused = The running node keeps its previous settings. Correct the file before the next start, which would fail with it.
@@ -40,7 +45,7 @@ help-check-site_outdated = An exported site does not change by itself. Export it
 help-check-slots_full = The node has 504 slots for members, of which a county and its municipalities get at most 120. Members without a slot take turns, so news and recalls may reach them minutes late. The warning ends an hour after the last member was turned away.
 help-check-stopped = No node runs on this home. Searching and showing work from its own disk; nothing comes in or goes out until it runs again. To work without a server from now on, delete the file run/service in the data folder.
 help-check-store_full = A node holds 120,000 entries or 256 MiB. Beyond that it takes no new publishers, and no catalog that grows by more than 64 KiB at once. Recalls and vouches still arrive. A county is listed together with its municipalities.
-help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no longer a member. `kreisnetz inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `kreisnetz inbox read ID`; `kreisnetz adoptions` keeps showing the message.
+help-check-support_ending = An entry that your county adopted was blocked or discontinued, its maintenance ends within 180 days or has ended, or its publisher has been silent for 30 days or is no longer a member. `{ $kreisnetz } inbox` names the mailboxes of the other users, so that you can plan together. The warning ends with `{ $kreisnetz } inbox read ID`; `{ $kreisnetz } adoptions` keeps showing the message.
 help-check-upgrade_needed = Members use a format that this version does not know. Such entries are missing from searches; such catalogs and the charter stay at their last readable state. After an upgrade the node catches up by itself. If there is no newer version, the software of a member is faulty.
 
 help-command-acknowledge =
@@ -48,7 +53,7 @@ help-command-acknowledge =
 
     `status` reports such heads until you acknowledge them. They are harmless if
     this machine was restored or cloned. Otherwise the signing key was stolen: run
-    `kreisnetz recover` instead. Entries that were overridden when the catalogs
+    `{ $kreisnetz } recover` instead. Entries that were overridden when the catalogs
     were merged are saved as files in conflicts/.
 help-command-adopt =
     kreisnetz adopt REF: publish a signed statement that your county uses an entry
@@ -58,7 +63,7 @@ help-command-adopt =
     introduction and operation.
 
     A document's stage defaults to operation. If you have bought something that
-    has no entry, describe it as a service: kreisnetz new service
+    has no entry, describe it as a service: { $kreisnetz } new service
 
       --task T             what you use it for; see kreisnetz help tasks
       --summary T          what it does for you, in one sentence
@@ -96,7 +101,7 @@ help-command-backup =
           --files-only         only replace damaged or lost files of entries
 
     A restore shows the settings and the policy in the backup, and asks first.
-    After a restore, run kreisnetz recover to create new keys.
+    After a restore, run { $kreisnetz } recover to create new keys.
 help-command-charter =
     kreisnetz charter [show [FILE]]: show or change trustees and blocks
 
@@ -243,7 +248,7 @@ help-command-leave =
     kreisnetz leave: leave the network; entries and vouches stay
 
     Signs the catalog under a new key, waits until other members hold it with its
-    files, and destroys the keys. Stop the node first. kreisnetz recover undoes it.
+    files, and destroys the keys. Stop the node first. { $kreisnetz } recover undoes it.
 
       --sheet FILE         recovery sheet; repeatable (default: prompt for the key)
 help-command-list =
@@ -443,14 +448,14 @@ help-command-web =
       --edit               print a one-time link to edit, approve and publish
 
     If no node runs, serves the page on this machine until you press Ctrl-C.
-    For a node, run kreisnetz config set web.enabled true and restart it.
+    For a node, run { $kreisnetz } config set web.enabled true and restart it.
     Your web server can also connect through the socket set in web.socket.
 help-command-withdraw =
     kreisnetz withdraw SLUG…: withdraw entries, also by a pattern such as 'alt-*'
 
     A note with the reason stays public. You can later change the reason to legal
     or personal-data. Give the exact slug for that: patterns and --all skip what is
-    already withdrawn. To warn the users of a faulty entry, use kreisnetz recall.
+    already withdrawn. To warn the users of a faulty entry, use { $kreisnetz } recall.
 
       --reason CODE        mistake, replaced, legal or personal-data
       --all                everything but your profile, node, vouches and recalls
@@ -458,134 +463,123 @@ help-command-withdraw =
 
 help-examples = Examples
 help-examples-acknowledge =
-    kreisnetz acknowledge --dry-run
+    { $kreisnetz } acknowledge --dry-run
 help-examples-adopt =
-    kreisnetz adopt uelzen/heidehelfer
-    kreisnetz adopt uelzen/heidehelfer --stage operation --cost-year 1200
-    kreisnetz adopt uelzen/verzeichnis-dorffunk
+    { $kreisnetz } adopt uelzen/heidehelfer
+    { $kreisnetz } adopt uelzen/heidehelfer --stage operation --cost-year 1200
+    { $kreisnetz } adopt uelzen/verzeichnis-dorffunk
 help-examples-adoptions =
-    kreisnetz adoptions --newer
+    { $kreisnetz } adoptions --newer
 help-examples-backup =
-    kreisnetz backup create /var/backups/kreisnetz
-    kreisnetz backup verify
+    { $kreisnetz } backup create /var/backups/kreisnetz
+    { $kreisnetz } backup verify
 help-examples-charter =
-    kreisnetz charter show
-    kreisnetz charter sign charter.cbor
+    { $kreisnetz } charter show
+    { $kreisnetz } charter sign charter.cbor
 help-examples-compare =
-    kreisnetz compare uelzen/heidehelfer coesfeld/raumkauz
-    kreisnetz compare 1 3
+    { $kreisnetz } compare uelzen/heidehelfer coesfeld/raumkauz
+    { $kreisnetz } compare 1 3
 help-examples-completions =
     kreisnetz completions bash
 help-examples-config =
-    kreisnetz config show --origin
-    kreisnetz config set ui.lang de
+    { $kreisnetz } config show --origin
+    { $kreisnetz } config set ui.lang de
 help-examples-connect =
-    kreisnetz connect https://katalog.landkreis-uelzen.de
-    kreisnetz connect counties.bundle
+    { $kreisnetz } connect https://katalog.landkreis-uelzen.de
+    { $kreisnetz } connect counties.bundle
 help-examples-doctor =
-    kreisnetz doctor
-    kreisnetz doctor --pre https://kreisnetz.kreis.example
+    { $kreisnetz } doctor
+    { $kreisnetz } doctor --pre https://kreisnetz.kreis.example
 help-examples-download =
-    kreisnetz download uelzen/heidehelfer
-    kreisnetz download uelzen/heidehelfer --to /tmp/heidehelfer
+    { $kreisnetz } download uelzen/heidehelfer
+    { $kreisnetz } download uelzen/heidehelfer --to /tmp/heidehelfer
 help-examples-edit =
-    kreisnetz edit county
-    kreisnetz edit rufbus
+    { $kreisnetz } edit county
+    { $kreisnetz } edit rufbus
 help-examples-export =
-    kreisnetz export site website
-    kreisnetz export bundle -o catalogs.bundle
+    { $kreisnetz } export site website
+    { $kreisnetz } export bundle -o catalogs.bundle
 help-examples-help =
     kreisnetz help search
     kreisnetz help all
 help-examples-import =
-    kreisnetz import catalogs.bundle --dry-run
+    { $kreisnetz } import catalogs.bundle --dry-run
 help-examples-inbox =
-    kreisnetz inbox
-    kreisnetz inbox clear
+    { $kreisnetz } inbox
+    { $kreisnetz } inbox clear
 help-examples-init =
-    kreisnetz init https://katalog.landkreis-uelzen.de
-    kreisnetz init --county Uelzen --contact digital@kreis.example
-    kreisnetz init --found --address kreisnetz.kreis.example
+    { $kreisnetz } init https://katalog.landkreis-uelzen.de
+    { $kreisnetz } init --county Uelzen --contact digital@kreis.example
+    { $kreisnetz } init --found --address kreisnetz.kreis.example
 help-examples-invite =
-    kreisnetz invite
+    { $kreisnetz } invite
 help-examples-leave =
-    kreisnetz leave --sheet sheet.txt --dry-run
+    { $kreisnetz } leave --sheet sheet.txt --dry-run
 help-examples-list =
-    kreisnetz list topics
-    kreisnetz list newest --topic mobility
-    kreisnetz list others uelzen
+    { $kreisnetz } list topics
+    { $kreisnetz } list newest --topic mobility
+    { $kreisnetz } list others uelzen
 help-examples-man =
     kreisnetz man --to man1
 help-examples-new =
-    kreisnetz new service
+    { $kreisnetz } new service
 help-examples-peers =
-    kreisnetz peers
+    { $kreisnetz } peers
 help-examples-pending =
-    kreisnetz pending
-    kreisnetz pending ignore coesfeld
+    { $kreisnetz } pending
+    { $kreisnetz } pending ignore coesfeld
 help-examples-publish =
-    kreisnetz publish konzept.pdf
-    kreisnetz publish . --dry-run
+    { $kreisnetz } publish konzept.pdf
+    { $kreisnetz } publish . --dry-run
 help-examples-recall =
-    kreisnetz recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
-    kreisnetz recall heidehelfer --all-clear "False alarm, the login is safe"
+    { $kreisnetz } recall heidehelfer --versions 2.1.0 --reason "Login is unsafe"
+    { $kreisnetz } recall heidehelfer --all-clear "False alarm, the login is safe"
 help-examples-recover =
-    kreisnetz recover --sheet sheet.txt --dry-run
+    { $kreisnetz } recover --sheet sheet.txt --dry-run
 help-examples-resolve =
-    kreisnetz resolve uelzen/heidehelfer --gone
-    kreisnetz resolve uelzen/heidehelfer@2.0.0 --keep
+    { $kreisnetz } resolve uelzen/heidehelfer --gone
+    { $kreisnetz } resolve uelzen/heidehelfer@2.0.0 --keep
 help-examples-run =
-    kreisnetz run
-    kreisnetz run --verbose
+    { $kreisnetz } run
+    { $kreisnetz } run --verbose
 help-examples-search =
-    kreisnetz search volunteers
-    kreisnetz search booking --kind asset --land NI
+    { $kreisnetz } search volunteers
+    { $kreisnetz } search booking --kind asset --land NI
 help-examples-show =
-    kreisnetz show ehrenamtjustiz
-    kreisnetz show terminvergabe
-    kreisnetz show self
+    { $kreisnetz } show ehrenamtjustiz
+    { $kreisnetz } show terminvergabe
+    { $kreisnetz } show self
 help-examples-status =
-    kreisnetz status
-    kreisnetz status --wait --timeout 60s
+    { $kreisnetz } status
+    { $kreisnetz } status --wait --timeout 60s
 help-examples-sync =
-    kreisnetz sync
+    { $kreisnetz } sync
 help-examples-trust =
-    kreisnetz trust coesfeld
-    kreisnetz trust coesfeld --block
+    { $kreisnetz } trust coesfeld
+    { $kreisnetz } trust coesfeld --block
 help-examples-undo =
-    kreisnetz undo --dry-run
+    { $kreisnetz } undo --dry-run
 help-examples-version =
     kreisnetz version --json
 help-examples-vouch =
-    kreisnetz vouch
-    kreisnetz vouch coesfeld
+    { $kreisnetz } vouch
+    { $kreisnetz } vouch coesfeld
 help-examples-web =
-    kreisnetz web --open
+    { $kreisnetz } web --open
 help-examples-withdraw =
-    kreisnetz withdraw rufbus --reason mistake
+    { $kreisnetz } withdraw rufbus --reason mistake
 
-help-global =
-    Global flags
-      --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
-      --json               print one JSON document, also on error
-      --lang de|en         output language
-      -q, --quiet          suppress notes and progress
-      -n, --dry-run        preview without changing anything
-      -y, --yes            skip confirmations; does not supply missing values
-      --no-input           never prompt
-      --timeout 30s        limit per request; 0: none; default: until it stalls
-      --color auto|always|never
 help-global-see = Global flags: kreisnetz help flags
 
 help-slug = { $slug } (exit { $exit }): { $message }
 help-slug-address_in_use = Another program listens on the address or port. Nothing was changed.
-help-slug-already_initialised = An identity is created only once. `kreisnetz init` with the same answers changes nothing; with others it refuses.
+help-slug-already_initialised = An identity is created only once. `{ $kreisnetz } init` with the same answers changes nothing; with others it refuses.
 help-slug-ambiguous = 22 names belong to a rural county and to a city. Their slugs end in -land and -stadt; the AGS is always exact.
-help-slug-blocked = The trustees can block an entry or a publisher for the whole network; `kreisnetz charter` lists these blocks, and a trustee can tell you the reason. You can also block a publisher or an entry on this node alone; `kreisnetz trust` with `--forget` ends that. The catalog of a blocked publisher is hidden, and no recall from it reaches you any more. The files that you adopted stay yours: `kreisnetz download REF`. An entry that the trustees block is deleted from every node except that of its publisher, and returns if the block ends. Its adopted files are hidden; `kreisnetz adopt REF --stage ended` deletes them.
+help-slug-blocked = The trustees can block an entry or a publisher for the whole network; `{ $kreisnetz } charter` lists these blocks, and a trustee can tell you the reason. You can also block a publisher or an entry on this node alone; `{ $kreisnetz } trust` with `--forget` ends that. The catalog of a blocked publisher is hidden, and no recall from it reaches you any more. The files that you adopted stay yours: `{ $kreisnetz } download REF`. An entry that the trustees block is deleted from every node except that of its publisher, and returns if the block ends. Its adopted files are hidden; `{ $kreisnetz } adopt REF --stage ended` deletes them.
 help-slug-config_invalid = Settings are checked before anything starts. Durations and sizes have a unit, limits can only be lowered, and what this version does not support cannot be switched on.
 help-slug-config_unknown_key = Unknown keys are rejected so that typos do not go unnoticed. The message suggests the closest known key.
 help-slug-declined = The question was answered with no.
-help-slug-degraded = Search, show and publish work. At least one check is a warning; `kreisnetz status` names it and suggests a fix.
+help-slug-degraded = Search, show and publish work. At least one check is a warning; `{ $kreisnetz } status` names it and suggests a fix.
 help-slug-disk_full = Nothing incomplete was written. The store stays readable.
 help-slug-draft_invalid = All errors are listed with file, line and field. Correct them and run the command again.
 help-slug-encoding_invalid = Everything signed has one encoding only. Another one is refused, even with the same meaning.
@@ -596,37 +590,37 @@ help-slug-hash_mismatch = A peer or the disk returned bytes that differ from the
 help-slug-home_in_use = One node runs on a home, because two would sign the same number twice. The lock is freed when the process ends, also after a crash.
 help-slug-import_invalid = An input cannot be read. With `recover`, the recovery key is mistyped, or the sheet or file is damaged; the message says where. With an import, the file is not YAML or not a publiccode.yml at all; minor problems only cause warnings.
 help-slug-internal = The program reached an unexpected state. Nothing incomplete was signed. See the node's log for details.
-help-slug-interrupted = Ctrl-C ends a command at once. The node may still carry out a request that you had confirmed; `kreisnetz status` shows the state of the catalog.
+help-slug-interrupted = Ctrl-C ends a command at once. The node may still carry out a request that you had confirmed; `{ $kreisnetz } status` shows the state of the catalog.
 help-slug-key_missing = The signing or transport key is not where the node looks for it. Reading still works.
 help-slug-missing_input = With --no-input, or if no terminal is attached, there are no prompts. Every prompt has an equivalent flag.
 help-slug-moved = Somebody ran `kreisnetz recover` with this county's recovery sheet on another machine. That revoked this machine's signing key. Reading still works here.
-help-slug-network_mismatch = The file or page belongs to another network than this folder. To change to that network, run `kreisnetz connect` with the invitation of one of its members; your identity and entries stay. A county that is the only member of its network can also give the address of a page. A test network and a real one never mix.
+help-slug-network_mismatch = The file or page belongs to another network than this folder. To change to that network, run `{ $kreisnetz } connect` with the invitation of one of its members; your identity and entries stay. A county that is the only member of its network can also give the address of a page. A test network and a real one never mix.
 help-slug-no_holder = Files are held by their publisher, by adopters, and by a few members that are chosen automatically. Those that were asked did not answer, or lack the files. A member that accepts no connections can be asked only while it is connected to this node. In the first three minutes after a publication, the node keeps asking, because the files may still be on their way.
 help-slug-node_busy = The queue of requests is full. Nothing was done with this one.
 help-slug-node_not_running = The command needs the running node; nothing is listening on its socket. Reading and publishing work without it.
-help-slug-node_starting = The node is not ready for requests yet. `kreisnetz status --wait` returns when it is.
+help-slug-node_starting = The node is not ready for requests yet. `{ $kreisnetz } status --wait` returns when it is.
 help-slug-not_admitted = Only the catalogs of members are searched and relayed: those of publishers that the charter names, or for which enough members vouch.
 help-slug-not_found = The county, entry or topic is not known to this node. A node knows the catalogs of admitted counties that it has reconciled.
-help-slug-not_initialised = The home is not set up for this command. `kreisnetz connect INVITATION` is enough to search and read. Publishing needs an identity, which `kreisnetz init` creates in about a minute.
-help-slug-not_ready = The node runs, but one of its checks is an error, such as a damaged store or a full disk. `kreisnetz status` names it.
+help-slug-not_initialised = The home is not set up for this command. `{ $kreisnetz } connect INVITATION` is enough to search and read. Publishing needs an identity, which `{ $kreisnetz } init` creates in about a minute.
+help-slug-not_ready = The node runs, but one of its checks is an error, such as a damaged store or a full disk. `{ $kreisnetz } status` names it.
 help-slug-outcome_unknown = The request was sent to the node, but no response arrived. It may have been carried out all the same. The message names the command that shows it.
 help-slug-partial = A part of the work could not be done. What was done is kept and is not repeated.
 help-slug-permission_denied = Access follows the file mode of the socket, key file or folder. A key file that others can read is refused.
 help-slug-quota = A limit for storage is reached. The message names which.
-help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `kreisnetz resolve REF --gone`. An erasure or a block raises the same warning.
-help-slug-seq_exhausted = The newest head of this county has the highest possible number. Normal use never gets there: somebody else has the signing key. `kreisnetz recover` revokes that key.
+help-slug-recalled = A recall warns of a defect. Nobody gets the recalled files without --despite-recall. If you have saved or use the version, a warning stays until you end it: download a corrected version, install it, and run `{ $kreisnetz } resolve REF --gone`. An erasure or a block raises the same warning.
+help-slug-seq_exhausted = The newest head of this county has the highest possible number. Normal use never gets there: somebody else has the signing key. `{ $kreisnetz } recover` revokes that key.
 help-slug-signature_invalid = The bytes were not signed by the key they claim. They were not stored.
 help-slug-signatures_missing = A new version of the charter needs the signatures of more than half of the trustees. The signatures that it has stay valid; pass the file on to the other trustees.
-help-slug-store_damaged = The integrity check failed, or stored bytes do not match their digest. Stop the node and restore a backup with `kreisnetz backup restore --replace FILE`. Catalogs of others come back from the network.
-help-slug-store_incompatible = A release opens the stores of all earlier releases, but not that of a later one. If you must return to an earlier release, restore a backup that it wrote, with `kreisnetz backup restore FILE --replace`. That needs the recovery sheet.
+help-slug-store_damaged = The integrity check failed, or stored bytes do not match their digest. Stop the node and restore a backup with `{ $kreisnetz } backup restore --replace FILE`. Catalogs of others come back from the network.
+help-slug-store_incompatible = A release opens the stores of all earlier releases, but not that of a later one. If you must return to an earlier release, restore a backup that it wrote, with `{ $kreisnetz } backup restore FILE --replace`. That needs the recovery sheet.
 help-slug-terminated = The process received SIGTERM and shut down cleanly.
-help-slug-timeout = The node was asked and did not answer within `--timeout`. Without that flag, a command waits until the node has shown no progress for 30 seconds. The node may still finish; `kreisnetz status` shows the current state. With `recover`, no other node could be reached, and nothing was changed. A new machine often lacks the settings for a proxy or for private addresses: `kreisnetz help recovery`.
+help-slug-timeout = The node was asked and did not answer within `--timeout`. Without that flag, a command waits until the node has shown no progress for 30 seconds. The node may still finish; `{ $kreisnetz } status` shows the current state. With `recover`, no other node could be reached, and nothing was changed. A new machine often lacks the settings for a proxy or for private addresses: `kreisnetz help recovery`.
 help-slug-too_large = An entry is limited to 32 KiB; files and requests also have fixed limits. The message names the largest fields.
 help-slug-unknown_command = Commands have English and German names, such as search and suchen. `kreisnetz help` lists them.
 help-slug-unknown_field = The request has a parameter that this endpoint does not know. The message lists those that it does.
 help-slug-usage = A flag or argument is unknown, missing or has an invalid value. Nothing was done.
 help-slug-vouch_limit = To limit abuse, a county vouches for at most 24 counties and partners (a trustee for 400), and for 60 of its own municipalities.
-help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If you stop using an adopted entry, run `kreisnetz adopt REF --stage ended`. If the reason is personal data or legal, the node hides the files that you adopted, and deletes them when you end the adoption. Delete the copies that you saved too, such as folders written by adopt --to.
+help-slug-withdrawn = The publisher withdrew the entry. A note with the reason stays visible for 180 days. If you stop using an adopted entry, run `{ $kreisnetz } adopt REF --stage ended`. If the reason is personal data or legal, the node hides the files that you adopted, and deletes them when you end the adoption. Delete the copies that you saved too, such as folders written by adopt --to.
 
 help-top =
     Usage: kreisnetz COMMAND [arguments] [flags]
@@ -669,10 +663,10 @@ help-topic-admission =
     vouch. A vouch is valid until it is withdrawn, even if the vouching county
     shuts down its node.
 
-    To join, run kreisnetz init INVITATION, and send the e-mail that init
+    To join, run { $kreisnetz } init INVITATION, and send the e-mail that init
     writes (buergschaft.txt in the data folder). The members compare check digits
     with you by phone and vouch for you. Collect five vouches, so that you do not
-    depend on any one of them. kreisnetz pending shows what is missing. You can
+    depend on any one of them. { $kreisnetz } pending shows what is missing. You can
     search and adopt before you are a member.
 
     A member with too few vouches loses membership, and its catalog is hidden
@@ -725,6 +719,17 @@ help-topic-environment =
 help-topic-exit-codes =
     Exit codes. 0 means success, even if there was nothing to do or no hit. Codes
     never change their meaning. Treat an unknown code as an error.
+help-topic-flags =
+    Global flags
+      --home DIR           data folder, or @NAME of an instance (KREISNETZ_HOME)
+      --json               print one JSON document, also on error
+      --lang de|en         output language
+      -q, --quiet          suppress notes and progress
+      -n, --dry-run        preview without changing anything
+      -y, --yes            skip confirmations; does not supply missing values
+      --no-input           never prompt
+      --timeout 30s        limit per request; 0: none; default: until it stalls
+      --color auto|always|never
 help-topic-formats =
     Formats
 
@@ -760,14 +765,14 @@ help-topic-reachability =
     to others directly, through the county's proxy, or with ordinary HTTPS
     requests. Set the proxy with HTTPS_PROXY or:
 
-      kreisnetz config set proxy.url http://proxy.intern:3128
+    {"  "}{ $kreisnetz } config set proxy.url http://proxy.intern:3128
 
-    `kreisnetz doctor` shows which transports work and who can enable the others.
+    `{ $kreisnetz } doctor` shows which transports work and who can enable the others.
 
     To accept connections, open tcp/4480. If the public address differs
     from the machine's, as it does behind NAT, set it and restart the node:
 
-      kreisnetz config set network.external '["/ip4/203.0.113.10/tcp/443"]'
+    {"  "}{ $kreisnetz } config set network.external '["/ip4/203.0.113.10/tcp/443"]'
 
     After your first publication, the node signs its peer ID and addresses into the
     `node` entry of your catalog whenever they change, including after a restore.
@@ -781,24 +786,24 @@ help-topic-recovery =
     Recovery
 
     The recovery key on your sheet proves your county's identity. It is not stored
-    on any machine. kreisnetz recover uses it to create new keys for the node and
+    on any machine. { $kreisnetz } recover uses it to create new keys for the node and
     sign your catalog again. After that, the earlier keys are invalid.
 
-    If the machine is lost, run kreisnetz connect INVITATION on a new one, then
-    kreisnetz recover. The catalog and its files come from other nodes. If you have
-    a backup, run kreisnetz backup restore FILE in place of connect. Otherwise,
+    If the machine is lost, run { $kreisnetz } connect INVITATION on a new one, then
+    { $kreisnetz } recover. The catalog and its files come from other nodes. If you have
+    a backup, run { $kreisnetz } backup restore FILE in place of connect. Otherwise,
     set your proxy or private address ranges, if any, in the environment:
       KREISNETZ_PROXY__URL=http://proxy.intern:3128
       KREISNETZ_NETWORK__PRIVATE_RANGES=10.0.0.0/8
 
     If the key is stolen and you still trust the machine, stop the node and run
-    kreisnetz recover --stolen there. It reverts the changes that this machine did
+    { $kreisnetz } recover --stolen there. It reverts the changes that this machine did
     not sign. On a new machine, add --from with a backup from before the theft, or
     omit the thief's entries with --drop.
 
     Review the list that recover shows: it may contain entries of the thief.
 
-    If the sheet is lost or stolen, run kreisnetz init INVITATION --new-identity in
-    an empty data folder. Import your entries with kreisnetz publish --from COUNTY,
+    If the sheet is lost or stolen, run { $kreisnetz } init INVITATION --new-identity in
+    an empty data folder. Import your entries with { $kreisnetz } publish --from COUNTY,
     and ask the counties that vouched for you to vouch for the new identity instead.
 help-topic-tasks = Tasks: what a county needs software or a service for. --task takes either column.

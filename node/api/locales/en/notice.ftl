@@ -1,9 +1,7 @@
 notice-answer = { $name } has answered: { $text }
-notice-blocked =
-    { $source ->
-        [policy] This node's local policy blocks the publisher of { $ref }.
-       *[charter] The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
-    } No recall of it will reach you. The node hides the entry and its files. Check whether they may still be used; if not, end the adoption, and delete the copies that were saved or installed elsewhere.
+notice-blocked = { $block } No recall of it will reach you. The node hides the entry and its files. Check whether they may still be used; if not, end the adoption, and delete the copies that were saved or installed elsewhere.
+notice-blocked-charter = The trustees of the network have blocked { $ref } or its publisher. Ask one of them for the reason.
+notice-blocked-policy = This node's local policy blocks the publisher of { $ref }.
 notice-charter =
     Version { $version } of the charter is in force ({ $digits }), { $signers ->
         [0] without a signature

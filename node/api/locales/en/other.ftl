@@ -5,7 +5,7 @@ according-to = { $text } (according to { $name })
 acknowledge-done = Acknowledged.
 acknowledge-go-on = Acknowledge them? [y/N]
 acknowledge-nothing = There is nothing to acknowledge.
-acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `kreisnetz recover --stolen` instead.
+acknowledge-plan = Acknowledge these heads only if somebody restored or cloned this machine. The foreign changes then stay published, and the catalog from before them is no longer kept. If nobody did, the signing key is stolen: run `{ $kreisnetz } recover --stolen` instead.
 
 admission-admitted = admitted
 admission-blocked = blocked
@@ -14,13 +14,10 @@ admission-founding = by charter
 admission-pending = pending
 admission-self = own
 
-adoption-summary =
-    { $stage ->
-        [interest] { $adopter } is interested in { $title } from { $provider }.
-        [introduction] { $adopter } is introducing { $title } from { $provider }.
-        [ended] { $adopter } has stopped considering or using { $title } from { $provider }.
-       *[other] { $adopter } uses { $title } from { $provider }.
-    }
+adoption-summary-ended = { $adopter } has stopped considering or using { $title } from { $provider }.
+adoption-summary-interest = { $adopter } is interested in { $title } from { $provider }.
+adoption-summary-introduction = { $adopter } is introducing { $title } from { $provider }.
+adoption-summary-operation = { $adopter } uses { $title } from { $provider }.
 adoption-title = { $title } in { $adopter }
 
 adoptions-count =
@@ -31,8 +28,8 @@ adoptions-count =
         [0] {""}
        *[other] {" "}and { $ended } ended
     }, { $newer } with another version at the publisher
-adoptions-next = Next: kreisnetz show { $ref }
-adoptions-next-none = Next: kreisnetz search WORD
+adoptions-next = Next: { $kreisnetz } show { $ref }
+adoptions-next-none = Next: { $kreisnetz } search WORD
 adoptions-none = This county has adopted nothing yet.
 
 adoptions-services = Also in use, because your services run on it: { $names }
@@ -68,11 +65,9 @@ change-files = The files have changed.
 change-removed = { $label } removed: { $value }
 
 choice-number = Your choice [1]:
-# Localised name of a suggested command. Empty to keep the English name.
-command-name =
-    { $command ->
-       *[other] {""}
-    }
+command-line = { $command }
+# Localised name of a suggested command.
+command-name = { $command }
 compare_equal =
     { $count ->
         [one] 1 more row is equal.
@@ -92,10 +87,10 @@ config-effective = The value is { $value } ({ $origin }).
 config-ignored = The node will not start until these settings are corrected or removed.
 config-no-backups = note: the folder { $folder } is missing or cannot be reached. Backups fail until that is corrected.
 config-ok = The settings are valid.
-config-set = { $key } is now { $value }. Undo: kreisnetz config { $undo }
+config-set = { $key } is now { $value }. Undo: { $kreisnetz } config { $undo }
 config-set-but = note: the node will not start with these settings: { $why }
-config-set-reload = To apply it, reload the node: sudo systemctl reload kreisnetz
-config-set-restart = To apply it, restart the node: sudo systemctl restart kreisnetz
+config-set-reload = To apply it, reload the node: sudo systemctl reload { $service_unit }
+config-set-restart = To apply it, restart the node: sudo systemctl restart { $service_unit }
 config-unpublishable = note: { $address } will not be published. network.external needs a public host name, a public IP address or one in network.private_ranges, and port 443 or a port from 1024. https:// needs a host name.
 config-unset = Removed { $key } from { $file }.
 config-unset-absent = { $key } is not set in { $file }. Nothing was changed.
@@ -115,8 +110,8 @@ connect-counts =
     }
 connect-digits = Check digits of the charter: { $digits }
 connect-done = Network "{ $network }": { $counts }, signatures verified
-connect-next = Next: kreisnetz search WORD · kreisnetz list · kreisnetz web
-connect-next-init = Next, unless you are a member there already, ask for vouches: kreisnetz init
+connect-next = Next: { $kreisnetz } search WORD · { $kreisnetz } list · { $kreisnetz } web
+connect-next-init = Next, unless you are a member there already, ask for vouches: { $kreisnetz } init
 connect-other-charter = This folder follows the charter of "{ $own }" (version { $own_version }, digits { $own_digits }). What you entered leads to another one: "{ $new }" (version { $new_version }, digits { $new_digits }).
 connect-private = The invitation names internal addresses, which Kreisnetz does not normally connect to. These are now allowed: { $ranges } (setting network.private_ranges)
 connect-replace = Your identity and your entries stay. If in doubt, call a trustee and compare the digits. Follow the other charter? [y/N]
@@ -165,16 +160,16 @@ download-done = Saved { $title } to { $to }: { $count ->
        *[other] { $count } files
     }, { $size }, signed by { $name }
 download-install = Install it and remove the affected version.
-download-next = If you use it, tell the others: kreisnetz adopt { $ref }
-download-next-update = Once you use this version: kreisnetz adopt { $ref } --update
-download-resolve = Then end the warning: kreisnetz resolve { $ref } --gone
+download-next = If you use it, tell the others: { $kreisnetz } adopt { $ref }
+download-next-update = Once you use this version: { $kreisnetz } adopt { $ref } --update
+download-resolve = Then end the warning: { $kreisnetz } resolve { $ref } --gone
 download-start = Start with { $path }
 export-done =
     { $file }: { $catalogs ->
         [one] 1 catalog
        *[other] { $catalogs } catalogs
     }, { $size }
-export-next = Next: kreisnetz import { $file }
+export-next = Next: { $kreisnetz } import { $file }
 export-sha256 = SHA-256
 export-skipped = without a catalog so far: { $names }
 export-would =
@@ -183,6 +178,7 @@ export-would =
        *[other] { $catalogs } catalogs
     }, { $size }
 
+failure-asked = { $summary }; asked: { $asked }
 failure-code = [{ $slug }, exit { $exit }]
 failure-example = for example: { $line }
 failure-first = error: { $text }
@@ -196,7 +192,10 @@ failure-suggestions =
     }
 failure-unreached = { $address }: { $reason }
 
-file-next = Next: kreisnetz adopt { $ref }
+failure-unreached-list =
+    { $summary }
+    { $unreached }
+file-next = Next: { $kreisnetz } adopt { $ref }
 file-saved = { $path }, { $size }: written to { $to }
 file-would-fetch = { $path }, { $size }, of which { $missing } to fetch from { $holders }.
 file-would-held = { $path }, { $size }: here already.
@@ -213,7 +212,7 @@ finding-on-service = about the service "{ $title }"
 finding-participants = { $count } people took part.
 finding-period = Covers the time { $period }.
 
-first-step = Share a first document, with the starter content: kreisnetz publish konzept.pdf --starter
+first-step = Share a first document, with the starter content: { $kreisnetz } publish konzept.pdf --starter
 found-address = Host name at which others reach this node (empty if they cannot):
 
 freshness-current = current
@@ -228,19 +227,19 @@ greeting =
     Welcome to kreisnetz, where German counties share their digital solutions.
 
     Get the catalogs, with an invitation from any member:
-      kreisnetz connect INVITATION
+    {"  "}{ $kreisnetz } connect INVITATION
 
     See what there is:
-      kreisnetz list
+    {"  "}{ $kreisnetz } list
 
     Find a solution, in your own words:
-      kreisnetz search volunteers
+    {"  "}{ $kreisnetz } search volunteers
 
     See what the first hit costs and who uses it:
-      kreisnetz show 1
+    {"  "}{ $kreisnetz } show 1
 
     Offer a solution of your own:
-      kreisnetz new asset
+    {"  "}{ $kreisnetz } new asset
 
     More commands: kreisnetz help
     Auf Deutsch: kreisnetz --lang de
@@ -349,11 +348,11 @@ lapsing =
         [one] This ends the membership of 1 publisher, whose
        *[other] This ends the membership of { $count } publishers, whose
     } entries then leave every search:
-lapsing-unknown = Who lapses as a result cannot be computed without the other catalogs. Check with kreisnetz pending once the node runs.
+lapsing-unknown = Who lapses as a result cannot be computed without the other catalogs. Check with { $kreisnetz } pending once the node runs.
 layout-names = 10
 layout-see = See: { $command }
 
-leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: kreisnetz recover undoes this.
+leave-done = You have left, and the keys are destroyed. Disable the service, and keep the recovery sheet: { $kreisnetz } recover undoes this.
 leave-go-on = This is your last publication. It is handed over to the other members, if there are any, and then the keys on this machine are destroyed. Leave? [y/N]
 leave-title = { $name } leaves the network; its entries and vouches stay
 
@@ -371,16 +370,16 @@ mirror-mark = copied from { $source }, unverified
 mirror-variant = as published by { $name }
 money = €{ $amount }
 
-next-answer = Add yours: kreisnetz new --answer { $ref }
-next-details = Details: kreisnetz show { $ref }
-next-download = Save it: kreisnetz download { $ref }
-next-join = Report your interest: kreisnetz adopt { $ref }
-next-publisher = More from there: kreisnetz show { $ref }
-next-request = Ask the others: kreisnetz new request --title "{ $words }"
-next-request-task = Ask the others: kreisnetz new request --task { $id } --title "…"
-next-similar = More like it: kreisnetz show { $ref }
+next-answer = Add yours: { $kreisnetz } new --answer { $ref }
+next-details = Details: { $kreisnetz } show { $ref }
+next-download = Save it: { $kreisnetz } download { $ref }
+next-join = Report your interest: { $kreisnetz } adopt { $ref }
+next-publisher = More from there: { $kreisnetz } show { $ref }
+next-request = Ask the others: { $kreisnetz } new request --title "{ $words }"
+next-request-task = Ask the others: { $kreisnetz } new request --task { $id } --title "…"
+next-similar = More like it: { $kreisnetz } show { $ref }
 
-next-topics = By topic: kreisnetz list topics
+next-topics = By topic: { $kreisnetz } list topics
 no = no
 not-stated = not stated
 nothing-written = Nothing was written. To do it, run the command without --dry-run.
@@ -407,7 +406,7 @@ peer-backoff = retried later
 peer-banned = banned
 peer-dialling = dialling
 
-peers-none = No other node is known yet. To invite a county: kreisnetz invite
+peers-none = No other node is known yet. To invite a county: { $kreisnetz } invite
 
 peers-others = { $count ->
         [one] 1 other node has no address, or is not needed at present.
@@ -458,7 +457,7 @@ resolve-kept = { $ref }: { $version } stays in use; a further recall warns you a
 resolve-nothing = There is no open warning. To remove a version without one from the record, give REF@VERSION.
 resolve-open = { $ref }: the warning about { $version } is still open
 resolve-recorded = You will be warned of later recalls of { $ref }, { $version }.
-resolve-stated = Your published adoption still names { $version }. To correct it: kreisnetz adopt { $ref } --update
+resolve-stated = Your published adoption still names { $version }. To correct it: { $kreisnetz } adopt { $ref } --update
 resolve-would = Would resolve { $ref }, { $version }.
 row-answer = { $files ->
         [0] answer
@@ -482,6 +481,7 @@ row-used-by = used by { $count }
 row-weak = weak match
 service-status = { $state }: { $county }, connected nodes: { $peers }, entries: { $entries }
 
+service-status-warning = { $line }; { $warning }
 sign-error = error
 sign-good = ok
 sign-warning = warning
@@ -492,11 +492,18 @@ site-next = Open index.html in that folder, or copy the folder to any web server
 
 site-omitted = Because you have hidden an entry, the site's signed bundle omits its catalog, and those that need its vouches: { $names }. Their pages stay, but nobody who connects to the site alone gets them.
 solution-issuer = Issued by: { $vendor }
+solution-programme-results = { $count ->
+        [one] 1 entry
+       *[other] { $count } entries
+    } from this programme
 solution-used-by = used by { $names }
 solution-used-there = used there
 solution-vendor = Vendor: { $vendor }
 
+sort-answer = answer
+sort-joinable-service = service open to other counties
 sourcing-free = free of charge
+sourcing-joinable = open to other counties
 sourcing-paid = paid
 sourcing-provider = provider: { $name }
 
@@ -527,7 +534,6 @@ tasks-lead = Choose a task to see what can be reused, and what counties use for 
 tasks-title = Tasks
 
 undo = Undo: { $command }
-undo-each = Undo, one entry at a time: { $command }
 
 update-added = added
 update-changed = changed
@@ -577,15 +583,17 @@ view-needs = Needs
 view-not-admitted = { $name } is not admitted to the network. Anybody can claim a name.
 view-plans = Plans
 view-price = Price
-view-readme = Read its README: kreisnetz show { $ref } --readme
+view-readme = Read its README: { $kreisnetz } show { $ref } --readme
 view-related = Related
 view-reports = { $count ->
         [one] 1 report.
        *[other] { $count } reports.
     }
 view-reports-some = { $count } of { $total } reports (more: --all).
+view-source = Source
 view-successor = successor
 view-terms = Terms
+view-until = until { $value }
 view-upkeep = Upkeep
 view-used-by = Used by
 view-uses = Uses

@@ -13,7 +13,6 @@ phrase-effort_days =
        *[other] person days
     }
 phrase-maintenance-by = by { $value }
-phrase-maintenance-until = until { $value }
 phrase-nodes-addresses = reachable at { $value }
 phrase-nodes-storage_gib = with { $value } GiB for others' files
 phrase-own_share = { $value }%
@@ -22,9 +21,7 @@ phrase-participants =
         [one] person
        *[other] people
     }
-phrase-population-date = on { $value }
 phrase-product-vendor = by { $value }
-phrase-programmes-programme = in { $value }
 phrase-software-based_on = based on { $value }
 phrase-software-categories = in the field of { $value }
 phrase-software-depends_on = needs { $value }

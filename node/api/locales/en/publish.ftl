@@ -30,7 +30,7 @@ publish-held =
     }: { $names }
 publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/N]
 publish-mirrors = { $count } entries from public lists, each with its source
-publish-next-alone = Next: kreisnetz web · kreisnetz export site FOLDER · kreisnetz invite
+publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 publish-nothing = Nothing to publish; the catalog of { $name } stays at no. { $before }.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.
@@ -41,7 +41,7 @@ publish-secrets-go-on = Have you checked each one, and may all of them become pu
 publish-shared = For each of these assets:
 publish-spreadsheet = Every row and every sheet of { $names } will be public, also hidden ones.
 publish-spreadsheet-go-on = Go on? [y/N]
-publish-what = Name what to publish, such as: kreisnetz publish konzept.pdf. To write an entry: kreisnetz new KIND
+publish-what = Name what to publish, such as: { $kreisnetz } publish konzept.pdf. To write an entry: { $kreisnetz } new KIND
 publish-whole-folder = the whole folder
 publish-withdraw = withdrawn
 publish-would = Would publish the catalog of { $name }, no. { $after } (now { $before }):

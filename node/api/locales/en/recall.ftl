@@ -17,9 +17,9 @@ recall-row-saved = { $count ->
 recall-row-unaffected = { $version } is not affected
 recall-row-used = You use this version
 recall-steps =
-    1. Once there is a fix: kreisnetz download { $ref }
+    1. Once there is a fix: { $kreisnetz } download { $ref }
     2. Install it and remove the affected version.
-    3. End the warning: kreisnetz resolve { $ref } --gone
+    3. End the warning: { $kreisnetz } resolve { $ref } --gone
     If you decide to go on using the affected version, give --keep instead.
 recall-text = RECALL of { $entry } ({ $versions }) by { $name } on { $day }: { $reason }
 recall-unknown-version = an unknown version

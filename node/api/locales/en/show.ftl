@@ -1,8 +1,13 @@
-show-also-county = "{ $name }" is also a publisher: kreisnetz show { $county }/
-show-also-entry = "{ $name }" is also an entry: kreisnetz show { $ref }
+show-also-county = "{ $name }" is also a publisher: { $kreisnetz } show { $county }/
+show-also-entry = "{ $name }" is also an entry: { $kreisnetz } show { $ref }
 show-altered = invisible characters were removed from its texts; --json has them
+show-basis-charter = the charter names it
+show-basis-none = not admitted
+show-basis-policy = only here, by this node's policy
+show-basis-trustee = the charter names it as a trustee
+show-basis-vouches = enough members vouch for it
 show-charter-value = version { $version }, check digits { $digits }
-show-command = kreisnetz show { $ref }
+show-command = { $kreisnetz } show { $ref }
 show-copies =
     { $count ->
         [0] no confirmed copy
@@ -27,14 +32,6 @@ show-files-not-listed = The list of files is not available here. A running node 
 show-key = Signing key
 show-key-value = { $key }…, authorised by the identity with the check digits { $digits }
 show-member = Member
-show-member-value =
-    { $basis ->
-        [trustee] the charter names it as a trustee
-        [charter] the charter names it
-        [vouches] enough members vouch for it
-        [policy] only here, by this node's policy
-       *[none] not admitted
-    }
 show-no-copy = No copy of the files is known: on { $day }, no county that answered had them.
 show-no-files = This entry has no files.
 show-recalled = RECALLED by its publisher. This is the version that this county adopted. Ask its publisher before you continue.

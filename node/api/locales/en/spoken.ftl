@@ -20,4 +20,3 @@ spoken-recommendation-stop = stopping recommended
 spoken-stage-introduction = being introduced
 spoken-stage-operation = in operation
 spoken-state-operation = in operation
-spoken-state-trial = on trial

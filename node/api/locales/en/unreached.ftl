@@ -1,3 +1,4 @@
+unreached-at-address = { $address }: { $reason }
 unreached-broken = broken off
 unreached-certificate = the certificate is not trusted
 unreached-certificate_date = the certificate has expired or is not valid yet

@@ -32,18 +32,18 @@ web-card-use = In use
 web-changes = What has changed
 web-check-digits = Check digits
 web-check-digits-use = to compare by telephone, at the number on the official website
-web-command-adopt = kreisnetz adopt { $value }
-web-command-update = kreisnetz adopt { $value } --update
+web-command-adopt = { $kreisnetz } adopt { $value }
+web-command-update = { $kreisnetz } adopt { $value } --update
 
 web-compare = Comparison
 web-compare-add = Add an entry
 web-compare-caption = Properties in rows, entries in columns
 web-compare-common = The same for all:
-web-compare-costs = Reported costs
+web-compare-group-costs = Reported costs
+web-compare-group-operation = Operation and law
+web-compare-group-proof = Use and reports
 web-compare-most = the most
-web-compare-operation = Operation and law
 web-compare-picked = Compare the selection
-web-compare-proof = Use and reports
 web-compare-property = Property
 web-compare-source = { $ref }, signed by { $name } on { $day }
 web-compare-sources = Where the data come from
@@ -76,15 +76,15 @@ web-download-all = Show all files
 web-download-archive = Download all files as a zip archive
 web-download-asked = Asked: { $value }
 web-download-back = Back to the entry
+web-download-text-empty = The entry may name a website or somebody to ask.
 web-download-text-list = Files that are not here yet are fetched from other counties, which can take a moment. They arrive as they were published; they are not scanned for viruses.
-web-download-text-none = The entry may name a website or somebody to ask.
 web-download-text-recalled = They cannot be downloaded here. The entry gives the reason. If you need them all the same, please ask IT.
 web-download-text-refused = The entry or its files failed verification. Please contact the publisher.
 web-download-text-slow = Please reload this page. The transfer resumes where it stopped.
 web-download-text-space = They need more space than this page may use at the moment. Please ask IT to fetch them.
 web-download-text-unreachable = No county that holds them answers at the moment. Please try again later.
+web-download-title-empty = { $value } has no files
 web-download-title-list = Files of { $value }
-web-download-title-none = { $value } has no files
 web-download-title-recalled = There is a warning against the files of { $value }
 web-download-title-refused = The files of { $value } are not available
 web-download-title-slow = The files of { $value } take longer
@@ -316,7 +316,7 @@ web-join-contact = Whom to write to
 web-join-download = Download the program
 web-join-it = For your IT
 web-join-program = The program runs on Linux; everybody else needs only a browser.
-web-join-site = kreisnetz connect ADDRESS-OF-THIS-PAGE
+web-join-site = { $kreisnetz } connect ADDRESS-OF-THIS-PAGE
 web-join-text =
     Counties buy and build the same software, mostly without knowing of each other. kreisnetz is their shared catalog. It has no central operator: each county is responsible for its own entries.
     # What your county gains
@@ -395,6 +395,7 @@ web-news-label-adoption = Adoption
 web-news-label-all_clear = All-clear
 web-news-label-answer = Answer
 web-news-label-blocked = Blocked
+web-news-label-charter = Charter changed
 web-news-label-discontinued = Discontinued
 web-news-label-files_changed = Files changed
 web-news-label-handed_over = Handed over
@@ -412,20 +413,19 @@ web-news-label-refused = Faulty
 web-news-label-report = Report
 web-news-label-request = Question
 web-news-label-revised = Revised
+web-news-label-rival_charter = Competing charter
 web-news-label-unavailable = No longer available
 web-news-label-variant = Variant
+web-news-label-vouch_request = Asks for a vouch
 web-news-label-withdrawn = Withdrawn
 web-news-lead = What has happened to the things that our county uses, offers or looks for.
 web-news-none = There is nothing to decide at present.
 web-news-other = Good to know
 web-news-privacy = This page does not remember who has read what. Messages stay for 90 days, open decisions until they are made.
-web-news-text-adoption =
-    { $stage ->
-        [interest] { $name } is interested in “{ $about }”.
-        [introduction] { $name } is introducing “{ $about }”.
-        [ended] { $name } has stopped considering or using “{ $about }”.
-       *[other] { $name } now uses “{ $about }”.
-    }
+web-news-text-adoption-ended = { $name } has stopped considering or using “{ $about }”.
+web-news-text-adoption-interest = { $name } is interested in “{ $about }”.
+web-news-text-adoption-introduction = { $name } is introducing “{ $about }”.
+web-news-text-adoption-operation = { $name } now uses “{ $about }”.
 web-news-text-answer = { $name } has answered our question "{ $about }".
 web-news-text-new_version = { $name } offers a new version of something that we adopted.
 web-news-text-offer = { $name } offers help that concerns “{ $about }”: { $title }
@@ -436,7 +436,7 @@ web-news-text-revised = { $name } has changed an entry that we adopted. Its vers
 web-news-text-variant = { $name } has published a variant of “{ $about }”: { $title }
 web-news-text-withdrawn = { $name } no longer offers something that we adopted.
 web-news-tidy = Mark messages as done
-web-news-tidy-command = Your IT department can mark messages as done, with the command "kreisnetz inbox clear".
+web-news-tidy-command = Your IT department can mark messages as done, with the command "{ $kreisnetz } inbox clear".
 web-news-urgent = Please decide
 
 web-next = Next page
@@ -572,13 +572,13 @@ web-search-profile = Profile of { $value }
 
 web-shelf-evaluation = Evaluations
 web-shelf-joinable = Services to join
-web-shelf-model-region = From the model regions
+web-shelf-model_region = From the model regions
 web-shelf-offer = Offers of help and answers
 web-shelf-participation = Participation
 web-shelf-platform = Common platform
 web-shelf-programme = Funding programmes and their results
 web-shelf-strategy = Strategies
-web-shelf-training-material = Courses and training material
+web-shelf-training_material = Courses and training material
 web-shelf-trial = Trials
 web-signature = { $name } signed this entry electronically. The signature has been verified. It proves the origin, not that the statements are right.
 web-skip = Skip to content
@@ -610,14 +610,14 @@ web-starting =
     } arrived so far.
 
 web-status = State of the node
-web-status-checks = Findings (details for IT: “kreisnetz status”)
+web-status-checks = Findings (details for IT: “{ $kreisnetz } status”)
 web-status-compared = comparison with others
 web-status-entries =
     { $value ->
         [one] Entry
        *[other] Entries
     }
-web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “kreisnetz recover --stolen”. Otherwise run “kreisnetz acknowledge”.
+web-status-foreign = Our catalog was signed on another machine. For IT: if nobody restored or cloned this machine, the key is stolen; run “{ $kreisnetz } recover --stolen”. Otherwise run “{ $kreisnetz } acknowledge”.
 web-status-members =
     { $value ->
         [one] Member of the network
@@ -644,23 +644,22 @@ web-step-adopter = { $value } can speak from experience:
 web-step-author = { $value } can tell you more:
 web-step-closest = Of its users, { $value } is most like us by size and location:
 web-step-command = Command for IT
-web-step-join = Take part
 web-step-join-text = Counties in the network hear of new versions and recalls.
-web-step-report = Report your use
+web-step-join-title = Take part
 web-step-report-text = You then hear news about it, and other counties find you.
-web-step-take-part = Report your interest
-web-step-take-part-text = The operating county is notified. This is public, and commits you to nothing.
+web-step-report-title = Report your use
+web-step-take_part-text = The operating county is notified. This is public, and commits you to nothing.
+web-step-take_part-title = Report your interest
 web-step-talk = Ask
 
-web-step-try = Check and try
 web-step-try-text = Pass the files to the department, and for software also to IT and data protection.
-web-step-update = Keep our details current
+web-step-try-title = Check and try
 web-step-update-text = Our county is already listed. Please report when something changes.
-web-step-visit = Look and check
+web-step-update-title = Keep our details current
 web-step-visit-text = A page outside kreisnetz has the details.
+web-step-visit-title = Look and check
 web-steps = How to adopt it
 web-steps-take-part = How to join this service
-web-superseded = A member publishes this software in its own name; nothing proves that it is the maker:
 web-task-all = Everything for the task “{ $value }”
 web-task-named = Task: { $value }
 web-tasks = Tasks and other solutions
@@ -677,10 +676,8 @@ web-verdicts-rollout = { $value } in favour
 web-verdicts-stop = { $value } against
 web-verify = How to check that this is true
 web-version = Version { $value }
-web-what = { $value ->
-        [request] The question
-        [programme] The programme
-        [report] The report
-       *[other] Description
-    }
+web-what = Description
+web-what-programme = The programme
+web-what-report = The report
+web-what-request = The question
 web-write-to = Write to { $value }

@@ -1,14 +1,13 @@
 //! The JSON form of a failure, `kreisnetz.error/1`, used on stdout and by the control API.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::{ErrorCode, Failure, MESSAGE};
+use super::{Cause, ErrorCode, Failure};
 use crate::Problem;
-use crate::i18n::Language;
+use crate::i18n::Message;
 use crate::schema::one_of;
 
 /// Value of the `schema` field in an error document.
@@ -29,20 +28,17 @@ struct Body {
     slug: String,
     /// Exit code of the corresponding command.
     exit: u8,
-    /// English message.
-    message: String,
+    #[serde(flatten)]
+    message: Message,
     /// Suggested remedies.
-    hints: Vec<String>,
+    hints: Vec<Message>,
     /// Topic of `kreisnetz help` that explains the error.
     help: String,
-    /// Arguments of the message.
-    context: BTreeMap<String, String>,
     /// The problems found while validating drafts.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     problems: Vec<Problem>,
-    /// Up to five entry references that the user may have meant, most likely first.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    suggestions: Vec<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    cause: Option<Cause>,
 }
 
 impl JsonSchema for Failure {
@@ -57,16 +53,14 @@ impl JsonSchema for Failure {
 
 impl Serialize for Failure {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let english = Language::English;
         let error = Body {
             slug: self.code.to_string(),
             exit: self.exit_code(),
-            message: self.message(english),
-            hints: self.hints(english),
+            message: self.message().clone(),
+            hints: self.hints.clone(),
             help: self.help_topic().to_owned(),
-            context: self.context.clone(),
             problems: self.problems.clone(),
-            suggestions: self.suggestions.clone(),
+            cause: self.cause().cloned(),
         };
         Document {
             schema: ERROR_SCHEMA.to_owned(),
@@ -84,17 +78,12 @@ impl<'de> Deserialize<'de> for Failure {
             return Err(de::Error::custom("not an error document"));
         }
 
-        let parsed = error.slug.parse();
-        let mut context = error.context;
-        if parsed.is_err() {
-            context.insert(MESSAGE.to_owned(), error.message);
-        }
-        let slug = parsed.unwrap_or(ErrorCode::Internal);
         Ok(Self {
-            code: slug,
-            context,
+            code: error.slug.parse().unwrap_or(ErrorCode::Internal),
+            message: Box::new(error.message),
+            hints: error.hints,
             problems: error.problems,
-            suggestions: error.suggestions,
+            cause: error.cause.map(Box::new),
         })
     }
 }

@@ -8,13 +8,16 @@ use std::str::FromStr;
 
 use thiserror::Error;
 
+use crate::i18n::Label;
+
 /// Placeholder HTTP status for errors that occur only on the command line.
 const NO_HTTP: u16 = 500;
 
 macro_rules! error_codes {
     ($($(#[$doc:meta])* $name:ident $text:literal $exit:literal $http:expr;)+) => {
         /// Stable name of a failure; scripts and translators rely on it.
-        #[derive(Clone, Copy, Debug, Eq, Hash, Ord, PartialEq, PartialOrd)]
+        #[derive(Clone, Copy, Debug, Eq, Hash, Label, Ord, PartialEq, PartialOrd)]
+        #[label(message = "error-{}", hint = "hint-{}", explanation = "help-slug-{}")]
         pub enum ErrorCode { $($(#[$doc])* $name,)+ }
 
         impl ErrorCode {
@@ -57,7 +60,7 @@ error_codes! {
     Partial "partial" 3 NO_HTTP;
     /// The node works, with warnings.
     Degraded "degraded" 3 NO_HTTP;
-    /// Some files could not be fetched, so nothing was signed.
+    /// Some files could not be fetched.
     FilesIncomplete "files_incomplete" 3 409;
     NotFound "not_found" 4 404;
     /// The publisher withdrew the entry.

@@ -8,34 +8,40 @@ use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary;
 use unic_langid::LanguageIdentifier;
 
-use super::{Args, Language, files, number};
+use super::{Language, files, number};
 
 type Bundle = FluentBundle<FluentResource>;
 
 static ENGLISH: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::English));
 static GERMAN: LazyLock<Bundle> = LazyLock::new(|| bundle(Language::German));
 
-/// A formatted message, and whether all its arguments were supplied.
-pub(super) struct Formatted {
-    pub(super) text: String,
-    pub(super) complete: bool,
+/// Which text of a message is wanted.
+#[derive(Clone, Copy)]
+pub(super) enum Wording {
+    General,
+    /// The attribute `.form`, or else the general text.
+    Form,
 }
 
-pub(super) fn format(language: Language, key: &str, args: &Args) -> Option<Formatted> {
+/// Returns `None` if there is no message `key`, or if it lacks an argument.
+pub(super) fn format(
+    language: Language,
+    wording: Wording,
+    key: &str,
+    arguments: &FluentArgs<'_>,
+) -> Option<String> {
     let bundle: &Bundle = match language {
         Language::English => &ENGLISH,
         Language::German => &GERMAN,
     };
-    let pattern = bundle.get_message(key)?.value()?;
+    let message = bundle.get_message(key)?;
+    let pattern = match (wording, message.get_attribute("form")) {
+        (Wording::Form, Some(attribute)) => attribute.value(),
+        _ => message.value()?,
+    };
     let mut errors = Vec::new();
-    let arguments = args.to_fluent();
-    let text = bundle
-        .format_pattern(pattern, Some(&arguments), &mut errors)
-        .into_owned();
-    Some(Formatted {
-        text,
-        complete: errors.is_empty(),
-    })
+    let text = bundle.format_pattern(pattern, Some(arguments), &mut errors);
+    errors.is_empty().then(|| text.into_owned())
 }
 
 fn bundle(language: Language) -> Bundle {

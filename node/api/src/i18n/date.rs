@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 
-use super::{Args, Language};
+use super::{Language, Message, msg};
 use crate::{Day, Moment};
 
 const MONTHS: [&str; 12] = [
@@ -23,41 +23,33 @@ pub fn utc_day(language: Language, moment: Moment) -> String {
     format_date(language, moment.timestamp().to_zoned(TimeZone::UTC).date())
 }
 
-/// Formats `moment` in the system time zone, using "today" or "yesterday" where possible.
-pub fn instant(language: Language, moment: Moment, now: Moment) -> String {
+/// Describes `moment` in the system time zone, using "today" or "yesterday" where possible.
+pub fn instant(moment: Moment, now: Moment) -> Message {
     let zone = TimeZone::system();
     let local = moment.timestamp().to_zoned(zone.clone()).datetime();
     let today = now.timestamp().to_zoned(zone).date();
-    let mut args = Args::default();
-    args.set("time", format!("{:02}:{:02}", local.hour(), local.minute()));
-    let key = match today.since(local.date()).map(|span| span.get_days()) {
-        Ok(0) => "instant-today",
-        Ok(1) => "instant-yesterday",
-        _ => {
-            args.set("day", format_date(language, local.date()));
-            "instant-day"
-        }
-    };
-    language.text(key, &args)
+    let time = format!("{:02}:{:02}", local.hour(), local.minute());
+    match today.since(local.date()).map(|span| span.get_days()) {
+        Ok(0) => msg!("instant-today", time),
+        Ok(1) => msg!("instant-yesterday", time),
+        _ => msg!("instant-day", time, day = Day::from(local.date())),
+    }
 }
 
-/// Formats how long ago `moment` was.
-pub fn ago(language: Language, moment: Moment, now: Moment) -> String {
+/// Describes how long ago `moment` was.
+pub fn ago(moment: Moment, now: Moment) -> Message {
     let seconds = u64::try_from(now.unix() - moment.unix()).unwrap_or(0);
-    let (key, count) = match seconds {
-        0..MINUTE => ("ago-seconds", seconds),
-        MINUTE..HOUR => ("ago-minutes", seconds / MINUTE),
-        HOUR..DAY => ("ago-hours", seconds / HOUR),
+    match seconds {
+        0..MINUTE => msg!("ago-seconds", count = seconds),
+        MINUTE..HOUR => msg!("ago-minutes", count = seconds / MINUTE),
+        HOUR..DAY => msg!("ago-hours", count = seconds / HOUR),
         _ => match seconds / DAY {
-            days @ 0..14 => ("ago-days", days),
-            days @ 14..60 => ("ago-weeks", days / 7),
-            days @ 60..730 => ("ago-months", days / 30),
-            days => ("ago-years", days / 365),
+            days @ 0..14 => msg!("ago-days", count = days),
+            days @ 14..60 => msg!("ago-weeks", count = days / 7),
+            days @ 60..730 => msg!("ago-months", count = days / 30),
+            days => msg!("ago-years", count = days / 365),
         },
-    };
-    let mut args = Args::default();
-    args.set("count", count);
-    language.text(key, &args)
+    }
 }
 
 fn format_date(language: Language, date: Date) -> String {
@@ -89,13 +81,16 @@ mod tests {
     fn formats_elapsed_time_in_largest_fitting_unit() {
         let now = Moment::from_unix(1_800_000_000).unwrap();
         let before = |seconds: u64| Moment::from_unix(1_800_000_000 - seconds).unwrap();
-        assert_eq!(ago(Language::English, before(42), now), "42 s ago");
-        assert_eq!(ago(Language::English, before(12 * DAY), now), "12 days ago");
-        assert_eq!(ago(Language::German, before(DAY), now), "vor 1 Tag");
+        assert_eq!(Language::English.say(ago(before(42), now)), "42 s ago");
         assert_eq!(
-            ago(Language::German, before(155 * DAY), now),
+            Language::English.say(ago(before(12 * DAY), now)),
+            "12 days ago"
+        );
+        assert_eq!(Language::German.say(ago(before(DAY), now)), "vor 1 Tag");
+        assert_eq!(
+            Language::German.say(ago(before(155 * DAY), now)),
             "vor 5 Monaten"
         );
-        assert_eq!(ago(Language::English, now, before(60)), "0 s ago");
+        assert_eq!(Language::English.say(ago(now, before(60))), "0 s ago");
     }
 }

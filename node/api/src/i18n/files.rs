@@ -4,12 +4,17 @@
 //! recompile every crate above it. So there only the program's `main` embeds them, by
 //! [`embed_messages!`](crate::embed_messages), and tests read them from the source tree.
 
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 /// A Fluent file, as `(name, English text, German text)`.
 ///
 /// A message is in the file that is named after the first word of its key, or else in `other.ftl`.
 type File = (&'static str, &'static str, &'static str);
+
+// `.ci/quick` sets this variable to a checksum of the keys and variables of all messages. When it
+// changes, Cargo checks this crate and every `msg!` above it again.
+const _: Option<&str> = option_env!("MESSAGE_SIGNATURES");
 
 #[doc(hidden)]
 pub static FILES: OnceLock<Vec<File>> = OnceLock::new();
@@ -61,4 +66,17 @@ pub(super) fn all() -> &'static [File] {
         };
     }
     FILES.get_or_init(|| message_files!(read, "locales"))
+}
+
+/// Returns the keys of all messages. In a Fluent file, only a key starts a line with a letter.
+pub(super) fn keys() -> &'static BTreeSet<&'static str> {
+    static KEYS: OnceLock<BTreeSet<&str>> = OnceLock::new();
+    KEYS.get_or_init(|| {
+        all()
+            .iter()
+            .flat_map(|(_, english, _)| english.lines())
+            .filter(|line| line.starts_with(char::is_alphabetic))
+            .filter_map(|line| line.split([' ', '=']).next())
+            .collect()
+    })
 }

@@ -10,13 +10,26 @@ use fluent_syntax::ast::{
     CallArguments, Entry, Expression, InlineExpression, Pattern, PatternElement,
 };
 use fluent_syntax::parser;
+use kreisnetz_entries::schema::{PROBLEM_SLUGS, problem_args};
+use serde_json::json;
 
-use super::{Args, Language, files};
+use super::{
+    Argument, Family, Installation, Language, Message, SuggestedCommand, Value, files, msg,
+};
 use crate::failure::{ErrorCode, Failure};
+use crate::{Moment, Problem, ProblemKind, Warning, WarningKind};
 
-type Messages = BTreeMap<String, BTreeSet<String>>;
+type Messages = BTreeMap<String, Signature>;
 
-/// Returns each message key with its variables.
+/// What the text of a message refers to.
+#[derive(Debug, Default, PartialEq)]
+struct Signature {
+    variables: BTreeSet<String>,
+    /// The keys of the messages that it includes.
+    references: BTreeSet<String>,
+    has_form: bool,
+}
+
 fn messages(language: Language) -> Messages {
     let mut messages = Messages::new();
     for (name, english, german) in files::all() {
@@ -30,9 +43,14 @@ fn messages(language: Language) -> Messages {
             .unwrap_or_else(|errors| panic!("{name}.ftl: {errors:?}"));
         for entry in resource.body {
             if let Entry::Message(message) = entry {
-                let mut variables = BTreeSet::new();
-                visit_pattern(message.value.as_ref().unwrap(), &mut variables);
-                let duplicate = messages.insert(message.id.name.to_owned(), variables);
+                let mut signature = Signature::default();
+                visit_pattern(message.value.as_ref().unwrap(), &mut signature);
+                for attribute in &message.attributes {
+                    assert_eq!(attribute.id.name, "form", "{}", message.id.name);
+                    visit_pattern(&attribute.value, &mut signature);
+                    signature.has_form = true;
+                }
+                let duplicate = messages.insert(message.id.name.to_owned(), signature);
                 assert_eq!(duplicate, None, "duplicate message {}", message.id.name);
             }
         }
@@ -40,86 +58,180 @@ fn messages(language: Language) -> Messages {
     messages
 }
 
-fn visit_pattern(pattern: &Pattern<&str>, variables: &mut BTreeSet<String>) {
+fn visit_pattern(pattern: &Pattern<&str>, signature: &mut Signature) {
     for element in &pattern.elements {
         if let PatternElement::Placeable { expression } = element {
-            visit_expression(expression, variables);
+            visit_expression(expression, signature);
         }
     }
 }
 
-fn visit_expression(expression: &Expression<&str>, variables: &mut BTreeSet<String>) {
+fn visit_expression(expression: &Expression<&str>, signature: &mut Signature) {
     match expression {
-        Expression::Inline(inline) => visit_inline(inline, variables),
+        Expression::Inline(inline) => visit_inline(inline, signature),
         Expression::Select { selector, variants } => {
-            visit_inline(selector, variables);
+            visit_inline(selector, signature);
             for variant in variants {
-                visit_pattern(&variant.value, variables);
+                visit_pattern(&variant.value, signature);
             }
         }
     }
 }
 
-fn visit_inline(inline: &InlineExpression<&str>, variables: &mut BTreeSet<String>) {
+fn visit_inline(inline: &InlineExpression<&str>, signature: &mut Signature) {
     match inline {
-        InlineExpression::VariableReference { id } => drop(variables.insert(id.name.to_owned())),
-        InlineExpression::Placeable { expression } => visit_expression(expression, variables),
+        InlineExpression::VariableReference { id } => {
+            signature.variables.insert(id.name.to_owned());
+        }
+        InlineExpression::MessageReference { id, .. } => {
+            signature.references.insert(id.name.to_owned());
+        }
+        InlineExpression::Placeable { expression } => visit_expression(expression, signature),
         InlineExpression::FunctionReference { arguments, .. } => {
             let CallArguments { positional, .. } = arguments;
             positional
                 .iter()
-                .for_each(|inline| visit_inline(inline, variables));
+                .for_each(|inline| visit_inline(inline, signature));
         }
         _ => {}
     }
 }
 
-/// Concatenates the sources of all packages that use localised messages.
-fn sources() -> String {
-    fn read(folder: &Path, text: &mut String) {
-        for entry in fs::read_dir(folder).unwrap() {
-            let path = entry.unwrap().path();
-            if path.is_dir() {
-                read(&path, text);
-            } else if path
-                .extension()
-                .is_some_and(|end| end == "rs" || end == "html")
-            {
-                text.push_str(&fs::read_to_string(path).unwrap());
-            }
-        }
+/// Returns the arguments that code must pass to the message `key`.
+fn arguments<'m>(messages: &'m Messages, key: &str) -> BTreeSet<&'m str> {
+    let signature = &messages[key];
+    let mut names: BTreeSet<_> = signature.variables.iter().map(String::as_str).collect();
+    for included in &signature.references {
+        names.extend(arguments(messages, included));
     }
-    let mut text = String::new();
-    for package in [
-        "src",
-        "../lifecycle/src",
-        "../authoring/src",
-        "../src",
-        "../home/src",
-        "../wording/src",
-        "../query/src",
-        "../replica/src",
-        "../daemon/src",
-        "../web/src",
-        "../web/templates",
-    ] {
-        let package = Path::new(env!("CARGO_MANIFEST_DIR")).join(package);
-        read(&package, &mut text);
+    for (supplied, _) in Installation::default().variables() {
+        names.remove(supplied);
     }
-    text
+    names
 }
 
-/// Returns the text between each occurrence of `before` and the next double quote.
-fn quoted<'t>(text: &'t str, before: &'t str) -> impl Iterator<Item = &'t str> {
-    text.match_indices(before)
-        .map(move |(at, _)| text[at + before.len()..].split('"').next().unwrap())
+/// Concatenates the Rust files and templates below `folder`, without comments and tests.
+fn production_code(folder: &Path) -> String {
+    let mut code = String::new();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        if path.file_stem().is_some_and(|stem| stem == "tests") {
+            continue;
+        }
+        if path.is_dir() {
+            code += &production_code(&path);
+        } else if path.extension().is_some_and(|end| end == "rs") {
+            code += &without_comments_and_tests(&fs::read_to_string(path).unwrap());
+        } else if path.extension().is_some_and(|end| end == "html") {
+            code += &without_spans(&fs::read_to_string(path).unwrap(), "{#", "#}");
+        }
+    }
+    code
+}
+
+/// Relies on the layout that rustfmt gives to `source`.
+fn without_comments_and_tests(source: &str) -> String {
+    let code = without_spans(source, "\nmod tests {\n", "\n}\n");
+    let code = without_spans(&code, " /* ", "*/");
+    let lines: Vec<_> = code
+        .lines()
+        .filter(|line| !line.starts_with("//"))
+        .filter_map(|line| line.split(" //").next())
+        .collect();
+    lines.join("\n")
+}
+
+fn without_spans(text: &str, start: &str, end: &str) -> String {
+    let mut parts = text.split(start);
+    let mut kept = vec![parts.next().unwrap()];
+    kept.extend(parts.filter_map(|part| Some(part.split_once(end)?.1)));
+    kept.join("\n")
+}
+
+/// The ways in which code names messages.
+struct Uses {
+    /// The keys in `msg!`.
+    keys: BTreeSet<String>,
+    /// The text before and after `{}` in each pattern of `#[label(..)]`.
+    labels: Vec<(String, String)>,
+}
+
+impl Uses {
+    fn of_program() -> Self {
+        let node = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+        Self::of(&production_code(&node))
+    }
+
+    fn of(code: &str) -> Self {
+        let calls = code.split("msg!(").skip(1);
+        let keys = calls
+            .filter_map(|call| call.trim_start().strip_prefix('"')?.split('"').next())
+            .map(str::to_owned)
+            .collect();
+
+        let attributes = code.split("#[label(").skip(1);
+        let labels = attributes
+            .filter_map(|rest| rest.split(")]").next())
+            .flat_map(|attribute| attribute.split('"'))
+            .filter_map(|pattern| pattern.split_once("{}"))
+            .map(|(prefix, suffix)| (prefix.to_owned(), suffix.to_owned()))
+            .collect();
+        Self { keys, labels }
+    }
+
+    fn contains(&self, key: &str) -> bool {
+        self.keys.contains(key) || self.is_label(key) || is_looked_up(key)
+    }
+
+    /// The derive checks that each message that fits a pattern has a variant.
+    fn is_label(&self, key: &str) -> bool {
+        self.labels
+            .iter()
+            .filter_map(|(prefix, suffix)| {
+                key.strip_prefix(prefix.as_str())?
+                    .strip_suffix(suffix.as_str())
+            })
+            .any(|word| !word.contains('-'))
+    }
+}
+
+/// Each family has a test of its own. But the libraries' problems share their prefix with those of
+/// the node, which must be in a `msg!`.
+fn is_looked_up(key: &str) -> bool {
+    match key.strip_prefix(Family::Problem.prefix()) {
+        Some(slug) => PROBLEM_SLUGS.contains(&slug),
+        None => Family::ALL
+            .iter()
+            .any(|family| key.starts_with(family.prefix())),
+    }
+}
+
+fn unused(messages: &Messages) -> Vec<&str> {
+    let uses = Uses::of_program();
+    let included: BTreeSet<&str> = messages
+        .values()
+        .flat_map(|signature| &signature.references)
+        .map(String::as_str)
+        .collect();
+    messages
+        .keys()
+        .map(String::as_str)
+        .filter(|key| !uses.contains(key) && !included.contains(key))
+        .collect()
+}
+
+fn received(document: serde_json::Value) -> Message {
+    serde_json::from_value(document).unwrap()
 }
 
 #[test]
 fn locales_have_same_keys_and_variables() {
-    let (english, german) = (messages(Language::English), messages(Language::German));
-    for (key, variables) in &english {
-        assert_eq!(Some(variables), german.get(key), "{key}");
+    let english = messages(Language::English);
+    let german = messages(Language::German);
+    for key in english.keys() {
+        assert!(german.contains_key(key), "{key} has no German message");
+        assert_eq!(arguments(&english, key), arguments(&german, key), "{key}");
+        assert_eq!(english[key].has_form, german[key].has_form, "{key}.form");
     }
     for key in german.keys() {
         assert!(english.contains_key(key), "{key} has no English message");
@@ -174,43 +286,47 @@ fn messages_avoid_the_terms_of_the_protocol() {
 
 #[test]
 fn every_message_is_used() {
-    let sources = sources();
-    let literals: BTreeSet<&str> = sources.split('"').collect();
-    let families: BTreeSet<&str> = quoted(&sources, "\"")
-        .filter_map(|text| text.split_once("-{").map(|(family, _)| family))
-        .collect();
-    for key in messages(Language::English).keys() {
-        let is_used = literals.contains(key.as_str());
-        let in_family = families.iter().any(|family| {
-            key.strip_prefix(family)
-                .is_some_and(|rest| rest.starts_with('-'))
-        });
-        assert!(is_used || in_family, "{key} is unused");
-    }
+    let english = messages(Language::English);
+    let keys = unused(&english);
+    assert!(keys.is_empty(), "unused messages:\n{}", keys.join("\n"));
+}
+
+#[test]
+fn a_familiar_prefix_does_not_make_a_message_used() {
+    let keys = ["error-usage-zzz", "problem-zzz", "warning-zzz"];
+    let added = Messages::from(keys.map(|key| (key.to_owned(), Signature::default())));
+    assert_eq!(unused(&added), keys);
+}
+
+#[test]
+fn comments_and_tests_do_not_make_a_message_used() {
+    let source = r#"
+/// msg!("ago-seconds")
+fn shown() {
+    msg!(
+        "ago-minutes", count
+    ); // msg!("ago-hours")
+    let key = "ago-days"; /* msg!("ago-weeks") */
+}
+
+#[cfg(test)]
+mod tests {
+    msg!("ago-months");
+}
+"#;
+    let uses = Uses::of(&without_comments_and_tests(source));
+    assert_eq!(uses.keys, BTreeSet::from(["ago-minutes".to_owned()]));
 }
 
 #[test]
 fn error_codes_are_fully_localised() {
-    for slug in ErrorCode::ALL {
-        let failure = Failure::new(*slug);
-        assert!(
-            failure.exit_code() > 0 && failure.http_status() >= 400,
-            "{slug}"
-        );
+    for code in ErrorCode::ALL {
+        assert!(code.exit() > 0 && code.http_status() >= 400, "{code}");
         for language in Language::ALL {
-            let hints = failure.hints(language);
-            assert!((1..=3).contains(&hints.len()), "{slug}: {hints:?}");
-            for text in hints.iter().chain([
-                &failure.message(language),
-                &language.say(&format!("help-slug-{slug}")),
-            ]) {
-                let is_key = ["error-", "hint-", "help-"]
-                    .iter()
-                    .any(|family| text.starts_with(family));
-                assert!(
-                    !text.is_empty() && !is_key && !text.contains("{$"),
-                    "{slug}: {text}"
-                );
+            let hint = language.say(code.hint());
+            assert!((1..=3).contains(&hint.lines().count()), "{code}: {hint}");
+            for message in [code.message(), code.explanation()] {
+                assert!(!language.say(message).is_empty(), "{code}");
             }
         }
     }
@@ -218,7 +334,7 @@ fn error_codes_are_fully_localised() {
 
 #[test]
 fn every_error_message_belongs_to_a_known_code() {
-    for (key, variables) in messages(Language::English) {
+    for key in messages(Language::English).keys() {
         let Some(rest) = ["error-", "hint-", "help-slug-"]
             .iter()
             .find_map(|family| key.strip_prefix(family))
@@ -227,66 +343,175 @@ fn every_error_message_belongs_to_a_known_code() {
         };
         let slug = rest.split('-').next().unwrap();
         assert!(ErrorCode::from_str(slug).is_ok(), "{key}");
+    }
+}
+
+#[test]
+fn every_problem_of_a_library_has_a_message() {
+    let english = messages(Language::English);
+    for slug in PROBLEM_SLUGS {
+        let key = format!("problem-{slug}");
+        assert!(english.contains_key(&key), "{key} is missing");
+        let provided: BTreeSet<_> = problem_args(slug).unwrap().iter().copied().collect();
+        let required = arguments(&english, &key);
         assert!(
-            rest != slug || variables.is_empty(),
-            "{key} needs {variables:?}"
+            required.is_subset(&provided),
+            "{key} only receives {provided:?}"
         );
     }
 }
 
 #[test]
-fn every_referenced_message_variant_is_defined() {
-    let sources = sources();
-    let messages = messages(Language::English);
-    for (call, family) in [(".detail(\"", "error-"), (".hint(\"", "hint-")] {
-        for variant in quoted(&sources, call) {
-            let exists = messages
-                .keys()
-                .any(|key| key.starts_with(family) && key.ends_with(&format!("-{variant}")));
-            assert!(exists || variant == "none", "{family}…-{variant}");
+fn problems_and_wordings_for_forms_name_no_command_in_a_form() {
+    let english = messages(Language::English);
+    for &key in files::keys() {
+        if !key.starts_with(Family::Problem.prefix()) && !english[key].has_form {
+            continue;
+        }
+        let mut message = Message::unchecked(key);
+        for name in arguments(&english, key) {
+            message = message.with(name.to_owned(), "x");
+        }
+        for language in Language::ALL {
+            let text = language.say_in_form(&message);
+            assert!(
+                !text.contains("kreisnetz "),
+                "{key} names a command: {text}"
+            );
+            assert!(!text.contains("--"), "{key} names a flag: {text}");
         }
     }
 }
 
 #[test]
-fn every_diagnostic_has_an_english_message() {
-    let english = messages(Language::English);
-    let key_for = |slug: &str| format!("problem-{slug}");
-    for slug in kreisnetz_entries::schema::PROBLEM_SLUGS {
-        let provided = kreisnetz_entries::schema::problem_args(slug).unwrap();
-        let required = english
-            .get(&key_for(slug))
-            .unwrap_or_else(|| panic!("problem-{slug} is missing"));
-        assert!(
-            required
-                .iter()
-                .all(|name| provided.contains(&name.as_str())),
-            "{slug} only receives {provided:?}"
-        );
+fn only_forms_prefer_the_wording_for_forms() {
+    let message = msg!("error-not_found-ref", ref = msg!("problem-missing"));
+    assert!(
+        Language::English
+            .say(&message)
+            .ends_with("this field is required")
+    );
+    assert!(
+        Language::English
+            .say_in_form(&message)
+            .ends_with("This is still missing.")
+    );
+}
+
+#[test]
+fn every_kind_of_argument_survives_json() {
+    let day = "2026-11-23T13:05:11Z".parse::<Moment>().unwrap().day();
+    for value in [
+        "text".to_value(),
+        "1284".to_value(),
+        "2026-11-23".to_value(),
+        Value::Count(u64::MAX),
+        Value::List(Vec::new()),
+        Value::list(["a", "b", "c"]),
+        Value::list([2048_u64]),
+        Value::lines([msg!("mark-note"), msg!("mark-error")]),
+        Value::size(2048),
+        day.to_value(),
+        SuggestedCommand::new(["search", "a b"]).to_value(),
+        msg!("ago-days", count = 3_u64).to_value(),
+    ] {
+        let sent = msg!("error-not_found-ref", ref = value);
+        let message = received(json!(sent));
+        assert_eq!(message, sent);
+        assert_eq!(Language::German.say(message), Language::German.say(sent));
     }
 }
 
 #[test]
-fn message_variant_is_selected_by_context() {
-    let failure = Failure::new(ErrorCode::NotFound).with("ref", "uelzen/kuubu");
+fn a_message_of_another_version_is_translated_or_stays_english() {
+    for (key, args, expected) in [
+        ("ago-days", json!({ "count": 3 }), "vor 3 Tagen"),
+        ("ago-nights", json!({ "count": 3 }), "3 days ago"),
+        ("ago-days", json!({ "days": 3 }), "3 days ago"),
+    ] {
+        let document = json!({ "message": "3 days ago", "message_key": key, "args": args });
+        let message = received(document.clone());
+        assert_eq!(Language::German.say(&message), expected);
+        assert_eq!(json!(message), document);
+    }
+}
+
+#[test]
+fn received_arguments_and_texts_are_cleaned() {
+    let hostile = "uelzen/\u{1b}[2Jkuubu\u{202e}";
+    for argument in [
+        json!(hostile),
+        json!([hostile]),
+        json!({ "lines": [hostile] }),
+        json!({ "command": format!("kreisnetz show {hostile}") }),
+        json!({ "message": hostile, "message_key": "moon-phase" }),
+    ] {
+        let message = received(json!({
+            "message": "",
+            "message_key": "error-not_found-ref",
+            "args": { "ref": argument },
+        }));
+        let text = Language::English.say(message);
+        assert!(text.ends_with(" uelzen/[2Jkuubu"), "{text:?}");
+    }
+}
+
+#[test]
+fn an_error_of_version_0_11_keeps_its_texts() {
+    let document = json!({ "schema": "kreisnetz.error/1", "error": {
+        "slug": "draft_invalid",
+        "exit": 7,
+        "message": "1 error",
+        "hints": ["correct it"],
+        "help": "draft_invalid",
+        "context": { "errors": "1" },
+        "problems": [{
+            "level": "error", "file": "a.toml", "line": 3, "column": 1, "key": "title",
+            "slug": "text_too_long",
+            "args": { "actual": "121", "limit": "120" },
+            "message": "121 characters; at most 120",
+        }],
+    }});
+    let failure: Failure = serde_json::from_value(document).unwrap();
+    assert_eq!(failure.code(), ErrorCode::DraftInvalid);
+    assert_eq!(Language::German.say(failure.message()), "1 error");
+    assert_eq!(Language::German.say(&failure.hints()[0]), "correct it");
+
+    let problem = &failure.problems()[0];
+    assert_eq!(problem.location(), "a.toml:3:1: title");
     assert_eq!(
-        failure.message(Language::English),
-        "there is no entry uelzen/kuubu"
-    );
-    assert_eq!(
-        Failure::new(ErrorCode::NotFound).message(Language::German),
-        "Unter diesem Namen wurde nichts gefunden"
+        Language::German.say(&problem.message),
+        "121 characters; at most 120"
     );
 }
 
 #[test]
+fn a_warning_keeps_its_fields_for_scripts_and_may_have_a_later_kind() {
+    let mut document = json!(Warning::recalled("uelzen/kuubu"));
+    assert_eq!(document["slug"], "recalled");
+    assert_eq!(document["where"], "uelzen/kuubu");
+
+    document["kind"] = json!("moon_phase");
+    let warning: Warning = serde_json::from_value(document).unwrap();
+    assert_eq!(warning.kind, Some(WarningKind::Other));
+}
+
+#[test]
+fn a_problem_keeps_its_slug_and_may_have_a_later_kind() {
+    let mut document = json!(Problem::error("a.toml", msg!("problem-missing")));
+    assert_eq!(document["slug"], "missing");
+
+    document["kind"] = json!({ "type": "moon_phase", "days": 3 });
+    let problem: Problem = serde_json::from_value(document).unwrap();
+    assert_eq!(problem.kind, Some(ProblemKind::Other));
+    assert_eq!(problem.message, msg!("problem-missing"));
+}
+
+#[test]
 #[cfg(debug_assertions)]
-#[should_panic(expected = "error-not_found-version lacks an argument")]
+#[should_panic(expected = "does not fit the Fluent files")]
 fn missing_argument_is_a_programming_error() {
-    let failure = Failure::new(ErrorCode::NotFound)
-        .detail("version")
-        .with("ref", "uelzen/heidehelfer");
-    failure.message(Language::English);
+    Language::English.say(Family::Problem.lookup("text_too_long").unwrap());
 }
 
 #[test]
@@ -294,12 +519,16 @@ fn error_with_unknown_code_keeps_its_message() {
     let newer = r#"{"schema":"kreisnetz.error/1","error":{"slug":"moon_phase","exit":60,"message":"wait for the full moon","hints":[],"help":"moon_phase","context":{}}}"#;
     let failure: Failure = serde_json::from_str(newer).unwrap();
     assert_eq!(
-        (failure.code(), failure.message(Language::German).as_str()),
+        (
+            failure.code(),
+            Language::German.say(failure.message()).as_str()
+        ),
         (ErrorCode::Internal, "wait for the full moon")
     );
-    let ours = Failure::new(ErrorCode::ExpectationFailed)
-        .with("expected", 21)
-        .with("actual", 22);
+    let ours = Failure::new(
+        ErrorCode::ExpectationFailed,
+        msg!("error-expectation_failed-expected", expected = %21, actual = %22),
+    );
     let document = serde_json::to_string(&ours).unwrap();
     assert_eq!(serde_json::from_str::<Failure>(&document).unwrap(), ours);
     assert!(
@@ -313,8 +542,10 @@ fn displayed_labels_can_be_parsed() {
     for vocabulary in kreisnetz_entries::vocabulary::ALL {
         for term in vocabulary.terms {
             for language in Language::ALL {
-                let key = ["spoken", vocabulary.name, term.value].join("-");
-                let phrase = language.try_text(&key, &Args::default());
+                let name = [vocabulary.name, term.value].join("-");
+                let phrase = Family::SpokenTerm
+                    .lookup(&name)
+                    .map(|spoken| language.say(spoken));
                 let shown = phrase.as_deref().unwrap_or(term.label(language.tag()));
                 assert_eq!(
                     vocabulary.by_label(shown),
@@ -328,21 +559,15 @@ fn displayed_labels_can_be_parsed() {
 
 #[test]
 fn numbers_in_messages_have_thousands_separators() {
-    let mut args = Args::default();
-    args.set("count", 1284_u64);
-    assert_eq!(Language::German.text("ago-days", &args), "vor 1.284 Tagen");
+    let message = msg!("ago-days", count = 1284_u64);
+    assert_eq!(Language::German.say(message), "vor 1.284 Tagen");
 }
 
 #[test]
 fn uses_singular_for_one() {
-    let format = |key: &str, name: &str| {
-        let mut args = Args::default();
-        ["have", "need"].iter().for_each(|name| args.set(name, "3"));
-        args.set(name, 1_u64);
-        Language::German.text(key, &args)
-    };
+    let message = msg!("lack-counties", missing = 1_u64, have = 3_u64, need = 3_u64);
     assert_eq!(
-        format("lack-counties", "missing"),
+        Language::German.say(message),
         "die Bürgschaft von 1 Kreis (vorhanden: 3, erforderlich: 3)"
     );
 }
@@ -357,10 +582,9 @@ fn parses_posix_locale() {
 
 #[test]
 fn strips_control_characters_from_arguments() {
-    let mut args = Args::default();
-    args.set("ref", "uelzen/\u{1b}[2Jkuubu\u{202e}");
+    let message = msg!("error-not_found-ref", ref = "uelzen/\u{1b}[2Jkuubu\u{202e}");
     assert_eq!(
-        Language::English.text("error-not_found-ref", &args),
+        Language::English.say(message),
         "there is no entry uelzen/[2Jkuubu"
     );
 }

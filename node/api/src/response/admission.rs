@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::i18n::SuggestedCommand;
 use crate::{Operation, Publisher};
 
 /// Response to the `vouch` command.
@@ -44,7 +45,7 @@ pub struct IssuedVouch {
     /// Sequence number of the local catalog after the change.
     pub seq_after: u64,
     /// Command that undoes the change.
-    pub undo: Option<String>,
+    pub undo: Option<SuggestedCommand>,
 }
 
 /// One of this county's current vouches for another publisher.
@@ -107,7 +108,7 @@ pub struct PendingItem {
     /// The membership conditions that the publisher does not meet.
     pub lacks: Vec<UnmetCondition>,
     /// Suggested next command; `null` if other counties have to act.
-    pub next: Option<String>,
+    pub next: Option<SuggestedCommand>,
 }
 
 /// Why a publisher is not a member.
@@ -171,16 +172,16 @@ pub struct TrustData {
     /// Whether the operator chose to ignore the publisher's membership request.
     #[serde(default)]
     pub ignored: bool,
-    /// The decision: `allow`, `block`, `ignore` or `forget`.
+    /// The decision that the request has made, if any.
     #[serde(default)]
-    pub decided: Option<String>,
+    pub decided: Option<Decision>,
     /// Other publishers that lose their membership on this node because of the decision.
     #[serde(default)]
     pub lapsing: Vec<Publisher>,
     /// Path of the local policy file.
     pub file: String,
     /// Command that undoes the change.
-    pub undo: Option<String>,
+    pub undo: Option<SuggestedCommand>,
 }
 
 /// Local policy for a publisher.
@@ -193,6 +194,35 @@ pub enum LocalRule {
     Allowed,
     /// Never accepted by this node.
     Blocked,
+}
+
+/// An administrator's local decision about a publisher.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Decision {
+    /// Admit the publisher without vouches.
+    Allow,
+    /// Never admit the publisher.
+    Block,
+    /// Hide the publisher's membership request.
+    Ignore,
+    /// Remove all previous decisions about the publisher.
+    Forget,
+}
+
+impl Decision {
+    /// Updates `data` to show the effect of this decision, without saving it.
+    pub fn preview(self, data: &mut TrustData) {
+        match self {
+            Self::Allow => data.local = LocalRule::Allowed,
+            Self::Block => data.local = LocalRule::Blocked,
+            Self::Ignore => data.ignored = true,
+            Self::Forget => {
+                data.local = LocalRule::None;
+                data.ignored = false;
+            }
+        }
+    }
 }
 
 impl Document for VouchData {

@@ -27,6 +27,9 @@ pub struct AdoptData {
     pub digest: String,
 
     pub stage: Stage,
+    /// Whether the adopted entry is a document. Its stage `operation` then means "reused".
+    #[serde(default)]
+    pub is_document: bool,
     /// `county/slug` of the adoption.
     pub adoption_ref: String,
 

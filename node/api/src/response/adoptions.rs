@@ -1,6 +1,6 @@
 //! `kreisnetz.adoptions/1`: the entries that this county uses.
 
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_entries::vocabulary::{Stage, State};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -64,7 +64,9 @@ pub struct AdoptionItem {
     /// - `withdrawn`: the entry was withdrawn.
     /// - `not_admitted`: the publisher is no longer a member.
     /// - `blocked`: the charter or the local policy blocks the entry.
-    pub provider_state: Option<String>,
+    /// - `recalled`: a recall may affect the version in use.
+    #[schemars(with = "Option<String>")]
+    pub provider_state: Option<ProviderState>,
     /// When the publisher last signed its catalog, if that was more than 30 days ago; otherwise
     /// `null`.
     #[serde(default)]
@@ -75,10 +77,36 @@ pub struct AdoptionItem {
     pub notices: Vec<InboxItem>,
 }
 
+/// What has become of an adopted entry at its publisher.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ProviderState {
+    Withdrawn,
+    NotAdmitted,
+    Blocked,
+    Recalled,
+    /// The state that the entry itself names.
+    #[serde(untagged)]
+    Published(State),
+}
+
+impl ProviderState {
+    /// Returns the name used in JSON.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Withdrawn => "withdrawn",
+            Self::NotAdmitted => "not_admitted",
+            Self::Blocked => "blocked",
+            Self::Recalled => "recalled",
+            Self::Published(state) => state.value(),
+        }
+    }
+}
+
 impl AdoptionItem {
     /// Whether a recall may affect the version in use.
     pub fn is_recalled(&self) -> bool {
-        self.provider_state.as_deref() == Some("recalled")
+        self.provider_state == Some(ProviderState::Recalled)
     }
 }
 

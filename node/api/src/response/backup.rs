@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Moment;
+use crate::i18n::SuggestedCommand;
 
 /// Result of writing, verifying or restoring a backup.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -48,7 +49,7 @@ pub struct BackupData {
     /// Path to which the previous contents of the home directory were moved.
     pub replaced: Option<String>,
     /// Suggested next commands.
-    pub next: Vec<String>,
+    pub next: Vec<SuggestedCommand>,
 }
 
 impl Document for BackupData {

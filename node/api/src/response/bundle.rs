@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Document;
 use crate::Publisher;
+use crate::i18n::Message;
 
 /// Result of exporting a bundle.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -82,11 +83,10 @@ pub struct RejectedCatalog {
     pub publisher: Option<Publisher>,
     /// The claimed publisher id, if it can be parsed.
     pub id: Option<String>,
-    /// Identifier of the reason for refusing the catalog. The localised message has the Fluent key
-    /// `refused-<reason>`.
+    /// Identifier of the reason for refusing the catalog, for scripts.
     pub reason: String,
-    /// The English message.
-    pub message: String,
+    #[serde(flatten)]
+    pub message: Message,
 }
 
 /// A new or updated catalog that the import stored.

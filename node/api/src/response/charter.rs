@@ -149,14 +149,46 @@ pub struct CharterPredecessor {
 /// A difference between two versions of the charter.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CharterChange {
-    /// Type of the change: `name`, `trustee_added`, `trustee_removed`, `address_added`,
-    /// `address_removed`, `start_added`, `start_dropped`, `blocked`, `unblocked`, `entry_blocked`
-    /// or `entry_unblocked`.
-    pub kind: String,
+    pub kind: CharterChangeKind,
     /// The publisher that the change affects.
     pub party: Option<CharterParty>,
     /// The changed network name, address or entry slug.
     pub value: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum CharterChangeKind {
+    Name,
+    TrusteeAdded,
+    TrusteeRemoved,
+    AddressAdded,
+    AddressRemoved,
+    /// The publisher no longer needs vouches to be a member.
+    StartAdded,
+    StartDropped,
+    Blocked,
+    Unblocked,
+    EntryBlocked,
+    EntryUnblocked,
+}
+
+impl CharterChangeKind {
+    pub const fn is_about_trustee(self) -> bool {
+        matches!(self, Self::TrusteeAdded | Self::TrusteeRemoved)
+    }
+
+    pub const fn is_about_address(self) -> bool {
+        matches!(self, Self::AddressAdded | Self::AddressRemoved)
+    }
+
+    pub const fn starts_block(self) -> bool {
+        matches!(self, Self::Blocked | Self::EntryBlocked)
+    }
+
+    pub const fn ends_block(self) -> bool {
+        matches!(self, Self::Unblocked | Self::EntryUnblocked)
+    }
 }
 
 /// Effect of a charter file on a node.

@@ -24,11 +24,79 @@ pub struct CompareData {
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct CompareRow {
     /// Property name, such as `licence`.
-    pub key: String,
+    #[schemars(with = "String")]
+    pub key: CompareKey,
     /// The value of the property for each entry; `null` if it is unspecified.
     pub cells: Vec<Option<FactValue>>,
     /// Whether the cells differ.
     pub differs: bool,
+}
+
+macro_rules! compare_keys {
+    ($($variant:ident $name:literal,)+) => {
+        /// The property that a row compares.
+        #[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+        pub enum CompareKey {
+            $(#[serde(rename = $name)] $variant,)+
+            /// Any other field of the entries' schema. Build it with [`Self::named`].
+            #[serde(untagged)]
+            Other(String),
+        }
+
+        impl CompareKey {
+            pub fn named(name: &str) -> Self {
+                match name {
+                    $($name => Self::$variant,)+
+                    _ => Self::Other(name.to_owned()),
+                }
+            }
+
+            /// Returns the name used in JSON.
+            pub fn name(&self) -> &str {
+                match self {
+                    $(Self::$variant => $name,)+
+                    Self::Other(name) => name,
+                }
+            }
+        }
+    };
+}
+
+compare_keys! {
+    MirroredFrom "mirrored_from",
+    Title "title",
+    Summary "summary",
+    Publisher "publisher",
+    Vendor "vendor",
+    Kind "kind",
+    Type "type",
+    Tasks "tasks",
+    State "state",
+    Period "period",
+    InUse "in_use",
+    UsedBy "used_by",
+    LikeMine "like_mine",
+    Experience "experience",
+    Year "year",
+    Once "once",
+    PublisherCosts "publisher_costs",
+    Free "free",
+    Licence "licence",
+    Privacy "privacy",
+    Accessibility "accessibility",
+    Released "released",
+    MaintainedUntil "maintained_until",
+    Contact "contact",
+    Updated "updated",
+    Evaluations "evaluations",
+    Population "population",
+    Density "density",
+    Land "land",
+    Programmes "programmes",
+    Services "services",
+    Assets "assets",
+    Adopted "adopted",
+    AdoptedBy "adopted_by",
 }
 
 impl Document for CompareData {
@@ -37,18 +105,18 @@ impl Document for CompareData {
 
 impl CompareData {
     /// Returns the schema field that the row named `key` displays, if any.
-    pub fn field(&self, key: &str) -> Option<(Kind, &'static Field)> {
+    pub fn field(&self, key: &CompareKey) -> Option<(Kind, &'static Field)> {
+        use CompareKey::{Accessibility, MaintainedUntil, Period, Privacy, Released};
         use Kind::{Asset, County, Service};
         let kind = self.items.first()?.kind.parse().ok()?;
         let kind = match (kind, key) {
-            (
-                Asset | Service,
-                "released" | "maintained_until" | "period" | "privacy" | "accessibility",
-            ) => Asset,
+            (Asset | Service, Released | MaintainedUntil | Period | Privacy | Accessibility) => {
+                Asset
+            }
             (Asset | Service | County, _) => return None,
             (kind, _) => kind,
         };
         let mut fields = schema::of(kind).body.iter();
-        Some((kind, fields.find(|field| field.name == key)?))
+        Some((kind, fields.find(|field| field.name == key.name())?))
     }
 }

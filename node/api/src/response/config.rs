@@ -30,12 +30,35 @@ pub struct ConfigKey {
 /// Where a value comes from.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ConfigOrigin {
-    /// `default`, `system`, `home` or `environment`.
-    pub layer: String,
+    pub layer: ConfigLayer,
     /// Path of the config file, or name of the environment variable, that set the value.
     pub file: Option<String>,
     /// Line number, starting at 1.
     pub line: Option<u32>,
+}
+
+/// The sources of settings. Later ones override earlier ones.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ConfigLayer {
+    Default,
+    /// The system-wide config files.
+    System,
+    /// The config file in the node's home folder.
+    Home,
+    Environment,
+}
+
+impl ConfigLayer {
+    /// Returns the name used in JSON.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Default => "default",
+            Self::System => "system",
+            Self::Home => "home",
+            Self::Environment => "environment",
+        }
+    }
 }
 
 impl Document for ConfigData {

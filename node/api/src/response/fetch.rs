@@ -66,10 +66,13 @@ pub enum FetchLine {
 }
 
 /// The progress of a fetch.
-#[derive(Clone, Copy, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[derive(Clone, Debug, Default, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
 pub struct FetchProgress {
     /// Bytes stored so far.
     pub done: u64,
-    /// Total size in bytes.
+    /// Total size in bytes, or 0 until the transfer starts.
     pub total: u64,
+    /// Slugs of the members that are asked for the files. A long list ends with "…".
+    #[serde(default)]
+    pub asked: Vec<String>,
 }

@@ -6,7 +6,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
-use crate::{Moment, Problem, Publisher, UntrustedText};
+use crate::i18n::{Label, Message, SuggestedCommand, msg};
+use crate::{Day, Moment, Problem, Publisher, UntrustedText};
 
 /// Messages that concern this county, the most urgent first.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -65,16 +66,20 @@ pub struct InboxItem {
     pub successor: Option<crate::KnownSolution>,
     /// Stage of an adoption.
     pub stage: Option<Stage>,
-    /// Additional detail, such as the reason for a withdrawal. Its meaning depends on `what`:
-    ///
-    /// - the reason for a withdrawal
-    /// - the violated rule
-    /// - the last day of maintenance or of a contract
-    /// - the day of an inactive publisher's last signature
-    /// - the source of a block, `charter` or `policy`
-    /// - the check digits of an applicant
-    /// - the number of a version of the charter
-    pub reason: Option<String>,
+    /// Reason code of a withdrawal, as its publisher signed it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub withdrawal_reason: Option<String>,
+    /// The last day of maintenance, or the last day on which a publisher signed before a silence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_day: Option<Day>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blocked_by: Option<BlockSource>,
+    /// Check digits of the identity that asks for a vouch.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub check_digits: Option<String>,
+    /// Number of the charter version that the message is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub charter_version: Option<u64>,
     /// Email addresses of the entry's other adopters. Set if the entry is blocked or unavailable,
     /// or if support for it has ended or may end soon.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -88,7 +93,26 @@ pub struct InboxItem {
     pub more: u64,
     pub read: bool,
     /// Suggested next command.
-    pub next: String,
+    pub next: SuggestedCommand,
+}
+
+/// What blocks an entry or its publisher.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BlockSource {
+    Charter,
+    /// This node's local policy.
+    Policy,
+}
+
+impl BlockSource {
+    /// Returns the name used in JSON.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Charter => "charter",
+            Self::Policy => "policy",
+        }
+    }
 }
 
 /// A version of the charter, compared with its predecessor.
@@ -103,9 +127,10 @@ pub struct CharterNotice {
 
 /// The kinds of messages, the most urgent first.
 #[derive(
-    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Ord, PartialEq, PartialOrd, Serialize,
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, Ord, PartialEq, PartialOrd, Serialize,
 )]
 #[serde(rename_all = "snake_case")]
+#[label(label = "inbox-what-{}", heading = "web-news-label-{}")]
 pub enum InboxKind {
     /// A recall may affect the version that this county uses.
     Recall,
@@ -177,6 +202,15 @@ impl InboxKind {
         self == Self::Blocked || (Self::Discontinued..=Self::PublisherSilent).contains(&self)
     }
 
+    /// Returns what a mail asks its reader to do, if anything.
+    pub fn to_do(self) -> Option<Message> {
+        match self {
+            Self::Recall => Some(msg!("mail-to-do-recall")),
+            Self::Request => Some(msg!("mail-to-do-request")),
+            _ => None,
+        }
+    }
+
     pub const fn is_about_charter(self) -> bool {
         matches!(self, Self::Charter | Self::RivalCharter)
     }
@@ -232,13 +266,5 @@ impl InboxItem {
             .iter()
             .map(|reference| Digest::of(reference.as_bytes()).to_string())
             .collect()
-    }
-
-    /// Returns the number of the charter version that this message is about.
-    pub fn charter_version(&self) -> Option<u64> {
-        if !self.what.is_about_charter() {
-            return None;
-        }
-        self.reason.as_deref()?.parse().ok()
     }
 }

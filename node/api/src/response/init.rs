@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::i18n::SuggestedCommand;
 use crate::{Publisher, UntrustedText};
 
 /// A newly created identity.
@@ -25,9 +26,9 @@ pub struct InitData {
     /// The application for membership, if one is needed.
     pub application: Option<Application>,
     /// Always `null`, because no command undoes `init`.
-    pub undo: Option<String>,
+    pub undo: Option<SuggestedCommand>,
     /// The command to run next; `null` after a dry run.
-    pub next: Option<String>,
+    pub next: Option<SuggestedCommand>,
 }
 
 /// A new publisher's application for membership.

@@ -1,9 +1,12 @@
 //! `kreisnetz.peers/1`: known peers.
 
+use std::fmt;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::i18n::{Label, Message, msg};
 use crate::{Moment, Publisher};
 
 /// The known peers.
@@ -56,14 +59,69 @@ pub struct PeerItem {
 pub struct UnreachablePeer {
     /// The address at which the connection failed, if known.
     pub address: Option<String>,
-    /// The reason why the peer could not be reached. The localised message has the Fluent key
-    /// `unreached-<reason>`.
-    ///
-    /// One of `other_peer`, `ourselves`, `proxy_password`, `certificate`, `certificate_date`,
-    /// `certificate_name`, `no_node`, `proxy_refused`, `proxy_unreachable`, `unknown_name`,
-    /// `refused`, `broken`, `unreachable`, `timed_out`, `no_ipv6`, `own_limit`, `not_allowed` and
-    /// `no_address`.
-    pub reason: String,
+    pub reason: UnreachedReason,
+}
+
+impl UnreachablePeer {
+    /// Returns the address, if there is one, followed by the reason.
+    pub fn describe(&self) -> Message {
+        let reason = self.reason.label();
+        match &self.address {
+            Some(address) => msg!("unreached-at-address", address, reason),
+            None => reason,
+        }
+    }
+}
+
+/// Why an address could not be reached. The most informative reasons come first.
+// `kreisnetz_lifecycle::unreached_reason` converts the network's `DialFailure`.
+#[derive(
+    Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, Ord, PartialEq, PartialOrd, Serialize,
+)]
+#[label(label = "unreached-{}")]
+#[serde(rename_all = "snake_case")]
+pub enum UnreachedReason {
+    /// A node with a different key responded.
+    OtherPeer,
+    /// The address leads to this node itself.
+    Ourselves,
+    /// Proxy credentials are missing or wrong.
+    ProxyPassword,
+    /// The certificate of a web address is not trusted.
+    Certificate,
+    /// The certificate has expired or is not valid yet.
+    CertificateDate,
+    /// The certificate was issued for another name.
+    CertificateName,
+    /// A web server responded, but there is no node behind it.
+    NoNode,
+    /// The proxy denied access to the address.
+    ProxyRefused,
+    ProxyUnreachable,
+    /// The host name could not be resolved.
+    UnknownName,
+    /// The connection was refused: the port is closed.
+    Refused,
+    /// The remote side aborted the connection or spoke a different protocol.
+    Broken,
+    /// There is no route to the address, or outbound traffic is blocked locally.
+    Unreachable,
+    TimedOut,
+    /// The address is IPv6, and this machine has no route to it.
+    NoIpv6,
+    /// This node has reached its connection limit.
+    OwnLimit,
+    /// The address is not public, and no configured private range contains it.
+    NotAllowed,
+    /// No address is known for the peer.
+    NoAddress,
+}
+
+impl fmt::Display for UnreachedReason {
+    /// Writes the reason as JSON spells it.
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(formatter)
+    }
 }
 
 /// The state of the connection to a node.

@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::i18n::SuggestedCommand;
 use crate::{ContactInfo, Problem, Publisher};
 
 /// Result of signing a new version of the local catalog.
@@ -40,7 +41,7 @@ pub struct PublishData {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub profile_contact: Option<ContactInfo>,
     /// Command that undoes the change.
-    pub undo: Option<String>,
+    pub undo: Option<SuggestedCommand>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, PartialEq, Serialize)]

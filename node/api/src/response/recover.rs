@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::i18n::SuggestedCommand;
 use crate::{Moment, UntrustedText};
 
 /// Result of `recover`, which republishes the catalog under a new signing key.
@@ -41,7 +42,7 @@ pub struct RecoverData {
     /// The node's new libp2p peer id; `null` in a preview.
     pub peer_id: Option<String>,
     /// Commands to run next.
-    pub next: Vec<String>,
+    pub next: Vec<SuggestedCommand>,
 }
 
 impl Document for RecoverData {

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::Document;
-use crate::i18n::{Language, args};
-use crate::{Entry, UntrustedText, Usage, terminal};
+use crate::i18n::{Language, msg};
+use crate::{Entry, UntrustedText, Usage};
 
 /// The result of a search.
 #[derive(Clone, Debug, Default, Deserialize, JsonSchema, PartialEq, Serialize)]
@@ -81,8 +81,7 @@ pub struct Programme {
 
 /// Formats `words` as a comma-separated list with the language's quotation marks.
 pub fn quoted_words<'a>(language: Language, words: impl Iterator<Item = &'a str>) -> String {
-    let quoted =
-        words.map(|word| language.text("search-word", &args!["word" => terminal::line(word)]));
+    let quoted = words.map(|word| language.say(msg!("search-word", word)));
     quoted.collect::<Vec<_>>().join(", ")
 }
 

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::Document;
+use crate::i18n::Label;
 use crate::{
     Admission, CostSummary, Costs, Day, Difference, Entry, File, Moment, Publisher, Related,
     TaskInfo, UntrustedText,
@@ -102,7 +103,7 @@ impl ShowData {
     pub fn findings(&self) -> (Vec<&ReportInfo>, Vec<&ReportInfo>) {
         let significance = |report: &&ReportInfo| {
             (
-                report.recommendation.as_deref() != Some("stop"),
+                !report.advises_against(),
                 report.is_by_maker,
                 report.report_type != ReportType::Evaluation,
             )
@@ -250,6 +251,13 @@ pub struct ReportInfo {
     pub more: u64,
 }
 
+impl ReportInfo {
+    /// Whether the report recommends giving the solution up.
+    pub fn advises_against(&self) -> bool {
+        self.recommendation.as_deref() == Some("stop")
+    }
+}
+
 /// A county that is similar to another one.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct SimilarCounty {
@@ -320,11 +328,25 @@ pub struct TrustChain {
     pub signing_key: String,
     /// Check digits of the identity whose root key authorised that key.
     pub check_digits: String,
-    /// Why the publisher is a member: `trustee`, `charter`, `vouches`, `policy`, or `none`.
-    pub basis: String,
+    pub basis: MembershipBasis,
     pub vouchers: Vec<Publisher>,
     pub charter_version: u64,
     pub charter_check_digits: String,
+}
+
+/// Why a publisher is a member.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, JsonSchema, Label, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[label(label = "show-basis-{}")]
+pub enum MembershipBasis {
+    Trustee,
+    /// The charter names it, but not as a trustee.
+    Charter,
+    Vouches,
+    /// Only this node's policy admits it.
+    Policy,
+    /// It is not a member.
+    None,
 }
 
 impl Document for ShowData {

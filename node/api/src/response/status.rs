@@ -4,6 +4,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::Document;
+use crate::health::{CheckId, CheckName};
+use crate::i18n::Message;
 use crate::{Moment, Publisher};
 
 /// The state of a node.
@@ -305,25 +307,46 @@ pub enum Level {
     Error,
 }
 
-/// The result of one health check; [`crate::health::CheckId`] lists them all.
+/// The result of a health check, or of one of `doctor`'s tests.
 #[derive(Clone, Debug, Deserialize, JsonSchema, PartialEq, Serialize)]
 pub struct Check {
     /// Check name, such as `no_peers`.
-    pub id: String,
+    #[schemars(with = "String")]
+    pub id: CheckName,
     pub level: Level,
-    /// Description of the check's result, in the requested language.
-    pub message: String,
-    /// Suggested command or action, in the requested language.
-    pub hint: Option<String>,
+    #[serde(flatten)]
+    pub message: Message,
+    /// Suggested command or action.
+    pub hint: Option<Message>,
+}
+
+impl Check {
+    pub fn passed(id: impl Into<CheckName>, message: Message) -> Self {
+        Self {
+            id: id.into(),
+            level: Level::Ok,
+            message,
+            hint: None,
+        }
+    }
+
+    /// Returns a failed health check, with the severity that belongs to `id`.
+    pub fn failed(id: CheckId, message: Message, hint: Message) -> Self {
+        Self {
+            id: id.into(),
+            level: id.level(),
+            message,
+            hint: Some(hint),
+        }
+    }
 }
 
 impl StatusData {
     /// Whether the node is unexpectedly stopped.
     pub fn is_stopped(&self) -> bool {
-        let id = crate::health::CheckId::Stopped.as_str();
         self.checks
             .iter()
-            .any(|check| check.id == id && check.level != Level::Ok)
+            .any(|check| check.id == CheckId::Stopped && check.level != Level::Ok)
     }
 }
 

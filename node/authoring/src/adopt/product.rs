@@ -4,7 +4,8 @@
 //! counties, and outlasts each of them.
 
 use kreisnetz_api::AdoptRequest;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::vocabulary::Stage;
@@ -105,7 +106,11 @@ fn reject_version_flags(request: &AdoptRequest) -> Result<(), Failure> {
     } else {
         return Ok(());
     };
-    Err(Failure::new(ErrorCode::Usage)
-        .detail("product_version")
-        .with("flag", flag))
+    Err(
+        Failure::new(ErrorCode::Usage, msg!("error-usage-product_version", flag)).with_cause(
+            Cause::Flag {
+                flag: flag.to_owned(),
+            },
+        ),
+    )
 }

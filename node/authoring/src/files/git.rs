@@ -16,6 +16,7 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::fmt::strtime;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_home::Home;
 use unicode_normalization::UnicodeNormalization;
 
@@ -81,9 +82,11 @@ impl Checkout {
                 .is_some_and(|nearest| !is_top(nearest))
         });
         if is_history {
-            return Err(Failure::new(ErrorCode::ImportInvalid)
-                .detail("bare")
-                .with("file", folder.display()));
+            return Err(Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-bare", file = folder.display()),
+            )
+            .hint(msg!("hint-import_invalid-bare")));
         }
         let Some((mut checkout, depth)) = Self::find(home, folder) else {
             return Ok(None);
@@ -102,9 +105,11 @@ impl Checkout {
         } else if depth > 0 {
             Ok(None)
         } else {
-            Err(Failure::new(ErrorCode::ImportInvalid)
-                .detail("no_commit")
-                .with("file", folder.display()))
+            Err(Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-no_commit", file = folder.display()),
+            )
+            .hint(msg!("hint-import_invalid-no_commit")))
         }
     }
 
@@ -356,9 +361,10 @@ impl Checkout {
     }
 
     fn failure(&self, why: impl std::fmt::Display) -> Failure {
-        Failure::new(ErrorCode::ImportInvalid)
-            .detail("git")
-            .with("file", self.folder.display())
-            .with("why", why)
+        Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-git", file = self.folder.display(), %why),
+        )
+        .hint(msg!("hint-import_invalid-git"))
     }
 }

@@ -2,26 +2,103 @@
 
 use std::collections::BTreeMap;
 
-use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
 
 /// Maximum number of file names in a message that need not name all.
 const NAMED_MAX: usize = 20;
 
-/// File names, by the level and the slug of their problem.
+/// A reason to name some files. Remarks of one level are reported in this order.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub(crate) enum Remark {
+    DocumentAttachments,
+    DocumentCells,
+    DocumentChanges,
+    DocumentComments,
+    DocumentDamaged,
+    DocumentFields,
+    DocumentFormat,
+    DocumentHiddenText,
+    DocumentLimit,
+    DocumentMacros,
+    DocumentNoText,
+    DocumentNotes,
+    DocumentPages,
+    DocumentPassword,
+    DocumentSheets,
+    DocumentSlides,
+    FilesAllowed,
+    FilesAttributes,
+    FilesDespiteGit,
+    FilesHidden,
+    FilesIgnored,
+    FilesLeftOut,
+    FilesLfs,
+    FilesNotShown,
+    FilesOutward,
+    FilesPassword,
+    FilesPerson,
+    FilesRepository,
+    FilesSubmodules,
+    FilesUncommitted,
+    FilesUnnamed,
+    FilesUnsafe,
+}
+
+impl Remark {
+    fn message(self, names: &str) -> Message {
+        match self {
+            Self::DocumentAttachments => msg!("problem-document_attachments", names),
+            Self::DocumentCells => msg!("problem-document_cells", names),
+            Self::DocumentChanges => msg!("problem-document_changes", names),
+            Self::DocumentComments => msg!("problem-document_comments", names),
+            Self::DocumentDamaged => msg!("problem-document_damaged", names),
+            Self::DocumentFields => msg!("problem-document_fields", names),
+            Self::DocumentFormat => msg!("problem-document_format", names),
+            Self::DocumentHiddenText => msg!("problem-document_hidden_text", names),
+            Self::DocumentLimit => msg!("problem-document_limit", names),
+            Self::DocumentMacros => msg!("problem-document_macros", names),
+            Self::DocumentNoText => msg!("problem-document_no_text", names),
+            Self::DocumentNotes => msg!("problem-document_notes", names),
+            Self::DocumentPages => msg!("problem-document_pages", names),
+            Self::DocumentPassword => msg!("problem-document_password", names),
+            Self::DocumentSheets => msg!("problem-document_sheets", names),
+            Self::DocumentSlides => msg!("problem-document_slides", names),
+            Self::FilesAllowed => msg!("problem-files_allowed", names),
+            Self::FilesAttributes => msg!("problem-files_attributes", names),
+            Self::FilesDespiteGit => msg!("problem-files_despite_git", names),
+            Self::FilesHidden => msg!("problem-files_hidden", names),
+            Self::FilesIgnored => msg!("problem-files_ignored", names),
+            Self::FilesLeftOut => msg!("problem-files_left_out", names),
+            Self::FilesLfs => msg!("problem-files_lfs", names),
+            Self::FilesNotShown => msg!("problem-files_not_shown", names),
+            Self::FilesOutward => msg!("problem-files_outward", names),
+            Self::FilesPassword => msg!("problem-files_password", names),
+            Self::FilesPerson => msg!("problem-files_person", names),
+            Self::FilesRepository => msg!("problem-files_repository", names),
+            Self::FilesSubmodules => msg!("problem-files_submodules", names),
+            Self::FilesUncommitted => msg!("problem-files_uncommitted", names),
+            Self::FilesUnnamed => msg!("problem-files_unnamed", names),
+            Self::FilesUnsafe => msg!("problem-files_unsafe", names),
+        }
+    }
+}
+
+/// File names, by the level and the reason of their problem.
 #[derive(Debug, Default)]
-pub(crate) struct Remarks(BTreeMap<(ProblemLevel, &'static str), Vec<String>>);
+pub(crate) struct Remarks(BTreeMap<(ProblemLevel, Remark), Vec<String>>);
 
 impl Remarks {
-    pub(crate) fn warn(&mut self, slug: &'static str, name: impl Into<String>) {
-        self.add(ProblemLevel::Warning, slug, name);
+    pub(crate) fn warn(&mut self, remark: Remark, name: impl Into<String>) {
+        self.add(ProblemLevel::Warning, remark, name);
     }
 
-    pub(crate) fn add(&mut self, level: ProblemLevel, slug: &'static str, name: impl Into<String>) {
-        self.0.entry((level, slug)).or_default().push(name.into());
+    pub(crate) fn add(&mut self, level: ProblemLevel, remark: Remark, name: impl Into<String>) {
+        self.0.entry((level, remark)).or_default().push(name.into());
     }
 
     pub(crate) fn into_problems(self, file: &str) -> Vec<Problem> {
-        let problems = self.0.into_iter().map(|((level, slug), mut names)| {
+        let problems = self.0.into_iter().map(|((level, remark), mut names)| {
             names.sort();
             names.dedup();
             // A warning says how the result differs from what the author expects, so it omits nothing.
@@ -30,7 +107,13 @@ impl Remarks {
             } else {
                 enumerate(&names)
             };
-            Problem::with_args(level, file, slug, &[("names", &names)])
+            let problem = Problem::new(level, file, remark.message(&names));
+            match remark {
+                Remark::FilesLfs | Remark::FilesSubmodules => {
+                    problem.with_kind(ProblemKind::MissingContent)
+                }
+                _ => problem,
+            }
         });
         problems.collect()
     }

@@ -4,7 +4,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{DraftText, Problem, ProblemLevel};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{DraftText, Problem};
 use kreisnetz_blobs::{ScanError, open_beneath};
 use kreisnetz_entries::draft::{Draft, ListedFile, is_excluded};
 use kreisnetz_entries::manifest::{FileMode, IMAGE_BYTES_MAX};
@@ -13,7 +14,7 @@ use kreisnetz_home::{Home, read_file};
 use toml_edit::DocumentMut;
 
 use super::git::{Checkout, is_repository};
-use super::remarks::Remarks;
+use super::remarks::{Remark, Remarks};
 use super::tree::Tree;
 use super::{INSPECTED_BYTES_MAX, copy, located, pictures};
 use crate::draft_text;
@@ -49,7 +50,7 @@ pub fn stage(
     };
     if listed.iter().any(is_in_own) {
         for name in home.as_user(&own, || unlisted(&own, Path::new(""), &listed)) {
-            staging.remarks.warn("files_unnamed", name);
+            staging.remarks.warn(Remark::FilesUnnamed, name);
         }
     }
 
@@ -189,7 +190,7 @@ impl<'a> Staging<'a> {
             let path = Path::new(parent).join(ignored);
             if self.target.join(&path).exists() {
                 self.remarks
-                    .warn("files_despite_git", path.to_string_lossy());
+                    .warn(Remark::FilesDespiteGit, path.to_string_lossy());
             }
         }
         Ok(())
@@ -209,7 +210,7 @@ impl<'a> Staging<'a> {
             }
         };
         for name in skipped {
-            self.remarks.warn("files_left_out", name);
+            self.remarks.warn(Remark::FilesLeftOut, name);
         }
 
         for name in names {
@@ -221,7 +222,8 @@ impl<'a> Staging<'a> {
                 self.home
                     .as_user(folder, || is_repository(&folder.join(step)))
             }) {
-                self.remarks.warn("files_repository", top.to_string_lossy());
+                self.remarks
+                    .warn(Remark::FilesRepository, top.to_string_lossy());
                 continue;
             }
             match self.home.as_user(folder, || open_beneath(folder, &name)) {
@@ -242,11 +244,9 @@ impl<'a> Staging<'a> {
     }
 
     fn report_unreadable(&mut self, file: &ListedFile, error: &ScanError) {
-        let problem = Problem::with_args(
-            ProblemLevel::Error,
+        let problem = Problem::error(
             "",
-            "file_unreadable",
-            &[("path", file.path.as_str()), ("detail", &error.to_string())],
+            msg!("problem-file_unreadable", path = file.path.as_str(), detail = %error),
         );
         self.problems.push(located(&self.draft, &file.key, problem));
     }
@@ -286,7 +286,7 @@ impl<'a> Staging<'a> {
                     *item = toml_edit::value(path);
                 }
             } else {
-                self.remarks.warn("files_not_shown", original);
+                self.remarks.warn(Remark::FilesNotShown, original);
                 match &mut document["files"] {
                     toml_edit::Item::ArrayOfTables(items) => drop(items.remove(file.index)),
                     toml_edit::Item::Value(toml_edit::Value::Array(items)) => {

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 
 use kreisnetz_api::ProblemLevel;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::open_beneath;
 use kreisnetz_entries::manifest::{
     FILES_MAX, FileMode, Hazard, Manifest, ManifestError, ManifestFile, hazards,
@@ -18,7 +19,7 @@ use unicode_normalization::UnicodeNormalization;
 
 use super::copy;
 use super::git::{Checkout, TEXT_BYTES_MAX, is_repository};
-use super::remarks::Remarks;
+use super::remarks::{Remark, Remarks};
 
 /// The prefix of a Git LFS pointer file.
 const LFS_POINTER: &[u8] = b"version https://git-lfs.github.com/spec/";
@@ -77,11 +78,11 @@ impl Tree {
 
         let files: Vec<ManifestFile> = tree.files().cloned().collect();
         for (path, hazard) in hazards(&files) {
-            let slug = match hazard {
-                Hazard::Repository => "files_repository",
-                Hazard::Link => "files_outward",
+            let remark = match hazard {
+                Hazard::Repository => Remark::FilesRepository,
+                Hazard::Link => Remark::FilesOutward,
             };
-            remarks.warn(slug, path.as_str());
+            remarks.warn(remark, path.as_str());
             tree.files.retain(|(file, _)| file.path() != path);
         }
         match Manifest::new(files) {
@@ -131,10 +132,13 @@ impl Tree {
             open_beneath(&self.folder, self.name_of(file))
         });
         opened.map_err(|error| {
-            Failure::new(ErrorCode::ImportInvalid)
-                .detail("document_unreadable")
-                .with("file", self.folder.display())
-                .with("why", error)
+            let message = msg!(
+                "error-import_invalid-document_unreadable",
+                file = self.folder.display(),
+                why = %error
+            );
+            Failure::new(ErrorCode::ImportInvalid, message)
+                .hint(msg!("hint-import_invalid-document_unreadable"))
         })
     }
 
@@ -145,7 +149,7 @@ impl Tree {
             uncommitted.remove(&*path.to_string_lossy());
             let mode = match object.mode.as_str() {
                 "160000" => {
-                    remarks.warn("files_submodules", path.to_string_lossy());
+                    remarks.warn(Remark::FilesSubmodules, path.to_string_lossy());
                     continue;
                 }
                 "120000" => link(
@@ -161,10 +165,10 @@ impl Tree {
         }
 
         for path in uncommitted {
-            remarks.warn("files_uncommitted", path);
+            remarks.warn(Remark::FilesUncommitted, path);
         }
         for path in checkout.ignored_paths()? {
-            remarks.add(ProblemLevel::Note, "files_ignored", path);
+            remarks.add(ProblemLevel::Note, Remark::FilesIgnored, path);
         }
         Ok(())
     }
@@ -175,7 +179,7 @@ impl Tree {
         let failed = |error| io_failure(&folder, &error);
         // The author has not named this repository, and its working tree contains ignored files.
         if home.as_user(&folder, || is_repository(&folder)) {
-            remarks.warn("files_repository", at.to_string_lossy());
+            remarks.warn(Remark::FilesRepository, at.to_string_lossy());
             return Ok(());
         }
 
@@ -186,11 +190,11 @@ impl Tree {
             let entry = entry.map_err(failed)?;
             let path = at.join(entry.file_name());
             if entry.file_name() == ".git" {
-                remarks.warn("files_repository", path.to_string_lossy());
+                remarks.warn(Remark::FilesRepository, path.to_string_lossy());
                 continue;
             }
             if entry.file_name().as_bytes().starts_with(b".") {
-                remarks.warn("files_hidden", path.to_string_lossy());
+                remarks.warn(Remark::FilesHidden, path.to_string_lossy());
             }
 
             let metadata = home.as_user(&folder, || entry.metadata()).map_err(failed)?;
@@ -214,7 +218,7 @@ impl Tree {
                 };
                 self.add(&path, metadata.len(), mode, Content::Disk)?;
             } else {
-                remarks.warn("files_left_out", path.to_string_lossy());
+                remarks.warn(Remark::FilesLeftOut, path.to_string_lossy());
             }
         }
         Ok(())
@@ -254,10 +258,11 @@ impl Tree {
     }
 
     fn unfit(&self, why: impl std::fmt::Display) -> Failure {
-        Failure::new(ErrorCode::ImportInvalid)
-            .detail("tree")
-            .with("file", self.folder.display())
-            .with("why", why)
+        Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-tree", file = self.folder.display(), %why),
+        )
+        .hint(msg!("hint-import_invalid-tree"))
     }
 
     /// Copies the files to `target`. A link becomes a file that contains its target.
@@ -283,9 +288,9 @@ impl Tree {
             let staged = target.join(file.path().as_str());
             let start = read_prefix(&staged, LFS_POINTER.len() as u64);
             if start.is_ok_and(|start| start == LFS_POINTER) {
-                remarks.warn("files_lfs", file.path().as_str());
+                remarks.warn(Remark::FilesLfs, file.path().as_str());
             } else if !sparse.contains(name) && !self.is_unchanged(file, &staged) {
-                remarks.warn("files_uncommitted", name);
+                remarks.warn(Remark::FilesUncommitted, name);
             }
         }
         Ok(())
@@ -312,7 +317,7 @@ impl Tree {
                 .iter()
                 .any(|name| attribute.starts_with(name))
             {
-                remarks.warn("files_attributes", attribute);
+                remarks.warn(Remark::FilesAttributes, attribute);
             }
         }
     }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::draft::{Content, Context, Draft, ListedFile};
@@ -16,7 +17,7 @@ use kreisnetz_extract::{Hidden, Obstacle, Reading, dropped_words, merge_words};
 use kreisnetz_home::{io_failure, open_file};
 
 use super::Planner;
-use crate::files::remarks::{Remarks, enumerate};
+use crate::files::remarks::{Remark, Remarks, enumerate};
 
 /// All lists of words together take at most this part of a catalog's limit.
 const CATALOG_DIVISOR: usize = 3;
@@ -73,14 +74,11 @@ impl Planner<'_> {
             }
         }
 
-        let mut report = |level, slug, args: &[(&str, &str)]| {
-            problems.push(Problem::with_args(level, draft.file(), slug, args))
-        };
+        let mut report = |level, message| problems.push(Problem::new(level, draft.file(), message));
         if !shared.is_empty() {
             report(
                 ProblemLevel::Warning,
-                "document_unchanged",
-                &[("names", &enumerate(&shared))],
+                msg!("problem-document_unchanged", names = enumerate(&shared)),
             );
         }
         let mut content = Content {
@@ -95,7 +93,7 @@ impl Planner<'_> {
             let room = self.room_for_words(draft.slug())?;
             if content.words.len() > room {
                 content.shorten(room);
-                report(ProblemLevel::Warning, "words_shortened", &[]);
+                report(ProblemLevel::Warning, msg!("problem-words_shortened"));
             }
         }
         problems.extend(remarks.into_problems(draft.file()));
@@ -192,11 +190,10 @@ pub(super) fn outdated_quotes(draft: &Draft, before: &Entry, entry: &Entry) -> O
     let text: Vec<&str> = texts.filter_map(|text| text.get("de")).collect();
     let dropped = dropped_words(&text.join(" "), before.words(), entry.words());
     let problem = || {
-        Problem::with_args(
+        Problem::new(
             ProblemLevel::Warning,
             draft.file(),
-            "words_outdated",
-            &[("names", &enumerate(&dropped))],
+            msg!("problem-words_outdated", names = enumerate(&dropped)),
         )
     };
     (!dropped.is_empty()).then(problem)
@@ -212,34 +209,34 @@ fn name_words(file: &ManifestFile) -> String {
 
 fn remark(remarks: &mut Remarks, name: &str, reading: &Reading) {
     for hidden in &reading.hidden {
-        let slug = match hidden {
-            Hidden::Changes => "document_changes",
-            Hidden::Comments => "document_comments",
-            Hidden::Notes => "document_notes",
-            Hidden::Text => "document_hidden_text",
-            Hidden::Slides => "document_slides",
-            Hidden::Cells => "document_cells",
-            Hidden::Fields => "document_fields",
-            Hidden::Attachments => "document_attachments",
-            Hidden::Macros => "document_macros",
+        let remark = match hidden {
+            Hidden::Changes => Remark::DocumentChanges,
+            Hidden::Comments => Remark::DocumentComments,
+            Hidden::Notes => Remark::DocumentNotes,
+            Hidden::Text => Remark::DocumentHiddenText,
+            Hidden::Slides => Remark::DocumentSlides,
+            Hidden::Cells => Remark::DocumentCells,
+            Hidden::Fields => Remark::DocumentFields,
+            Hidden::Attachments => Remark::DocumentAttachments,
+            Hidden::Macros => Remark::DocumentMacros,
         };
-        remarks.warn(slug, name);
+        remarks.warn(remark, name);
     }
     if !reading.hidden_sheets.is_empty() {
         remarks.warn(
-            "document_sheets",
+            Remark::DocumentSheets,
             format!("{name} ({})", reading.hidden_sheets.join(", ")),
         );
     }
     if let Some(obstacle) = reading.obstacle {
-        let slug = match obstacle {
-            Obstacle::NoText => "document_no_text",
-            Obstacle::Password => "document_password",
-            Obstacle::Damaged => "document_damaged",
-            Obstacle::Format => "document_format",
-            Obstacle::Limit => "document_limit",
-            Obstacle::Parts => "document_pages",
+        let remark = match obstacle {
+            Obstacle::NoText => Remark::DocumentNoText,
+            Obstacle::Password => Remark::DocumentPassword,
+            Obstacle::Damaged => Remark::DocumentDamaged,
+            Obstacle::Format => Remark::DocumentFormat,
+            Obstacle::Limit => Remark::DocumentLimit,
+            Obstacle::Parts => Remark::DocumentPages,
         };
-        remarks.warn(slug, name);
+        remarks.warn(remark, name);
     }
 }

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::{Problem, ProblemKind, ProblemLevel};
 use kreisnetz_blobs::claimed_bytes;
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::draft::Draft;
@@ -48,8 +49,7 @@ impl Candidate<'_> {
         if let (None, Some(previous)) = (&release.version, before.content_version()) {
             return Some(self.problem(
                 ProblemLevel::Error,
-                "version_missing",
-                &[("before", previous)],
+                msg!("problem-version_missing", before = previous),
             ));
         }
 
@@ -57,7 +57,10 @@ impl Candidate<'_> {
         let known = before.known_releases();
         let namesake = known.iter().find(|known| known.name() == Some(name));
         if namesake.is_some_and(|namesake| namesake.digest != release.digest) {
-            return Some(self.problem(ProblemLevel::Error, "version_used", &[("actual", name)]));
+            return Some(self.problem(
+                ProblemLevel::Error,
+                msg!("problem-version_used", actual = name),
+            ));
         }
 
         let previous = known.first()?.name()?;
@@ -69,11 +72,11 @@ impl Candidate<'_> {
         } else {
             ProblemLevel::Error
         };
-        Some(self.problem(
-            level,
-            "version_older",
-            &[("actual", name), ("before", previous)],
-        ))
+        let message = msg!("problem-version_older", actual = name, before = previous);
+        Some(
+            self.problem(level, message)
+                .with_kind(ProblemKind::OlderVersion),
+        )
     }
 
     /// Reports the main files that a new version would take over from `before`.
@@ -85,9 +88,8 @@ impl Candidate<'_> {
         let mut problems = Vec::new();
         for listed in self.draft.files() {
             if listed.is_main && !self.planner.is_supplied(&listed) {
-                let args = [("path", listed.path.as_str())];
-                let problem =
-                    Problem::with_args(ProblemLevel::Error, "", "file_of_old_version", &args);
+                let message = msg!("problem-file_of_old_version", path = %listed.path);
+                let problem = Problem::error("", message);
                 problems.push(located(self.draft, &listed.key, problem));
             }
         }
@@ -99,7 +101,7 @@ impl Candidate<'_> {
         let subject = (view.own(), self.entry.slug().clone());
         for recall in view.derived.recalls_of(&subject, &view.membership) {
             if !recall.is_cleared && self.has_files_of(recall, before) {
-                return Some(self.problem(ProblemLevel::Error, "files_recalled", &[]));
+                return Some(self.problem(ProblemLevel::Error, msg!("problem-files_recalled")));
             }
         }
 
@@ -112,8 +114,7 @@ impl Candidate<'_> {
         let name = release.name().unwrap_or(FIRST_EDITION);
         Some(self.problem(
             ProblemLevel::Warning,
-            "version_recalled",
-            &[("actual", name)],
+            msg!("problem-version_recalled", actual = name),
         ))
     }
 
@@ -137,8 +138,8 @@ impl Candidate<'_> {
         is_unchanged && recall.condemns_files_of(&before.release())
     }
 
-    fn problem(&self, level: ProblemLevel, slug: &str, args: &[(&str, &str)]) -> Problem {
-        let problem = Problem::with_args(level, "", slug, args);
+    fn problem(&self, level: ProblemLevel, message: Message) -> Problem {
+        let problem = Problem::new(level, "", message);
         located(self.draft, &Path::from_key("version"), problem)
     }
 }
@@ -163,10 +164,9 @@ pub(super) fn beyond_quota(planner: &Planner<'_>) -> Result<Option<Problem>, Fai
     }
     let actual = total.div_ceil(1_000_000).to_string();
     let limit = (limit / 1_000_000).to_string();
-    Ok(Some(Problem::with_args(
+    Ok(Some(Problem::new(
         ProblemLevel::Warning,
-        &planner.own.slug(),
-        "files_beyond_quota",
-        &[("actual", &actual), ("limit", &limit)],
+        planner.own.slug(),
+        msg!("problem-files_beyond_quota", actual, limit),
     )))
 }

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_api::Problem;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Problem, ProblemLevel};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_entries::draft::Context;
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -77,7 +78,10 @@ pub(crate) fn complete(
     let old = before.and_then(Entry::body).unwrap_or(&empty);
     for key in RETIRED_FIELDS {
         if body.get(key).is_some() && body.get(key) != old.get(key) {
-            findings.push(error(Path::from_key(key), "field_retired", key));
+            findings.push(error(
+                Path::from_key(key),
+                msg!("problem-field_retired", actual = key),
+            ));
         }
     }
     // A published use can still be changed if its product has no mirror.
@@ -86,7 +90,10 @@ pub(crate) fn complete(
         && !has_mirror(planner, &product.key())
     {
         let key = Path::from_key("product");
-        findings.push(error(key, "product_unlisted", product.name));
+        findings.push(error(
+            key,
+            msg!("problem-product_unlisted", actual = product.name),
+        ));
     }
 
     let today = Tree::from(planner.today().to_string());
@@ -112,7 +119,10 @@ pub(crate) fn complete(
     if let Some(other) = duplicate(planner, &entry)
         && before.is_none_or(|before| duplicate(planner, before).is_none())
     {
-        findings.push(error(Path::default(), "use_exists", &other));
+        findings.push(error(
+            Path::default(),
+            msg!("problem-use_exists", actual = other),
+        ));
     }
     Ok((entry, findings))
 }
@@ -137,11 +147,8 @@ fn outside_body(root: &TreeMap) -> TreeMap {
         .collect()
 }
 
-fn error(key: Path, slug: &str, actual: &str) -> (Path, Problem) {
-    (
-        key,
-        Problem::with_args(ProblemLevel::Error, "", slug, &[("actual", actual)]),
-    )
+fn error(key: Path, message: Message) -> (Path, Problem) {
+    (key, Problem::error("", message))
 }
 
 /// Whether we or a member publish a mirror of `product`.

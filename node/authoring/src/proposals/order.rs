@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AdoptRequest, Operation, Problem, RecallRequest, WithdrawRequest};
 use kreisnetz_catalog::{Change, Content, Leaf, Position};
 use kreisnetz_entries::entry::Entry;
@@ -18,9 +19,6 @@ use crate::desk::{Action, EntryChange, FileChange, Preview, Values, field_of};
 use crate::plan::Plan;
 use crate::planner::{Planner, invalid};
 use crate::{Announce, Authoring, PlanSources, adopt, form_values, recall, withdraw};
-
-/// Error context key that holds the name of the invalid form field.
-const INPUT: &str = "form_input";
 
 type MakePlan = Box<dyn Fn(&PlanSources, Position) -> Result<Plan, Failure> + Send + Sync>;
 
@@ -98,10 +96,10 @@ pub(super) fn preview(
 /// Names the form input that can resolve a failure to plan.
 fn with_input(failure: Failure) -> Failure {
     match failure.code() {
-        ErrorCode::Recalled => Failure::new(ErrorCode::Recalled)
-            .detail("proposal")
-            .with(INPUT, "despite_recall"),
-
+        ErrorCode::Recalled => Failure::new(ErrorCode::Recalled, msg!("error-recalled-proposal"))
+            .with_cause(Cause::Flag {
+                flag: "--despite-recall".to_owned(),
+            }),
         _ => failure,
     }
 }
@@ -242,7 +240,10 @@ fn edited(kind: Kind, record: &Record, target: &Target) -> Values {
 }
 
 pub(super) fn changed_since_preview() -> Failure {
-    Failure::new(ErrorCode::ExpectationFailed).detail("preview")
+    Failure::new(
+        ErrorCode::ExpectationFailed,
+        msg!("error-expectation_failed-preview"),
+    )
 }
 
 pub(super) fn rejected(failure: Failure) -> Preview {
@@ -253,14 +254,17 @@ pub(super) fn rejected(failure: Failure) -> Preview {
         };
     }
 
-    let context = failure.context();
-    let flag = context
-        .get("flag")
-        .map(|flag| flag.trim_start_matches('-').replace('-', "_"));
-    let input = context.get(INPUT).cloned().or(flag);
+    let input = match failure.cause() {
+        Some(Cause::Flag { flag } | Cause::PersonalData { flag, .. }) => {
+            Some(flag.trim_start_matches('-').replace('-', "_"))
+        }
+        _ => None,
+    };
     // The command's message names a flag.
-    let failure = match context.get("detail").map(String::as_str) {
-        Some("personal_note") => failure.detail("personal_text"),
+    let failure = match failure.cause() {
+        Some(Cause::PersonalData { value, .. }) => {
+            Failure::new(ErrorCode::Usage, msg!("error-usage-personal_text", value))
+        }
         _ => failure,
     };
     Preview {
@@ -292,7 +296,7 @@ fn file_changes(before: &[ManifestFile], after: &[ManifestFile]) -> Vec<FileChan
 }
 
 fn missing(input: &str) -> Failure {
-    let problem = Problem::error("", "missing", BTreeMap::new());
+    let problem = Problem::error("", msg!("problem-missing"));
     invalid(vec![problem.with_key(input)])
 }
 

@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::desk::{Action, ProposalFile, Summary, User, Values, field_of};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::BlobStore;
 use kreisnetz_entries::draft::is_excluded;
 use kreisnetz_home::proposals::{self, BYTES_MAX, FOLDER, INCOMING_FOLDER};
@@ -65,7 +66,10 @@ impl Record {
         if user.may_see(&self.summary) {
             return Ok(());
         }
-        Err(Failure::new(ErrorCode::PermissionDenied).detail("proposal"))
+        Err(Failure::new(
+            ErrorCode::PermissionDenied,
+            msg!("error-permission_denied-proposal"),
+        ))
     }
 }
 
@@ -127,7 +131,10 @@ impl Proposals {
     /// `usage` for a temporary file, `too_large` if the request has too many files, or an I/O failure.
     pub fn receive(&self, name: &str, earlier: &[ReceivedFile]) -> Result<ReceivedFile, Failure> {
         if is_excluded(name.rsplit(['/', '\\']).next().unwrap_or(name)) {
-            return Err(Failure::new(ErrorCode::Usage).detail("temporary_file"));
+            return Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-temporary_file"),
+            ));
         }
 
         let mut stored = 0;
@@ -198,10 +205,15 @@ impl Proposals {
             .iter()
             .filter(|summary| author.may_be_author_of(summary))
             .count();
-        let full = Failure::new(ErrorCode::TooLarge).detail("proposals");
+        let full = |limit: usize| {
+            Failure::new(
+                ErrorCode::TooLarge,
+                msg!("error-too_large-proposals", limit),
+            )
+        };
         match (all.len(), own) {
-            (COUNT_MAX.., _) => Err(full.with("limit", COUNT_MAX)),
-            (_, COUNT_PER_AUTHOR_MAX..) => Err(full.with("limit", COUNT_PER_AUTHOR_MAX)),
+            (COUNT_MAX.., _) => Err(full(COUNT_MAX)),
+            (_, COUNT_PER_AUTHOR_MAX..) => Err(full(COUNT_PER_AUTHOR_MAX)),
             _ => Ok(()),
         }
     }
@@ -210,7 +222,10 @@ impl Proposals {
         let path = proposals::path(&self.home, &record.summary.id)?;
         let bytes = serde_json::to_vec(record).map_err(Failure::internal)?;
         if bytes.len() as u64 > BYTES_MAX {
-            return Err(Failure::new(ErrorCode::TooLarge).detail("proposal"));
+            return Err(Failure::new(
+                ErrorCode::TooLarge,
+                msg!("error-too_large-proposal"),
+            ));
         }
         self.create()?;
         replace(&path, SECRET_MODE, &bytes)

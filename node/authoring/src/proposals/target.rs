@@ -5,7 +5,7 @@ use crate::plan::has_form;
 use crate::planner::Planner;
 use crate::{adopt, draft_text};
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{AdoptRequest, terminal};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -134,9 +134,10 @@ impl Target {
         let schema = schema::by_name(&self.kind);
         let has_form = has_form(&self.kind);
         match action {
-            Action::Change { .. } if self.entry.is_none() => {
-                Err(Failure::new(ErrorCode::Withdrawn).detail("proposal"))
-            }
+            Action::Change { .. } if self.entry.is_none() => Err(Failure::new(
+                ErrorCode::Withdrawn,
+                msg!("error-withdrawn-proposal"),
+            )),
             Action::New { .. } | Action::Change { .. } if !has_form => Err(not_editable()),
             Action::Withdraw { .. } if schema.is_some_and(|schema| schema.singleton) => {
                 Err(not_editable())
@@ -148,7 +149,7 @@ impl Target {
 
     /// Looks up one of our entries, which may be withdrawn.
     fn own(sources: &PlanSources, name: &str) -> Result<Self, Failure> {
-        let missing = || Failure::new(ErrorCode::NotFound).with("ref", terminal::line(name));
+        let missing = || Failure::new(ErrorCode::NotFound, msg!("error-not_found-ref", ref = name));
         let slug: Slug = name.parse().map_err(|_| missing())?;
         let leaf = sources.leaf(&slug)?;
         Ok(Self {
@@ -207,7 +208,7 @@ fn own_title(draft: &Table) -> Option<String> {
 }
 
 pub(super) fn not_editable() -> Failure {
-    Failure::new(ErrorCode::Usage).detail("not_editable")
+    Failure::new(ErrorCode::Usage, msg!("error-usage-not_editable"))
 }
 
 pub(super) fn values_of(reader: &StoreReader, entry: &Entry) -> Values {

@@ -1,5 +1,6 @@
 //! Converts single values by the schema of an asset, and names those that it skips.
 
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Problem, ProblemLevel};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Shape, licence};
@@ -80,13 +81,13 @@ impl<'a> Reader<'a> {
             return None;
         }
         if self.contacts.iter().any(|contact| text.contains(contact)) {
-            self.warn(node, "publiccode_person", &[]);
+            self.warn(node, msg!("problem-publiccode_person"));
             return None;
         }
         if let Shape::Line { max } | Shape::LangLine { max } | Shape::LangText { max } = shape
             && !text::fits(&text, max)
         {
-            self.warn(node, "publiccode_shortened", &[("limit", &max.to_string())]);
+            self.warn(node, msg!("problem-publiccode_shortened", limit = %max));
             text = text::shorten(&text, max);
         }
 
@@ -94,7 +95,7 @@ impl<'a> Reader<'a> {
             let mut reason = Problem::from_violation(self.file, issue);
             reason.level = ProblemLevel::Warning;
             self.record(node, reason);
-            self.warn(node, "field_left_out", &[]);
+            self.warn(node, msg!("problem-field_left_out"));
             return None;
         }
         Some(text.into())
@@ -116,23 +117,23 @@ impl<'a> Reader<'a> {
             if items.len() < max {
                 items.push(value);
             } else {
-                self.warn(node, "publiccode_surplus", &[("limit", &max.to_string())]);
+                self.warn(node, msg!("problem-publiccode_surplus", limit = %max));
             }
         }
     }
 
     /// Reports that `node` does not have the form that the standard prescribes.
     pub(super) fn skip(&mut self, node: &Node<'a>) {
-        self.warn(node, "publiccode_value", &[]);
+        self.warn(node, msg!("problem-publiccode_value"));
     }
 
-    pub(super) fn warn(&mut self, node: &Node<'a>, slug: &str, args: &[(&str, &str)]) {
-        let problem = Problem::with_args(ProblemLevel::Warning, self.file, slug, args);
+    pub(super) fn warn(&mut self, node: &Node<'a>, message: Message) {
+        let problem = Problem::new(ProblemLevel::Warning, self.file, message);
         self.record(node, problem);
     }
 
-    pub(super) fn note(&mut self, node: &Node<'a>, slug: &str) {
-        let problem = Problem::with_args(ProblemLevel::Note, self.file, slug, &[]);
+    pub(super) fn note(&mut self, node: &Node<'a>, message: Message) {
+        let problem = Problem::new(ProblemLevel::Note, self.file, message);
         self.record(node, problem);
     }
 

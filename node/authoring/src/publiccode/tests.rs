@@ -22,8 +22,8 @@ fn problems(read: &Publiccode) -> Vec<String> {
     let mut lines = Vec::new();
     for problem in &read.problems {
         assert_ne!(
-            problem.text(Language::German),
-            problem.message,
+            Language::German.say(&problem.message),
+            Language::English.say(&problem.message),
             "is translated"
         );
         let key = problem.key.as_ref().unwrap();
@@ -175,7 +175,7 @@ fn names_an_unreadable_file() {
         (b"- name", "not a publiccode.yml"),
         (b"name: \0", "UTF-8"),
     ] {
-        let message = try_read(bytes).unwrap_err().message(Language::English);
+        let message = Language::English.say(try_read(bytes).unwrap_err().message());
         assert!(
             message.starts_with("publiccode.yml") && message.contains(reason),
             "{message}"

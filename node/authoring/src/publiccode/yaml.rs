@@ -6,6 +6,7 @@
 use std::fmt;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::encoding::decode;
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_saphyr::{
@@ -46,14 +47,19 @@ pub(super) struct Node<'a> {
 impl Document {
     /// Parses the file `name`, which must be a mapping.
     pub(super) fn parse(name: &str, bytes: &[u8]) -> Result<Self, Failure> {
-        let invalid = || Failure::new(ErrorCode::ImportInvalid).with("file", name);
+        let invalid = |message| Failure::new(ErrorCode::ImportInvalid, message);
         if bytes.len() > BYTES_MAX {
-            let failure = Failure::new(ErrorCode::TooLarge).detail("file");
-            return Err(failure.with("file", name).with("limit", BYTES_MAX));
+            return Err(Failure::new(
+                ErrorCode::TooLarge,
+                msg!("error-too_large-file", file = name, limit = %BYTES_MAX),
+            )
+            .hint(msg!("hint-too_large-file")));
         }
         // The standard requires UTF-8, but an editor may have used another encoding.
-        let source =
-            decode(bytes).map_err(|error| invalid().detail("not_text").with("line", error.line))?;
+        let source = decode(bytes).map_err(|error| {
+            invalid(msg!("error-import_invalid-not_text", file = name, line = %error.line))
+                .hint(msg!("hint-import_invalid-not_text"))
+        })?;
 
         let options = serde_saphyr::options! {
             budget: serde_saphyr::budget! {
@@ -70,14 +76,17 @@ impl Document {
         let root: Spanned<Yaml> =
             serde_saphyr::from_str_with_options(&source, options).map_err(|error| {
                 if matches!(error, serde_saphyr::Error::Budget { .. }) {
-                    return invalid().detail("yaml_limits");
+                    return invalid(msg!("error-import_invalid-yaml_limits", file = name));
                 }
                 let why = error.render_with_formatter(&UserMessageFormatter);
-                invalid().detail("yaml").with("why", why)
+                invalid(msg!("error-import_invalid-yaml", file = name, why))
             })?;
 
         if !matches!(root.value, Yaml::Map(_)) {
-            return Err(invalid().detail("no_publiccode"));
+            return Err(
+                invalid(msg!("error-import_invalid-no_publiccode", file = name))
+                    .hint(msg!("hint-import_invalid-no_publiccode")),
+            );
         }
         Ok(Self { source, root })
     }

@@ -1,5 +1,6 @@
 //! The gate that files pass before they are published.
 
+use kreisnetz_api::i18n::Language;
 use std::io::Read;
 use std::io::{Cursor, Write};
 
@@ -101,7 +102,7 @@ async fn temporary_files_are_left_out_and_named() {
     assert!(
         names[1..]
             .iter()
-            .all(|name| problems[0].message.contains(name)),
+            .all(|name| Language::English.say(&problems[0].message).contains(name)),
         "{problems:?}"
     );
 }

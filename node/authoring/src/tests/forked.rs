@@ -197,6 +197,6 @@ async fn suggests_recovery_when_sequence_numbers_run_out() {
     here.write("rufbus", SERVICE);
     let refused = here.authoring.publish(here.request()).await.unwrap_err();
     assert_eq!(refused.code(), ErrorCode::SeqExhausted);
-    let hints = refused.hints(kreisnetz_api::i18n::Language::English);
-    assert!(hints.concat().contains("recover"), "{hints:?}");
+    let hint = kreisnetz_api::i18n::Language::English.say(&refused.hints()[0]);
+    assert!(hint.contains("recover"), "{hint}");
 }

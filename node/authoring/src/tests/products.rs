@@ -237,7 +237,7 @@ async fn one_amount_does_not_decide_whether_the_other_is_an_estimate() {
 
         let once = amounts(None, Some("800"), !estimate);
         let failure = adopt(&uelzen, MIRROR, once).await.unwrap_err();
-        assert_eq!(failure.context()["detail"], "estimate");
+        assert_eq!(*failure.message(), msg!("error-usage-estimate"));
 
         let both = amounts(Some("5000"), Some("800"), !estimate);
         adopt(&uelzen, MIRROR, both).await.unwrap();

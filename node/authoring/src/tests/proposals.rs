@@ -1,6 +1,7 @@
 //! Proposals, from the saved form to the signed entry.
 
 use crate::desk::{Action, Desk, Edit, Preview, Proposal, User, Values, field_of};
+use kreisnetz_api::i18n::Message;
 use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView, QueryView};
 use tokio::runtime::Runtime;
@@ -78,8 +79,8 @@ fn errors(preview: &Preview) -> Vec<String> {
 }
 
 #[track_caller]
-fn assert_fails<T: std::fmt::Debug>(result: Result<T, Failure>, detail: &str) {
-    assert_eq!(result.unwrap_err().context()["detail"], detail);
+fn assert_fails<T: std::fmt::Debug>(result: Result<T, Failure>, message: &Message) {
+    assert_eq!(result.unwrap_err().message(), message);
 }
 
 impl Office {
@@ -457,7 +458,10 @@ fn changed_entry_needs_the_author_again() {
     office.publish(&change("termine"), &[("licence", "MIT")], &[]);
 
     office.by("chefin", |desk| {
-        assert_fails(desk.approve(&id, &shown.digest.unwrap()), "preview");
+        assert_fails(
+            desk.approve(&id, &shown.digest.unwrap()),
+            &msg!("error-expectation_failed-preview"),
+        );
         assert_eq!(desk.preview(&id).unwrap().digest, None);
     });
     office.by("chef", |desk| {
@@ -497,7 +501,10 @@ fn only_approvers_sign() {
     let (id, digest) = office.propose_guide("anna");
     office.by("anna", |desk| {
         assert!(!desk.preview(&id).unwrap().may_approve);
-        assert_fails(desk.approve(&id, &digest), "approver");
+        assert_fails(
+            desk.approve(&id, &digest),
+            &msg!("error-permission_denied-approver"),
+        );
     });
 
     office
@@ -515,7 +522,10 @@ fn four_eyes_need_a_second_approver() {
     let (id, digest) = office.propose_guide("chef");
     office.by("CHEF@kreis.example", |desk| {
         assert!(!desk.preview(&id).unwrap().may_approve);
-        assert_fails(desk.approve(&id, &digest), "four_eyes");
+        assert_fails(
+            desk.approve(&id, &digest),
+            &msg!("error-permission_denied-four_eyes"),
+        );
     });
     office
         .by("chefin", |desk| desk.approve(&id, &digest))
@@ -530,9 +540,12 @@ fn only_the_author_changes_a_proposal() {
     let edit = typed(&shown, &[("version", "2")]);
     let save = |user| office.request(user, &[("leitfaden.pdf", "Neu")], |desk| desk.save(&edit));
 
-    assert_fails(save("bernd"), "proposal");
-    assert_fails(save("anna@stadt.example"), "proposal");
-    assert_fails(save("chef"), "author");
+    assert_fails(save("bernd"), &msg!("error-permission_denied-proposal"));
+    assert_fails(
+        save("anna@stadt.example"),
+        &msg!("error-permission_denied-proposal"),
+    );
+    assert_fails(save("chef"), &msg!("error-permission_denied-author"));
     let preview = office.by("chef", |desk| desk.preview(&id)).unwrap();
     assert_eq!(preview.digest, Some(digest));
     assert_eq!(save("Anna").unwrap().values["version"], "2");
@@ -568,7 +581,10 @@ fn author_or_approver_discards() {
     let [office] = offices(["uelzen"]);
     for user in ["anna", "chef"] {
         let (id, _) = office.propose_guide("anna");
-        assert_fails(office.by("bernd", |desk| desk.discard(&id)), "proposal");
+        assert_fails(
+            office.by("bernd", |desk| desk.discard(&id)),
+            &msg!("error-permission_denied-proposal"),
+        );
         office.by(user, |desk| desk.discard(&id)).unwrap();
         assert!(!office.has(&id));
     }
@@ -664,7 +680,7 @@ fn approval_fails_if_proposal_changed_after_preview() {
         let seq = office.node.seq();
         assert_fails(
             office.by("chef", |desk| desk.approve(&id, &digest)),
-            "preview",
+            &msg!("error-expectation_failed-preview"),
         );
         assert_eq!(office.node.seq(), seq);
     }
@@ -702,12 +718,12 @@ fn proposals_cannot_access_protected_data() {
             new("recall"),
             county,
         ] {
-            assert_fails(desk.start(&action), "not_editable");
+            assert_fails(desk.start(&action), &msg!("error-usage-not_editable"));
         }
         assert!(desk.start(&change("../keys/signing")).is_err());
         let mut edit = typed(&desk.start(&new("service")).unwrap(), &[]);
         edit.id = "../../config".into();
-        assert_fails(desk.save(&edit), "proposal");
+        assert_fails(desk.save(&edit), &msg!("error-not_found-proposal"));
     });
     let renamed = office.publish(
         &change("termine"),
@@ -729,14 +745,14 @@ fn proposal_title_cannot_be_forged() {
     office.by("chef", |desk| {
         let mut edit = typed(&desk.load(&id).unwrap(), &forged);
         edit.action = new("asset");
-        assert_fails(desk.save(&edit), "not_editable");
+        assert_fails(desk.save(&edit), &msg!("error-usage-not_editable"));
         edit.action = withdraw;
         assert_eq!(desk.save(&edit).unwrap().summary.title, "Termine");
     });
     office.by("anna", |desk| {
         let mut edit = typed(&desk.start(&new("service")).unwrap(), &forged);
         edit.kind = "asset".into();
-        assert_fails(desk.save(&edit), "not_editable");
+        assert_fails(desk.save(&edit), &msg!("error-usage-not_editable"));
     });
 }
 
@@ -900,7 +916,10 @@ fn proposal_limit_is_enforced_per_author() {
     for _ in 0..50 {
         save("anna").unwrap();
     }
-    assert_fails(save("Anna"), "proposals");
+    assert_fails(
+        save("Anna"),
+        &msg!("error-too_large-proposals", limit = 50_u64),
+    );
     save("bernd").unwrap();
 }
 
@@ -916,5 +935,5 @@ fn vouch_cannot_be_withdrawn_in_the_browser() {
 
     let slug = "vouch-03351".into();
     let form = founder.by("chef", |desk| desk.start(&Action::Withdraw { slug }));
-    assert_fails(form, "not_editable");
+    assert_fails(form, &msg!("error-usage-not_editable"));
 }

@@ -132,7 +132,11 @@ async fn membership_ends_when_endorsement_is_withdrawn() {
         panic!("expected exactly one pending publisher");
     };
     assert_eq!(
-        (item.standing, item.lacks[0].what, item.next.as_deref()),
+        (
+            item.standing,
+            item.lacks[0].what,
+            item.next.clone().map(String::from).as_deref()
+        ),
         (
             PendingStatus::Lapsed,
             AdmissionCondition::Counties,
@@ -173,7 +177,10 @@ async fn endorsing_a_new_identity_replaces_the_old_endorsement() {
     let issued = done.given.unwrap();
     assert_eq!(issued.reference, "uelzen/vouch-08336");
     assert_eq!(issued.replaces, Some(old.to_string()));
-    assert_eq!(issued.undo, Some(format!("kreisnetz vouch {old}")));
+    assert_eq!(
+        issued.undo.clone().map(String::from),
+        Some(format!("kreisnetz vouch {old}"))
+    );
     assert_eq!(slugs(&issued.lapsing), ["loerrach"]);
     let ids: Vec<_> = done.items.iter().map(|item| item.id.clone()).collect();
     assert_eq!(ids, [new.to_string()]);
@@ -340,7 +347,7 @@ async fn endorsement_command_validates_its_arguments() {
 
     let issued = vouch(uelzen, "03354").await.unwrap().given.unwrap();
     assert_eq!(
-        issued.undo.as_deref(),
+        issued.undo.clone().map(String::from).as_deref(),
         Some("kreisnetz vouch luechow-dannenberg --withdraw")
     );
     let seq = uelzen.seq();
@@ -379,7 +386,7 @@ async fn cannot_endorse_a_blocked_publisher() {
         .unwrap()
         .next;
     assert_eq!(
-        next.as_deref(),
+        next.map(String::from).as_deref(),
         Some("kreisnetz trust luechow-dannenberg --forget")
     );
 }

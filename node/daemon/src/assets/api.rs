@@ -5,6 +5,7 @@ use std::fs::File;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{FetchData, FetchProgress, FileOrigin, Publisher};
 use kreisnetz_blobs::{Blob, ReadError};
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
@@ -16,6 +17,7 @@ use tokio::sync::watch;
 
 use super::Assets;
 use super::fetch::{FetchOutcome, FileSelection, distinct_bytes};
+use super::holders::Asked;
 use kreisnetz_replica::files::{AssetFiles, NamedAsset, checksum_mismatch, write_failure};
 
 impl Assets {
@@ -49,6 +51,9 @@ impl Assets {
             });
         };
 
+        if asset.origin == FileOrigin::Entry {
+            self.report_holders(files, progress).await;
+        }
         let FetchOutcome {
             manifest,
             fetched,
@@ -66,9 +71,10 @@ impl Assets {
         if let FileSelection::One(path) = &selection {
             listed.retain(|file| file.path.as_untrusted() == path);
             if listed.is_empty() {
-                return Err(
-                    Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"))
-                );
+                return Err(Failure::new(
+                    ErrorCode::NotFound,
+                    msg!("error-not_found-ref", ref = format!("{reference}#{path}")),
+                ));
             }
         }
 
@@ -87,6 +93,15 @@ impl Assets {
             holders: self.describe_holders(&holders),
             to: None,
         })
+    }
+
+    /// Tells the client who is asked, since it may stop waiting before the fetch fails.
+    async fn report_holders(&self, files: &AssetFiles, progress: &watch::Sender<FetchProgress>) {
+        let holders = self.all_holders(files).await;
+        let mut asked = Asked::default();
+        asked.add(&holders);
+        let names = asked.names(&self.store_view.derived());
+        progress.send_modify(|progress| progress.asked = names);
     }
 
     /// Returns the outcome for files that are no longer on offer. No peer is asked for them.
@@ -149,8 +164,12 @@ impl Assets {
     ) -> Result<(File, u64), Failure> {
         let reference = &asset.reference;
         let (id, manifest) = self.stored_manifest(asset).await?;
-        let missing =
-            || Failure::new(ErrorCode::NotFound).with("ref", format!("{reference}#{path}"));
+        let missing = || {
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = format!("{reference}#{path}")),
+            )
+        };
         let file = manifest.file(path).ok_or_else(missing)?;
 
         let assets = self.clone();
@@ -168,9 +187,11 @@ impl Assets {
         match self.store.read(file) {
             Ok(file) => Ok(file),
             Err(ReadError::Incomplete) => Err(not_stored()),
-            Err(ReadError::Io(error)) => {
-                Err(Failure::new(ErrorCode::StoreDamaged).with("why", error))
-            }
+            Err(ReadError::Io(error)) => Err(Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-why", why = %error),
+            )
+            .hint(msg!("hint-store_damaged-why"))),
             Err(ReadError::ChecksumMismatch) => {
                 tracing::warn!(event = "false_checksum", set = %id, "manifest has a wrong SHA-256; deleting its files");
                 self.store
@@ -187,7 +208,12 @@ impl Assets {
         &self,
         asset: &NamedAsset,
     ) -> Result<(Digest, Arc<Manifest>), Failure> {
-        let missing = || Failure::new(ErrorCode::NotFound).with("ref", &asset.reference);
+        let missing = || {
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = %asset.reference),
+            )
+        };
         let store = self.store.clone();
         let id = asset.files.as_ref().ok_or_else(missing)?.id();
         if store.is_valid(&id) == Some(false) {
@@ -235,5 +261,9 @@ impl Assets {
 }
 
 fn not_stored() -> Failure {
-    Failure::new(ErrorCode::FilesIncomplete).detail("not_held")
+    Failure::new(
+        ErrorCode::FilesIncomplete,
+        msg!("error-files_incomplete-not_held"),
+    )
+    .hint(msg!("hint-files_incomplete-not_held"))
 }

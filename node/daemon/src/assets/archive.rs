@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::Blob;
 use kreisnetz_entries::manifest::{FileMode, Manifest, ManifestFile};
 use kreisnetz_home::blocking::spawn_blocking;
@@ -45,7 +46,13 @@ impl Assets {
             Ok::<_, Failure>(is_stored.then_some(archive))
         });
         let archive = checked.await.map_err(Failure::internal)??;
-        archive.ok_or_else(|| Failure::new(ErrorCode::FilesIncomplete).detail("not_held"))
+        archive.ok_or_else(|| {
+            Failure::new(
+                ErrorCode::FilesIncomplete,
+                msg!("error-files_incomplete-not_held"),
+            )
+            .hint(msg!("hint-files_incomplete-not_held"))
+        })
     }
 }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 use kreisnetz_address::Contact;
 use kreisnetz_api::FetchProgress;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, RoomError, WriteError};
 use kreisnetz_catalog::CatalogLimits;
 use kreisnetz_entries::manifest::{Manifest, ManifestFile};
@@ -20,7 +21,7 @@ use super::download::{Download, Missing};
 use super::holders::{Asked, first_answer};
 use super::session::PeerError;
 use super::{Assets, session};
-use kreisnetz_replica::derived::{KnownPublisher, copies};
+use kreisnetz_replica::derived::{Derived, KnownPublisher, copies};
 use kreisnetz_replica::files::{AssetFiles, room_failure, write_failure};
 
 /// Minimum number of fruitless rounds before a fetch fails. Hostile holders can stretch one round
@@ -110,17 +111,23 @@ struct Senders {
 
 impl Senders {
     /// Returns the failure of a download that gives up with `held` of `total` bytes.
-    fn stall_failure(&self, held: u64, total: u64) -> Failure {
-        let code = if !self.corrupt.is_empty() {
-            ErrorCode::HashMismatch
-        } else if held == 0 {
-            ErrorCode::NoHolder
-        } else {
-            ErrorCode::FilesIncomplete
-        };
-        Failure::new(code)
-            .with("held_bytes", held)
-            .with("total_bytes", total)
+    fn stall_failure(&self, held: u64, total: u64, derived: &Derived) -> Failure {
+        if !self.corrupt.is_empty() {
+            let summary = msg!("error-hash_mismatch");
+            return self
+                .asked
+                .failure(ErrorCode::HashMismatch, summary, derived);
+        }
+        if held == 0 {
+            return self.asked.no_holder(derived);
+        }
+        let summary = msg!(
+            "error-files_incomplete-held",
+            held = Value::size(held),
+            total = Value::size(total)
+        );
+        self.asked
+            .failure(ErrorCode::FilesIncomplete, summary, derived)
     }
 }
 
@@ -195,7 +202,7 @@ impl Assets {
         let (publisher, digest) = asset.key();
         let audit = copies::read(&self.store_view.reader, &publisher).remove(&digest);
         if audit.is_some_and(|audit| audit.holders.is_empty()) {
-            failure.hint("no_copy")
+            failure.hint(msg!("hint-no_holder-no_copy"))
         } else {
             failure
         }
@@ -239,9 +246,9 @@ impl Assets {
 
         let total = distinct_bytes(&manifest, selection);
         let resumed = total - missing_bytes;
-        progress.send_replace(FetchProgress {
-            done: resumed,
-            total,
+        progress.send_modify(|progress| {
+            progress.done = resumed;
+            progress.total = total;
         });
         let mut download = Download::new(self.store.clone(), id, missing, progress);
         let holders = tokio::select! {
@@ -377,8 +384,8 @@ impl Assets {
             if stalled_rounds >= STALLED_ROUNDS_MIN
                 && last_progress.elapsed() >= self.timing.fetch_timeout
             {
-                let failure = senders.stall_failure(total - missing, total);
-                return Err(senders.asked.name_in(failure, &self.store_view.derived()));
+                let derived = self.store_view.derived();
+                return Err(senders.stall_failure(total - missing, total, &derived));
             }
             sleep(RETRY_INTERVAL).await;
         }
@@ -492,4 +499,15 @@ pub(super) fn distinct_bytes(manifest: &Manifest, selection: &FileSelection) -> 
         .iter()
         .map(Blob::size)
         .sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Derived, Senders};
+
+    #[test]
+    fn stalled_download_states_readable_sizes() {
+        let failure = Senders::default().stall_failure(5_309_191, 15_312_182, &Derived::default());
+        assert_eq!(failure.to_string(), "5.4 MB of 16 MB are here and are kept");
+    }
 }

@@ -6,7 +6,8 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use kreisnetz_address::Contact;
-use kreisnetz_api::failure::Failure;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, Value, msg};
 use kreisnetz_catalog::{Candidate, shortlist, stewards};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_identity::{Class, PublisherId};
@@ -55,18 +56,35 @@ impl Asked {
         }
     }
 
-    /// Adds the names of the members to `failure`.
-    pub(super) fn name_in(&self, failure: Failure, derived: &Derived) -> Failure {
+    /// Returns the failure for files of which nobody has sent anything.
+    pub(super) fn no_holder(&self, derived: &Derived) -> Failure {
         if self.0.is_empty() {
-            return failure;
+            return ErrorCode::NoHolder.into();
         }
+        self.failure(
+            ErrorCode::NoHolder,
+            msg!("error-no_holder-undelivered"),
+            derived,
+        )
+    }
 
+    /// Returns a failure that names the members after its `summary`.
+    pub(super) fn failure(&self, code: ErrorCode, summary: Message, derived: &Derived) -> Failure {
+        if self.0.is_empty() {
+            return Failure::new(code, summary);
+        }
+        let asked = self.names(derived);
+        let message = msg!("failure-asked", summary, asked = Value::list(&asked));
+        Failure::new(code, message).with_cause(Cause::Undelivered { asked })
+    }
+
+    pub(super) fn names(&self, derived: &Derived) -> Vec<String> {
         let named = self.0.iter().take(NAMED_MAX);
         let mut names: Vec<String> = named.map(|id| derived.slug_of(id)).collect();
         if self.0.len() > NAMED_MAX {
             names.push("…".to_owned());
         }
-        failure.with("asked", names.join(", "))
+        names
     }
 }
 

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{InvalidManifest, accept_manifest};
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -49,7 +50,7 @@ impl Assets {
         let connected = self.connected_nodes().await;
         asked.add(&connected);
         let found = self.manifest(asset, connected).await?;
-        found.ok_or_else(|| asked.name_in(ErrorCode::NoHolder.into(), &self.store_view.derived()))
+        found.ok_or_else(|| asked.no_holder(&self.store_view.derived()))
     }
 
     /// Loads an asset's manifest from the store or from one of `holders`. Also returns the sender,
@@ -77,10 +78,10 @@ impl Assets {
         let ask = |contact: Contact| self.ask_for_manifest(contact, asset);
         match first_answer(&mut holders, ask).await {
             Some((sender, Ok(manifest))) => Ok(Some((manifest, Some(sender)))),
-            Some((_, Err(refused))) => Err(Failure::new(ErrorCode::EncodingInvalid)
-                .detail("manifest")
-                .with("reason", refused.code())
-                .with("why", refused)),
+            Some((_, Err(refused))) => Err(Failure::new(
+                ErrorCode::EncodingInvalid,
+                msg!("error-encoding_invalid-manifest", reason = %refused.code(), why = %refused),
+            )),
             None => Ok(None),
         }
     }

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_home::config::{Config, LoadedConfig};
 use kreisnetz_home::{Home, io_failure, read_text};
 use tokio::net::TcpListener;
@@ -128,10 +129,14 @@ pub fn metrics_token(config: &Config, home: &Home) -> Result<Option<String>, Fai
         .trim()
         .to_owned();
     if token.is_empty() {
-        return Err(Failure::new(ErrorCode::ConfigInvalid)
-            .detail("value")
-            .with("key", "metrics.token_file")
-            .with("value", path.display()));
+        return Err(Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!(
+                "error-config_invalid-value",
+                key = "metrics.token_file",
+                value = path.display()
+            ),
+        ));
     }
     Ok(Some(token))
 }
@@ -140,13 +145,14 @@ async fn bind(key: &str, address: &str) -> Result<TcpListener, Failure> {
     TcpListener::bind(address)
         .await
         .map_err(|error| match error.kind() {
-            std::io::ErrorKind::AddrInUse => Failure::new(ErrorCode::AddressInUse)
-                .hint("listener")
-                .with("key", key)
-                .with("address", address),
-            _ => Failure::new(ErrorCode::ConfigInvalid)
-                .detail("value")
-                .with("key", key)
-                .with("value", address),
+            std::io::ErrorKind::AddrInUse => Failure::new(
+                ErrorCode::AddressInUse,
+                msg!("error-address_in_use-address", %address),
+            )
+            .hint(msg!("hint-address_in_use-listener", key)),
+            _ => Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-value", key, value = %address),
+            ),
         })
 }

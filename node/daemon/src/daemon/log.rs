@@ -11,6 +11,7 @@ use std::fs::File;
 use std::io::IsTerminal;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use tracing::Dispatch;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::{EnvFilter, Layer, Registry, fmt, reload};
@@ -115,8 +116,12 @@ fn filter(settings: &Log, verbosity: Verbosity) -> Result<EnvFilter, Failure> {
         format!("warn,libp2p_gossipsub=error,yamux=error,kreisnetz={level}")
     };
     EnvFilter::try_new(directives).map_err(|error| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .with("key", "log.level")
-            .with("why", error)
+        let message = msg!(
+            "error-config_invalid-unparsable",
+            key = "log.level",
+            value = level,
+            why = %error
+        );
+        Failure::new(ErrorCode::ConfigInvalid, message)
     })
 }

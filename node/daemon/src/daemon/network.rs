@@ -7,6 +7,7 @@ use std::time::Duration;
 use ipnet::IpNet;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::Config;
 use kreisnetz_home::entropy::Entropy;
@@ -101,10 +102,14 @@ fn https_settings(config: &Config) -> Result<Option<HttpsSettings>, Failure> {
         return Ok(None);
     }
     let invalid = |_| {
-        Failure::new(ErrorCode::ConfigInvalid)
-            .detail("value")
-            .with("key", "network.https_listen")
-            .with("value", listen)
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!(
+                "error-config_invalid-value",
+                key = "network.https_listen",
+                value = listen
+            ),
+        )
     };
     let servers = parse_all::<IpNet>("network.https_proxies", &config.network.https_proxies)?;
     Ok(Some(HttpsSettings {
@@ -121,14 +126,7 @@ fn contacts(
     book: &AddressBook,
 ) -> Result<BTreeMap<AddressSource, Vec<Contact>>, Failure> {
     let read = |key: &str, address: &String| {
-        let invalid = |error| {
-            Failure::new(ErrorCode::ConfigInvalid)
-                .detail("value")
-                .with("key", key)
-                .with("value", address)
-                .with("why", error)
-        };
-        Contact::parse(address).map_err(invalid)
+        Contact::parse(address).map_err(|error| unparsable(key, address, &error))
     };
 
     let settings: Result<_, _> = config
@@ -155,15 +153,17 @@ where
     T::Err: std::fmt::Display,
 {
     let read = |text: &String| {
-        text.parse().map_err(|error| {
-            Failure::new(ErrorCode::ConfigInvalid)
-                .detail("value")
-                .with("key", key)
-                .with("value", text)
-                .with("why", error)
-        })
+        text.parse::<T>()
+            .map_err(|error| unparsable(key, text, &error))
     };
     texts.iter().map(read).collect()
+}
+
+fn unparsable(key: &str, value: &str, why: &impl std::fmt::Display) -> Failure {
+    Failure::new(
+        ErrorCode::ConfigInvalid,
+        msg!("error-config_invalid-unparsable", key, value, %why),
+    )
 }
 
 pub(super) fn start_failure(error: StartError) -> Failure {
@@ -174,17 +174,17 @@ pub(super) fn start_failure(error: StartError) -> Failure {
 }
 
 fn listen_failure(error: ListenError) -> Failure {
-    let code = if matches!(error.reason, ListenReason::Busy) {
-        ErrorCode::AddressInUse
-    } else {
-        ErrorCode::ConfigInvalid
-    };
-    let failure = Failure::new(code)
-        .detail("listen")
-        .with("key", "network.listen");
-    failure
-        .with("address", error.address)
-        .with("why", error.reason)
+    let ListenError { address, reason } = error;
+    if matches!(reason, ListenReason::Busy) {
+        return Failure::new(
+            ErrorCode::AddressInUse,
+            msg!("error-address_in_use-address", %address),
+        );
+    }
+    Failure::new(
+        ErrorCode::ConfigInvalid,
+        msg!("error-config_invalid-listen", %address, why = %reason),
+    )
 }
 
 #[cfg(test)]

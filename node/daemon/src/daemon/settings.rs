@@ -90,7 +90,7 @@ fn log_errors(failure: &Failure) {
             || problem.file.clone(),
             |line| format!("{}:{line}", problem.file),
         );
-        let fault = problem.text(Language::English);
+        let fault = Language::English.say(&problem.message);
         tracing::error!(
             event = "settings_refused",
             place,

@@ -7,6 +7,7 @@ use futures::FutureExt;
 use futures::future::BoxFuture;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::config::LoadedConfig;
 use kreisnetz_home::{Home, charter_file, policy};
@@ -73,9 +74,11 @@ impl Startup {
     pub(super) fn new(loaded: LoadedConfig, home: Home) -> Result<Self, Failure> {
         // libp2p would write the secrets of every connection to this file.
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
-            return Err(Failure::new(ErrorCode::ConfigInvalid)
-                .detail("key_log")
-                .with("key", "SSLKEYLOGFILE"));
+            return Err(Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-key_log", key = "SSLKEYLOGFILE"),
+            )
+            .hint(msg!("hint-config_invalid-key_log", key = "SSLKEYLOGFILE")));
         }
         let proxy = outbound::proxy(&loaded)?;
         home.require_initialised()?;

@@ -1,8 +1,9 @@
 //! Updates the status line shown by `systemctl status`.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Argument, Language, Message, msg};
 use kreisnetz_api::{Level, NodeState, StatusData, StatusRequest};
 use tokio::time::timeout;
 
@@ -20,14 +21,14 @@ pub(super) async fn run(notifier: Notifier, node: Node) {
     let mut wait = UPDATE_MIN;
     let language = settings.borrow().loaded.config.ui.lang.parse();
     let language = language.unwrap_or(Language::English);
+    let installation = node.home.installation(None, &BTreeMap::new());
 
     loop {
-        let lang = Some(language.tag().to_owned());
-        let text = match node.query(StatusRequest { lang }).await {
-            Ok(response) => line(&response.data, language),
-            Err(failure) => failure.message(language),
+        let message = match node.query(StatusRequest {}).await {
+            Ok(response) => line(&response.data),
+            Err(failure) => failure.message().clone(),
         };
-        notifier.status(&text);
+        notifier.status(&language.say_for(&installation, &message));
 
         wait = match timeout(wait, reloads.changed()).await {
             Ok(_) => UPDATE_MIN,
@@ -37,30 +38,26 @@ pub(super) async fn run(notifier: Notifier, node: Node) {
 }
 
 /// Formats the node's status as one line.
-fn line(status: &StatusData, language: Language) -> String {
-    let state = language.say(match status.state {
-        NodeState::Ready => "status-state-ready",
-        NodeState::Degraded => "status-state-degraded",
-        _ => "status-state-not-ready",
-    });
-    let county = match &status.publisher {
-        Some(own) => own.slug.clone(),
-        None => language.say("status-reader"),
+fn line(status: &StatusData) -> Message {
+    let state = match status.state {
+        NodeState::Ready => msg!("status-state-ready"),
+        NodeState::Degraded => msg!("status-state-degraded"),
+        NodeState::NotReady => msg!("status-state-not-ready"),
     };
-    let arguments = args![
-        "state" => state,
-        "county" => county,
-        "peers" => status.peers.connected,
-        "entries" => status.replica.entries,
-    ];
-    let line = language.text("service-status", &arguments);
+    let county = match &status.publisher {
+        Some(own) => own.slug.to_value(),
+        None => msg!("status-reader").to_value(),
+    };
+    let peers = status.peers.connected;
+    let entries = status.replica.entries;
+    let line = msg!("service-status", state, county, peers, entries);
 
     let warning = status
         .checks
         .iter()
         .find(|check| check.level >= Level::Warning);
     match warning {
-        Some(check) => format!("{line}; {}", check.message),
+        Some(check) => msg!("service-status-warning", line, warning = check.message),
         None => line,
     }
 }

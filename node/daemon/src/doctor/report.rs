@@ -3,7 +3,7 @@
 //! Settings that may contain a name, address or password are listed without their values. Those
 //! values and all IP addresses are also removed from the rest of the report.
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{DoctorData, Level, VersionData, terminal};
 use kreisnetz_home::Home;
 use kreisnetz_home::config::{LoadedConfig, find};
@@ -21,26 +21,27 @@ pub fn report(loaded: &LoadedConfig, data: &DoctorData, language: Language) -> S
     let mut text = format!(
         "kreisnetz {} ({revision}), {system}\n{}\n",
         version.version,
-        language.say("report-about")
+        language.say(msg!("report-about"))
     );
 
-    text += &format!("\n{}\n", language.say("report-checks"));
+    text += &format!("\n{}\n", language.say(msg!("report-checks")));
     for check in &data.checks {
         let level = match check.level {
             Level::Ok | Level::Notice => "ok",
             Level::Warning => "warning",
             Level::Error => "error",
         };
-        text += &format!("{level:<8} {}: {}\n", check.id, check.message);
+        let message = language.say(&check.message);
+        text += &format!("{level:<8} {}: {message}\n", check.id);
     }
 
     let (settings, names) = settings(loaded);
-    text += &format!("\n{}\n{settings}", language.say("report-settings"));
+    text += &format!("\n{}\n{settings}", language.say(msg!("report-settings")));
 
     let lines = last_lines(&Home::new(loaded.home()));
     text += &format!(
         "\n{}\n",
-        language.text("report-log", &args!["count" => lines.len()])
+        language.say(msg!("report-log", count = lines.len()))
     );
     for line in lines {
         text += &format!("{}\n", terminal::line(&line));

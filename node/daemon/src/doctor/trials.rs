@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures::future::join_all;
 use ipnet::{Ipv4Net, Ipv6Net};
 use kreisnetz_address::display_address;
+use kreisnetz_api::health::ProbeId;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::dial_rules::DialRules;
 use kreisnetz_net::https::{TestRequest, Visit};
@@ -43,12 +44,12 @@ impl Route {
     pub(super) const ALL: [Self; 4] = [Self::Tcp, Self::Tcp443, Self::Tunnel, Self::Https];
 
     /// Returns the id of this route's diagnostic check.
-    pub(super) const fn as_str(self) -> &'static str {
+    pub(super) const fn id(self) -> ProbeId {
         match self {
-            Self::Tcp => "tcp",
-            Self::Tcp443 => "tcp_443",
-            Self::Tunnel => "tunnel",
-            Self::Https => "https",
+            Self::Tcp => ProbeId::Tcp,
+            Self::Tcp443 => ProbeId::Tcp443,
+            Self::Tunnel => ProbeId::Tunnel,
+            Self::Https => ProbeId::Https,
         }
     }
 

@@ -5,9 +5,11 @@
 
 use std::io;
 
-use kreisnetz_api::i18n::{Args, Language, args};
-use kreisnetz_api::{Check, Level, ReachData, UnreachablePeer};
+use kreisnetz_api::health::{CheckId, ProbeId, no_peers_remedy};
+use kreisnetz_api::i18n::{Argument, Message, Value, msg};
+use kreisnetz_api::{Check, Level, ReachData, UnreachablePeer, UnreachedReason};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_lifecycle::unreached_reason;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::https::{CertificateProblem, HttpsError, Visit};
 use kreisnetz_net::proxy::ProxyError;
@@ -20,26 +22,8 @@ const LISTED_MAX: usize = 3;
 /// Clock skew tolerated without a warning.
 const SKEW_TOLERANCE_SECONDS: u64 = 60;
 
-struct CheckBuilder {
-    language: Language,
-    /// Whether the node has not been set up yet.
-    is_uninitialised: bool,
-    checks: Vec<Check>,
-}
-
 /// Converts the probe results into diagnostic checks.
-pub(super) fn checks(
-    results: &ProbeResults,
-    is_uninitialised: bool,
-    now: Timestamp,
-    language: Language,
-) -> Vec<Check> {
-    let mut builder = CheckBuilder {
-        language,
-        is_uninitialised,
-        checks: Vec::new(),
-    };
-
+pub(super) fn checks(results: &ProbeResults, is_uninitialised: bool, now: Timestamp) -> Vec<Check> {
     let is_open = |route: Route| {
         let mut dials = results.dials.iter().filter(|dial| dial.route == route);
         dials.any(|dial| dial.result.is_ok())
@@ -49,9 +33,11 @@ pub(super) fn checks(
         .any(is_open);
     let is_cut_off = is_https_needed && !is_open(Route::Https);
 
-    for own in &results.own {
-        builder.own_certificate(own);
-    }
+    let mut checks: Vec<Check> = results
+        .own
+        .iter()
+        .filter_map(own_certificate_check)
+        .collect();
     if results.dials.is_empty() {
         // A founder has nobody to dial. If a node lacks connections, `no_peers` warns.
         let level = if is_uninitialised {
@@ -59,396 +45,496 @@ pub(super) fn checks(
         } else {
             Level::Notice
         };
-        builder.add("targets", "none", level, &args![]);
-        return builder.checks;
+        checks.push(finding(
+            ProbeId::Targets,
+            level,
+            msg!("doctor-targets-none"),
+            msg!("doctor-targets-none-hint"),
+        ));
+        return checks;
     }
 
-    builder.proxy(results, is_cut_off);
-    if let Some((name, is_known)) = &results.name {
-        let outcome = if *is_known { "known" } else { "unknown" };
-        builder.add_pass_fail(
-            "name",
-            outcome,
-            *is_known,
-            is_cut_off,
-            &args!["name" => name],
-        );
-    }
+    checks.push(proxy_check(results, is_uninitialised, is_cut_off));
+    checks.extend(name_check(results, is_cut_off));
     for route in Route::ALL {
-        builder.route(route, results, is_cut_off);
+        checks.extend(route_check(route, results, is_cut_off));
     }
     if let Some(web) = &results.web {
-        builder.web(web, now, is_https_needed);
+        checks.extend(certificate_check(web, is_https_needed));
+        checks.extend(clock_check(web, now));
+        if let Some([upload, wait]) = &web.follow_up {
+            checks.push(upload_check(&web.address, upload, is_https_needed));
+            checks.push(wait_check(&web.address, wait, is_https_needed));
+        }
     }
-    builder.peers(&results.dials);
-    builder.checks
+    checks.extend(peer_check(&results.dials));
+    checks
+}
+
+/// Replaces the hint of a failed health check that would send the reader of `doctor` to `doctor`.
+pub fn adapt_hint(check: &mut Check, unreached: &[UnreachablePeer]) {
+    let hint = match check.id.health() {
+        Some(CheckId::NoPeers) => {
+            no_peers_remedy(unreached).unwrap_or(msg!("doctor-no_peers-hint"))
+        }
+        Some(CheckId::AddressStale) => msg!("doctor-address_stale-hint"),
+        Some(CheckId::FewCopies) => msg!("doctor-few_copies-hint"),
+        _ => return,
+    };
+    check.hint = Some(hint);
 }
 
 /// Reports whether this node is reachable from outside. `expects_inbound` is true if an external
 /// address is configured.
-pub(super) fn reachability_check(
-    data: &ReachData,
-    expects_inbound: bool,
-    language: Language,
-) -> Check {
-    let builder = CheckBuilder {
-        language,
-        is_uninitialised: false,
-        checks: Vec::new(),
-    };
+pub(super) fn reachability_check(data: &ReachData, expects_inbound: bool) -> Check {
+    let id = ProbeId::Reached;
+    if data.asked == 0 {
+        return finding(
+            id,
+            Level::Ok,
+            msg!("doctor-reached-unasked"),
+            msg!("doctor-reached-unasked-hint"),
+        );
+    }
 
-    let first = data.unreached.first();
-    let is_web = |unreached: &UnreachablePeer| {
-        let address = unreached.address.as_deref().unwrap_or_default();
-        address.starts_with("https://")
-    };
-    let args = args![
-        "reached" => data.reached.join(", "),
-        "tries" => failed_dial_backs(data, language),
-        "web" => if first.is_some_and(is_web) { "yes" } else { "no" },
-        "reason" => first.map_or("none", |unreached| unreached.reason.as_str()),
-    ];
+    let reached = Value::list(&data.reached);
+    if let Some(first) = data.unreached.first() {
+        let tries = list_tries(&data.unreached);
+        let message = if data.reached.is_empty() {
+            msg!("doctor-reached-nowhere", tries)
+        } else {
+            msg!("doctor-reached-partly", reached, tries)
+        };
+        let level = if expects_inbound {
+            Level::Warning
+        } else {
+            Level::Ok
+        };
+        return finding(id, level, message, inbound_hint(first));
+    }
 
-    let (outcome, level) = reachability_outcome(data, expects_inbound);
-    builder.check("reached", outcome, level, &args)
+    if !data.reached.is_empty() {
+        Check::passed(id, msg!("doctor-reached-everywhere", reached))
+    } else if !data.untested.is_empty() {
+        let tries = list_tries(&data.untested);
+        Check::passed(id, msg!("doctor-reached-untested", tries))
+    } else if expects_inbound {
+        finding(
+            id,
+            Level::Warning,
+            msg!("doctor-reached-unknown"),
+            msg!("doctor-reached-unknown-hint"),
+        )
+    } else {
+        Check::passed(id, msg!("doctor-reached-unnamed"))
+    }
+}
+
+/// Returns the hint for an address of this node that others do not reach.
+fn inbound_hint(unreached: &UnreachablePeer) -> Message {
+    let address = unreached.address.as_deref().unwrap_or_default();
+    match unreached.reason {
+        UnreachedReason::Certificate => msg!("doctor-reached-certificate-hint"),
+        UnreachedReason::CertificateDate => msg!("doctor-reached-certificate_date-hint"),
+        UnreachedReason::CertificateName => msg!("doctor-reached-certificate_name-hint"),
+        UnreachedReason::UnknownName => msg!("doctor-reached-unknown_name-hint"),
+        UnreachedReason::NoNode => msg!("doctor-reached-no_node-hint"),
+        UnreachedReason::OtherPeer => msg!("doctor-reached-other_peer-hint"),
+        UnreachedReason::Broken => msg!("doctor-reached-broken-hint"),
+        _ if address.starts_with("https://") => msg!("doctor-reached-web-hint"),
+        _ => msg!("doctor-reached-port-hint"),
+    }
 }
 
 /// Names the peers that may have turned the running node away, if any.
 ///
 /// The probes cannot find this out, because a full node completes the handshake before it closes.
-pub fn slots_check<'a>(
-    unreached: impl IntoIterator<Item = &'a UnreachablePeer>,
-    language: Language,
-) -> Option<Check> {
+pub fn slots_check(unreached: &[UnreachablePeer]) -> Option<Check> {
     let addresses: Vec<&str> = unreached
-        .into_iter()
-        .filter(|peer| peer.reason == DialFailure::Broken.as_str())
+        .iter()
+        .filter(|peer| peer.reason == UnreachedReason::Broken)
         .filter_map(|peer| peer.address.as_deref())
         .take(LISTED_MAX)
         .collect();
     if addresses.is_empty() {
         return None;
     }
-    Some(Check {
-        id: "slots".to_owned(),
-        level: Level::Notice,
-        message: language.text(
-            "doctor-slots-closed",
-            &args!["addresses" => addresses.join(", ")],
-        ),
-        hint: Some(language.say("doctor-slots-closed-hint")),
-    })
+    let addresses = Value::list(addresses);
+    Some(finding(
+        ProbeId::Slots,
+        Level::Notice,
+        msg!("doctor-slots-closed", addresses),
+        msg!("doctor-slots-closed-hint"),
+    ))
 }
 
-/// Lists the addresses that were not reached, or else the untested ones, each with its reason.
-fn failed_dial_backs(data: &ReachData, language: Language) -> String {
-    let failed = if data.unreached.is_empty() {
-        &data.untested
-    } else {
-        &data.unreached
-    };
-    let attempts: Vec<String> = failed
-        .iter()
-        .take(LISTED_MAX)
-        .map(|unreached| {
-            let address = unreached.address.as_deref().unwrap_or_default();
-            let reason = language.say(&format!("unreached-{}", unreached.reason));
-            format!("{address}: {reason}")
-        })
-        .collect();
-    attempts.join(", ")
-}
-
-fn reachability_outcome(data: &ReachData, expects_inbound: bool) -> (&'static str, Level) {
-    let is_reached = !data.reached.is_empty();
-    let has_failures = !data.unreached.is_empty();
-    let failure_level = if expects_inbound {
-        Level::Warning
-    } else {
-        Level::Ok
-    };
-
-    if data.asked == 0 {
-        ("unasked", Level::Ok)
-    } else if is_reached && has_failures {
-        ("partly", failure_level)
-    } else if is_reached {
-        ("everywhere", Level::Ok)
-    } else if has_failures {
-        ("nowhere", failure_level)
-    } else if !data.untested.is_empty() {
-        ("untested", Level::Ok)
-    } else if expects_inbound {
-        ("unknown", Level::Warning)
-    } else {
-        ("unnamed", Level::Ok)
-    }
-}
-
-impl CheckBuilder {
-    /// Returns a check whose localised message and hint are selected by `id` and `outcome`.
-    fn check(&self, id: &str, outcome: &str, level: Level, args: &Args) -> Check {
-        let key = format!("doctor-{id}-{outcome}");
-        let mut args = args.clone();
-        args.set("pre", if self.is_uninitialised { "yes" } else { "no" });
-        Check {
-            id: id.to_owned(),
-            level,
-            message: self.language.text(&key, &args),
-            hint: self.language.try_text(&format!("{key}-hint"), &args),
-        }
-    }
-
-    /// Returns a failed check, which is an error only if `is_needed` is true.
-    fn failed_check(&self, id: &str, outcome: &str, is_needed: bool, args: &Args) -> Check {
-        if is_needed {
-            return self.check(id, outcome, Level::Error, args);
-        }
-        Check {
-            hint: Some(self.language.say("doctor-unneeded")),
-            ..self.check(id, outcome, Level::Ok, args)
-        }
-    }
-
-    fn add(&mut self, id: &str, outcome: &str, level: Level, args: &Args) {
-        let check = self.check(id, outcome, level, args);
-        self.checks.push(check);
-    }
-
-    /// Adds a pass/fail check. A failure is an error only if `is_needed` is true.
-    fn add_pass_fail(
-        &mut self,
-        id: &str,
-        outcome: &str,
-        passed: bool,
-        is_needed: bool,
-        args: &Args,
-    ) {
-        let check = if passed {
-            self.check(id, outcome, Level::Ok, args)
-        } else {
-            self.failed_check(id, outcome, is_needed, args)
-        };
-        self.checks.push(check);
-    }
-
-    fn proxy(&mut self, results: &ProbeResults, is_cut_off: bool) {
-        let Some(proxy) = &results.proxy else {
-            let outcome = if is_cut_off { "missing" } else { "none" };
-            return self.add("proxy", outcome, Level::Ok, &args![]);
-        };
-        let Some((address, result)) = &results.proxy_test else {
-            return self.add("proxy", "excepted", Level::Ok, &args!["proxy" => proxy]);
-        };
-
-        let mut args = args!["proxy" => proxy, "address" => address];
-        let outcome = match result {
-            Ok(()) => "open",
-            Err(ProxyError::Password { schemes }) => {
-                let has_basic = schemes.to_ascii_lowercase().contains("basic");
-                args.set("basic", if has_basic { "yes" } else { "no" });
-                args.set("schemes", if schemes.is_empty() { "none" } else { schemes });
-                "password"
-            }
-            Err(ProxyError::Refused(status)) => {
-                args.set("status", status.as_str());
-                "refused"
-            }
-            Err(ProxyError::NotReached(status)) => {
-                args.set("status", status.as_str());
-                "not_reached"
-            }
-            Err(ProxyError::Unreachable(_) | ProxyError::Broken(_)) => "unreachable",
-        };
-        self.add_pass_fail("proxy", outcome, result.is_ok(), is_cut_off, &args);
-    }
-
-    fn route(&mut self, route: Route, results: &ProbeResults, is_cut_off: bool) {
-        let dials = results.dials.iter().filter(|dial| dial.route == route);
-        if let Some(open) = dials.clone().find(|dial| dial.result.is_ok()) {
-            let args = args!["address" => &open.address];
-            return self.add(route.as_str(), "open", Level::Ok, &args);
-        }
-
-        let mut closed: Vec<(DialFailure, &str)> = dials
-            .filter_map(|dial| Some((dial.result.err()?, dial.address.as_str())))
-            .collect();
-        closed.sort_by_key(|(failure, _)| *failure);
-        let Some((first, address)) = closed.first() else {
-            return;
-        };
-
-        let attempts = closed
+/// Lists the first few addresses, each with its reason.
+fn list_tries(failed: &[UnreachablePeer]) -> Value {
+    Value::list(
+        failed
             .iter()
             .take(LISTED_MAX)
-            .map(|(failure, address)| format!("{address}: {}", self.reason(*failure)));
-        let attempts: Vec<String> = attempts.collect();
-        let port = address.rsplit(':').next().unwrap_or_default();
-        let args = args![
-            "tries" => attempts.join(", "),
-            "address" => *address,
-            "port" => port,
-            "reason" => cause(*first, address, results),
-        ];
+            .map(UnreachablePeer::describe),
+    )
+}
 
-        let bypasses_proxy = results.proxy.is_some() && matches!(route, Route::Tcp | Route::Tcp443);
-        let is_needed = is_cut_off && !bypasses_proxy;
-        let mut check = self.failed_check(route.as_str(), "closed", is_needed, &args);
-        if is_cut_off && bypasses_proxy {
-            check.hint = Some(self.language.say("doctor-past_proxy"));
-        }
-        self.checks.push(check);
-    }
-
-    fn web(&mut self, web: &WebResult, now: Timestamp, is_needed: bool) {
-        self.greeting(web, now, is_needed);
-        let Some([upload, wait]) = &web.follow_up else {
-            return;
-        };
-
-        let upload = self.request_check("upload", &web.address, upload, is_needed);
-        let mut wait = self.request_check("wait", &web.address, wait, is_needed);
-        // Only a warning, since an interrupted long poll is retried.
-        wait.level = wait.level.min(Level::Warning);
-        self.checks.extend([upload, wait]);
-    }
-
-    /// Checks the certificate and the clock, which the first response of a web server shows.
-    fn greeting(&mut self, web: &WebResult, now: Timestamp, is_needed: bool) {
-        let mut args = args!["address" => &web.address];
-        match &web.greeting {
-            Ok(visit) => {
-                args.set("issuer", visit.issuer.as_str());
-                self.add("certificate", "trusted", Level::Ok, &args);
-                self.clock(&web.address, visit, now);
-            }
-            Err(error) => {
-                if let Some(HttpsError::Certificate { untrusted, .. }) = https_error(error) {
-                    args.set("issuer", untrusted.issuer.as_str());
-                    args.set("fault", problem_name(untrusted.fault));
-                    self.add_pass_fail("certificate", "untrusted", false, is_needed, &args);
-                }
-            }
-        }
-    }
-
-    /// Returns the check for the test request `id`.
-    fn request_check(
-        &self,
-        id: &str,
-        address: &str,
-        result: &io::Result<Visit>,
-        is_needed: bool,
-    ) -> Check {
-        let Err(error) = result else {
-            return self.check(id, "passed", Level::Ok, &args!["address" => address]);
-        };
-        let why = match https_error(error) {
-            Some(HttpsError::NoNode { status, .. }) => status.to_string(),
-            _ => self.reason(DialFailure::from(error)),
-        };
-        let args = args!["address" => address, "why" => why];
-        self.failed_check(id, "stopped", is_needed, &args)
-    }
-
-    /// Reports an invalid certificate on this node's own web server. Other failures are ignored,
-    /// because the server is often unreachable from inside the county's network.
-    fn own_certificate(&mut self, own: &WebResult) {
-        let error = own.greeting.as_ref().err().and_then(https_error);
-        if let Some(HttpsError::Certificate { untrusted, .. }) = error {
-            let args = args![
-                "address" => &own.address,
-                "issuer" => untrusted.issuer.as_str(),
-                "fault" => problem_name(untrusted.fault),
-            ];
-            self.add("own_certificate", "invalid", Level::Warning, &args);
-        }
-    }
-
-    fn clock(&mut self, address: &str, visit: &Visit, now: Timestamp) {
-        let date = visit.date.as_deref();
-        let Some(date) = date.and_then(|date| jiff::fmt::rfc2822::parse(date).ok()) else {
-            return;
-        };
-        let theirs = u64::try_from(date.timestamp().as_second()).unwrap_or_default();
-        let seconds = theirs.abs_diff(now.as_seconds());
-        let args = args!["address" => address, "minutes" => seconds.div_ceil(60)];
-        let (outcome, level) = if seconds > SKEW_TOLERANCE_SECONDS {
-            ("off", Level::Warning)
-        } else {
-            ("right", Level::Ok)
-        };
-        self.add("clock", outcome, level, &args);
-    }
-
-    /// Checks that the responding peers have the expected peer ids.
-    fn peers(&mut self, dials: &[DialResult]) {
-        let responders = dials
-            .iter()
-            .filter_map(|dial| Some((dial, dial.result.ok()?)));
-        let mut last = None;
-        for (dial, peer) in responders {
-            let outcome = match dial.expected {
-                Some(expected) if expected == peer => "expected",
-                Some(_) => "other",
-                None => "unknown",
-            };
-            last = Some((outcome, &dial.address, peer));
-            if outcome == "other" {
-                break;
-            }
-        }
-
-        if let Some((outcome, address, peer)) = last {
-            let level = if outcome == "other" {
-                Level::Warning
-            } else {
-                Level::Ok
-            };
-            let args = args!["address" => address, "peer" => peer.to_string()];
-            self.add("peer", outcome, level, &args);
-        }
-    }
-
-    fn reason(&self, failure: DialFailure) -> String {
-        self.language
-            .say(&format!("unreached-{}", failure.as_str()))
+/// Returns a check that has a hint.
+fn finding(id: ProbeId, level: Level, message: Message, hint: Message) -> Check {
+    Check {
+        id: id.into(),
+        level,
+        message,
+        hint: Some(hint),
     }
 }
 
-/// Returns the most likely cause of a failed dial.
-fn cause(failure: DialFailure, address: &str, results: &ProbeResults) -> &'static str {
+/// Returns a failed check, which is an error only if `is_needed` is true.
+fn failed(id: ProbeId, is_needed: bool, message: Message, hint: Message) -> Check {
+    if is_needed {
+        finding(id, Level::Error, message, hint)
+    } else {
+        finding(id, Level::Ok, message, msg!("doctor-unneeded"))
+    }
+}
+
+/// A home that `is_uninitialised` has no settings yet, so its hints name `HTTPS_PROXY` instead.
+fn proxy_check(results: &ProbeResults, is_uninitialised: bool, is_cut_off: bool) -> Check {
+    let id = ProbeId::Proxy;
+    let Some(proxy) = &results.proxy else {
+        if !is_cut_off {
+            return Check::passed(id, msg!("doctor-proxy-none"));
+        }
+        let hint = if is_uninitialised {
+            msg!("doctor-proxy-missing-hint-pre")
+        } else {
+            msg!("doctor-proxy-missing-hint")
+        };
+        return finding(id, Level::Ok, msg!("doctor-proxy-missing"), hint);
+    };
+    let Some((address, result)) = &results.proxy_test else {
+        return Check::passed(id, msg!("doctor-proxy-excepted", proxy));
+    };
+    let Err(error) = result else {
+        return Check::passed(id, msg!("doctor-proxy-open", address, proxy));
+    };
+
+    let message = match error {
+        ProxyError::Password { schemes } if schemes.is_empty() => {
+            msg!("doctor-proxy-password-unknown", proxy)
+        }
+        ProxyError::Password { schemes } => msg!("doctor-proxy-password", proxy, schemes),
+        ProxyError::Refused(status) => msg!(
+            "doctor-proxy-refused",
+            proxy,
+            address,
+            status = status.as_str()
+        ),
+        ProxyError::NotReached(status) => msg!(
+            "doctor-proxy-not_reached",
+            proxy,
+            address,
+            status = status.as_str()
+        ),
+        ProxyError::Unreachable(_) | ProxyError::Broken(_) => {
+            msg!("doctor-proxy-unreachable", proxy)
+        }
+    };
+    let hint = proxy_hint(error, address, is_uninitialised);
+    failed(id, is_cut_off, message, hint)
+}
+
+fn proxy_hint(error: &ProxyError, address: &str, is_uninitialised: bool) -> Message {
+    match error {
+        ProxyError::Password { schemes } if !schemes.to_ascii_lowercase().contains("basic") => {
+            msg!("doctor-proxy-password-hint-scheme")
+        }
+        ProxyError::Password { .. } if is_uninitialised => msg!("doctor-proxy-password-hint-pre"),
+        ProxyError::Password { .. } => msg!("doctor-proxy-password-hint"),
+        ProxyError::Refused(_) => msg!("doctor-proxy-refused-hint", address),
+        ProxyError::NotReached(_) => msg!("doctor-proxy-not_reached-hint", address),
+        ProxyError::Unreachable(_) | ProxyError::Broken(_) if is_uninitialised => {
+            msg!("doctor-proxy-unreachable-hint-pre")
+        }
+        ProxyError::Unreachable(_) | ProxyError::Broken(_) => msg!("doctor-proxy-unreachable-hint"),
+    }
+}
+
+fn name_check(results: &ProbeResults, is_cut_off: bool) -> Option<Check> {
+    let (name, is_known) = results.name.as_ref()?;
+    if *is_known {
+        return Some(Check::passed(
+            ProbeId::Name,
+            msg!("doctor-name-known", name),
+        ));
+    }
+    Some(failed(
+        ProbeId::Name,
+        is_cut_off,
+        msg!("doctor-name-unknown", name),
+        msg!("doctor-name-unknown-hint", name),
+    ))
+}
+
+/// Returns `None` if no address was dialled over `route`.
+fn route_check(route: Route, results: &ProbeResults, is_cut_off: bool) -> Option<Check> {
+    let mut closed = Vec::new();
+    for dial in results.dials.iter().filter(|dial| dial.route == route) {
+        let Err(failure) = dial.result else {
+            return Some(open_route(route, &dial.address));
+        };
+        closed.push(UnreachablePeer {
+            address: Some(dial.address.clone()),
+            reason: unreached_reason(failure),
+        });
+    }
+    closed.sort_by_key(|dial| dial.reason);
+    let most_informative = closed.first()?;
+
+    let tries = list_tries(&closed);
+    let message = match route {
+        Route::Tcp => msg!("doctor-tcp-closed", tries),
+        Route::Tcp443 => msg!("doctor-tcp_443-closed", tries),
+        Route::Tunnel => msg!("doctor-tunnel-closed", tries),
+        Route::Https => msg!("doctor-https-closed", tries),
+    };
+
+    let bypasses_proxy = results.proxy.is_some() && matches!(route, Route::Tcp | Route::Tcp443);
+    if is_cut_off && bypasses_proxy {
+        return Some(finding(
+            route.id(),
+            Level::Ok,
+            message,
+            msg!("doctor-past_proxy"),
+        ));
+    }
+    let hint = outbound_hint(route, most_informative, results);
+    Some(failed(route.id(), is_cut_off, message, hint))
+}
+
+fn open_route(route: Route, address: &str) -> Check {
+    let message = match route {
+        Route::Tcp => msg!("doctor-tcp-open", address),
+        Route::Tcp443 => msg!("doctor-tcp_443-open", address),
+        Route::Tunnel => msg!("doctor-tunnel-open", address),
+        Route::Https => msg!("doctor-https-open", address),
+    };
+    Check::passed(route.id(), message)
+}
+
+/// Returns the hint for the most likely cause of a failed dial.
+fn outbound_hint(route: Route, dial: &UnreachablePeer, results: &ProbeResults) -> Message {
+    use UnreachedReason as Reason;
+
+    let address = dial.address.as_deref().unwrap_or_default();
     let web = results.web.as_ref().filter(|web| web.address == address);
-    if let Some(Err(error)) = web.map(|web| &web.greeting)
+    if route == Route::Https
+        && let Some(hint) = web.and_then(web_server_hint)
+    {
+        return hint;
+    }
+
+    let port = address.rsplit(':').next().unwrap_or_default();
+    let first_step = match dial.reason {
+        Reason::Refused => msg!("doctor-other-side-refused", address),
+        Reason::Broken => msg!("doctor-other-side-broken"),
+        _ => msg!("doctor-other-side", address),
+    };
+    match (route, dial.reason) {
+        (Route::Tunnel | Route::Https, Reason::ProxyPassword | Reason::ProxyUnreachable)
+        | (Route::Https, Reason::ProxyRefused) => msg!("doctor-see-proxy"),
+        (Route::Tunnel, _) => msg!("doctor-tunnel-closed-hint"),
+        (_, Reason::NoIpv6) => msg!("doctor-no-ipv6", address),
+        (_, Reason::NotAllowed) => msg!("doctor-not-allowed"),
+        (Route::Tcp, _) => msg!("doctor-tcp-closed-hint", first_step, port),
+        (Route::Tcp443, _) => msg!("doctor-tcp_443-closed-hint", first_step, port),
+        (Route::Https, Reason::Certificate | Reason::CertificateDate | Reason::CertificateName) => {
+            msg!("doctor-see-certificate")
+        }
+        (Route::Https, Reason::UnknownName) => msg!("doctor-see-name"),
+        (Route::Https, Reason::NoNode) => msg!("doctor-https-no_node-hint", address),
+        (Route::Https, _) => msg!("doctor-https-closed-hint", address, first_step),
+    }
+}
+
+/// Returns a hint if the web server's responses show that the fault is on the other side.
+fn web_server_hint(web: &WebResult) -> Option<Message> {
+    if let Err(error) = &web.greeting
         && let Some(HttpsError::NoNode { status, .. }) = https_error(error)
         && (status.is_server_error()
             || status.is_redirection()
             || matches!(status.as_u16(), 404 | 410))
     {
-        return "node_gone";
+        return Some(msg!("doctor-https-node_gone-hint", address = web.address));
     }
     // The node responds to plain requests of any size, so the network is not the cause.
-    if let Some(Some([Ok(_), _])) = web.map(|web| &web.follow_up) {
-        return "full";
+    if let Some([Ok(_), _]) = &web.follow_up {
+        return Some(msg!("doctor-https-full-hint"));
     }
-    failure.as_str()
+    None
+}
+
+/// Returns `None` if the first request failed for a reason other than the certificate.
+fn certificate_check(web: &WebResult, is_needed: bool) -> Option<Check> {
+    let address = &web.address;
+    let error = match &web.greeting {
+        Ok(Visit { issuer, .. }) => {
+            let message = msg!("doctor-certificate-trusted", address, issuer);
+            return Some(Check::passed(ProbeId::Certificate, message));
+        }
+        Err(error) => error,
+    };
+    let Some(HttpsError::Certificate { untrusted, .. }) = https_error(error) else {
+        return None;
+    };
+
+    let issuer = untrusted.issuer.as_str();
+    let (message, hint) = match untrusted.fault {
+        CertificateProblem::Issuer => (
+            msg!("doctor-certificate-issuer", address, issuer),
+            msg!("doctor-certificate-issuer-hint"),
+        ),
+        CertificateProblem::Time => (
+            msg!("doctor-certificate-time", address, issuer),
+            msg!("doctor-certificate-time-hint"),
+        ),
+        CertificateProblem::Name => (
+            msg!("doctor-certificate-name", address, issuer),
+            msg!("doctor-certificate-name-hint"),
+        ),
+        CertificateProblem::Other => (
+            msg!("doctor-certificate-other", address, issuer),
+            msg!("doctor-certificate-other-hint"),
+        ),
+    };
+    Some(failed(ProbeId::Certificate, is_needed, message, hint))
+}
+
+/// Reports an invalid certificate on this node's own web server. Other failures are ignored,
+/// because the server is often unreachable from inside the county's network.
+fn own_certificate_check(own: &WebResult) -> Option<Check> {
+    let error = own.greeting.as_ref().err()?;
+    let Some(HttpsError::Certificate { untrusted, .. }) = https_error(error) else {
+        return None;
+    };
+
+    let address = &own.address;
+    let issuer = untrusted.issuer.as_str();
+    let (message, hint) = match untrusted.fault {
+        CertificateProblem::Issuer => (
+            msg!("doctor-own_certificate-issuer", address, issuer),
+            msg!("doctor-own_certificate-other-hint"),
+        ),
+        CertificateProblem::Time => (
+            msg!("doctor-own_certificate-time", address, issuer),
+            msg!("doctor-own_certificate-time-hint"),
+        ),
+        CertificateProblem::Name => (
+            msg!("doctor-own_certificate-name", address, issuer),
+            msg!("doctor-own_certificate-name-hint"),
+        ),
+        CertificateProblem::Other => (
+            msg!("doctor-own_certificate-other", address, issuer),
+            msg!("doctor-own_certificate-other-hint"),
+        ),
+    };
+    Some(finding(
+        ProbeId::OwnCertificate,
+        Level::Warning,
+        message,
+        hint,
+    ))
+}
+
+/// Compares the clock with the date in the first response of a web server.
+fn clock_check(web: &WebResult, now: Timestamp) -> Option<Check> {
+    let visit = web.greeting.as_ref().ok()?;
+    let date = jiff::fmt::rfc2822::parse(visit.date.as_deref()?).ok()?;
+    let theirs = u64::try_from(date.timestamp().as_second()).unwrap_or_default();
+    let seconds = theirs.abs_diff(now.as_seconds());
+
+    let address = &web.address;
+    if seconds <= SKEW_TOLERANCE_SECONDS {
+        return Some(Check::passed(
+            ProbeId::Clock,
+            msg!("doctor-clock-right", address),
+        ));
+    }
+    let minutes = seconds.div_ceil(60);
+    Some(finding(
+        ProbeId::Clock,
+        Level::Warning,
+        msg!("doctor-clock-off", address, minutes),
+        msg!("check-clock_off-hint"),
+    ))
+}
+
+fn upload_check(address: &str, result: &io::Result<Visit>, is_needed: bool) -> Check {
+    let Err(error) = result else {
+        return Check::passed(ProbeId::Upload, msg!("doctor-upload-passed", address));
+    };
+    let why = why_stopped(error);
+    failed(
+        ProbeId::Upload,
+        is_needed,
+        msg!("doctor-upload-stopped", address, why),
+        msg!("doctor-upload-stopped-hint", address),
+    )
+}
+
+fn wait_check(address: &str, result: &io::Result<Visit>, is_needed: bool) -> Check {
+    let Err(error) = result else {
+        return Check::passed(ProbeId::Wait, msg!("doctor-wait-passed", address));
+    };
+    let why = why_stopped(error);
+    let mut check = failed(
+        ProbeId::Wait,
+        is_needed,
+        msg!("doctor-wait-stopped", address, why),
+        msg!("doctor-wait-stopped-hint", address),
+    );
+    // Only a warning, since an interrupted long poll is retried.
+    check.level = check.level.min(Level::Warning);
+    check
+}
+
+/// Returns the HTTP status of a failed test request, or else why there was no response.
+fn why_stopped(error: &io::Error) -> Value {
+    match https_error(error) {
+        Some(HttpsError::NoNode { status, .. }) => Value::Text(status.to_string()),
+        _ => unreached_reason(DialFailure::from(error))
+            .label()
+            .to_value(),
+    }
+}
+
+/// Checks that the responding peers have the expected peer ids.
+fn peer_check(dials: &[DialResult]) -> Option<Check> {
+    let mut last = None;
+    for dial in dials {
+        let Ok(peer) = dial.result else { continue };
+        let address = &dial.address;
+        let message = match dial.expected {
+            Some(expected) if expected != peer => {
+                let message = msg!("doctor-peer-other", address, %peer);
+                let hint = msg!("doctor-peer-other-hint");
+                return Some(finding(ProbeId::Peer, Level::Warning, message, hint));
+            }
+            Some(_) => msg!("doctor-peer-expected"),
+            None => msg!("doctor-peer-unknown", address, %peer),
+        };
+        last = Some(Check::passed(ProbeId::Peer, message));
+    }
+    last
 }
 
 fn https_error(error: &io::Error) -> Option<&HttpsError> {
     error.get_ref()?.downcast_ref()
 }
 
-const fn problem_name(problem: CertificateProblem) -> &'static str {
-    match problem {
-        CertificateProblem::Issuer => "issuer",
-        CertificateProblem::Time => "time",
-        CertificateProblem::Name => "name",
-        CertificateProblem::Other => "other",
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use kreisnetz_api::health::CheckName;
+    use kreisnetz_api::i18n::Language;
     use kreisnetz_net::https::Hello;
 
     use super::*;
@@ -469,14 +555,11 @@ mod tests {
             web,
             ..ProbeResults::default()
         };
-        let checks = checks(
-            &results,
-            false,
-            Timestamp::from_seconds(0),
-            Language::English,
-        );
-        let check = checks.into_iter().find(|check| check.id == route.as_str());
-        check.unwrap().hint.unwrap()
+        let checks = checks(&results, false, Timestamp::from_seconds(0));
+        let check = checks
+            .into_iter()
+            .find(|check| check.id == CheckName::Probe(route.id()));
+        Language::English.say(check.unwrap().hint.unwrap())
     }
 
     #[test]
@@ -537,39 +620,65 @@ mod tests {
 
     #[test]
     fn reachability_hint_depends_on_kind_of_failure() {
-        let unreached = |address: &str, reason: &str| {
+        let unreached = |address: &str, reason: UnreachedReason| {
             vec![UnreachablePeer {
                 address: Some(address.to_owned()),
-                reason: reason.to_owned(),
+                reason,
             }]
         };
         for (address, reason, remedy) in [
-            (WEB, "certificate_date", "renew"),
-            (WEB, "certificate_name", "for this name"),
-            (WEB, "broken", "full"),
-            (SOCKET, "broken", "full"),
-            (SOCKET, "other_peer", "network.external"),
+            (WEB, UnreachedReason::CertificateDate, "renew"),
+            (WEB, UnreachedReason::CertificateName, "for this name"),
+            (WEB, UnreachedReason::Broken, "full"),
+            (SOCKET, UnreachedReason::Broken, "full"),
+            (SOCKET, UnreachedReason::OtherPeer, "network.external"),
         ] {
             let data = ReachData {
                 asked: 1,
                 unreached: unreached(address, reason),
                 ..ReachData::default()
             };
-            let hint = reachability_check(&data, true, Language::English)
-                .hint
-                .unwrap();
+            let hint = Language::English.say(reachability_check(&data, true).hint.unwrap());
             assert!(hint.contains(remedy) && !hint.contains("opened"), "{hint}");
         }
         let data = ReachData {
             asked: 1,
-            untested: unreached(SOCKET, "no_ipv6"),
+            untested: unreached(SOCKET, UnreachedReason::NoIpv6),
             ..ReachData::default()
         };
-        let check = reachability_check(&data, true, Language::English);
+        let check = reachability_check(&data, true);
         assert!(
-            check.level == Level::Ok && check.message.contains("IPv6"),
+            check.level == Level::Ok && Language::English.say(&check.message).contains("IPv6"),
             "{check:?}"
         );
+    }
+
+    #[test]
+    fn doctor_does_not_advise_running_doctor() {
+        let mut shown = checks(&ProbeResults::default(), false, Timestamp::from_seconds(0));
+        for failure in DialFailure::ALL {
+            let unreached = [UnreachablePeer {
+                address: Some(SOCKET.to_owned()),
+                reason: unreached_reason(failure),
+            }];
+            for (id, hint) in [
+                (CheckId::NoPeers, msg!("check-no_peers-hint")),
+                (CheckId::AddressStale, msg!("check-address_stale-hint")),
+                (
+                    CheckId::FewCopies,
+                    msg!("check-few_copies-hint", first = "a/b"),
+                ),
+            ] {
+                let mut check = Check::failed(id, id.summary(), hint);
+                adapt_hint(&mut check, &unreached);
+                shown.push(check);
+            }
+        }
+
+        for check in shown {
+            let hint = Language::English.say(check.hint.unwrap());
+            assert!(!hint.contains("doctor"), "{hint}");
+        }
     }
 
     #[test]
@@ -577,11 +686,11 @@ mod tests {
         let check = |failure: DialFailure| {
             let peer = UnreachablePeer {
                 address: Some(WEB.to_owned()),
-                reason: failure.as_str().to_owned(),
+                reason: unreached_reason(failure),
             };
-            slots_check([&peer], Language::English)
+            slots_check(&[peer])
         };
-        let message = check(DialFailure::Broken).unwrap().message;
+        let message = Language::English.say(check(DialFailure::Broken).unwrap().message);
         assert!(message.contains(WEB) && message.contains("no free slot"));
         assert!(check(DialFailure::TimedOut).is_none());
     }

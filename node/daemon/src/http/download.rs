@@ -5,6 +5,7 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_replica::bundle::chunks::{self, ChunkWriter};
 
@@ -84,7 +85,11 @@ fn copy(mut file: impl Read, client: &mut impl Write) -> Result<(), Failure> {
 }
 
 fn read_failure(error: io::Error) -> Failure {
-    Failure::new(ErrorCode::StoreDamaged).with("why", error)
+    Failure::new(
+        ErrorCode::StoreDamaged,
+        msg!("error-store_damaged-why", why = %error),
+    )
+    .hint(msg!("hint-store_damaged-why"))
 }
 
 /// Parses `bytes=N-`. Other ranges are ignored, as RFC 9110 §14.2 allows.

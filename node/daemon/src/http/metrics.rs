@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{Request, State};
-use axum::http::{HeaderMap, StatusCode, Uri, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::Response;
 use axum::routing::get;
-use kreisnetz_api::endpoint::Endpoint;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Check, Level, NodeState, StatusData, StatusRequest};
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::ConstCounter;
@@ -82,8 +82,10 @@ async fn metrics(State(shared): SharedState, request: Request) -> Response {
     if let Some(token) = &shared.token
         && !has_token(request.headers(), token)
     {
-        let mut rejection =
-            reply::error(&Failure::new(ErrorCode::PermissionDenied).with("path", "/metrics"));
+        let mut rejection = reply::error(&Failure::new(
+            ErrorCode::PermissionDenied,
+            msg!("error-permission_denied-path", path = "/metrics"),
+        ));
         *rejection.status_mut() = StatusCode::UNAUTHORIZED;
         return rejection;
     }
@@ -110,13 +112,8 @@ async fn live() -> StatusCode {
 }
 
 /// Handles `/health/ready`. A degraded node counts as ready.
-async fn ready(State(shared): SharedState, uri: Uri) -> Response {
-    let request = match StatusRequest::from_uri(&[], uri.query().unwrap_or_default()) {
-        Ok(request) => request,
-        Err(failure) => return reply::error(&failure),
-    };
-
-    match shared.node.query(request).await {
+async fn ready(State(shared): SharedState) -> Response {
+    match shared.node.query(StatusRequest {}).await {
         Ok(response) => {
             let StatusData { state, checks, .. } = response.data;
             let status = if is_serving(state) {
@@ -171,7 +168,7 @@ fn encode_metrics(data: &StatusData) -> Result<String, Failure> {
     let checks = data
         .checks
         .iter()
-        .map(|check| (check.id.clone(), level(&check.level)));
+        .map(|check| (check.id.to_string(), level(&check.level)));
     scrape.add_family(
         "check",
         "Outcome of a check: 0 is fine, 1 a warning, 2 an error",

@@ -67,7 +67,7 @@ pub(crate) fn error(failure: &Failure) -> Reply {
 
 /// Returns the response for too many concurrent requests.
 pub(crate) fn busy() -> Reply {
-    error(&Failure::new(ErrorCode::NodeBusy))
+    error(&Failure::from(ErrorCode::NodeBusy))
 }
 
 /// Returns a JSON response with the given status.

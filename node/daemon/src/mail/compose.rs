@@ -3,13 +3,15 @@
 //! Foreign text appears only in the details of a section. Details are wrapped and indented, and
 //! their links are defanged, so they cannot pass for a heading or a link of ours.
 
-use std::collections::BTreeSet;
+use std::borrow::Borrow;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::SystemTime;
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{self, Installation, Language, SuggestedCommand, msg};
 use kreisnetz_api::{Check, InboxItem, InboxKind, encode_path, terminal};
 use kreisnetz_entries::county;
 use kreisnetz_entries::person::is_email;
+use kreisnetz_home::Home;
 use kreisnetz_home::config::Config;
 use kreisnetz_identity::{Digest, Timestamp};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line, quoted, truncate_words};
@@ -26,6 +28,7 @@ const INDENT: &str = "  | ";
 
 pub(super) struct Composer {
     pub(super) language: Language,
+    installation: Installation,
     /// The current Unix time, in seconds.
     pub(super) now: u64,
     /// The node's name, for the subject line.
@@ -35,13 +38,15 @@ pub(super) struct Composer {
 }
 
 impl Composer {
-    pub(super) fn new(config: &Config, now: Timestamp) -> Self {
+    pub(super) fn new(home: &Home, config: &Config, now: Timestamp) -> Self {
         let county = &config.node.county;
         let page = config.mail.page.trim_end_matches('/');
         let known = county::parse_ags(county).and_then(county::by_ags);
         let county = known.map_or(county.as_str(), |known| known.name());
         Self {
             language: config.mail.lang.parse().unwrap_or(Language::German),
+            // The reader has her own shell, so the flags and variables of this process do not count.
+            installation: home.installation(None, &BTreeMap::new()),
             now: now.as_seconds(),
             node: format!("kreisnetz {county}").trim_end().to_owned(),
             page: (!page.is_empty()).then(|| page.to_owned()),
@@ -53,8 +58,8 @@ impl Composer {
         let first = sections
             .first()
             .map_or("", |section| section.heading.as_str());
-        let values = args!["first" => first, "more" => sections.len().saturating_sub(1)];
-        let subject = self.language.text("mail-subject-alert", &values);
+        let more = sections.len().saturating_sub(1);
+        let subject = self.say(msg!("mail-subject-alert", first, more));
         let audience = if items.iter().all(|item| item.what.is_about_charter()) {
             Audience::Admins
         } else {
@@ -64,19 +69,17 @@ impl Composer {
     }
 
     pub(super) fn digest(&self, sections: Vec<Section>) -> Message {
-        let subject = self.language.say("mail-subject-digest");
+        let subject = self.say(msg!("mail-subject-digest"));
         self.message(Audience::Staff, &subject, sections)
     }
 
     pub(super) fn alarm(&self, check: &Check) -> Message {
-        let subject = self.language.say("mail-subject-alarm");
+        let subject = self.say(msg!("mail-subject-alarm"));
         // The hint applies only to a false alarm, so it must not appear as the next step.
-        let check = Check {
-            message: join_nonempty([Some(check.message.clone()), check.hint.clone()], "; "),
-            hint: None,
-            ..check.clone()
-        };
-        self.message(Audience::Admins, &subject, vec![self.check(&check)])
+        let hint = check.hint.as_ref().map(|hint| self.say(hint));
+        let text = join_nonempty([Some(self.say(&check.message)), hint], "; ");
+        let section = self.check_section(check, &[capitalize(&text)]);
+        self.message(Audience::Admins, &subject, vec![section])
     }
 
     pub(super) fn health(&self, checks: &[&Check]) -> Message {
@@ -85,45 +88,42 @@ impl Composer {
             .iter()
             .map(|section| section.heading.as_str())
             .collect();
-        let values = args!["checks" => headings.join(" ")];
-        let subject = self.language.text("mail-subject-health", &values);
+        let subject = self.say(msg!("mail-subject-health", checks = headings.join(" ")));
         self.message(Audience::Admins, &subject, sections)
     }
 
     pub(super) fn test(&self) -> Message {
-        self.note("mail-subject-test", "mail-test")
+        self.note(msg!("mail-subject-test"), msg!("mail-test"))
     }
 
     pub(super) fn lost(&self) -> Message {
-        self.note("mail-subject-lost", "mail-lost")
+        self.note(msg!("mail-subject-lost"), msg!("mail-lost"))
     }
 
     pub(super) fn outdated(&self) -> String {
-        self.language.say("mail-outdated")
+        self.say(msg!("mail-outdated"))
     }
 
     pub(super) fn item(&self, item: &InboxItem) -> Section {
-        let language = self.language;
         // A county's name comes from the official list. Any other name is foreign text.
         let county = item
             .publisher
             .as_ref()
             .and_then(labels::county_of)
             .map(|county| county.name());
-        let county = county.map_or_else(|| language.say("mail-partner"), str::to_owned);
-        let values = args!["what" => item.what.name(), "county" => county];
+        let county = county.map_or_else(|| self.say(msg!("mail-partner")), str::to_owned);
 
         let details = self.item_details(item);
         let next = if item.what.is_about_charter() {
-            item.next.clone()
+            self.command(&item.next)
         } else if item.what == InboxKind::Questions {
             let list = self.link("/entries?kind=request&sort=fresh");
-            list.unwrap_or_else(|| item.next.clone())
+            list.unwrap_or_else(|| self.command(&item.next))
         } else {
             self.entry_link(&item.reference)
         };
         Section {
-            heading: language.text("mail-heading", &values),
+            heading: self.say(heading(item.what, &county)),
             details: details.iter().map(|detail| defang(detail)).collect(),
             next: Some(next),
             origin: Some(Origin::Inbox(item.id.clone())),
@@ -153,61 +153,67 @@ impl Composer {
 
         if let Some(after) = &item.version_after {
             let versions = match &item.version_before {
-                Some(before) => args!["before" => before, "after" => after],
-                None => args!["before" => "none", "after" => after],
+                Some(before) => msg!("mail-versions", before, after),
+                None => msg!("mail-version", after),
             };
-            details.push(language.text("mail-versions", &versions));
+            details.push(self.say(versions));
         }
-        let to_do_key = format!("mail-to-do-{}", item.what.name());
         if item.unresolved.is_some() {
-            let steps = language.text("recall-steps", &args!["ref" => &item.reference]);
+            let steps = self.say(msg!("recall-steps", ref = item.reference));
             details.extend(steps.lines().map(str::to_owned));
-        } else if let Some(to_do) = language.try_text(&to_do_key, &args![]) {
-            details.push(to_do);
+        } else if let Some(to_do) = item.what.to_do() {
+            details.push(self.say(to_do));
         }
         if item.successor.is_some() {
-            details.push(language.text("mail-command", &args!["command" => &item.next]));
+            details.push(self.say(msg!("mail-command", command = item.next)));
         }
         if let Some(contact) = &item.contact {
             let contact = labels::format_contact(contact);
-            details.push(language.text("mail-contact", &args!["contact" => contact]));
+            details.push(self.say(msg!("mail-contact", contact)));
         }
         details
     }
 
     pub(super) fn more_items(&self, count: usize) -> Section {
         Section {
-            heading: self
-                .language
-                .text("mail-more-items", &args!["count" => count]),
-            next: self.link("/new").or_else(|| Some("kreisnetz inbox".into())),
+            heading: self.say(msg!("mail-more-items", count)),
+            next: self
+                .link("/new")
+                .or_else(|| Some(self.command(&SuggestedCommand::new(["inbox"])))),
             ..Section::default()
         }
     }
 
     fn check(&self, check: &Check) -> Section {
-        let values = |key: &str, text: &str| self.language.text(key, &args!["value" => text]);
-        let hint = check.hint.iter().map(|hint| values("mail-hint", hint));
-        let details = std::iter::once(capitalize(&check.message)).chain(hint);
+        let mut details = vec![capitalize(&self.say(&check.message))];
+        if let Some(hint) = &check.hint {
+            details.push(self.say(msg!("mail-hint", value = hint)));
+        }
+        self.check_section(check, &details)
+    }
+
+    fn check_section(&self, check: &Check, details: &[String]) -> Section {
+        let name = check.id.to_string();
         Section {
-            heading: self.language.say(&format!("web-health-{}", check.id)),
+            heading: self.say(check.id.summary()),
             // Dots stay, because these texts name files and settings.
             details: details
+                .iter()
                 .map(|detail| detail.replace("://", "[:]//"))
                 .collect(),
-            next: Some(format!("kreisnetz help {}", check.id)),
+            next: Some(self.command(&SuggestedCommand::new(["help", name.as_str()]))),
             origin: None,
         }
     }
 
-    fn note(&self, subject: &str, text: &str) -> Message {
+    fn note(&self, subject: i18n::Message, text: i18n::Message) -> Message {
         let section = Section {
-            heading: self.language.say(subject),
-            details: vec![self.language.say(text)],
+            heading: self.say(&subject),
+            details: vec![self.say(text)],
             next: self.link("/"),
             origin: None,
         };
-        self.message(Audience::Admins, &self.language.say(subject), vec![section])
+        self.message(Audience::Admins, &self.say(subject), vec![section])
     }
 
     fn message(&self, audience: Audience, subject: &str, sections: Vec<Section>) -> Message {
@@ -218,10 +224,18 @@ impl Composer {
             created: self.now,
             subject: terminal::line(&format!("[{}] {subject}", self.node)),
             sections,
-            greeting: self.language.say("mail-greeting"),
-            footer: self.language.say("mail-footer"),
+            greeting: self.say(msg!("mail-greeting")),
+            footer: self.say(msg!("mail-footer")),
             delivered_to: BTreeSet::new(),
         }
+    }
+
+    fn say(&self, text: impl Borrow<i18n::Message>) -> String {
+        self.language.say_for(&self.installation, text.borrow())
+    }
+
+    fn command(&self, command: &SuggestedCommand) -> String {
+        command.render(self.language, &self.installation)
     }
 
     fn link(&self, path: &str) -> Option<String> {
@@ -231,7 +245,39 @@ impl Composer {
     fn entry_link(&self, reference: &str) -> String {
         let segments: Vec<String> = reference.split('/').map(encode_path).collect();
         let link = self.link(&format!("/entries/{}", segments.join("/")));
-        link.unwrap_or_else(|| format!("kreisnetz show {}", defang(reference)))
+        link.unwrap_or_else(|| defang(&self.command(&SuggestedCommand::new(["show", reference]))))
+    }
+}
+
+fn heading(kind: InboxKind, county: &str) -> i18n::Message {
+    match kind {
+        InboxKind::Recall => msg!("mail-heading-recall", county),
+        InboxKind::RecallOther => msg!("mail-heading-recall_other", county),
+        InboxKind::AllClear => msg!("mail-heading-all_clear", county),
+        InboxKind::Charter => msg!("mail-heading-charter"),
+        InboxKind::RivalCharter => msg!("mail-heading-rival_charter"),
+        InboxKind::Blocked => msg!("mail-heading-blocked"),
+        InboxKind::PublisherReturned => msg!("mail-heading-publisher_returned", county),
+        InboxKind::FilesChanged => msg!("mail-heading-files_changed", county),
+        InboxKind::Refused => msg!("mail-heading-refused"),
+        InboxKind::Withdrawn => msg!("mail-heading-withdrawn", county),
+        InboxKind::Discontinued => msg!("mail-heading-discontinued", county),
+        InboxKind::Unavailable => msg!("mail-heading-unavailable"),
+        InboxKind::MaintenanceEnded => msg!("mail-heading-maintenance_ended"),
+        InboxKind::MaintenanceEnding => msg!("mail-heading-maintenance_ending"),
+        InboxKind::PublisherSilent => msg!("mail-heading-publisher_silent", county),
+        InboxKind::HandedOver => msg!("mail-heading-handed_over", county),
+        InboxKind::NewIdentity => msg!("mail-heading-new_identity", county),
+        InboxKind::NewVersion => msg!("mail-heading-new_version", county),
+        InboxKind::Revised => msg!("mail-heading-revised", county),
+        InboxKind::Answer => msg!("mail-heading-answer", county),
+        InboxKind::Request => msg!("mail-heading-request", county),
+        InboxKind::Questions => msg!("mail-heading-questions"),
+        InboxKind::Offer => msg!("mail-heading-offer", county),
+        InboxKind::Variant => msg!("mail-heading-variant", county),
+        InboxKind::Report => msg!("mail-heading-report", county),
+        InboxKind::Adoption => msg!("mail-heading-adoption", county),
+        InboxKind::VouchRequest => kind.heading(),
     }
 }
 

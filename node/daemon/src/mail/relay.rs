@@ -13,7 +13,7 @@ use futures_rustls::rustls::pki_types::CertificateDer;
 use futures_rustls::rustls::pki_types::pem::PemObject;
 use kreisnetz_home::config::Config;
 use kreisnetz_home::{Home, read_text};
-use kreisnetz_query::MailError;
+use kreisnetz_query::{MailCause, MailError};
 use lettre::Address;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message as Email};
@@ -34,14 +34,14 @@ const QUIT_TIMEOUT: Duration = Duration::from_secs(2);
 /// Whether `error` is the relay's refusal of one message or recipient, rather than a general
 /// failure.
 pub(super) fn is_refusal(error: &MailError) -> bool {
-    error.cause == "refused"
+    error.cause == MailCause::Refused
 }
 
 /// Refuses the path of a program in `mail.relay`, which 0.10.0 ran. The service's user can change
 /// the settings, and would thereby choose what root's `doctor` runs.
 pub(super) fn refuse_program(config: &Config) -> Result<(), MailError> {
     if config.mail.names_program() {
-        return Err(MailError::new("program", &config.mail.relay));
+        return Err(MailError::new(MailCause::Program, &config.mail.relay));
     }
     Ok(())
 }
@@ -67,7 +67,7 @@ impl Relay {
         refuse_program(config)?;
         let mail = &config.mail;
         if Audience::Staff.mailboxes(config).is_empty() {
-            return Err(MailError::new("settings", "mail.to"));
+            return Err(MailError::new(MailCause::Settings, "mail.to"));
         }
         let from = match mail.from.as_str() {
             "" => config.node.contact.as_str(),
@@ -75,7 +75,7 @@ impl Relay {
         };
         let from = from
             .parse()
-            .map_err(|_| MailError::new("settings", "mail.from"))?;
+            .map_err(|_| MailError::new(MailCause::Settings, "mail.from"))?;
         let smtp = Smtp::new(home, config)?;
         Ok(Self { from, smtp })
     }
@@ -86,7 +86,7 @@ impl Relay {
         mailbox: &str,
         limit: Duration,
     ) -> Result<(), MailError> {
-        let refused = |why: &dyn std::fmt::Display| MailError::new("refused", why);
+        let refused = |why: &dyn std::fmt::Display| MailError::new(MailCause::Refused, why);
         let to: Address = mailbox.parse().map_err(|_| refused(&mailbox))?;
         let email = self.email(message, to).map_err(|error| refused(&error))?;
 
@@ -96,7 +96,7 @@ impl Relay {
                 Err(refused(&format!("{mailbox}: {}", error.detail)))
             }
             Ok(result) => result,
-            Err(_) => Err(MailError::new("timeout", "")),
+            Err(_) => Err(MailError::new(MailCause::Timeout, "")),
         }
     }
 
@@ -126,14 +126,14 @@ impl Smtp {
         let address = mail.relay.rsplit_once(':');
         let (host, port) = address
             .and_then(|(host, port)| Some((host, port.parse().ok()?)))
-            .ok_or_else(|| MailError::new("settings", "mail.relay"))?;
+            .ok_or_else(|| MailError::new(MailCause::Settings, "mail.relay"))?;
 
         let login = if mail.password_file.as_os_str().is_empty() {
             None
         } else if mail.tls {
             Some(read_login(&home.resolve(&mail.password_file))?)
         } else {
-            return Err(MailError::new("cleartext", ""));
+            return Err(MailError::new(MailCause::Cleartext, ""));
         };
         let pinned = if mail.tls && !mail.certificate.as_os_str().is_empty() {
             Some(read_certificate(&home.resolve(&mail.certificate))?)
@@ -165,9 +165,9 @@ impl Smtp {
             async move { connection.abort().await },
         ));
 
-        let sent = sent.map_err(|elapsed| MailError::new("refused", elapsed))?;
+        let sent = sent.map_err(|elapsed| MailError::new(MailCause::Refused, elapsed))?;
         sent.map(drop)
-            .map_err(|error| MailError::new("refused", error))
+            .map_err(|error| MailError::new(MailCause::Refused, error))
     }
 
     /// Connects, secures the connection and logs in. Never falls back to cleartext.
@@ -190,13 +190,13 @@ impl Smtp {
         let mut connection =
             AsyncSmtpConnection::connect_tokio1(server, Some(timeout), &name, implicit_tls, None)
                 .await
-                .map_err(|error| connection_error("unreachable", &error))?;
+                .map_err(|error| connection_error(MailCause::Unreachable, &error))?;
         if let Some(tls) = starttls {
             if !connection.can_starttls() {
-                return Err(MailError::new("no_starttls", ""));
+                return Err(MailError::new(MailCause::NoStarttls, ""));
             }
             let secured = connection.starttls(tls, &name).await;
-            secured.map_err(|error| connection_error("tls", &error))?;
+            secured.map_err(|error| connection_error(MailCause::Tls, &error))?;
         }
 
         if let Some(pinned) = &self.pinned
@@ -204,7 +204,7 @@ impl Smtp {
                 .peer_certificate()
                 .is_ok_and(|presented| presented == **pinned)
         {
-            return Err(MailError::new("other_certificate", ""));
+            return Err(MailError::new(MailCause::OtherCertificate, ""));
         }
 
         if let Some(login) = &self.login {
@@ -224,7 +224,7 @@ impl Smtp {
             .dangerous_accept_invalid_certs(self.pinned.is_some())
             .dangerous_accept_invalid_hostnames(self.pinned.is_some())
             .build()
-            .map_err(|error| MailError::new("tls", error))?;
+            .map_err(|error| MailError::new(MailCause::Tls, error))?;
         Ok(Some(parameters))
     }
 }
@@ -236,19 +236,19 @@ async fn log_in(
     let mechanisms = [Mechanism::Plain, Mechanism::Login];
     let offered = connection.server_info().get_auth_mechanism(&mechanisms);
     if offered.is_none() {
-        return Err(MailError::new("login_method", ""));
+        return Err(MailError::new(MailCause::LoginMethod, ""));
     }
     let accepted = connection.auth(&mechanisms, login).await;
-    accepted.map_err(|error| MailError::new("login", error))?;
+    accepted.map_err(|error| MailError::new(MailCause::Login, error))?;
     Ok(())
 }
 
 /// Converts an error of connecting, which has `cause` unless the relay's certificate was refused.
-fn connection_error(cause: &'static str, error: &lettre::transport::smtp::Error) -> MailError {
+fn connection_error(cause: MailCause, error: &lettre::transport::smtp::Error) -> MailError {
     let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
     let tls = causes.find_map(|cause| cause.downcast_ref::<io::Error>()?.get_ref()?.downcast_ref());
     match tls {
-        Some(rustls::Error::InvalidCertificate(why)) => MailError::new("certificate", why),
+        Some(rustls::Error::InvalidCertificate(why)) => MailError::new(MailCause::Certificate, why),
         _ => MailError::new(cause, error),
     }
 }
@@ -256,7 +256,7 @@ fn connection_error(cause: &'static str, error: &lettre::transport::smtp::Error)
 fn read_certificate(path: &Path) -> Result<CertificateDer<'static>, MailError> {
     let text = read_text(path, CERTIFICATE_BYTES_MAX).unwrap_or_default();
     CertificateDer::from_pem_slice(text.as_bytes())
-        .map_err(|_| MailError::new("certificate_file", path.display()))
+        .map_err(|_| MailError::new(MailCause::CertificateFile, path.display()))
 }
 
 fn read_login(path: &Path) -> Result<Credentials, MailError> {
@@ -265,6 +265,6 @@ fn read_login(path: &Path) -> Result<Credentials, MailError> {
         .lines()
         .next()
         .and_then(|line| line.split_once(':'))
-        .ok_or_else(|| MailError::new("password_file", path.display()))?;
+        .ok_or_else(|| MailError::new(MailCause::PasswordFile, path.display()))?;
     Ok(Credentials::new(name.to_owned(), password.to_owned()))
 }

@@ -113,14 +113,14 @@ impl Schedule {
         let mut due = Vec::new();
         for check in checks {
             let is_failing = check.level != Level::Ok;
-            if is_failing && check.id == CheckId::ForeignHead.as_str() {
+            if is_failing && check.id == CheckId::ForeignHead {
                 self.report_alarm(composer, check, alarm);
             }
             if is_among(&COVERED, check) {
                 continue;
             }
 
-            let state = self.checks.entry(check.id.clone()).or_default();
+            let state = self.checks.entry(check.id.to_string()).or_default();
             let is_settled = state.observe(is_failing, now);
             let is_lasting = is_settled || !is_among(&TRANSIENT, check);
             if is_failing && is_lasting && state.may_report(now) {
@@ -130,7 +130,7 @@ impl Schedule {
 
         if !due.is_empty() && self.outbox.push(composer.health(&due)) {
             for check in due {
-                let state = self.checks.entry(check.id.clone()).or_default();
+                let state = self.checks.entry(check.id.to_string()).or_default();
                 state.is_reported = true;
                 state.mailed_at = Some(now);
             }
@@ -221,7 +221,7 @@ impl Schedule {
 }
 
 fn is_among(ids: &[CheckId], check: &Check) -> bool {
-    ids.iter().any(|id| id.as_str() == check.id)
+    check.id.health().is_some_and(|id| ids.contains(&id))
 }
 
 /// Whether an inbox item is mailed immediately.

@@ -2,11 +2,13 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::time::Duration;
 
+use kreisnetz_api::health::CheckId;
 use kreisnetz_api::{Check, InboxItem, Level};
 use kreisnetz_home::Home;
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::config::{Config, Sources, load_without_files};
 use kreisnetz_identity::Timestamp;
+use kreisnetz_query::MailCause;
 use serde_json::json;
 
 use super::compose::{Composer, body};
@@ -31,7 +33,11 @@ fn config() -> Config {
 
 /// Returns a composer whose clock is `seconds` past [`MONDAY`].
 fn at(seconds: u64) -> Composer {
-    Composer::new(&config(), Timestamp::from_seconds(MONDAY + seconds))
+    Composer::new(
+        &Home::new("/"),
+        &config(),
+        Timestamp::from_seconds(MONDAY + seconds),
+    )
 }
 
 fn item(what: &str, county: &str, id: impl std::fmt::Display) -> InboxItem {
@@ -39,25 +45,22 @@ fn item(what: &str, county: &str, id: impl std::fmt::Display) -> InboxItem {
     serde_json::from_value(json!({
         "id": format!("{what} {county} {id}"), "what": what, "ref": format!("{county}/e{id}"),
         "publisher": publisher, "at": "2027-01-04T12:00:00Z", "title": "Secret", "read": true,
-        "next": "",
+        "next": "kreisnetz inbox",
     }))
     .unwrap()
 }
 
-fn check(id: &str, is_failing: bool) -> [Check; 1] {
+fn check(id: CheckId, is_failing: bool) -> [Check; 1] {
     let level = if is_failing {
         Level::Warning
     } else {
         Level::Ok
     };
-    let id = id.to_owned();
-    let message = String::new();
-    let hint = None;
     [Check {
-        id,
+        id: id.into(),
         level,
-        message,
-        hint,
+        message: id.summary(),
+        hint: None,
     }]
 }
 
@@ -164,7 +167,11 @@ fn flapping_health_check_sends_one_email_per_day() {
     let mut schedule = started();
     let mut mails = 0;
     for minute in (0..47 * 60).step_by(10) {
-        schedule.report_health(&at(minute * 60), &check("no_peers", minute % 60 < 30), None);
+        schedule.report_health(
+            &at(minute * 60),
+            &check(CheckId::NoPeers, minute % 60 < 30),
+            None,
+        );
         mails += drain(&mut schedule).len();
     }
     assert_eq!(mails, 2);
@@ -174,7 +181,7 @@ fn flapping_health_check_sends_one_email_per_day() {
 fn persistent_failure_is_reported_only_once() {
     let mut schedule = started();
     for (time, mails) in [(0, 0), (HOUR, 1), (3 * DAY, 0), (4 * DAY, 0)] {
-        schedule.report_health(&at(time), &check("reload_needed", true), None);
+        schedule.report_health(&at(time), &check(CheckId::ReloadNeeded, true), None);
         assert_eq!(drain(&mut schedule).len(), mails, "{time}");
     }
 }
@@ -183,7 +190,7 @@ fn persistent_failure_is_reported_only_once() {
 fn sends_one_mail_per_security_alert() {
     let mut schedule = started();
     for (alarm, mails) in [(Some("a"), 1), (Some("a"), 0), (None, 0), (Some("b"), 1)] {
-        schedule.report_health(&at(0), &check("foreign_head", alarm.is_some()), alarm);
+        schedule.report_health(&at(0), &check(CheckId::ForeignHead, alarm.is_some()), alarm);
         assert_eq!(drain(&mut schedule).len(), mails, "{alarm:?}");
     }
 }
@@ -267,7 +274,7 @@ fn url_like_text_is_made_unclickable() {
 }
 
 /// Sends a test message and returns the cause of the failure, if any.
-async fn send(config: &Config, limit: Duration) -> Option<&'static str> {
+async fn send(config: &Config, limit: Duration) -> Option<MailCause> {
     let result = match Relay::new(&Home::new("/"), config) {
         Ok(relay) => relay.send(&at(0).test(), STAFF, limit).await,
         Err(error) => Err(error),
@@ -289,7 +296,7 @@ const PATIENCE: Duration = Duration::from_secs(400);
 #[tokio::test]
 async fn aborts_smtp_responses_that_never_finish() {
     let endless = relay(|mut stream| while stream.write_all(b"220-more\r\n").is_ok() {});
-    assert_eq!(send(&endless, PATIENCE).await, Some("unreachable"));
+    assert_eq!(send(&endless, PATIENCE).await, Some(MailCause::Unreachable));
     let (disconnected, has_ended) = tokio::sync::oneshot::channel();
     let slow = relay(move |mut stream| {
         while stream.write_all(b"2").is_ok() {
@@ -299,7 +306,7 @@ async fn aborts_smtp_responses_that_never_finish() {
     });
     assert_eq!(
         send(&slow, Duration::from_millis(600)).await,
-        Some("timeout")
+        Some(MailCause::Timeout)
     );
     let ended = tokio::time::timeout(PATIENCE, has_ended).await;
     assert!(ended.is_ok(), "the connection outlived its delivery");
@@ -316,7 +323,10 @@ async fn stalled_recipient_is_a_refusal() {
         }
     });
     config.mail.tls = false;
-    assert_eq!(send(&config, Duration::from_secs(6)).await, Some("refused"));
+    assert_eq!(
+        send(&config, Duration::from_secs(6)).await,
+        Some(MailCause::Refused)
+    );
 }
 
 #[tokio::test]
@@ -332,16 +342,16 @@ async fn password_is_never_sent_in_cleartext() {
         }
     });
     config.mail.password_file = file.path().to_owned();
-    assert_eq!(send(&config, PATIENCE).await, Some("no_starttls"));
+    assert_eq!(send(&config, PATIENCE).await, Some(MailCause::NoStarttls));
     let commands = spawn_blocking(|| commands.into_iter().collect::<Vec<_>>());
     assert_eq!(commands.await.unwrap(), ["EHLO kreis.example"]);
     config.mail.tls = false;
-    assert_eq!(send(&config, PATIENCE).await, Some("cleartext"));
+    assert_eq!(send(&config, PATIENCE).await, Some(MailCause::Cleartext));
 }
 
 #[tokio::test]
 async fn program_as_relay_is_refused() {
     let mut config = config();
     config.mail.relay = "/bin/true".to_owned();
-    assert_eq!(send(&config, PATIENCE).await, Some("program"));
+    assert_eq!(send(&config, PATIENCE).await, Some(MailCause::Program));
 }

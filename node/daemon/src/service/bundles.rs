@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     AnswerSource, ApiResponse, ApiResult, BundleIntegrity, ExportRequest, ImportData,
     ImportRequest, Moment, moment_of,
@@ -70,7 +71,7 @@ impl Node {
 
         let response = import_response(data, moment_of(now));
         Ok(if has_new_charter {
-            response.warn("bundle_charter", None)
+            response.warn(msg!("warning-bundle_charter"))
         } else {
             response
         })
@@ -83,7 +84,7 @@ fn import_response(data: ImportData, as_of: Moment) -> ApiResponse<ImportData> {
     let response = ApiResponse::new(data, as_of, AnswerSource::Node);
     match end {
         BundleIntegrity::Whole => response,
-        BundleIntegrity::CutOff => response.warn("bundle_cut_off", None),
-        BundleIntegrity::Altered => response.warn("bundle_altered", None),
+        BundleIntegrity::CutOff => response.warn(msg!("warning-bundle_cut_off")),
+        BundleIntegrity::Altered => response.warn(msg!("warning-bundle_altered")),
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use futures::future::try_join_all;
 use kreisnetz_address::display_address;
 use kreisnetz_api::{ReachData, UnreachablePeer};
+use kreisnetz_lifecycle::unreached_reason;
 use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{Link, NetworkHandle, NetworkStopped};
 use kreisnetz_net::translate::Direction;
@@ -80,7 +81,7 @@ fn summarise(responses: impl IntoIterator<Item = Vec<DialBackResult>>) -> ReachD
         };
         list.push(UnreachablePeer {
             address: Some(address),
-            reason: failure.as_str().to_owned(),
+            reason: unreached_reason(failure),
         });
     }
     data
@@ -100,6 +101,8 @@ fn parse_result(result: &DialBackResult) -> Option<(String, Result<(), DialFailu
 
 #[cfg(test)]
 mod tests {
+    use kreisnetz_api::UnreachedReason;
+
     use super::*;
 
     fn summary(failures: &[&str]) -> ReachData {
@@ -117,7 +120,7 @@ mod tests {
         assert_eq!((alone.unreached.len(), alone.untested.len()), (0, 1));
         assert_eq!(
             summary(&["no_ipv6", "timed_out"]).unreached[0].reason,
-            "timed_out"
+            UnreachedReason::TimedOut
         );
         assert_eq!(summary(&["no_ipv6", "", "refused"]).reached.len(), 1);
     }

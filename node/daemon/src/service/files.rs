@@ -5,6 +5,7 @@ use std::fs::File;
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ApiResult, ContentRequest, FetchData, FetchProgress, FetchRequest, FileRequest,
     ManifestRequest, ResolveData, ResolveRequest,
@@ -19,7 +20,7 @@ use crate::assets::{Archive, FileSelection};
 
 impl Handler for ResolveRequest {
     async fn handle(self, node: &Node) -> ApiResult<ResolveData> {
-        let missing = || Failure::new(ErrorCode::Usage).detail("resolution");
+        let missing = || Failure::new(ErrorCode::Usage, msg!("error-usage-resolution"));
         let resolution = self.resolution.ok_or_else(missing)?;
         let text = self.reference.clone();
         let selected = node
@@ -152,9 +153,12 @@ impl Node {
     ) -> Result<PermittedAsset, Failure> {
         let digest = entry
             .map(|digest| {
-                digest
-                    .parse()
-                    .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", &digest))
+                digest.parse().map_err(|_| {
+                    Failure::new(
+                        ErrorCode::NotFound,
+                        msg!("error-not_found-ref", ref = %digest),
+                    )
+                })
             })
             .transpose()?;
         self.read(move |catalogs| catalogs.open_asset(&reference, digest, requester))

@@ -1,14 +1,15 @@
 //! Handlers that change who is a member: the charter and the local policy.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
-    Admission, ApiResult, CharterData, CharterOperation, Publisher, SetTrustRequest, TrustData,
-    TrustRequest,
+    Admission, ApiResult, CharterData, CharterOperation, Decision, Publisher, SetTrustRequest,
+    TrustData, TrustRequest,
 };
 use kreisnetz_catalog::CHAIN_BYTES_MAX;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_home::blocking::spawn_blocking;
-use kreisnetz_home::policy::{self, Decision};
+use kreisnetz_home::policy;
 
 use super::{BODY_BYTES_MAX, Handler, Node};
 
@@ -29,7 +30,7 @@ impl Handler for CharterOperation {
 
 impl Handler for SetTrustRequest {
     async fn handle(self, node: &Node) -> ApiResult<TrustData> {
-        let decision = policy::parse_decision(self.rule.as_deref())?;
+        let decision = self.rule;
         let query = TrustRequest {
             county: self.county,
         };
@@ -49,7 +50,7 @@ impl Handler for SetTrustRequest {
             node.query(query).await?
         };
         response.data.dry_run = self.dry_run;
-        response.data.decided = self.rule;
+        response.data.decided = Some(decision);
         response.data.lapsing = lapsing;
         response.data.undo = policy::undo_command(&before.data);
         Ok(response)
@@ -57,14 +58,16 @@ impl Handler for SetTrustRequest {
 }
 
 fn require_applicable(about: &TrustData, decision: Decision) -> Result<(), Failure> {
-    let usage = Failure::new(ErrorCode::Usage);
+    let usage = |message| Failure::new(ErrorCode::Usage, message);
     let is_own = about.publisher.admission == Admission::Own;
     match (&about.entry, decision) {
-        (None, _) if is_own => Err(usage.detail("vouch_self")),
+        (None, _) if is_own => Err(usage(msg!("error-usage-vouch_self"))),
         (Some(slug), _) if is_own => {
-            Err(usage.detail("hide_own").hint("hide_own").with("slug", slug))
+            Err(usage(msg!("error-usage-hide_own")).hint(msg!("hint-usage-hide_own", slug)))
         }
-        (Some(_), Decision::Allow | Decision::Ignore) => Err(usage.detail("allow_entry")),
+        (Some(_), Decision::Allow | Decision::Ignore) => {
+            Err(usage(msg!("error-usage-allow_entry")))
+        }
         _ => Ok(()),
     }
 }

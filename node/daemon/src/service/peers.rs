@@ -7,6 +7,7 @@ use kreisnetz_api::{
     Moment, PeerItem, PeerPath, PeerState, PeerTransport, Publisher, UnreachablePeer, moment_of,
 };
 use kreisnetz_identity::Timestamp;
+use kreisnetz_lifecycle::unreached_reason;
 use kreisnetz_net::dialler;
 use kreisnetz_net::handle::{Link, PeerReport};
 use kreisnetz_net::translate::{Carrier, Direction};
@@ -93,10 +94,10 @@ fn item(report: &PeerReport, owners: &BTreeMap<String, Publisher>) -> PeerItem {
 }
 
 /// Converts a dial failure to its API form, with a human-readable address.
-fn unreached(peer: &dialler::Unreached) -> UnreachablePeer {
+pub(super) fn unreached(peer: &dialler::Unreached) -> UnreachablePeer {
     UnreachablePeer {
         address: peer.address.as_ref().map(display_address),
-        reason: peer.failure.as_str().to_owned(),
+        reason: unreached_reason(peer.failure),
     }
 }
 
@@ -123,25 +124,4 @@ fn points(standing: f64) -> u64 {
     let lost = (-standing).max(0.0).round();
     // Standing is bounded, so this is at most 100.
     format!("{lost:.0}").parse().unwrap_or(0)
-}
-
-#[cfg(test)]
-mod tests {
-    use kreisnetz_api::i18n::{Args, Language};
-    use kreisnetz_net::dial_failure::DialFailure;
-
-    #[test]
-    fn every_dial_failure_has_a_localised_message() {
-        for (language, reason) in Language::ALL
-            .into_iter()
-            .flat_map(|language| DialFailure::ALL.map(|reason| (language, reason)))
-        {
-            assert!(
-                language
-                    .try_text(&format!("unreached-{}", reason.as_str()), &Args::default())
-                    .is_some(),
-                "{reason:?}"
-            );
-        }
-    }
 }

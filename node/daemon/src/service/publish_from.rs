@@ -1,6 +1,7 @@
 //! `publish --from`: fetches the files of the originals, and signs the copies.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, PublishData, PublishRequest};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -37,7 +38,7 @@ pub(super) async fn run(
 
     let (mut response, _) = node.authoring.inherit(from, request).await?;
     if !missing.is_empty() {
-        response = response.warn("files_not_taken_over", Some(missing.join(", ")));
+        response = response.warn(msg!("warning-files_not_taken_over", where = missing.join(", ")));
     }
     Ok(response)
 }

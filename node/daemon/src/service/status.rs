@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kreisnetz_address::{Contact, display_address};
+use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
 use kreisnetz_api::{PeerItem, Publisher, TrafficStatus};
@@ -12,7 +12,7 @@ use kreisnetz_identity::PublisherId;
 use kreisnetz_lifecycle::outbound::unpublishable_addresses;
 use kreisnetz_net::handle::{Link, NetworkStatus, PeerReport};
 use kreisnetz_protocol::NodeOwners;
-use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RunningNode, RuntimeStatus};
+use kreisnetz_query::{ChangedSettings, Connectivity, RunningNode, RuntimeStatus};
 use kreisnetz_replica::address_book::AddressBook;
 use kreisnetz_replica::files::NamedAsset;
 use kreisnetz_replica::storage::StoreView;
@@ -109,10 +109,7 @@ fn connectivity(
         .flat_map(|peer| owners.of(&peer.peer))
         .copied()
         .collect();
-    let failed_dials = network.unreached.iter().map(|peer| FailedDial {
-        address: peer.address.as_ref().map(display_address),
-        cause: peer.failure.as_str(),
-    });
+    let failed_dials = network.unreached.iter().map(peers::unreached);
     Connectivity {
         connected: network.connected,
         known: network.known,

@@ -9,13 +9,16 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use kreisnetz_address::display_address;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, SyncData, SyncProgressRequest, SyncRequest};
 use kreisnetz_catalog::{Rank, Ranked};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::clock::day_of;
 use kreisnetz_home::{SpaceLevel, reader};
 use kreisnetz_identity::PublisherId;
+use kreisnetz_lifecycle::outbound::list_unreached;
+use kreisnetz_net::dial_failure::DialFailure;
 use kreisnetz_net::handle::{NetworkHandle, NetworkStatus, NetworkStopped, SyncReport};
 use kreisnetz_net::limits::BUSY_RETRY_WITHIN;
 use kreisnetz_protocol::{PeerOffer, SyncCommand, SyncStatus};
@@ -250,10 +253,10 @@ impl Node {
         response.data.missing = missing.len() as u64;
         if !missing.is_empty() {
             let names = self.read(move |view| Ok(view.names(&missing))).await?;
-            response = response.warn("sync_undelivered", Some(names));
+            response = response.warn(msg!("warning-sync_undelivered", where = names));
         }
         if network.left_out > 0 {
-            response = response.warn("sync_left_out", None);
+            response = response.warn(msg!("warning-sync_left_out"));
         }
         Ok(response)
     }
@@ -299,7 +302,10 @@ impl Node {
             } else {
                 complete_since = None;
                 if !tally.missing.is_empty() && self.disk_space.level() != SpaceLevel::Plenty {
-                    return Err(Failure::new(ErrorCode::DiskFull).detail("others"));
+                    return Err(Failure::new(
+                        ErrorCode::DiskFull,
+                        msg!("error-disk_full-others"),
+                    ));
                 }
 
                 let idle = timers.progressed.elapsed();
@@ -411,26 +417,36 @@ fn ranks(derived: &Derived) -> BTreeMap<PublisherId, Rank> {
 }
 
 fn timeout_failure(progress: &Progress, network: &NetworkStatus) -> Failure {
-    let failure = Failure::new(ErrorCode::Timeout);
     if progress.peers > 0 {
-        let failure = failure.detail("sync_incomplete");
-        return failure.with("missing", progress.missing);
+        return Failure::new(
+            ErrorCode::Timeout,
+            msg!("error-timeout-sync_incomplete", missing = %progress.missing),
+        )
+        .hint(msg!("hint-timeout-sync_incomplete"));
     }
 
-    let mut failure = failure.detail("sync");
-    for peer in &network.unreached {
-        if let Some(address) = &peer.address {
-            failure = failure.with_unreached(&display_address(address), peer.failure.as_str());
-        }
-    }
+    let attempts = network.unreached.iter().filter_map(|peer| {
+        let address = peer.address.as_ref()?;
+        Some((display_address(address), peer.failure))
+    });
+    let message = list_unreached(msg!("error-timeout-sync"), attempts);
+    let failure = Failure::new(ErrorCode::Timeout, message);
 
-    let causes = || network.unreached.iter().map(|peer| peer.failure.as_str());
-    if causes().any(|cause| cause.starts_with("proxy_")) {
-        failure.hint("sync_proxy")
-    } else if causes().any(|cause| cause == "not_allowed") {
-        failure.hint("sync_private")
-    } else {
+    let occurred =
+        |reason: DialFailure| network.unreached.iter().any(|peer| peer.failure == reason);
+    let is_proxy_at_fault = occurred(DialFailure::ProxyPassword)
+        || occurred(DialFailure::ProxyRefused)
+        || occurred(DialFailure::ProxyUnreachable);
+    if is_proxy_at_fault {
         failure
+            .hint(msg!("hint-timeout-sync_proxy"))
+            .with_cause(Cause::DialForbidden)
+    } else if occurred(DialFailure::NotAllowed) {
+        failure
+            .hint(msg!("hint-timeout-sync_private"))
+            .with_cause(Cause::DialForbidden)
+    } else {
+        failure.hint(msg!("hint-timeout-sync"))
     }
 }
 

@@ -4,12 +4,14 @@ use std::io::ErrorKind;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use kreisnetz_api::ConfigLayer;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use toml_edit::{DocumentMut, Item, RawString, Table, TableLike};
 
 use super::CONFIG_BYTES_MAX;
 use super::key::Key;
-use super::layer::{HOME, Layers, SYSTEM, nearest};
+use super::layer::{Layers, nearest};
 use super::load::{LoadedConfig, finish, load_lenient};
 use super::settings::{SECTIONS, keys};
 use crate::{PLAIN_MODE, SECRET_MODE, create_folder, io_failure, read_text, replace};
@@ -39,14 +41,25 @@ impl LoadedConfig {
         let after = with_value(self.document(system)?, key, text)?;
 
         let mut layers = Layers::default();
-        layers.parse(&path, &after, if system { SYSTEM } else { HOME });
+        layers.parse(
+            &path,
+            &after,
+            if system {
+                ConfigLayer::System
+            } else {
+                ConfigLayer::Home
+            },
+        );
         layers
             .problems
             .retain(|problem| problem.key.as_deref() == Some(name));
         let changed = finish(layers, self.sources.clone())?;
         // A path is only tolerated where 0.10.0 has left it.
         if name == "mail.relay" && changed.config.mail.names_program() {
-            return Err(Failure::new(ErrorCode::Usage).detail("relay_program"));
+            return Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-relay_program"),
+            ));
         }
         changed.require_valid()?;
         self.save(&after, system, dry_run)
@@ -81,9 +94,11 @@ impl LoadedConfig {
     fn document(&self, system: bool) -> Result<DocumentMut, Failure> {
         let path = self.file(system);
         let invalid = |_| {
-            Failure::new(ErrorCode::ConfigInvalid)
-                .with("file", path.display())
-                .hint("syntax")
+            Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-file", file = path.display()),
+            )
+            .hint(msg!("hint-config_invalid-syntax"))
         };
         read(&path)?.parse().map_err(invalid)
     }
@@ -122,11 +137,10 @@ impl LoadedConfig {
 /// `not_found`, with the closest known name as a hint.
 pub fn find(name: &str) -> Result<&'static Key, Failure> {
     keys().find(|key| key.name == name).ok_or_else(|| {
-        let failure = Failure::new(ErrorCode::NotFound)
-            .detail("key")
-            .with("key", name);
+        let failure = Failure::new(ErrorCode::NotFound, msg!("error-not_found-key", key = name))
+            .hint(msg!("hint-not_found-key"));
         match nearest(name, keys().map(|key| key.name.to_owned())) {
-            Some(nearest) => failure.hint("nearest").with("nearest", nearest),
+            Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
             None => failure,
         }
     })
@@ -164,15 +178,23 @@ fn without(mut document: DocumentMut, name: &str) -> Option<String> {
 }
 
 fn with_value(mut document: DocumentMut, key: &Key, text: &str) -> Result<String, Failure> {
-    let invalid = |_| Failure::new(ErrorCode::ConfigInvalid).with("key", key.name);
+    let invalid = |_| {
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-value", key = key.name, value = text),
+        )
+    };
     let (section, name) = key.parts();
     let value: toml_edit::Value = key.parse(text).to_string().parse().map_err(invalid)?;
     let table = document
         .entry(section)
         .or_insert_with(|| Item::Table(Table::new()));
-    let table = table
-        .as_table_like_mut()
-        .ok_or_else(|| Failure::new(ErrorCode::ConfigInvalid).with("key", section))?;
+    let table = table.as_table_like_mut().ok_or_else(|| {
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-section", section),
+        )
+    })?;
 
     match table.get_mut(name).and_then(Item::as_value_mut) {
         Some(existing) => {
@@ -198,16 +220,17 @@ fn read(path: &Path) -> Result<String, Failure> {
 /// Writes the system-wide config file, creating its folder if necessary.
 fn write_system_wide(path: &Path, text: &str) -> Result<(), Failure> {
     // The system-wide settings belong to root; the node's user cannot write them.
+    let needs_root = |failure: Failure| match failure.code() {
+        ErrorCode::PermissionDenied => failure.hint(msg!("hint-permission_denied-system")),
+        _ => failure,
+    };
     if let Some(folder) = path.parent()
         && !folder.exists()
     {
-        create_folder(folder, SYSTEM_FOLDER_MODE).map_err(|failure| failure.hint("system"))?;
+        create_folder(folder, SYSTEM_FOLDER_MODE).map_err(needs_root)?;
         set_mode(folder, SYSTEM_FOLDER_MODE)?;
     }
-    write(path, text, PLAIN_MODE).map_err(|failure| match failure.code() {
-        ErrorCode::PermissionDenied => failure.hint("system"),
-        _ => failure,
-    })
+    write(path, text, PLAIN_MODE).map_err(needs_root)
 }
 
 /// Atomically replaces the file at `path`. `mode` applies only to a new file.
@@ -216,7 +239,7 @@ fn write(path: &Path, text: &str, mode: u32) -> Result<(), Failure> {
         .metadata()
         .map_or(mode, |metadata| metadata.permissions().mode() & 0o777);
     replace(path, mode, text.as_bytes()).map_err(|failure| match failure.code() {
-        ErrorCode::NotFound => Failure::new(ErrorCode::NotInitialised),
+        ErrorCode::NotFound => Failure::from(ErrorCode::NotInitialised),
         _ => failure,
     })?;
     set_mode(path, mode)

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 
 use http::uri::{Authority, Scheme, Uri};
 use ipnet::IpNet;
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_entries::person::{Owner, is_email, owner};
 use multiaddr::{Multiaddr, Protocol};
 use toml::Value;
@@ -89,15 +90,15 @@ pub(super) enum Kind {
 /// A rule that a string setting must satisfy.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Format {
-    /// ID of the error message for an invalid value, without the prefix `problem-`.
-    problem: &'static str,
+    /// Builds the message for a setting and its invalid value.
+    problem: fn(&str, &str) -> Message,
     accepts: fn(&str) -> bool,
     /// Whether a value can reveal something about the county, unlike a mere quantity.
     is_private: bool,
 }
 
 impl Format {
-    const fn new(problem: &'static str, accepts: fn(&str) -> bool) -> Self {
+    const fn new(problem: fn(&str, &str) -> Message, accepts: fn(&str) -> bool) -> Self {
         Self {
             problem,
             accepts,
@@ -111,36 +112,58 @@ impl Format {
     }
 }
 
-pub(super) const ANY: Format = Format::new("config_wrong_text", |_| true);
+pub(super) const ANY: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_text", key, value),
+    |_| true,
+);
+/// Like [`ANY`], for the items of a list.
+pub(super) const ANY_ITEM: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_list", key, value),
+    |_| true,
+);
 
-pub(super) const SIZE: Format =
-    Format::new("config_wrong_size", |text| text.parse::<Size>().is_ok()).public();
-pub(super) const RATE: Format =
-    Format::new("config_wrong_rate", |text| text.parse::<Rate>().is_ok()).public();
+pub(super) const SIZE: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_size", key, value),
+    |text| text.parse::<Size>().is_ok(),
+)
+.public();
+pub(super) const RATE: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_rate", key, value),
+    |text| text.parse::<Rate>().is_ok(),
+)
+.public();
 
 /// Accepts one email address or the empty string.
-pub(super) const MAILBOX: Format = Format::new("config_wrong_mailbox", |text| {
-    let is_part = |part: &str| {
-        !part.is_empty() && !part.contains(|c: char| c.is_whitespace() || "@<>,;:".contains(c))
-    };
-    let parts = text.split_once('@');
-    text.is_empty() || parts.is_some_and(|(name, domain)| is_part(name) && is_part(domain))
-});
+pub(super) const MAILBOX: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_mailbox", key, value),
+    |text| {
+        let is_part = |part: &str| {
+            !part.is_empty() && !part.contains(|c: char| c.is_whitespace() || "@<>,;:".contains(c))
+        };
+        let parts = text.split_once('@');
+        text.is_empty() || parts.is_some_and(|(name, domain)| is_part(name) && is_part(domain))
+    },
+);
 
 /// Accepts a non-personal email address.
-pub(super) const ROLE_MAILBOX: Format = Format::new("config_wrong_role_mailbox", |text| {
-    is_email(&text.to_ascii_lowercase()) && matches!(owner(text), Owner::Role | Owner::Unknown)
-});
+pub(super) const ROLE_MAILBOX: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_role_mailbox", key, value),
+    |text| {
+        is_email(&text.to_ascii_lowercase()) && matches!(owner(text), Owner::Role | Owner::Unknown)
+    },
+);
 
 /// Accepts `host:port`, an absolute path or the empty string.
 /// A path is tolerated, so that a node with the settings of 0.10.0 starts. `status` warns of it.
-pub(super) const RELAY: Format = Format::new("config_wrong_relay", |text| {
-    text.is_empty() || text.starts_with('/') || (HOST_PORT.accepts)(text)
-});
+pub(super) const RELAY: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_relay", key, value),
+    |text| text.is_empty() || text.starts_with('/') || (HOST_PORT.accepts)(text),
+);
 
-pub(super) const PROXY: Format = Format::new("config_wrong_proxy", |text| {
-    matches!(text, "env" | "none") || proxy_authority(text).is_some()
-});
+pub(super) const PROXY: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_proxy", key, value),
+    |text| matches!(text, "env" | "none") || proxy_authority(text).is_some(),
+);
 
 /// Parses a proxy URL. The scheme must be `http:` or absent. A URL with a path names a file for
 /// automatic configuration, such as `wpad.dat`, and is refused.
@@ -155,9 +178,10 @@ pub fn proxy_authority(url: &str) -> Option<Authority> {
     }
 }
 
-pub(super) const ADDRESS: Format = Format::new("config_wrong_external", |text| {
-    parse_address(text).is_some()
-});
+pub(super) const ADDRESS: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_external", key, value),
+    |text| parse_address(text).is_some(),
+);
 
 /// Parses `HOST:PORT`, `https://HOST` or any multiaddress.
 pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
@@ -189,57 +213,75 @@ pub(super) fn parse_address(text: &str) -> Option<Multiaddr> {
 }
 
 /// An IP address and a TCP port, as `IP:PORT` or as a multiaddress.
-pub(super) const LISTEN_ADDRESS: Format = Format::new("config_wrong_address", |text| {
-    parse_address(text).is_some_and(|address| {
-        let parts: Vec<_> = address.iter().collect();
-        matches!(
-            parts[..],
-            [Protocol::Ip4(_) | Protocol::Ip6(_), Protocol::Tcp(_)]
-        )
-    })
-});
+pub(super) const LISTEN_ADDRESS: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_address", key, value),
+    |text| {
+        parse_address(text).is_some_and(|address| {
+            let parts: Vec<_> = address.iter().collect();
+            matches!(
+                parts[..],
+                [Protocol::Ip4(_) | Protocol::Ip6(_), Protocol::Tcp(_)]
+            )
+        })
+    },
+);
 
 /// A multiaddress that ends in a peer id.
-pub(super) const PEER: Format = Format::new("config_wrong_peer", |text| {
-    text.parse()
-        .is_ok_and(|mut address: Multiaddr| matches!(address.pop(), Some(Protocol::P2p(_))))
-});
+pub(super) const PEER: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_peer", key, value),
+    |text| {
+        text.parse()
+            .is_ok_and(|mut address: Multiaddr| matches!(address.pop(), Some(Protocol::P2p(_))))
+    },
+);
 
 /// Accepts a CIDR range whose host bits are zero. Other ranges, such as `10.1.0.0/8`, are rejected
 /// as likely typos.
-pub(super) const RANGE: Format = Format::new("config_wrong_range", |text| {
-    text.parse().is_ok_and(|net: IpNet| net == net.trunc())
-});
+pub(super) const RANGE: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_range", key, value),
+    |text| text.parse().is_ok_and(|net: IpNet| net == net.trunc()),
+);
 
-pub(super) const HOST_PORT: Format = Format::new("config_wrong_host_port", |text| {
-    let is_named = |(host, port): (&str, &str)| !host.is_empty() && port.parse::<u16>().is_ok();
-    text.parse::<SocketAddr>().is_ok() || text.split_once(':').is_some_and(is_named)
-});
+pub(super) const HOST_PORT: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_host_port", key, value),
+    |text| {
+        let is_named = |(host, port): (&str, &str)| !host.is_empty() && port.parse::<u16>().is_ok();
+        text.parse::<SocketAddr>().is_ok() || text.split_once(':').is_some_and(is_named)
+    },
+);
 
-pub(super) const OPTIONAL_IP_PORT: Format = Format::new("config_wrong_host_port", |text| {
-    text.is_empty() || text.parse::<SocketAddr>().is_ok()
-});
+pub(super) const OPTIONAL_IP_PORT: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_host_port", key, value),
+    |text| text.is_empty() || text.parse::<SocketAddr>().is_ok(),
+);
 
-pub(super) const IP_PORT_OR_SOCKET: Format = Format::new("config_wrong_listener", |text| {
-    text.starts_with('/') || text.parse::<SocketAddr>().is_ok()
-});
+pub(super) const IP_PORT_OR_SOCKET: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_listener", key, value),
+    |text| text.starts_with('/') || text.parse::<SocketAddr>().is_ok(),
+);
 
 /// Accepts an HTTP or HTTPS URL, or the empty string.
-pub(super) const URL: Format = Format::new("config_wrong_url", |text| {
-    text.is_empty() || split_url(text).is_some() && !text.contains(char::is_whitespace)
-});
+pub(super) const URL: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_url", key, value),
+    |text| text.is_empty() || split_url(text).is_some() && !text.contains(char::is_whitespace),
+);
 
 /// Accepts a base URL to which paths can be appended, or the empty string.
-pub(super) const SITE: Format = Format::new("config_wrong_site", |text| {
-    text.is_empty() || split_url(text).is_some_and(|(_, path)| is_base_path(path))
-});
+pub(super) const SITE: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_site", key, value),
+    |text| text.is_empty() || split_url(text).is_some_and(|(_, path)| is_base_path(path)),
+);
 
 /// Accepts a URL without a path. The value is safe to use in a `Content-Security-Policy` header.
-pub(super) const ORIGIN: Format = Format::new("config_wrong_origin", |text| {
-    split_url(text).is_some_and(|(_, path)| matches!(path, "" | "/"))
-});
+pub(super) const ORIGIN: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_origin", key, value),
+    |text| split_url(text).is_some_and(|(_, path)| matches!(path, "" | "/")),
+);
 
-pub(super) const BASE_PATH: Format = Format::new("config_wrong_base_path", is_base_path);
+pub(super) const BASE_PATH: Format = Format::new(
+    |key, value| msg!("problem-config_wrong_base_path", key, value),
+    is_base_path,
+);
 
 /// Splits an HTTP or HTTPS URL into its origin and the rest.
 pub(super) fn split_url(text: &str) -> Option<(&str, &str)> {
@@ -315,17 +357,20 @@ impl Key {
         }
     }
 
-    /// Returns the ID and arguments of a message that describes the accepted values.
-    pub(super) fn expectation(&self) -> (&'static str, Vec<(&'static str, String)>) {
+    /// Says that `value` is invalid, and which values are accepted.
+    pub(super) fn objection(&self, value: &Value) -> Message {
+        let key = self.name;
+        let value = value.to_string();
         match self.kind {
-            Kind::Bool => ("config_wrong_switch", vec![]),
-            Kind::Count(min, max) => (
-                "config_wrong_count",
-                vec![("least", min.to_string()), ("limit", max.to_string())],
-            ),
-            Kind::Choice(allowed) => ("config_wrong_choice", vec![("allowed", allowed.join(", "))]),
-            Kind::List(format) if format.problem == ANY.problem => ("config_wrong_list", vec![]),
-            Kind::Text(format) | Kind::List(format) => (format.problem, vec![]),
+            Kind::Bool => msg!("problem-config_wrong_switch", key, value),
+            Kind::Count(least, limit) => {
+                msg!("problem-config_wrong_count", key, value, %least, %limit)
+            }
+            Kind::Choice(choices) => {
+                let allowed = choices.join(", ");
+                msg!("problem-config_wrong_choice", key, value, allowed)
+            }
+            Kind::Text(format) | Kind::List(format) => (format.problem)(key, &value),
         }
     }
 }

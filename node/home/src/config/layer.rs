@@ -6,7 +6,8 @@ use std::ops::Range;
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{ConfigOrigin, Problem, ProblemLevel};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind, ProblemLevel};
 use toml::Value;
 use toml_edit::{Document, Item, TableLike};
 
@@ -31,11 +32,6 @@ const TEST_VARIABLES: &[&str] = &[
     "KREISNETZ_TEST_FILES",
     "KREISNETZ_TEST_KILL",
 ];
-
-/// Origin label for settings from the system-wide config files.
-pub(super) const SYSTEM: &str = "system";
-/// Origin label for settings from the config file in the node's home folder.
-pub(super) const HOME: &str = "home";
 
 /// A setting with its effective value.
 #[derive(Clone, Debug)]
@@ -63,7 +59,7 @@ impl Default for Layers {
         let entries = keys().map(|key| Entry {
             key,
             value: key.default_value(),
-            origin: origin("default", None, None),
+            origin: origin(ConfigLayer::Default, None, None),
             hides: None,
         });
         Self {
@@ -77,7 +73,7 @@ impl Default for Layers {
 
 impl Layers {
     /// Reads a config file and applies its values. A missing file is ignored.
-    pub(super) fn read(&mut self, path: &Path, layer: &str) -> Result<(), Failure> {
+    pub(super) fn read(&mut self, path: &Path, layer: ConfigLayer) -> Result<(), Failure> {
         let file = path.display().to_string();
         match read_text(path, CONFIG_BYTES_MAX) {
             Ok(text) => {
@@ -90,7 +86,8 @@ impl Layers {
                     .get_ref()
                     .and_then(|inner| inner.downcast_ref::<DecodeError>());
                 let line = inner.ok_or_else(|| unreadable(path, &error))?.line;
-                let problem = problem(&file, "not_utf8", []).at(u32::try_from(line).ok(), None);
+                let problem = Problem::error(file, msg!("problem-not_utf8"))
+                    .at(u32::try_from(line).ok(), None);
                 self.problems.push(problem);
             }
         }
@@ -98,12 +95,15 @@ impl Layers {
     }
 
     /// Parses the text of a config file and applies its values.
-    pub(super) fn parse(&mut self, path: &Path, text: &str, layer: &str) {
+    pub(super) fn parse(&mut self, path: &Path, text: &str, layer: ConfigLayer) {
         let file = &path.display().to_string();
         let document = match Document::parse(text) {
             Ok(document) => document,
             Err(error) => {
-                let problem = problem(file, "config_syntax", [("detail", error.message().into())]);
+                let problem = Problem::error(
+                    file,
+                    msg!("problem-config_syntax", detail = error.message()),
+                );
                 let line = line_of(text, error.span());
                 self.problems.push(problem.at(line, None));
                 return;
@@ -159,14 +159,12 @@ impl Layers {
                 self.set(
                     key,
                     key.parse(text),
-                    origin("environment", Some(name), None),
+                    origin(ConfigLayer::Environment, Some(name), None),
                 );
             } else if self.dropped.iter().any(|key| variable_of(key) == *name) {
                 self.problems.push(dropped_key(name, name));
             } else {
-                let known = keys().map(Key::variable);
-                let problem = unknown_name(name, "config_unknown_variable", name, known);
-                self.problems.push(problem);
+                self.problems.push(unknown_variable(name));
             }
         }
     }
@@ -174,13 +172,13 @@ impl Layers {
     /// Overrides a single value, or records a problem if it is invalid.
     fn set(&mut self, key: &'static Key, value: Value, origin: ConfigOrigin) {
         if !key.accepts(&value) {
-            let (slug, mut args) = key.expectation();
-            args.extend([("key", key.name.to_owned()), ("value", value.to_string())]);
-            let problem = problem(&origin.file.unwrap_or_default(), slug, args);
+            let problem = Problem::error(origin.file.unwrap_or_default(), key.objection(&value))
+                .with_kind(ProblemKind::Setting);
             self.problems
                 .push(problem.at(origin.line, None).with_key(key.name));
         } else if let Some(entry) = self.entries.iter_mut().find(|e| e.key.name == key.name) {
-            let overrides_system = entry.origin.layer == SYSTEM && origin.layer == HOME;
+            let overrides_system =
+                entry.origin.layer == ConfigLayer::System && origin.layer == ConfigLayer::Home;
             let hides = (overrides_system && entry.value != value).then(|| entry.origin.clone());
             *entry = Entry {
                 key,
@@ -199,9 +197,9 @@ fn value_of(item: &Item) -> Value {
         .unwrap_or_else(|| Value::Table(toml::Table::new()))
 }
 
-fn origin(layer: &str, file: Option<&str>, line: Option<u32>) -> ConfigOrigin {
+fn origin(layer: ConfigLayer, file: Option<&str>, line: Option<u32>) -> ConfigOrigin {
     ConfigOrigin {
-        layer: layer.to_owned(),
+        layer,
         file: file.map(str::to_owned),
         line,
     }
@@ -211,7 +209,10 @@ fn origin(layer: &str, file: Option<&str>, line: Option<u32>) -> ConfigOrigin {
 pub(super) fn unreadable(path: &Path, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::PermissionDenied => io_failure(path, error),
-        _ => Failure::new(ErrorCode::ConfigInvalid).with("file", path.display()),
+        _ => Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-file", file = path.display()),
+        ),
     }
 }
 
@@ -234,43 +235,34 @@ fn unknown_key(file: &str, name: &str, line: Option<u32>) -> Problem {
             key.name.to_owned()
         }
     });
-    unknown_name(file, "config_unknown_key", name, known).at(line, None)
+    // A known name in the wrong place, such as `ui = "de"`, would suggest itself.
+    let nearest = nearest(name, known).filter(|nearest| nearest != name);
+    let message = match &nearest {
+        Some(nearest) => msg!("problem-config_unknown_key_nearest", key = name, nearest),
+        None => msg!("problem-config_unknown_key", key = name),
+    };
+    Problem::error(file, message)
+        .at(line, None)
+        .with_key(name)
+        .with_kind(ProblemKind::UnknownSetting { nearest })
 }
 
-fn dropped_key(file: &str, name: &str) -> Problem {
-    Problem::with_args(
-        ProblemLevel::Warning,
-        file,
-        "config_dropped_key",
-        &[("key", name)],
-    )
-    .with_key(name)
+fn unknown_variable(key: &str) -> Problem {
+    let nearest = nearest(key, keys().map(Key::variable));
+    let message = match &nearest {
+        Some(nearest) => msg!("problem-config_unknown_variable_nearest", key, nearest),
+        None => msg!("problem-config_unknown_variable", key),
+    };
+    Problem::error(key, message)
+        .with_key(key)
+        .with_kind(ProblemKind::UnknownSetting { nearest })
 }
 
-fn unknown_name(
-    file: &str,
-    slug: &str,
-    name: &str,
-    known: impl Iterator<Item = String>,
-) -> Problem {
-    let key = ("key", name.to_owned());
-    match nearest(name, known) {
-        // A known name in the wrong place, such as `ui = "de"`, would suggest itself.
-        Some(near) if near != name => {
-            problem(file, &format!("{slug}_nearest"), [key, ("nearest", near)])
-        }
-        _ => problem(file, slug, [key]),
-    }
-    .with_key(name)
-}
-
-pub(super) fn problem(
-    file: &str,
-    slug: &str,
-    args: impl IntoIterator<Item = (&'static str, String)>,
-) -> Problem {
-    let args = args.into_iter().map(|(name, text)| (name.to_owned(), text));
-    Problem::error(file, slug, args.collect())
+fn dropped_key(file: &str, key: &str) -> Problem {
+    let message = msg!("problem-config_dropped_key", key);
+    Problem::new(ProblemLevel::Warning, file, message)
+        .with_key(key)
+        .with_kind(ProblemKind::Setting)
 }
 
 fn line_of(text: &str, span: Option<Range<usize>>) -> Option<u32> {

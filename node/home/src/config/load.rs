@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{ConfigOrigin, Problem, ProblemLevel};
+use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::{ConfigLayer, ConfigOrigin, Problem, ProblemKind, ProblemLevel};
 use toml::{Table, Value};
 
-use super::layer::{Entry, HOME, Layers, SYSTEM, problem, unreadable};
+use super::layer::{Entry, Layers, unreadable};
 use super::location::{HomeLocation, SYSTEM_RUNTIME_DIR, find_home, first_folder};
 use super::settings::Config;
 use crate::clock::{Clock, InvalidClock, NOW_VARIABLE};
@@ -113,9 +113,9 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
     let mut layers = Layers::default();
     if !sources.location.explicit {
         for folder in std::iter::once(sources.system.clone()).chain(sources.instance_folder()) {
-            layers.read(&folder.join("config.toml"), SYSTEM)?;
+            layers.read(&folder.join("config.toml"), ConfigLayer::System)?;
             for path in fragments(&folder.join("conf.d"))? {
-                layers.read(&path, SYSTEM)?;
+                layers.read(&path, ConfigLayer::System)?;
             }
         }
     }
@@ -124,7 +124,7 @@ fn layers(sources: &Sources) -> Result<Layers, Failure> {
     // Root skips this file: the home's owner could have replaced it with a symlink to a file that
     // only root can read.
     if !home.is_used_by_root() {
-        match layers.read(&home.config(), HOME) {
+        match layers.read(&home.config(), ConfigLayer::Home) {
             // Members of the node's group may query it without having access to its home.
             Err(failure) if failure.code() == ErrorCode::PermissionDenied && !home.is_own() => {}
             read => read?,
@@ -257,10 +257,11 @@ impl LoadedConfig {
             ("web.privacy_statement", &web.privacy_statement),
         ];
         match links.into_iter().find(|(_, url)| url.is_empty()) {
-            Some((key, _)) if !web.public.is_empty() => Err(Failure::new(ErrorCode::ConfigInvalid)
-                .detail("public_links")
-                .hint("public_links")
-                .with("key", key)),
+            Some((key, _)) if !web.public.is_empty() => Err(Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-public_links", %key),
+            )
+            .hint(msg!("hint-config_invalid-public_links", %key))),
             _ => Ok(()),
         }
     }
@@ -299,18 +300,20 @@ impl LoadedConfig {
     /// Returns the clock to use, which tests can override.
     pub fn clock(&self) -> Result<Clock, Failure> {
         Clock::from_variables(self.variables()).map_err(|InvalidClock(text)| {
-            Failure::new(ErrorCode::ConfigInvalid)
-                .detail("value")
-                .with("key", NOW_VARIABLE)
-                .with("value", text)
+            Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-value", key = %NOW_VARIABLE, value = %text),
+            )
         })
     }
 
     /// Checks that no two listeners share an address or socket path.
     pub fn require_distinct_listeners(&self) -> Result<(), Failure> {
         let conflict = |key: &str, value: String| {
-            let failure = Failure::new(ErrorCode::ConfigInvalid).detail("value");
-            Err(failure.with("key", key).with("value", value))
+            Err(Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-value", key, value),
+            ))
         };
         let web = &self.config.web;
         let metrics = &self.config.metrics;
@@ -349,41 +352,43 @@ impl LoadedConfig {
         self.sockets()
             .filter(|(_, path)| path.as_os_str().len() > SOCKET_PATH_BYTES_MAX)
             .map(|(key, path)| {
-                let args = [
-                    ("key", key.to_owned()),
-                    ("actual", path.as_os_str().len().to_string()),
-                    ("limit", SOCKET_PATH_BYTES_MAX.to_string()),
-                ];
-                problem(&path.display().to_string(), "config_path_too_long", args).with_key(key)
+                let actual = path.as_os_str().len();
+                let limit = SOCKET_PATH_BYTES_MAX;
+                let message = msg!("problem-config_path_too_long", key, %actual, %limit);
+                Problem::error(path.display().to_string(), message)
+                    .with_key(key)
+                    .with_kind(ProblemKind::Setting)
             })
     }
 }
 
 fn failure(problems: Vec<Problem>) -> Option<Failure> {
-    let first = problems.first()?;
-    let is_unknown = |problem: &Problem| problem.slug.starts_with("config_unknown");
-    let slug = if problems.iter().all(is_unknown) {
-        ErrorCode::ConfigUnknownKey
-    } else {
-        ErrorCode::ConfigInvalid
-    };
-
-    let mut failure = Failure::new(slug);
-    if let [only] = problems.as_slice() {
-        failure = failure.with("key", only.key.as_deref().unwrap_or_default());
-        if let Some(nearest) = only.args.get("nearest") {
-            failure = failure.with("nearest", nearest);
-        }
+    if problems.is_empty() {
+        return None;
     }
 
-    let file = first.file.clone();
-    Some(
-        failure
-            .detail("faults")
-            .with("faults", problems.len())
-            .with("file", file)
-            .with_problems(problems),
-    )
+    let faults = problems.len();
+    let is_unknown =
+        |problem: &Problem| matches!(problem.kind, Some(ProblemKind::UnknownSetting { .. }));
+    let mut failure = if problems.iter().all(is_unknown) {
+        Failure::new(
+            ErrorCode::ConfigUnknownKey,
+            msg!("error-config_unknown_key-faults", faults),
+        )
+    } else {
+        Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-faults", faults),
+        )
+    };
+    if let [only] = problems.as_slice()
+        && let Some(ProblemKind::UnknownSetting {
+            nearest: Some(nearest),
+        }) = &only.kind
+    {
+        failure = failure.hint(msg!("hint-config_unknown_key-nearest", nearest));
+    }
+    Some(failure.with_problems(problems))
 }
 
 /// Lists the `*.toml` files of a folder, sorted by name.

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use http::uri::Authority;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use zeroize::Zeroizing;
 
 use super::key::proxy_authority;
@@ -62,9 +63,11 @@ impl LoadedConfig {
         };
 
         let authority = proxy_authority(url).ok_or_else(|| {
-            Failure::new(ErrorCode::ConfigInvalid)
-                .detail("proxy")
-                .with("key", key)
+            Failure::new(
+                ErrorCode::ConfigInvalid,
+                msg!("error-config_invalid-proxy", %key),
+            )
+            .hint(msg!("hint-config_invalid-proxy"))
         })?;
         Ok(Some(ProxySettings {
             authority,
@@ -79,9 +82,11 @@ fn read_password(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let text = read_text(path, PASSWORD_BYTES_MAX).map_err(|error| io_failure(path, &error))?;
     let line = text.lines().next().unwrap_or_default().to_owned();
     if !line.contains(':') {
-        return Err(Failure::new(ErrorCode::ConfigInvalid)
-            .detail("proxy_password")
-            .with("path", path.display()));
+        return Err(Failure::new(
+            ErrorCode::ConfigInvalid,
+            msg!("error-config_invalid-proxy_password", path = path.display()),
+        )
+        .hint(msg!("hint-config_invalid-proxy_password")));
     }
     Ok(Zeroizing::new(line))
 }

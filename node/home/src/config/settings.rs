@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::key::Kind::{Bool, Choice, Count, List, Text};
 use super::key::{
-    ADDRESS, ANY, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX,
+    ADDRESS, ANY, ANY_ITEM, BASE_PATH, HOST_PORT, IP_PORT_OR_SOCKET, Key, LISTEN_ADDRESS, MAILBOX,
     OPTIONAL_IP_PORT, ORIGIN, PEER, PROXY, RANGE, RATE, RELAY, ROLE_MAILBOX, SITE, SIZE, Section,
     URL, parse_address, settings, split_url,
 };
@@ -63,7 +63,7 @@ settings! {
         /// `NO_PROXY`, or "none".
         url: String = "env", Text(PROXY), Restart;
         /// Hosts, domains and ranges that bypass the proxy.
-        except: Vec<String> = [], List(ANY), Restart;
+        except: Vec<String> = [], List(ANY_ITEM), Restart;
         /// File that contains `name:password`, relative to the home.
         password_file: PathBuf = "", Text(ANY), Restart;
     }
@@ -94,10 +94,10 @@ settings! {
         /// county's web server must require a login for these pages. Empty to disable.
         proposals: PathBuf = "", Text(ANY), Restart;
         /// Users who may propose changes: a login name, "@group", or "*" for all who are signed in.
-        editors: Vec<String> = [], List(ANY), Reload;
+        editors: Vec<String> = [], List(ANY_ITEM), Reload;
         /// Users who may propose changes and approve proposals. An approved proposal is published.
         /// Same syntax as `editors`.
-        approvers: Vec<String> = [], List(ANY), Reload;
+        approvers: Vec<String> = [], List(ANY_ITEM), Reload;
         /// What separates the groups in the header `Remote-Groups`: "|" for authentik, "," for
         /// Keycloak, ";" for `mod_auth_mellon`. If empty, the header names one group.
         group_separator: String = "", Text(ANY), Reload;
@@ -105,7 +105,7 @@ settings! {
         four_eyes: bool = false, Bool, Reload;
         /// Host names under which the staff pages are served. Loopback names are always allowed,
         /// but they work only on this machine and without a proxy.
-        allowed_hosts: Vec<String> = [], List(ANY), Restart;
+        allowed_hosts: Vec<String> = [], List(ANY_ITEM), Restart;
         /// CIDR ranges that may read the staff pages, in addition to private addresses.
         allowed_clients: Vec<String> = [], List(RANGE), Restart;
         /// Path prefix under which your web server serves the staff pages, such as "/katalog".

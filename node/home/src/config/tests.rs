@@ -4,7 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::{ConfigLayer, Problem};
 
 use super::key::Kind;
 use super::settings::{SECTIONS, keys};
@@ -80,7 +81,7 @@ fn sample_config_is_up_to_date() {
 
 #[test]
 fn sample_config_matches_the_defaults() {
-    for (prefix, layer) in [("#", "default"), ("", "home")] {
+    for (prefix, layer) in [("#", ConfigLayer::Default), ("", ConfigLayer::Home)] {
         let home = home(&sample(prefix));
         let loaded = load(sources(home.path(), &[])).unwrap();
         assert_eq!(loaded.config, Config::default());
@@ -146,10 +147,7 @@ fn listeners_cannot_share_an_address() {
             .unwrap()
             .require_distinct_listeners()
             .unwrap_err();
-        assert!(
-            failure.message(Language::English).starts_with(key),
-            "{failure}"
-        );
+        assert!(failure.to_string().starts_with(key), "{failure}");
     }
 }
 
@@ -161,7 +159,7 @@ fn all_errors_are_reported_with_line_numbers() {
     let found: Vec<_> = failure
         .problems()
         .iter()
-        .map(|problem| (problem.line, problem.text(Language::English)))
+        .map(|problem| (problem.line, Language::English.say(&problem.message)))
         .collect();
     assert_eq!(
         found[0],
@@ -189,8 +187,11 @@ fn unknown_config_key_has_a_dedicated_error_code() {
         (ErrorCode::ConfigUnknownKey, 13)
     );
     assert_eq!(
-        failure.hints(Language::English),
-        ["did you mean \"network.listen\"?"]
+        failure.hints(),
+        [msg!(
+            "hint-config_unknown_key-nearest",
+            nearest = "network.listen"
+        )]
     );
 }
 
@@ -243,8 +244,8 @@ fn suggests_correction_for_misspelled_env_var() {
     let failure = load(sources(home.path(), &[("KREISNETZ_BACKUP__KEEPS", "7")])).unwrap_err();
     assert_eq!(failure.code(), ErrorCode::ConfigUnknownKey);
     assert!(
-        failure.problems()[0]
-            .message
+        Language::English
+            .say(&failure.problems()[0].message)
             .contains("KREISNETZ_BACKUP__KEEP\"?"),
         "{:?}",
         failure.problems()
@@ -290,7 +291,7 @@ fn unreadable_conf_d_is_an_error() {
         damage(&home.path().join("etc/conf.d"));
         let mut sources = sources(home.path(), &[]);
         sources.location.explicit = false;
-        let message = load(sources).unwrap_err().message(Language::English);
+        let message = load(sources).unwrap_err().to_string();
         assert!(message.contains("conf.d"), "{message}");
     }
 }
@@ -376,7 +377,7 @@ fn dropped_setting_is_only_a_warning() {
         ..Default::default()
     };
     let text = "[log]\ncolour = true\n[fax]\nnumber = 1\n";
-    layers.parse(Path::new("config.toml"), text, layer::HOME);
+    layers.parse(Path::new("config.toml"), text, ConfigLayer::Home);
     layers.apply_environment(&sources.variables);
 
     let loaded = load::finish(layers, sources).unwrap();
@@ -444,15 +445,19 @@ fn applies_only_reloadable_settings() {
 }
 
 /// Returns the error ID if the setting `name` rejects the value `literal`.
-fn rejection(name: &str, literal: &str) -> Option<&'static str> {
+fn rejection(name: &str, literal: &str) -> Option<String> {
     let key = find(name).unwrap();
-    (!key.accepts(&literal.parse().unwrap())).then(|| key.expectation().0)
+    let value: toml::Value = literal.parse().unwrap();
+    (!key.accepts(&value)).then(|| Problem::error("", key.objection(&value)).slug)
 }
 
 #[test]
 fn configured_limits_cannot_exceed_their_maximum() {
     assert_eq!(rejection("backup.keep", "1000"), None);
-    assert_eq!(rejection("backup.keep", "1001"), Some("config_wrong_count"));
+    assert_eq!(
+        rejection("backup.keep", "1001"),
+        Some("config_wrong_count".to_owned())
+    );
 }
 
 #[test]
@@ -471,7 +476,7 @@ fn validates_proxy_url() {
     }
     assert_eq!(
         rejection("proxy.url", "\"socks5://proxy.intern\""),
-        Some("config_wrong_proxy")
+        Some("config_wrong_proxy".to_owned())
     );
 }
 
@@ -490,7 +495,7 @@ fn validates_cidr_ranges() {
     ] {
         assert_eq!(
             rejection("network.private_ranges", &format!("[\"{invalid}\"]")),
-            Some("config_wrong_range"),
+            Some("config_wrong_range".to_owned()),
             "{invalid}"
         );
     }
@@ -501,7 +506,7 @@ fn rejects_unusable_addresses() {
     for invalid in ["8481", "127.0.0.1", "127.0.0.1:80999", ":8481", "::1"] {
         assert_eq!(
             rejection("metrics.listen", &format!("\"{invalid}\"")),
-            Some("config_wrong_host_port"),
+            Some("config_wrong_host_port".to_owned()),
             "{invalid}"
         );
     }
@@ -520,7 +525,7 @@ fn rejects_unusable_addresses() {
     ] {
         assert_eq!(
             rejection("network.listen", &format!("[\"{invalid}\"]")),
-            Some("config_wrong_address"),
+            Some("config_wrong_address".to_owned()),
             "{invalid}"
         );
     }
@@ -530,7 +535,7 @@ fn rejects_unusable_addresses() {
     );
     assert_eq!(
         rejection("network.bootstrap", "[\"/ip4/203.0.113.10/tcp/4480\"]"),
-        Some("config_wrong_peer")
+        Some("config_wrong_peer".to_owned())
     );
 }
 

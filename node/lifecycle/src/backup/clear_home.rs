@@ -5,6 +5,7 @@ use std::{fs, io};
 
 use kreisnetz_api::Moment;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 
 use kreisnetz_home::{FOLDER_MODE, Home, HomeLock, create_folder, io_failure, sync_parent};
 
@@ -21,10 +22,14 @@ pub(super) fn conflicting_paths(home: &Home, replace: bool) -> Result<Vec<PathBu
     if paths.is_empty() || replace {
         return Ok(paths);
     }
-    Err(Failure::new(ErrorCode::AlreadyInitialised)
-        .detail("restore")
-        .with("home", home.root().display())
-        .hint("replace"))
+    Err(Failure::new(
+        ErrorCode::AlreadyInitialised,
+        msg!(
+            "error-already_initialised-restore",
+            home = home.root().display()
+        ),
+    )
+    .hint(msg!("hint-already_initialised-replace")))
 }
 
 /// Locks the home and moves `paths` into a new directory. Returns the lock and the directory. If

@@ -8,6 +8,7 @@ use std::io::{self, Seek, Write};
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{Blob, BlobStore, FileSet, Purpose, read_manifest, stored_path};
 use kreisnetz_catalog::VerifiedUpdate;
 use kreisnetz_entries::entry::Entry;
@@ -217,7 +218,13 @@ impl VerifiedBackup {
         self.walk(|name, _, member| {
             if let Some(blob) = sums.get(name).and_then(|sum| blobs.remove(*sum)) {
                 let failed = |error| {
-                    WalkError::Failed(Failure::new(ErrorCode::StoreDamaged).with("why", error))
+                    WalkError::Failed(
+                        Failure::new(
+                            ErrorCode::StoreDamaged,
+                            msg!("error-store_damaged-why", why = %error),
+                        )
+                        .hint(msg!("hint-store_damaged-why")),
+                    )
                 };
                 // Otherwise a damaged file would count as stored already.
                 store.check(&blob).map_err(Failure::internal)?;

@@ -6,6 +6,7 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{BackupData, Moment};
 use kreisnetz_blobs::{BlobStore, Limits};
 use kreisnetz_home::HomeLock;
@@ -96,7 +97,7 @@ impl Restore {
         Ok(BackupData {
             dry_run: false,
             replaced,
-            next: vec!["kreisnetz recover".to_owned()],
+            next: vec![SuggestedCommand::new(["recover"])],
             ..self.preview
         })
     }
@@ -113,10 +114,11 @@ pub fn restore_files(home: &Home, file: &Path, dry_run: bool) -> Result<BackupDa
     let _lock = HomeLock::acquire(home)?;
     let backup = home.as_user(file, || VerifiedBackup::open(file))?;
     if backup.identity.publisher() != own.publisher() {
-        return Err(Failure::new(ErrorCode::ImportInvalid)
-            .detail("other_backup")
-            .hint("other_backup")
-            .with("county", &backup.data.slug));
+        return Err(Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-other_backup", county = %backup.data.slug),
+        )
+        .hint(msg!("hint-import_invalid-other_backup")));
     }
 
     let (catalog, _) = backup.read()?;

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use kreisnetz_api::BackupData;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_bundle::{Bundle, BundleReport};
 use kreisnetz_catalog::{CHAIN_BYTES_MAX, Chain, Leaf, VerifiedUpdate};
 use kreisnetz_entries::Slug;
@@ -42,16 +43,16 @@ impl WalkError {
         match self {
             Self::Failed(failure) => failure,
             Self::Archive(ArchiveError::Read(error)) => io_failure(path, &error),
-            Self::Archive(error @ ArchiveError::Malformed(_)) => {
-                Failure::new(ErrorCode::ImportInvalid)
-                    .detail("backup")
-                    .with("file", path.display())
-                    .with("why", error)
-            }
-            Self::Archive(error) => Failure::new(ErrorCode::HashMismatch)
-                .detail("backup")
-                .with("path", path.display())
-                .with("why", error),
+            Self::Archive(error @ ArchiveError::Malformed(_)) => Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!("error-import_invalid-backup", file = path.display(), why = %error),
+            )
+            .hint(msg!("hint-import_invalid-backup")),
+            Self::Archive(error) => Failure::new(
+                ErrorCode::HashMismatch,
+                msg!("error-hash_mismatch-backup", path, why = %error),
+            )
+            .hint(msg!("hint-hash_mismatch-backup")),
         }
     }
 }
@@ -78,10 +79,15 @@ impl VerifiedBackup {
         let contents = scan(&file).map_err(|broken| broken.into_failure(path))?;
 
         let incomplete = || {
-            Failure::new(ErrorCode::ImportInvalid)
-                .detail("backup")
-                .with("file", path.display())
-                .with("why", "required members are missing")
+            Failure::new(
+                ErrorCode::ImportInvalid,
+                msg!(
+                    "error-import_invalid-backup",
+                    file = path.display(),
+                    why = "required members are missing"
+                ),
+            )
+            .hint(msg!("hint-import_invalid-backup"))
         };
         let metadata = contents.metadata.ok_or_else(incomplete)?;
         let report = contents.report.ok_or_else(incomplete)?;
@@ -125,7 +131,10 @@ impl VerifiedBackup {
             .map_err(|error| io_failure(path, &error))?;
         let result = walk(&self.file, visit);
         if result.map_err(|broken| broken.into_failure(path))? != self.sums {
-            return Err(Failure::new(ErrorCode::HashMismatch).with("path", path.display()));
+            return Err(Failure::new(
+                ErrorCode::HashMismatch,
+                msg!("error-hash_mismatch-path", path = path.display()),
+            ));
         }
         Ok(())
     }
@@ -179,11 +188,11 @@ impl VerifiedBackup {
         let absent = absent_slugs(&update).find(|slug| !is_blocked(slug));
 
         match absent {
-            Some(slug) => Err(Failure::new(ErrorCode::HashMismatch)
-                .detail("absent_entry")
-                .hint("backup")
-                .with("file", &self.data.file)
-                .with("slug", slug)),
+            Some(slug) => Err(Failure::new(
+                ErrorCode::HashMismatch,
+                msg!("error-hash_mismatch-absent_entry", file = %self.data.file, %slug),
+            )
+            .hint(msg!("hint-hash_mismatch-backup"))),
             None => Ok((update, charter)),
         }
     }
@@ -252,10 +261,11 @@ fn scan(file: &File) -> Result<Contents, WalkError> {
 }
 
 fn invalid_catalog(file: impl std::fmt::Display) -> Failure {
-    Failure::new(ErrorCode::HashMismatch)
-        .detail("catalog")
-        .hint("backup")
-        .with("file", file)
+    Failure::new(
+        ErrorCode::HashMismatch,
+        msg!("error-hash_mismatch-catalog", %file),
+    )
+    .hint(msg!("hint-hash_mismatch-backup"))
 }
 
 fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
@@ -266,8 +276,12 @@ fn parse_metadata(text: &str) -> Result<Metadata, WalkError> {
         .as_str()
         .is_some_and(|schema| schema != SCHEMA)
     {
-        let failure = Failure::new(ErrorCode::ImportInvalid).detail("backup_newer");
-        return Err(failure.hint("backup_newer").into());
+        let failure = Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-backup_newer"),
+        )
+        .hint(msg!("hint-import_invalid-backup_newer"));
+        return Err(failure.into());
     }
     Ok(serde_json::from_value(document).map_err(malformed)?)
 }

@@ -1,6 +1,7 @@
 //! Determines the holder of a new identity from the arguments of `init`.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::confusable;
 use kreisnetz_entries::county::{self, County, CountyError};
 use kreisnetz_entries::text::{self, TextFormat};
@@ -30,9 +31,11 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
     }
 
     if request.county.trim().is_empty() {
-        return Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--county")
-            .hint("flag"));
+        return Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-flag", flag = "--county"),
+        )
+        .hint(msg!("hint-missing_input-flag", flag = "--county")));
     }
 
     if let Some(ags) = county::parse_ags(&request.county)
@@ -41,10 +44,11 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
         return municipality(ags, request.name.as_deref());
     }
 
-    if let Some(name) = &request.name {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("name_needless")
-            .with("value", name));
+    if request.name.is_some() {
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-name_needless"),
+        ));
     }
     find_county(&request.county).map(IdentityOwner::County)
 }
@@ -52,12 +56,18 @@ pub(super) fn from_request(request: &InitRequest) -> Result<IdentityOwner, Failu
 /// Returns the municipality with the official code `ags`, which must have a valid `name`.
 fn municipality(ags: Ags, name: Option<&str>) -> Result<IdentityOwner, Failure> {
     let Some(county) = county::by_ags(ags) else {
-        return Err(Failure::new(ErrorCode::NotFound).with("county", ags));
+        return Err(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-county", county = %ags),
+        )
+        .hint(msg!("hint-not_found-county")));
     };
     let Some(name) = name else {
-        return Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", "--name")
-            .hint("flag"));
+        return Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-flag", flag = "--name"),
+        )
+        .hint(msg!("hint-missing_input-flag", flag = "--name")));
     };
     let name = validate_name(name, "--name")?;
 
@@ -72,11 +82,11 @@ fn municipality(ags: Ags, name: Option<&str>) -> Result<IdentityOwner, Failure> 
 
 /// Returns the error for a name that could be mistaken for that of `county`.
 fn name_alike(name: &str, county: &County) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail("name_alike")
-        .hint("name_alike")
-        .with("name", name)
-        .with("county", county.full_name())
+    Failure::new(
+        ErrorCode::Usage,
+        msg!("error-usage-name_alike", name, county = %county.full_name()),
+    )
+    .hint(msg!("hint-usage-name_alike"))
 }
 
 /// Normalises a name and checks that it is one line of Latin script.
@@ -88,21 +98,26 @@ pub fn validate_name(name: &str, flag: &str) -> Result<String, Failure> {
     if is_valid && !text::slugify(&name).is_empty() {
         return Ok(name);
     }
-    Err(Failure::new(ErrorCode::Usage)
-        .detail("name_invalid")
-        .hint("name_invalid")
-        .with("flag", flag)
-        .with("value", confusable::escape_non_latin(&name)))
+    Err(Failure::new(
+        ErrorCode::Usage,
+        msg!("error-usage-name_invalid", flag, value = %confusable::escape_non_latin(&name)),
+    )
+    .hint(msg!("hint-usage-name_invalid")))
 }
 
 /// Looks up a county by its name or AGS. Fails with `not_found` or `ambiguous`.
 pub fn find_county(text: &str) -> Result<&'static County, Failure> {
     county::find_strict(text).map_err(|error| match error {
         CountyError::NotFound { nearest } => {
-            let failure = Failure::new(ErrorCode::NotFound).with("county", text);
-            nearest.map_or(failure.clone(), |nearest| {
-                failure.with("nearest", nearest).hint("nearest")
-            })
+            let hint = match nearest {
+                Some(nearest) => msg!("hint-not_found-nearest", nearest),
+                None => msg!("hint-not_found-county"),
+            };
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-county", county = text),
+            )
+            .hint(hint)
         }
         CountyError::Ambiguous { slugs } => {
             let label = |county: &County| format!("{} ({})", county.full_name(), county.ags());
@@ -111,9 +126,14 @@ pub fn find_county(text: &str) -> Result<&'static County, Failure> {
                 .filter_map(county::by_slug)
                 .map(label)
                 .collect();
-            Failure::new(ErrorCode::Ambiguous)
-                .with("name", text)
-                .with("candidates", candidates.join(", "))
+            Failure::new(
+                ErrorCode::Ambiguous,
+                msg!(
+                    "error-ambiguous-candidates",
+                    name = text,
+                    candidates = candidates.join(", ")
+                ),
+            )
         }
     })
 }

@@ -1,6 +1,7 @@
 //! Validates and resolves an `init` request before anything is written.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Admission, Publisher};
 use kreisnetz_catalog::Chain;
 use kreisnetz_entries::naming::Claim;
@@ -78,19 +79,19 @@ fn charter_for_founder(home: &Home, known: Option<Chain>) -> Result<Chain, Failu
         return Ok(Chain::unfounded(NetworkId::production(), NETWORK_NAME));
     };
     if home.is_reader() || !home.is_initialised() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("found_connected")
-            .hint("found_connected")
-            .with("name", &charter.name));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-found_connected", name = %charter.name),
+        )
+        .hint(msg!("hint-usage-found_connected")));
     }
     Ok(charter)
 }
 
 /// Returns the error that asks the user to choose a network.
 pub fn no_network() -> Failure {
-    Failure::new(ErrorCode::MissingInput)
-        .detail("network")
-        .hint("network")
+    Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-network"))
+        .hint(msg!("hint-missing_input-network"))
 }
 
 /// Reads the charter from the `--network` file. Fails if it has too few signatures.
@@ -98,10 +99,14 @@ fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
     let chain = charter_file::read(path)?;
     let approval = chain.approval();
     if approval.is_some_and(|approval| approval.signers.len() < approval.needed) {
-        return Err(Failure::new(ErrorCode::SignaturesMissing)
-            .detail("charter_proposal")
-            .hint("charter_proposal")
-            .with("file", path.display()));
+        return Err(Failure::new(
+            ErrorCode::SignaturesMissing,
+            msg!(
+                "error-signatures_missing-charter_proposal",
+                file = path.display()
+            ),
+        )
+        .hint(msg!("hint-signatures_missing-charter_proposal")));
     }
     Ok(chain)
 }
@@ -109,9 +114,11 @@ fn read_network_file(path: &std::path::Path) -> Result<Chain, Failure> {
 /// Accepts `env`, `none`, an empty text or the URL of a proxy.
 pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
     if !matches!(proxy, "env" | "none" | "") && proxy_authority(proxy).is_none() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("wrong_proxy")
-            .with("value", proxy));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-wrong_proxy", value = proxy),
+        )
+        .hint(msg!("hint-usage-wrong_proxy")));
     }
     Ok(())
 }
@@ -119,20 +126,29 @@ pub fn check_proxy(proxy: &str) -> Result<(), Failure> {
 /// Accepts an e-mail address that names no person.
 pub fn check_contact(contact: &str) -> Result<(), Failure> {
     if contact.is_empty() {
-        return Err(Failure::new(ErrorCode::MissingInput).with("flag", "--contact"));
+        return Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-flag", flag = "--contact"),
+        )
+        .hint(msg!("hint-missing_input-flag", flag = "--contact")));
     }
     if let Some((mailbox, domain)) = contact.split_once('@')
         && !domain.is_ascii()
         && let Some(ascii) = ascii_domain(domain)
     {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("contact_umlaut")
-            .with("ascii", format!("{mailbox}@{ascii}")));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!(
+                "error-usage-contact_umlaut",
+                ascii = format!("{mailbox}@{ascii}")
+            ),
+        ));
     }
     if !person::is_email(contact) || person::check_mailbox(contact).is_err() {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("contact")
-            .with("value", contact));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-contact", value = contact),
+        ));
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use std::fs;
 
 use kreisnetz_api::Warning;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::reader;
 use kreisnetz_identity::{KeyRole, SecretKey, Signer, Timestamp};
@@ -61,7 +62,9 @@ impl Installation<'_> {
         reader::promote(&home)?;
 
         if let Err(failure) = self.import_files(&home) {
-            warnings.push(Warning::new("recover_files", Some(failure.to_string())));
+            warnings.push(Warning::new(
+                msg!("warning-recover_files", where = failure.message()),
+            ));
         }
         warnings.extend(self.new_key_warnings(&home));
         Ok(warnings)
@@ -72,7 +75,7 @@ impl Installation<'_> {
         let aside = home.resolve(format!("store.damaged-{}.redb", self.signer.epoch()));
         fs::rename(home.store(), &aside).map_err(|error| io_failure(&aside, &error))?;
         let place = aside.display().to_string();
-        Ok(Warning::new("recover_store", Some(place)))
+        Ok(Warning::new(msg!("warning-recover_store", where = place)))
     }
 
     /// Copies the files of the selected assets from the backup, if there is one.
@@ -90,7 +93,7 @@ impl Installation<'_> {
         let mut warnings = Vec::new();
         if home.uses_credential() {
             let key = home.signing_key().display().to_string();
-            warnings.push(Warning::new("renew_credential", Some(key)));
+            warnings.push(Warning::new(msg!("warning-renew_credential", where = key)));
         }
         if self.is_new_peer
             && let Some(trustee) = self.charter.trustee(&self.signer.publisher())
@@ -101,7 +104,7 @@ impl Installation<'_> {
                 .ags()
                 .map_or_else(|| identity.publisher().to_string(), |ags| ags.to_string());
             let flags = address_flags(&name, &trustee.addresses, &peer_id(self.transport));
-            warnings.push(Warning::new("recover_trustee", Some(flags)));
+            warnings.push(Warning::new(msg!("warning-recover_trustee", where = flags)));
         }
         warnings
     }
@@ -138,10 +141,11 @@ impl Installation<'_> {
             Ok(_) => Ok(()),
             Err(PublishError::Storage(fault)) => Err(storage_failure(&fault)),
             Err(PublishError::Read(error)) => Err(read_failure(error)),
-            Err(error) => Err(Failure::new(ErrorCode::ExpectationFailed)
-                .detail("recover")
-                .hint("recover")
-                .with("why", error)),
+            Err(error) => Err(Failure::new(
+                ErrorCode::ExpectationFailed,
+                msg!("error-expectation_failed-recover", why = %error),
+            )
+            .hint(msg!("hint-expectation_failed-recover"))),
         }
     }
 }

@@ -10,6 +10,7 @@ use futures::stream::FuturesUnordered;
 use ipnet::IpNet;
 use kreisnetz_address::{Contact, Refusal};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{
     Chain, Charter, Head, Leaf, LeafTree, Rank, Ranked, Since, parse_head, verify_head,
 };
@@ -344,13 +345,21 @@ pub(super) fn unreachable(
     private_address: Option<IpAddr>,
     has_catalog: bool,
 ) -> Failure {
-    let failure = Failure::new(ErrorCode::Timeout).with("asked", queried);
-    match private_address {
-        Some(address) if !has_catalog => failure
-            .detail("private")
-            .hint("private")
-            .with("address", address),
-        _ if has_catalog => failure.detail("unreachable").hint("held_catalog"),
-        _ => failure.detail("unreachable").hint("unreachable"),
+    if let Some(address) = private_address
+        && !has_catalog
+    {
+        return Failure::new(ErrorCode::Timeout, msg!("error-timeout-private", %address))
+            .hint(msg!("hint-timeout-private"));
     }
+
+    let hint = if has_catalog {
+        msg!("hint-timeout-held_catalog")
+    } else {
+        msg!("hint-timeout-unreachable")
+    };
+    Failure::new(
+        ErrorCode::Timeout,
+        msg!("error-timeout-unreachable", asked = queried),
+    )
+    .hint(hint)
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{IgnoredChange, LeafChange, RecoveredEntry};
 use kreisnetz_authoring::{forged_releases, theft_recall};
 use kreisnetz_catalog::CatalogLimits;
@@ -142,9 +142,10 @@ impl<'a> Selection<'a> {
         revision
             .and_then(|revision| revision.check(limits))
             .map_err(|error| {
-                Failure::new(ErrorCode::Usage)
-                    .detail("reason")
-                    .with("reason", error)
+                Failure::new(
+                    ErrorCode::Usage,
+                    msg!("error-usage-reason", reason = %error),
+                )
             })
     }
 
@@ -254,14 +255,13 @@ impl<'a> Selection<'a> {
         if absent.is_empty() {
             return Ok(());
         }
-        Err(Failure::new(ErrorCode::ImportInvalid)
-            .detail("absent_entries")
-            .hint("absent_entries")
-            .with("missing", absent.len())
-            .with(
-                "slugs",
-                absent[..absent.len().min(REPORTED_SLUGS_MAX)].join(", "),
-            ))
+        let message = msg!(
+            "error-import_invalid-absent_entries",
+            missing = %absent.len(),
+            slugs = absent[..absent.len().min(REPORTED_SLUGS_MAX)].join(", ")
+        );
+        Err(Failure::new(ErrorCode::ImportInvalid, message)
+            .hint(msg!("hint-import_invalid-absent_entries")))
     }
 
     /// Returns the slugs that match `pattern`.
@@ -279,10 +279,11 @@ impl<'a> Selection<'a> {
             None => slug.as_str() == pattern,
         });
         if slugs.is_empty() {
-            let failure = Failure::new(ErrorCode::NotFound)
-                .detail("pattern")
-                .hint("pattern");
-            return Err(failure.with("pattern", pattern));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-pattern", pattern),
+            )
+            .hint(msg!("hint-not_found-pattern")));
         }
 
         slugs.retain(|slug| slug.as_str() != NODE_SLUG);

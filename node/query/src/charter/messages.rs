@@ -1,5 +1,6 @@
 //! Inbox messages about the charter: one for each new version, and one for a rival.
 
+use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{CharterNotice, InboxItem, InboxKind, midnight};
 use kreisnetz_catalog::Charter;
 
@@ -25,13 +26,12 @@ impl QueryView {
     }
 
     fn charter_message(&self, kind: InboxKind, version: &Charter) -> InboxItem {
-        let number = version.number().to_string();
         let key = version.digest().to_string();
         // A charter has no date.
         let at = midnight(self.today());
         InboxItem {
-            reason: Some(number),
-            next: "kreisnetz help charter".to_owned(),
+            charter_version: Some(version.number()),
+            next: SuggestedCommand::new(["help", "charter"]),
             ..self.message(kind, "charter", None, at, &key)
         }
     }
@@ -39,7 +39,7 @@ impl QueryView {
     /// Describes the version that `item` is about, or returns `None` if it is another kind of message.
     pub(crate) fn charter_notice(&self, item: &InboxItem) -> Option<CharterNotice> {
         let chain = &self.membership.charter;
-        let number = item.charter_version()?;
+        let number = item.charter_version?;
         let numbered = |number: u64| chain.versions().find(|held| held.number() == number);
         let version = match item.what {
             InboxKind::Charter => numbered(number)?,

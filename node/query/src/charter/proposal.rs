@@ -7,6 +7,7 @@ use std::sync::Arc;
 use kreisnetz_address::Contact;
 use kreisnetz_api::CharterProposal;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::charter::ADDRESSES_MAX;
 use kreisnetz_catalog::{Admission, Chain, Terms, Trustee};
@@ -50,11 +51,17 @@ pub(super) fn propose(
     terms.further_members.extend(lapsed);
 
     if terms == *current.terms() {
-        return Err(usage("charter_unchanged"));
+        return Err(usage(
+            msg!("error-usage-charter_unchanged"),
+            msg!("hint-usage-charter_unchanged"),
+        ));
     }
-    current
-        .propose(terms)
-        .map_err(|error| usage("charter_invalid").with("why", error))
+    current.propose(terms).map_err(|error| {
+        usage(
+            msg!("error-usage-charter_invalid", why = %error),
+            msg!("hint-usage-charter_invalid"),
+        )
+    })
 }
 
 struct TermsBuilder<'a> {
@@ -89,7 +96,13 @@ impl TermsBuilder<'_> {
     /// Removes a member from the trustees and the further members, and returns its id.
     fn drop_member(&mut self, name: &str) -> Result<PublisherId, Failure> {
         let members = self.terms.starting_points().chain(self.admission.members());
-        let id = self.find(name, members, "charter_no_start")?;
+        let found = self.names.resolve_among(name, members)?;
+        let id = found.ok_or_else(|| {
+            usage(
+                msg!("error-usage-charter_no_start", name),
+                msg!("hint-usage-charter_no_start"),
+            )
+        })?;
         self.terms.remove_trustee(&id);
         self.terms.further_members.remove(&id);
         Ok(id)
@@ -101,9 +114,12 @@ impl TermsBuilder<'_> {
             self.terms.block(self.names.resolve(name)?);
             return Ok(());
         };
-        let slug = slug
-            .parse()
-            .map_err(|_| Failure::new(ErrorCode::NotFound).with("ref", name))?;
+        let slug = slug.parse().map_err(|_| {
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = %name),
+            )
+        })?;
         let entry = (self.names.resolve(publisher)?, slug);
         self.terms.blocked_entries.insert(entry);
         Ok(())
@@ -114,7 +130,8 @@ impl TermsBuilder<'_> {
         if let Some((publisher, slug)) = name.split_once('/') {
             return self.unblock_entry(name, publisher, slug);
         }
-        let id = self.find(name, self.terms.blocked.clone(), "charter_not_blocked")?;
+        let found = self.names.resolve_among(name, self.terms.blocked.clone())?;
+        let id = found.ok_or_else(|| not_blocked(name))?;
         self.terms.blocked.remove(&id);
         Ok(())
     }
@@ -125,7 +142,7 @@ impl TermsBuilder<'_> {
         let id = self
             .names
             .resolve_among(publisher, with_slug.map(|(id, _)| *id))?
-            .ok_or_else(|| usage("charter_not_blocked").with("name", name))?;
+            .ok_or_else(|| not_blocked(name))?;
         self.terms
             .blocked_entries
             .retain(|(other, blocked)| *other != id || blocked.as_str() != slug);
@@ -148,7 +165,10 @@ impl TermsBuilder<'_> {
         for identity in identities {
             let id = identity.publisher();
             if self.terms.blocked.contains(&id) {
-                return Err(usage("charter_blocked").with("id", id));
+                return Err(usage(
+                    msg!("error-usage-charter_blocked"),
+                    msg!("hint-usage-charter_blocked", %id),
+                ));
             }
             self.names.add(&identity);
             if self.terms.trustee(&id).is_none() {
@@ -169,15 +189,22 @@ impl TermsBuilder<'_> {
         let is_verified = id == self.own || self.admission.membership(&id).is_member();
         match self.names.identity(&id) {
             Some(identity) if is_verified => Ok(identity),
-            _ => Err(usage("charter_no_member").with("name", name)),
+            _ => Err(usage(
+                msg!("error-usage-charter_no_member", name),
+                msg!("hint-usage-charter_no_member"),
+            )),
         }
     }
 
     /// Decodes and verifies an identity that is given in hex.
     fn decode_identity(&self, contents: &str) -> Result<Arc<Identity>, Failure> {
         let bytes = hex::decode(contents).unwrap_or_default();
-        let identity = Identity::verify(&bytes, self.network)
-            .map_err(|error| usage("charter_identity").with("why", error))?;
+        let identity = Identity::verify(&bytes, self.network).map_err(|error| {
+            usage(
+                msg!("error-usage-charter_identity", why = %error),
+                msg!("hint-usage-charter_identity"),
+            )
+        })?;
         Ok(Arc::new(identity))
     }
 
@@ -189,7 +216,12 @@ impl TermsBuilder<'_> {
     ) -> Result<(), Failure> {
         let mut addresses: BTreeMap<PublisherId, Vec<String>> = BTreeMap::new();
         for text in inputs {
-            let invalid = || usage("charter_address").with("value", text);
+            let invalid = || {
+                usage(
+                    msg!("error-usage-charter_address", value = text),
+                    msg!("hint-usage-charter_address"),
+                )
+            };
             let (name, address) = text.split_once('=').ok_or_else(invalid)?;
             let id = self.trustee(name)?;
             let list = addresses.entry(id).or_default();
@@ -219,17 +251,13 @@ impl TermsBuilder<'_> {
 
     fn trustee(&self, name: &str) -> Result<PublisherId, Failure> {
         let trustees = self.terms.trustees.iter().map(Trustee::publisher);
-        self.find(name, trustees, "charter_no_trustee")
-    }
-
-    fn find(
-        &self,
-        name: &str,
-        candidates: impl IntoIterator<Item = PublisherId>,
-        detail: &str,
-    ) -> Result<PublisherId, Failure> {
-        let found = self.names.resolve_among(name, candidates)?;
-        found.ok_or_else(|| usage(detail).with("name", name))
+        let found = self.names.resolve_among(name, trustees)?;
+        found.ok_or_else(|| {
+            usage(
+                msg!("error-usage-charter_no_trustee", name),
+                msg!("hint-usage-charter_no_trustee"),
+            )
+        })
     }
 }
 
@@ -263,14 +291,18 @@ fn check_trustees(terms: &Terms) -> Result<(), Failure> {
         if let Some(ags) = trustee.ags()
             && let Some(first) = seen.insert(ags, trustee.publisher())
         {
-            let failure = usage("charter_twice").with("ags", ags);
-            return Err(failure
-                .with("first", first)
-                .with("second", trustee.publisher()));
+            let second = trustee.publisher();
+            return Err(usage(
+                msg!("error-usage-charter_twice", %ags, %first, %second),
+                msg!("hint-usage-charter_twice"),
+            ));
         }
     }
     if terms.county_trustees().next().is_none() {
-        return Err(usage("charter_few"));
+        return Err(usage(
+            msg!("error-usage-charter_few"),
+            msg!("hint-usage-charter_few"),
+        ));
     }
     Ok(())
 }
@@ -285,6 +317,13 @@ pub(super) fn count_counties_and_laender<'a>(
     (counties.len(), laender.len())
 }
 
-fn usage(detail: &str) -> Failure {
-    Failure::new(ErrorCode::Usage).detail(detail).hint(detail)
+fn not_blocked(name: &str) -> Failure {
+    usage(
+        msg!("error-usage-charter_not_blocked", name),
+        msg!("hint-usage-charter_not_blocked"),
+    )
+}
+
+fn usage(message: Message, hint: Message) -> Failure {
+    Failure::new(ErrorCode::Usage, message).hint(hint)
 }

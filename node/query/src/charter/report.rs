@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
-    CharterChange, CharterData, CharterEntry, CharterParty, CharterPredecessor, CharterTrustee,
-    CharterVersion,
+    CharterChange, CharterChangeKind as Change, CharterData, CharterEntry, CharterParty,
+    CharterPredecessor, CharterTrustee, CharterVersion,
 };
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Approval, Chain, Charter, Terms, Trustee};
@@ -157,7 +157,7 @@ impl<'a> NameResolver<'a> {
         let mut changes = Vec::new();
         if before.name != after.name {
             changes.push(CharterChange {
-                kind: "name".to_owned(),
+                kind: Change::Name,
                 party: None,
                 value: Some(after.name.clone()),
             });
@@ -171,15 +171,15 @@ impl<'a> NameResolver<'a> {
             for (kind, (id, value)) in removed.chain(added) {
                 // Omit changes that follow automatically from adding or removing the trustee.
                 let is_implied = match kind {
-                    "start_added" => after.trustee(id).is_some(),
-                    "address_removed" => after.trustee(id).is_none(),
+                    Change::StartAdded => after.trustee(id).is_some(),
+                    Change::AddressRemoved => after.trustee(id).is_none(),
                     _ => false,
                 };
                 if is_implied {
                     continue;
                 }
                 changes.push(CharterChange {
-                    kind: kind.to_owned(),
+                    kind,
                     party: Some(self.party(*id)),
                     value: value.clone(),
                 });
@@ -191,28 +191,28 @@ impl<'a> NameResolver<'a> {
 
 type ListItemsFn = fn(&Terms) -> BTreeSet<(PublisherId, Option<String>)>;
 
-/// The lists to compare between two charters, as `([added label, removed label], getter)`.
-const LISTS: [([&str; 2], ListItemsFn); 5] = [
-    (["blocked", "unblocked"], |terms| {
+/// The lists to compare between two charters, as `([addition, removal], getter)`.
+const LISTS: [([Change; 2], ListItemsFn); 5] = [
+    ([Change::Blocked, Change::Unblocked], |terms| {
         terms.blocked.iter().map(|id| (*id, None)).collect()
     }),
-    (["entry_blocked", "entry_unblocked"], |terms| {
+    ([Change::EntryBlocked, Change::EntryUnblocked], |terms| {
         let entries = terms.blocked_entries.iter();
         entries
             .map(|(id, slug)| (*id, Some(slug.to_string())))
             .collect()
     }),
-    (["trustee_added", "trustee_removed"], |terms| {
+    ([Change::TrusteeAdded, Change::TrusteeRemoved], |terms| {
         terms
             .trustees
             .iter()
             .map(|trustee| (trustee.publisher(), None))
             .collect()
     }),
-    (["start_added", "start_dropped"], |terms| {
+    ([Change::StartAdded, Change::StartDropped], |terms| {
         terms.starting_points().map(|id| (id, None)).collect()
     }),
-    (["address_added", "address_removed"], |terms| {
+    ([Change::AddressAdded, Change::AddressRemoved], |terms| {
         let trustees = terms.trustees.iter();
         trustees
             .flat_map(|trustee| {

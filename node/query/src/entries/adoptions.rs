@@ -3,7 +3,7 @@
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::{
     Admission, AdoptionItem, AdoptionsData, AdoptionsRequest, ApiResponse, ApiResult, Day,
-    Publisher, PublisherKind, UntrustedText, choice, moment_of,
+    ProviderState, Publisher, PublisherKind, UntrustedText, choice, moment_of,
 };
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::release::Release;
@@ -15,16 +15,8 @@ use crate::{Context, Query, QueryView};
 use kreisnetz_home::store::read_failure;
 use kreisnetz_replica::derived::{Adoption, Holding, Subject};
 
-/// State reported for an entry that its publisher recalled.
-const RECALLED: &str = "recalled";
-/// State reported for an entry that its publisher withdrew.
-const WITHDRAWN: &str = "withdrawn";
 /// Preferred language for adoption notes.
 const LANGUAGE: &str = "de";
-/// State reported for an entry whose publisher is no longer a member.
-const NOT_ADMITTED: &str = "not_admitted";
-/// State reported for an entry blocked by the charter or the local policy.
-const BLOCKED: &str = "blocked";
 
 impl QueryView {
     /// Lists this county's adoptions, sorted by reference.
@@ -166,24 +158,24 @@ impl QueryView {
         adoption: &Adoption,
         upstream: Option<&ResolvedEntry<'_>>,
         is_recalled: bool,
-    ) -> Result<Option<String>, Failure> {
+    ) -> Result<Option<ProviderState>, Failure> {
         if adoption.names_product() {
             return Ok(None);
         }
         if self.membership.blocks(subject) {
-            return Ok(Some(BLOCKED.to_owned()));
+            return Ok(Some(ProviderState::Blocked));
         }
         if is_recalled {
-            return Ok(Some(RECALLED.to_owned()));
+            return Ok(Some(ProviderState::Recalled));
         }
         if let Some(upstream) = upstream {
-            return Ok(upstream.entry.state().map(|state| state.to_string()));
+            return Ok(upstream.entry.state().map(ProviderState::Published));
         }
 
         let (publisher, slug) = subject;
         let is_member = self.membership.is_member_or_own(publisher);
         if self.derived.head(publisher).is_some() && !is_member {
-            return Ok(Some(NOT_ADMITTED.to_owned()));
+            return Ok(Some(ProviderState::NotAdmitted));
         }
 
         let has_moved = adoption.target != *subject;
@@ -198,7 +190,7 @@ impl QueryView {
         Ok(self
             .derived
             .publisher(publisher)
-            .map(|_| WITHDRAWN.to_owned()))
+            .map(|_| ProviderState::Withdrawn))
     }
 
     /// Returns the entry's publisher, or a placeholder if the publisher is unknown.

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::FileOrigin;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_blobs::{FileSet, ManifestSummary, read_manifest};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
@@ -67,10 +68,10 @@ impl QueryView {
             && let Some(pin) = reference.pin()
             && entry.release().name() != Some(pin.version())
         {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("version")
-                .with("ref", name)
-                .with("version", pin.version()));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-version", ref = %name, version = %pin.version()),
+            ));
         }
 
         let leaf = self.reader.leaf(&publisher, slug).map_err(read_failure)?;
@@ -155,10 +156,17 @@ impl QueryView {
 
     /// Loads the entry with `digest`, which must be a version of `slug`.
     fn load_version(&self, digest: &Digest, slug: &Slug, name: &str) -> Result<Entry, Failure> {
-        let entry = Entry::parse(&self.entry_bytes(digest)?)
-            .map_err(|_| Failure::new(ErrorCode::StoreDamaged).with("ref", name))?;
+        let entry = Entry::parse(&self.entry_bytes(digest)?).map_err(|_| {
+            Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-ref", ref = %name),
+            )
+        })?;
         if entry.slug() != slug {
-            return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = %name),
+            ));
         }
         Ok(entry)
     }
@@ -174,15 +182,20 @@ impl QueryView {
         let is_pinned = self.is_pinned(&id, entry);
         if !is_pinned && !self.is_current(&id, entry)? {
             // The store looks up entries by digest only, so the entry may belong to another publisher.
-            Err(Failure::new(ErrorCode::NotFound).with("ref", name))
+            Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = %name),
+            ))
         } else if id == own {
             Ok(())
         } else if !is_pinned && !self.membership.is_member_or_own(&id) {
             Err(self.membership.admission_failure(&id, &known.slug()))
         } else if !entry.clone().read(&known.writer()).status.is_readable() {
-            Err(Failure::new(ErrorCode::EncodingInvalid)
-                .detail("entry_files")
-                .with("ref", name))
+            Err(Failure::new(
+                ErrorCode::EncodingInvalid,
+                msg!("error-encoding_invalid-entry_files", ref = %name),
+            )
+            .hint(msg!("hint-encoding_invalid-entry_files", ref = %name)))
         } else {
             Ok(())
         }

@@ -2,6 +2,7 @@
 
 use kreisnetz_api::endpoint::Cbor;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{EntryBytesRequest, HeadRequest, InceptionRequest, LeavesRequest};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::entry::Entry;
@@ -31,13 +32,17 @@ impl Query for InceptionRequest {
 impl Query for EntryBytesRequest {
     fn run(&self, context: &Context<'_>) -> Result<Cbor, Failure> {
         let digest = self.digest.parse().map_err(|_| {
-            Failure::new(ErrorCode::NotFound)
-                .detail("route")
-                .with("route", &self.digest)
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-route", route = %self.digest),
+            )
         })?;
         let bytes = context.catalogs.entry_bytes(&digest)?;
         if !context.catalogs.is_visible(&bytes)? {
-            return Err(Failure::new(ErrorCode::NotFound).with("ref", digest));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = %digest),
+            ));
         }
         Ok(Cbor(bytes))
     }
@@ -47,10 +52,13 @@ impl QueryView {
     /// Returns the encoded, signed head of a publisher's catalog.
     pub fn head_bytes(&self, county: &str) -> Result<Vec<u8>, Failure> {
         let known = self.publisher(county)?;
-        let head = known
-            .head
-            .as_ref()
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound).with("county", known.slug()))?;
+        let head = known.head.as_ref().ok_or_else(|| {
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-county", county = %known.slug()),
+            )
+            .hint(msg!("hint-not_found-county"))
+        })?;
         Ok(head.bytes().to_vec())
     }
 
@@ -87,6 +95,11 @@ impl QueryView {
     /// Returns the raw bytes of the entry with this digest.
     pub fn entry_bytes(&self, digest: &Digest) -> Result<Vec<u8>, Failure> {
         let bytes = self.reader.entry(digest).map_err(read_failure)?;
-        bytes.ok_or_else(|| Failure::new(ErrorCode::NotFound).with("ref", digest))
+        bytes.ok_or_else(|| {
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-ref", ref = %digest),
+            )
+        })
     }
 }

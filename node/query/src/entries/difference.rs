@@ -1,6 +1,7 @@
 //! Diffs the adopted version of an entry against the current one.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Difference, Release, Update};
 use kreisnetz_entries::entry::Entry;
 use serde_json::{Map, Value};
@@ -24,20 +25,17 @@ impl QueryView {
         found: &ResolvedEntry<'_>,
         lang: &str,
     ) -> Result<(Vec<Difference>, Update), Failure> {
-        let missing = |detail: &str| {
-            Failure::new(ErrorCode::NotFound)
-                .detail(detail)
-                .with("ref", found.reference())
-        };
+        let name = found.reference();
+        let missing = |message| Failure::new(ErrorCode::NotFound, message);
         let adoption = in_use(&self.derived, self.membership.own, &found.subject())
-            .ok_or_else(|| missing("adoption"))?;
+            .ok_or_else(|| missing(msg!("error-not_found-adoption", ref = name)))?;
         if self.derived.holdings.adopted_digest(adoption).is_none() {
-            return Err(missing("unknown_version"));
+            return Err(missing(msg!("error-not_found-unknown_version", ref = name)));
         }
 
         let before = self
             .adopted_entry(adoption)?
-            .ok_or_else(|| missing("adopted_version"))?;
+            .ok_or_else(|| missing(msg!("error-not_found-adopted_version", ref = name)))?;
         let has_other_files = before.manifest() != found.entry.manifest();
         let earlier_files = has_other_files.then(|| before.digest().to_string());
         let before = before.read(&found.known.writer()).entry;

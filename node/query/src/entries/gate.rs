@@ -2,7 +2,8 @@
 
 use std::ops::Deref;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_identity::Digest;
 use kreisnetz_replica::derived::{Holding, Objection, Subject};
 use kreisnetz_replica::files::NamedAsset;
@@ -87,20 +88,31 @@ impl QueryView {
         let held = self.derived.holdings.of_entry(subject, &self.derived);
         let is_warned = held.iter().any(|held| held.warns_of(wanted));
 
+        let name = || self.qualified_name(&subject.0, &subject.1);
         let refusal = match objections.first() {
-            Some(Objection::Recall(_) | Objection::RecallByWithdrawal) => {
-                Failure::new(ErrorCode::Recalled).hint("release")
-            }
-            Some(Objection::Erasure) => Failure::new(ErrorCode::Withdrawn).detail("copy"),
+            Some(Objection::Recall(_) | Objection::RecallByWithdrawal) => Failure::new(
+                ErrorCode::Recalled,
+                msg!("error-recalled-ref", ref = name()),
+            )
+            .hint(msg!("hint-recalled-release", ref = name())),
+            Some(Objection::Erasure) => Failure::new(
+                ErrorCode::Withdrawn,
+                msg!("error-withdrawn-copy", ref = name()),
+            )
+            .hint(msg!("hint-withdrawn-copy")),
             Some(Objection::EntryBlock | Objection::PublisherBlock | Objection::Hidden) => {
-                Failure::new(ErrorCode::Blocked).detail("copy")
+                Failure::new(ErrorCode::Blocked, msg!("error-blocked-copy", ref = name()))
+                    .hint(msg!("hint-blocked-copy"))
+                    .with_cause(Cause::BlockedEntry)
             }
-            None if is_warned => Failure::new(ErrorCode::Recalled).detail("unresolved"),
+            None if is_warned => Failure::new(
+                ErrorCode::Recalled,
+                msg!("error-recalled-unresolved", ref = name()),
+            )
+            .hint(msg!("hint-recalled-unresolved", ref = name())),
             None => return Ok(None),
         };
-        Ok(Some(
-            refusal.with("ref", self.qualified_name(&subject.0, &subject.1)),
-        ))
+        Ok(Some(refusal))
     }
 }
 

@@ -6,6 +6,7 @@ use std::cmp::Reverse;
 
 use jiff::ToSpan;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{AllClear, InboxItem, InboxKind, Moment, RecallInfo, UntrustedText, moment_of};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::language::LangMap;
@@ -17,7 +18,7 @@ use crate::news::inbox::message_id;
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::title;
 use kreisnetz_home::store::read_failure;
-use kreisnetz_replica::derived::{Objection, RECALL, Recall, Subject, in_use};
+use kreisnetz_replica::derived::{Objection, Recall, Subject, in_use};
 
 /// Maximum number of recalls reported for one entry.
 const RECALLS_MAX: usize = 5;
@@ -285,8 +286,7 @@ impl QueryView {
         };
 
         let mut item = InboxItem {
-            reason: Some(RECALL.to_owned()),
-            next: format!("kreisnetz show {name} --versions"),
+            next: SuggestedCommand::new(["show", &name, "--versions"]),
             title: recall.as_ref().and_then(|recall| recall.title.clone()),
             recall,
             ..self.message(InboxKind::Recall, &name, known, at.unwrap_or(since), key)

@@ -1,6 +1,7 @@
 //! Compares the version that this county runs with the one on offer.
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{InboxItem, InboxKind, UntrustedText, moment_of};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::tree::{Tree, TreeMap};
@@ -120,9 +121,9 @@ impl QueryView {
         };
         let name = live.reference();
         let next = if self.derived.holdings.adopted_digest(adoption).is_some() {
-            format!("kreisnetz show {name} --diff")
+            SuggestedCommand::new(["show", &name, "--diff"])
         } else {
-            format!("kreisnetz show {name}")
+            SuggestedCommand::new(["show", &name])
         };
 
         let at = moment_of(live.known.updated_at(live.leaf.rev(), Some(entry)));

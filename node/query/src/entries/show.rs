@@ -1,9 +1,10 @@
 //! The `show` query: a complete entry and the head that signs it.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CountySize, FileCounts, Link, ShowData, ShowRequest, SigningHead,
-    TrustChain, UntrustedText, VersionInfo, Warning, moment_of,
+    ApiResponse, ApiResult, CountySize, FileCounts, Link, MembershipBasis, ShowData, ShowRequest,
+    SigningHead, TrustChain, UntrustedText, VersionInfo, Warning, WarningKind, moment_of,
 };
 use kreisnetz_catalog::admission::Membership;
 use kreisnetz_entries::entry::Status;
@@ -125,14 +126,16 @@ impl QueryView {
     ) -> ApiResult<ShowData> {
         let names = self.mirrors_named(reference, OTHER_MATCHES_MAX);
         if !names.is_empty() {
-            response = response.warn("other_matches", Some(names.join(", ")));
+            response = response.warn(msg!("warning-other_matches", where = names.join(", ")));
         }
 
         if self.has_changed_files(found)? {
-            response = response.warn("files_changed", Some(found.reference()));
+            response = response.warn(msg!("warning-files_changed", where = found.reference()));
         }
         if response.data.entry.recalled {
-            response = response.warn("recalled", Some(found.reference()));
+            response
+                .warnings
+                .push(Warning::recalled(&found.reference()));
         }
         Ok(response)
     }
@@ -169,7 +172,7 @@ impl Context<'_> {
             Ok(files) => data.files = files,
             Err(failure) => {
                 return match failure.code() {
-                    ErrorCode::HashMismatch => Ok(response.warn("false_checksum", None)),
+                    ErrorCode::HashMismatch => Ok(response.warn(msg!("warning-false_checksum"))),
                     ErrorCode::Internal | ErrorCode::StoreDamaged => Err(failure),
                     // The response already shows why the files are unavailable.
                     _ => Ok(response),
@@ -247,17 +250,19 @@ fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
     let publisher = found.head.publisher;
     let membership = &view.membership;
     let basis = match membership.admission.membership(&publisher) {
-        Membership::Founding if membership.charter.trustee(&publisher).is_some() => "trustee",
-        Membership::Founding => "charter",
-        Membership::Admitted => "vouches",
-        Membership::Allowed => "policy",
-        Membership::Pending | Membership::Blocked => "none",
+        Membership::Founding if membership.charter.trustee(&publisher).is_some() => {
+            MembershipBasis::Trustee
+        }
+        Membership::Founding => MembershipBasis::Charter,
+        Membership::Admitted => MembershipBasis::Vouches,
+        Membership::Allowed => MembershipBasis::Policy,
+        Membership::Pending | Membership::Blocked => MembershipBasis::None,
     };
     let vouchers = membership.admission.vouchers(&publisher).iter().copied();
     TrustChain {
         signing_key: hex::encode(found.head.delegation.claims().signer.as_bytes()),
         check_digits: publisher.check_digits().to_string(),
-        basis: basis.to_owned(),
+        basis,
         vouchers: membership.publishers(&view.derived, vouchers),
         charter_version: membership.charter.number(),
         charter_check_digits: membership.charter.check_digits().to_string(),
@@ -268,7 +273,10 @@ fn trust_chain(view: &QueryView, found: &ResolvedEntry<'_>) -> TrustChain {
 fn visibility_warnings(found: &ResolvedEntry<'_>) -> Vec<Warning> {
     let reference = found.reference();
     match &found.status {
-        Status::NeedsUpgrade => vec![Warning::new("newer_version", Some(reference))],
+        Status::NeedsUpgrade => vec![Warning::of_kind(
+            WarningKind::Content,
+            msg!("warning-newer_version", where = reference),
+        )],
         Status::Invalid(violations) => violations
             .iter()
             .map(|violation| Warning::invalid_entry(&reference, violation))
@@ -276,11 +284,17 @@ fn visibility_warnings(found: &ResolvedEntry<'_>) -> Vec<Warning> {
         Status::Readable { hidden } => {
             let mut warnings = Vec::new();
             if found.entry.kind().is_none() {
-                warnings.push(Warning::new("unknown_kind", Some(reference.clone())));
+                warnings.push(Warning::of_kind(
+                    WarningKind::Content,
+                    msg!("warning-unknown_kind", where = reference),
+                ));
             }
             for violation in hidden {
                 let location = format!("{reference}: {}", violation.path());
-                warnings.push(Warning::new("field_hidden", Some(location)));
+                warnings.push(Warning::of_kind(
+                    WarningKind::Content,
+                    msg!("warning-field_hidden", where = location),
+                ));
             }
             warnings
         }

@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, CompareData, CompareRequest, CountyData, CountyRequest, Document, File,
     OverviewData, OverviewRequest, SearchData, SearchRequest, ShowData, ShowRequest, StatusData,
-    StatusRequest, UntrustedText, moment_of,
+    StatusRequest, UntrustedText, WarningKind, moment_of,
 };
 use kreisnetz_api::{ExportRequest, Publisher};
 use kreisnetz_api::{InboxItem, TaskData, TaskRequest, TasksData, TasksRequest};
@@ -33,14 +33,7 @@ use crate::{Gallery, QueryView, StartData};
 
 /// The warnings that are safe to show on the public page. Other warnings could reveal details about
 /// this node.
-const WARNINGS: [&str; 6] = [
-    "entry_broken",
-    "field_hidden",
-    "mirror_delisted",
-    "mirrored",
-    "newer_version",
-    "unknown_kind",
-];
+const WARNINGS: [WarningKind; 2] = [WarningKind::Content, WarningKind::Mirrored];
 
 type State = (Arc<Derived>, Arc<MembershipView>);
 
@@ -375,15 +368,23 @@ fn redact<T: Document>(result: ApiResult<T>) -> Result<ApiResponse<T>, Failure> 
     let mut response = result.map_err(redact_failure)?;
     response
         .warnings
-        .retain(|warning| WARNINGS.contains(&warning.slug.as_str()));
+        .retain(|warning| warning.kind.is_some_and(|kind| WARNINGS.contains(&kind)));
     Ok(response)
 }
 
 /// Removes private details from an error for the public page. Suggestions are removed because they
 /// may name hidden entries.
 fn redact_failure(failure: Failure) -> Failure {
-    match failure.code() {
-        ErrorCode::NotInitialised => ErrorCode::NotFound.into(),
-        _ => failure.with_suggestions(Vec::new()),
+    match (failure.code(), failure.cause()) {
+        (ErrorCode::NotInitialised, _) => ErrorCode::NotFound.into(),
+        // The message and the hints may repeat the suggestions.
+        (code, Some(Cause::UnknownEntry { typed, slug, .. })) => {
+            Failure::from(code).with_cause(Cause::UnknownEntry {
+                suggestions: Vec::new(),
+                typed: typed.clone(),
+                slug: slug.clone(),
+            })
+        }
+        _ => failure,
     }
 }

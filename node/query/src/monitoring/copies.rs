@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Copies, moment_of};
 
 use crate::QueryView;
@@ -61,8 +61,11 @@ impl QueryView {
             .collect();
         if let Some(first) = names.first() {
             let named = names[..names.len().min(LISTED_MAX)].join(", ");
-            let args = args!["first" => first, "names" => named, "count" => names.len()];
-            checks.report(CheckId::FewCopies, &args);
+            checks.report(
+                CheckId::FewCopies,
+                msg!("check-few_copies", names = named, count = names.len()),
+                msg!("check-few_copies-hint", first),
+            );
         }
     }
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kreisnetz_api::health::{CheckId, Checks, Component};
-use kreisnetz_api::i18n::{Args, Language, ago, args, instant, size, utc_day};
+use kreisnetz_api::health::{CheckId, Checks, Component, no_peers_remedy};
+use kreisnetz_api::i18n::{Value, ago, instant, msg};
 use kreisnetz_api::{KeysStatus, moment_of};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::clock::ClockComparison;
@@ -22,14 +22,6 @@ use crate::monitoring::status::Disk;
 use crate::sources::stopped::modified_time;
 use crate::{ChangedSettings, Connectivity, QueryView, RuntimeStatus, StatusContext};
 
-/// Causes of dial failures that point to a problem in the local network, in the order they should
-/// be fixed.
-const LOCAL_CAUSES: [&str; 4] = [
-    "proxy_unreachable",
-    "proxy_password",
-    "proxy_refused",
-    "certificate",
-];
 /// Maximum number of dial failures listed in the message.
 const DIAL_FAILURES_MAX: usize = 3;
 /// Maximum number of publishers that a message names.
@@ -54,7 +46,7 @@ impl QueryView {
         home: &Home,
         damaged_proposals: &[PathBuf],
     ) -> Checks {
-        let mut checks = Checks::new(context.language);
+        let mut checks = Checks::default();
         match context.node {
             Some(node) => {
                 self.check_components(&mut checks, node);
@@ -65,7 +57,11 @@ impl QueryView {
             None if own.is_none() || !home.expects_service() => {}
             // After `leave` the service is meant to be off.
             None if keys.epoch.is_none() && own.is_some_and(|own| own.has_left) => {}
-            None => checks.report(CheckId::Stopped, &Args::default()),
+            None => checks.report(
+                CheckId::Stopped,
+                msg!("check-stopped"),
+                msg!("check-stopped-hint"),
+            ),
         }
 
         check_clock(&mut checks, context.node, self.now);
@@ -94,37 +90,60 @@ impl QueryView {
         if !node.lost_files.is_empty() {
             checks.report(
                 CheckId::FilesLost,
-                &args!["files" => node.lost_files.join(", ")],
+                msg!("check-files_lost", files = Value::list(&node.lost_files)),
+                msg!("check-files_lost-hint"),
             );
         }
         if node.is_erasure_overdue {
-            checks.report(CheckId::ErasureOverdue, &Args::default());
+            checks.report(
+                CheckId::ErasureOverdue,
+                msg!("check-erasure_overdue"),
+                msg!("check-erasure_overdue-hint"),
+            );
         }
         if let Some(problem) = &node.mail {
-            checks.report(CheckId::Mail, &problem.args());
+            checks.report(CheckId::Mail, problem.message(), problem.hint());
         }
         if let Some(why) = &node.picture_error {
-            checks.report(CheckId::Pictures, &args!["why" => why]);
+            checks.report(
+                CheckId::Pictures,
+                msg!("check-pictures", why),
+                msg!("check-pictures-hint"),
+            );
         }
 
         let index = self.index.state();
-        let part_name =
-            |part: &Component| checks.language().say(&format!("part-{}", part.as_str()));
-        let mut failed: Vec<String> = node.failed.iter().map(part_name).collect();
+        let mut failed: Vec<_> = node.failed.iter().map(Component::label).collect();
         if index == IndexState::Failed {
-            failed.push(part_name(&Component::Index));
+            failed.push(Component::Index.label());
         }
         if !failed.is_empty() {
-            checks.report(CheckId::PartFailed, &args!["parts" => failed.join(", ")]);
+            checks.report(
+                CheckId::PartFailed,
+                msg!("check-part_failed", parts = Value::list(&failed)),
+                msg!("check-part_failed-hint"),
+            );
         }
         if index == IndexState::Rebuilding {
-            checks.report(CheckId::IndexRebuilding, &Args::default());
+            checks.report(
+                CheckId::IndexRebuilding,
+                msg!("check-index_rebuilding"),
+                msg!("check-index_rebuilding-hint"),
+            );
         }
 
         match node.space {
             SpaceLevel::Plenty => {}
-            SpaceLevel::Low => checks.report(CheckId::DiskScarce, &Args::default()),
-            SpaceLevel::Full => checks.report(CheckId::DiskFull, &Args::default()),
+            SpaceLevel::Low => checks.report(
+                CheckId::DiskScarce,
+                msg!("check-disk_scarce"),
+                msg!("check-disk_scarce-hint"),
+            ),
+            SpaceLevel::Full => checks.report(
+                CheckId::DiskFull,
+                msg!("check-disk_full"),
+                msg!("check-disk_full-hint"),
+            ),
         }
     }
 
@@ -132,25 +151,24 @@ impl QueryView {
         let network = &node.network;
         let has_company = self.membership.has_other_members();
         if has_company && network.alone_for >= Some(NO_PEERS_AFTER) {
-            let failures = dial_failures(network, checks.language());
-            checks.report(
-                CheckId::NoPeers,
-                &args![
-                    "tried" => failures.len(),
-                    "tries" => failures.join(", "),
-                    "proxy" => network.proxy.as_deref().unwrap_or("none"),
-                    "cause" => local_cause(network),
-                ],
-            );
+            report_no_peers(checks, network);
         }
 
         if let count @ 1.. = self.silent_members(Some(network)).len() {
-            checks.report(CheckId::MembersSilent, &args!["count" => count]);
+            checks.report(
+                CheckId::MembersSilent,
+                msg!("check-members_silent", count),
+                msg!("check-members_silent-hint"),
+            );
         }
         if !node.stale_addresses.is_empty() {
             checks.report(
                 CheckId::AddressStale,
-                &args!["addresses" => node.stale_addresses.join(", ")],
+                msg!(
+                    "check-address_stale",
+                    addresses = Value::list(&node.stale_addresses)
+                ),
+                msg!("check-address_stale-hint"),
             );
         }
 
@@ -158,13 +176,11 @@ impl QueryView {
             .reconciled_at
             .map_or(node.uptime_seconds, |at| self.now.since(at));
         if has_company && lag > LAG_MAX.as_secs() {
-            let last = network
-                .reconciled_at
-                .map(|at| ago(checks.language(), moment_of(at), moment_of(self.now)));
-            checks.report(
-                CheckId::Lag,
-                &args!["ago" => last.unwrap_or_else(|| "never".to_owned())],
-            );
+            let message = match network.reconciled_at {
+                Some(at) => msg!("check-lag", ago = ago(moment_of(at), moment_of(self.now))),
+                None => msg!("check-lag-never"),
+            };
+            checks.report(CheckId::Lag, message, msg!("check-lag-hint"));
         }
     }
 
@@ -191,14 +207,11 @@ impl QueryView {
         let since = last.or_else(|| modified_time(&home.transport_key()));
         let age = since.and_then(|since| u64::try_from(now.unix() - since.unix()).ok());
         if age > Some(BACKUP_AGE_MAX.as_secs()) {
-            let day = last.map_or_else(
-                || "never".to_owned(),
-                |last| utc_day(checks.language(), last),
-            );
-            checks.report(
-                CheckId::BackupOld,
-                &args!["day" => day, "folder" => folder.display().to_string()],
-            );
+            let message = match last {
+                Some(last) => msg!("check-backup_old", folder, day = last.day()),
+                None => msg!("check-backup_old-never", folder),
+            };
+            checks.report(CheckId::BackupOld, message, msg!("check-backup_old-hint"));
         }
     }
 
@@ -216,32 +229,43 @@ impl QueryView {
         let entries = entries.len();
         let statements = node.map_or(0, |node| node.network.left_out);
         if entries + statements > 0 {
-            let args = args!["entries" => entries, "statements" => statements, "names" => names];
-            checks.report(CheckId::UpgradeNeeded, &args);
+            checks.report(
+                CheckId::UpgradeNeeded,
+                msg!("check-upgrade_needed", entries, statements, names),
+                msg!("check-upgrade_needed-hint"),
+            );
         }
     }
 
     /// Reports what other publishers cost this node, and names them.
     fn check_load(&self, checks: &mut Checks, node: Option<&RuntimeStatus>) {
-        let language = checks.language();
         let catalogs = || {
             let sizes = self.derived.catalog_sizes();
-            args!["names" => self.largest(sizes.map(|(known, (_, bytes))| (known, bytes)), language)]
+            self.largest(sizes.map(|(known, (_, bytes))| (known, bytes)))
         };
         if self.derived.is_full() {
-            checks.report(CheckId::StoreFull, &catalogs());
+            checks.report(
+                CheckId::StoreFull,
+                msg!("check-store_full", names = catalogs()),
+                msg!("check-store_full-hint"),
+            );
         }
 
         let Some(RuntimeStatus { network, files, .. }) = node else {
             return;
         };
         if network.is_short_of_memory {
-            checks.report(CheckId::MemoryShort, &catalogs());
+            checks.report(
+                CheckId::MemoryShort,
+                msg!("check-memory_short", names = catalogs()),
+                msg!("check-memory_short-hint"),
+            );
         }
         if network.is_short_of_slots {
             checks.report(
                 CheckId::SlotsFull,
-                &args!["count" => network.traffic.turned_away],
+                msg!("check-slots_full", count = network.traffic.turned_away),
+                msg!("check-slots_full-hint"),
             );
         }
         self.check_behind(checks, &network.behind);
@@ -257,7 +281,18 @@ impl QueryView {
             let sizes = sizes
                 .iter()
                 .filter_map(|(id, bytes)| Some((self.derived.publisher(id)?, *bytes)));
-            checks.report(CheckId::CopiesFull, &args!["count" => files.refused.len(), "kept" => sizes.clone().count(), "names" => self.largest(sizes, language)]);
+            let kept = sizes.clone().count();
+            let names = self.largest(sizes);
+            checks.report(
+                CheckId::CopiesFull,
+                msg!(
+                    "check-copies_full",
+                    count = files.refused.len(),
+                    kept,
+                    names
+                ),
+                msg!("check-copies_full-hint"),
+            );
         }
     }
 
@@ -265,11 +300,12 @@ impl QueryView {
         let Some(first) = behind.values().min() else {
             return;
         };
-        let since = instant(checks.language(), moment_of(*first), moment_of(self.now));
+        let since = instant(moment_of(*first), moment_of(self.now));
         let names = self.names(&behind.keys().copied().collect());
         checks.report(
             CheckId::Behind,
-            &args!["count" => behind.len(), "since" => since, "names" => names],
+            msg!("check-behind", count = behind.len(), since, names),
+            msg!("check-behind-hint"),
         );
 
         let adoptions = self
@@ -288,7 +324,8 @@ impl QueryView {
         if !overdue.is_empty() {
             checks.report(
                 CheckId::ProviderBehind,
-                &args!["names" => self.names(&overdue)],
+                msg!("check-provider_behind", names = self.names(&overdue)),
+                msg!("check-provider_behind-hint"),
             );
         }
     }
@@ -304,11 +341,7 @@ impl QueryView {
     }
 
     /// Lists the voices with the most bytes. A county is named for its municipalities.
-    fn largest<'a>(
-        &self,
-        sizes: impl Iterator<Item = (&'a KnownPublisher, u64)>,
-        language: Language,
-    ) -> String {
+    fn largest<'a>(&self, sizes: impl Iterator<Item = (&'a KnownPublisher, u64)>) -> Value {
         let mut voices = BTreeMap::new();
         for (known, bytes) in sizes {
             let (sum, named) = voices.entry(known.voice()).or_insert((0, known));
@@ -321,10 +354,13 @@ impl QueryView {
         let mut voices: Vec<_> = voices.into_values().collect();
         voices.sort_by_key(|(bytes, _)| Reverse(*bytes));
         let name = |(bytes, known): &(u64, &KnownPublisher)| {
-            format!("{} ({})", known.slug(), size(language, *bytes))
+            msg!(
+                "check-item",
+                name = known.slug(),
+                detail = Value::size(*bytes)
+            )
         };
-        let names: Vec<_> = voices.iter().take(NAMES_MAX).map(name).collect();
-        names.join(", ")
+        Value::list(voices.iter().take(NAMES_MAX).map(name))
     }
 
     /// Reports the open warnings about saved releases, and the loss of their record.
@@ -333,14 +369,18 @@ impl QueryView {
         if damaged.exists() {
             checks.report(
                 CheckId::HoldingsDamaged,
-                &args!["path" => damaged.display().to_string()],
+                msg!("check-holdings_damaged"),
+                msg!("check-holdings_damaged-hint", path = damaged),
             );
         }
 
         let recalled: Vec<_> = self.unresolved().into_iter().collect();
         if let Some(first) = recalled.first() {
-            let args = args!["first" => first, "names" => recalled.join(", ")];
-            checks.report(CheckId::Recalled, &args);
+            checks.report(
+                CheckId::Recalled,
+                msg!("check-recalled", names = Value::list(&recalled)),
+                msg!("check-recalled-hint", first),
+            );
         }
     }
 }
@@ -348,16 +388,32 @@ impl QueryView {
 /// Checks that the configured settings are in effect. `changed` is `None` if they were refused.
 fn check_settings(checks: &mut Checks, changed: Option<&ChangedSettings>) {
     let Some(changed) = changed else {
-        checks.report(CheckId::SettingsRefused, &Args::default());
+        checks.report(
+            CheckId::SettingsRefused,
+            msg!("check-settings_refused"),
+            msg!("check-settings_refused-hint"),
+        );
         return;
     };
-    for (id, keys) in [
-        (CheckId::RestartNeeded, &changed.to_restart),
-        (CheckId::ReloadNeeded, &changed.to_reload),
-    ] {
-        if !keys.is_empty() {
-            checks.report(id, &args!["keys" => keys.join(", ")]);
-        }
+    if !changed.to_restart.is_empty() {
+        checks.report(
+            CheckId::RestartNeeded,
+            msg!(
+                "check-restart_needed",
+                keys = Value::list(&changed.to_restart)
+            ),
+            msg!("check-restart_needed-hint"),
+        );
+    }
+    if !changed.to_reload.is_empty() {
+        checks.report(
+            CheckId::ReloadNeeded,
+            msg!(
+                "check-reload_needed",
+                keys = Value::list(&changed.to_reload)
+            ),
+            msg!("check-reload_needed-hint"),
+        );
     }
 }
 
@@ -365,72 +421,97 @@ fn check_clock(checks: &mut Checks, node: Option<&RuntimeStatus>, now: Timestamp
     let clock = ClockComparison::new(now, node.and_then(|node| node.network.clock));
     if clock.is_skewed() {
         let [own, others] = clock.local_times();
-        checks.report(CheckId::ClockOff, &args!["own" => own, "others" => others]);
+        checks.report(
+            CheckId::ClockOff,
+            msg!("check-clock_off", own, others),
+            msg!("check-clock_off-hint"),
+        );
     }
 }
 
 fn check_proposals(checks: &mut Checks, home: &Home, damaged: &[PathBuf]) {
     if proposals::has_obsolete(home.root()) {
-        let folder = home.resolve(proposals::FOLDER).display().to_string();
-        checks.report(CheckId::ProposalsObsolete, &args!["folder" => folder]);
+        let folder = home.resolve(proposals::FOLDER);
+        checks.report(
+            CheckId::ProposalsObsolete,
+            msg!("check-proposals_obsolete"),
+            msg!("check-proposals_obsolete-hint", folder),
+        );
     }
     if !damaged.is_empty() {
-        let files: Vec<_> = damaged.iter().map(|path| path.to_string_lossy()).collect();
-        let args = args!["files" => files.join(", ")];
-        checks.report(CheckId::ProposalDamaged, &args);
+        checks.report(
+            CheckId::ProposalDamaged,
+            msg!("check-proposal_damaged", files = Value::list(damaged)),
+            msg!("check-proposal_damaged-hint"),
+        );
     }
 }
 
-/// Formats the recent dial failures, without duplicates.
-fn dial_failures(network: &Connectivity, language: Language) -> Vec<String> {
-    let mut tries = Vec::new();
+/// Reports that no member is connected, and lists the recent dial failures without duplicates.
+fn report_no_peers(checks: &mut Checks, network: &Connectivity) {
+    let mut dials = Vec::new();
     for dial in &network.failed_dials {
-        let reason = language.say(&format!("unreached-{}", dial.cause));
-        let text = match &dial.address {
-            Some(address) => format!("{address}: {reason}"),
-            None => reason,
-        };
-        if !tries.contains(&text) {
-            tries.push(text);
+        if !dials.contains(&dial) {
+            dials.push(dial);
         }
     }
-    tries.truncate(DIAL_FAILURES_MAX);
-    tries
-}
+    dials.truncate(DIAL_FAILURES_MAX);
+    let tried = dials.len();
+    let tries = Value::list(dials.iter().map(|dial| dial.describe()));
 
-/// Returns the local network problem that makes dials fail, or `"unknown"`.
-fn local_cause(network: &Connectivity) -> &'static str {
-    let has = |cause: &&str| network.failed_dials.iter().any(|dial| dial.cause == *cause);
-    LOCAL_CAUSES.into_iter().find(has).unwrap_or("unknown")
+    let message = match &network.proxy {
+        Some(proxy) => msg!("check-no_peers-proxied", tried, tries, proxy),
+        None => msg!("check-no_peers", tried, tries),
+    };
+    let hint = no_peers_remedy(&network.failed_dials).unwrap_or(msg!("check-no_peers-hint"));
+    checks.report(CheckId::NoPeers, message, hint);
 }
 
 fn check_own_catalog(checks: &mut Checks, own: &KnownPublisher, keys: &KeysStatus, now: Timestamp) {
     if keys.epoch.is_none() {
-        checks.report(
-            CheckId::KeyMissing,
-            &args!["left" => u64::from(own.has_left)],
-        );
+        let message = if own.has_left {
+            msg!("check-key_missing-left")
+        } else {
+            msg!("check-key_missing")
+        };
+        checks.report(CheckId::KeyMissing, message, msg!("check-key_missing-hint"));
     }
     if let count @ 1.. = keys.foreign_heads.count {
-        checks.report(CheckId::ForeignHead, &args!["count" => count]);
+        checks.report(
+            CheckId::ForeignHead,
+            msg!("check-foreign_head", count),
+            msg!("check-foreign_head-hint"),
+        );
     }
 
     let Some(head) = &own.head else { return };
     if keys.moved {
-        checks.report(CheckId::Moved, &Args::default());
+        checks.report(
+            CheckId::Moved,
+            msg!("check-moved"),
+            msg!("check-moved-hint"),
+        );
     } else if own.is_silent(now) && !own.has_left {
-        let day = utc_day(checks.language(), moment_of(head.issued));
-        checks.report(CheckId::Silent, &args!["day" => day]);
+        let day = moment_of(head.issued).day();
+        checks.report(
+            CheckId::Silent,
+            msg!("check-silent", day),
+            msg!("check-silent-hint"),
+        );
     }
 }
 
 fn check_disk(checks: &mut Checks, disk: Disk, min: Size) {
     let wanted = min.bytes();
     if let Some(free) = disk.free_bytes.filter(|free| *free < wanted) {
-        let format_size = |bytes| size(checks.language(), bytes);
         checks.report(
             CheckId::DiskLow,
-            &args!["free" => format_size(free), "wanted" => format_size(wanted)],
+            msg!(
+                "check-disk_low",
+                free = Value::size(free),
+                wanted = Value::size(wanted)
+            ),
+            msg!("check-disk_low-hint"),
         );
     }
 }

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kreisnetz_api::KeptFiles;
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::{KeptFiles, args};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_blobs::{FileSet, Kept, Purpose};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_home::{Home, backup_files};
@@ -18,7 +19,17 @@ use crate::sources::running_node::FilesStatus;
 #[derive(Default)]
 pub(crate) struct Survey {
     pub(crate) figures: KeptFiles,
-    failed: BTreeMap<CheckId, BTreeSet<String>>,
+    failed: BTreeMap<FileCheck, BTreeSet<String>>,
+}
+
+/// The health checks that a set of files can fail.
+#[derive(Clone, Copy, Eq, Ord, PartialEq, PartialOrd)]
+enum FileCheck {
+    FilesToDelete,
+    FilesDamaged,
+    NoCopy,
+    LastCopy,
+    CopiesRefused,
 }
 
 impl Survey {
@@ -32,10 +43,36 @@ impl Survey {
             if entries.len() > LISTED_MAX {
                 names.push("…");
             }
-            checks.report(
-                *check,
-                &args!["first" => names[0], "names" => names.join(", ")],
-            );
+            let first = names[0];
+            let names = Value::list(names);
+
+            match check {
+                FileCheck::FilesToDelete => checks.report(
+                    CheckId::FilesToDelete,
+                    msg!("check-files_to_delete", names),
+                    msg!("check-files_to_delete-hint", first),
+                ),
+                FileCheck::FilesDamaged => checks.report(
+                    CheckId::FilesDamaged,
+                    msg!("check-files_damaged", names),
+                    msg!("check-files_damaged-hint"),
+                ),
+                FileCheck::NoCopy => checks.report(
+                    CheckId::NoCopy,
+                    msg!("check-no_copy", names),
+                    msg!("check-no_copy-hint", first),
+                ),
+                FileCheck::LastCopy => checks.report(
+                    CheckId::LastCopy,
+                    msg!("check-last_copy", names),
+                    msg!("check-last_copy-hint"),
+                ),
+                FileCheck::CopiesRefused => checks.report(
+                    CheckId::CopiesRefused,
+                    msg!("check-copies_refused", names),
+                    msg!("check-copies_refused-hint"),
+                ),
+            }
         }
     }
 }
@@ -55,7 +92,7 @@ impl QueryView {
                 .or_insert_with(|| copies::read(&self.reader, &set.publisher));
             all.get(&set.manifest).cloned()
         };
-        let mut failed: BTreeMap<CheckId, BTreeSet<String>> = BTreeMap::new();
+        let mut failed: BTreeMap<FileCheck, BTreeSet<String>> = BTreeMap::new();
         let mut fail = |check, set: &FileSet| {
             failed
                 .entry(check)
@@ -73,7 +110,7 @@ impl QueryView {
             let Kept { set, retention, .. } = kept;
             let is_adopted = retention.purpose == Purpose::Adopted || adopted.contains(id);
             if is_adopted && retention.is_erased {
-                fail(CheckId::FilesToDelete, set);
+                fail(FileCheck::FilesToDelete, set);
             }
             let is_retired = !is_adopted && matches!(retention.purpose, Purpose::Retired { .. });
             if is_retired || self.is_removed(kept) {
@@ -108,17 +145,17 @@ impl QueryView {
             }
 
             if is_damaged && (is_own || is_adopted || is_saved) {
-                fail(CheckId::FilesDamaged, set);
+                fail(FileCheck::FilesDamaged, set);
             } else if is_alone && copies == Some(0) {
-                fail(CheckId::NoCopy, set);
+                fail(FileCheck::NoCopy, set);
             } else if is_last && copies.is_some() && !is_saved {
-                fail(CheckId::LastCopy, set);
+                fail(FileCheck::LastCopy, set);
             }
         }
 
         for set in &files.refused {
             if audit_of(set).is_some_and(|audit| !audit.has_holder_besides(&set.publisher)) {
-                fail(CheckId::CopiesRefused, set);
+                fail(FileCheck::CopiesRefused, set);
             }
         }
         Survey { figures, failed }

@@ -6,7 +6,7 @@ use std::io::{BufRead, BufReader, ErrorKind};
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_catalog::Content;
 use kreisnetz_home::store::read_failure;
 use kreisnetz_home::{Home, io_failure, open_file};
@@ -35,12 +35,13 @@ impl QueryView {
 
     /// Warns if the last exported site holds an entry that has since been erased, blocked or recalled.
     pub(crate) fn check_site(&self, checks: &mut Checks, home: &Home) {
-        let names = self
-            .outdated_in_site(home)
-            .unwrap_or_else(|failure| vec![failure.message(checks.language())]);
-        if !names.is_empty() {
-            checks.report(CheckId::SiteOutdated, &args!["names" => names.join(", ")]);
-        }
+        let message = match self.outdated_in_site(home) {
+            Ok(names) if names.is_empty() => return,
+            Ok(names) => msg!("check-site_outdated", names = Value::list(names)),
+            Err(failure) => msg!("check-site_outdated", names = failure.message()),
+        };
+        let hint = msg!("check-site_outdated-hint");
+        checks.report(CheckId::SiteOutdated, message, hint);
     }
 
     fn outdated_in_site(&self, home: &Home) -> Result<Vec<String>, Failure> {

@@ -4,7 +4,6 @@ use std::path::Path;
 
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, overall_state};
-use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
     ApiResponse, ApiResult, BackupStatus, CatalogStatus, Check, ForeignHead, ForeignHeads, Inbox,
     KeysStatus, Network, PeerCounts, ReaderStatus, Replica, StatusData, StatusRequest, StoreStatus,
@@ -33,8 +32,6 @@ pub struct StatusContext<'a> {
     pub disk_free_min: Size,
     /// The status of the running node, or `None` if it is stopped.
     pub node: Option<&'a RuntimeStatus>,
-    /// Language of the health check messages.
-    pub language: Language,
 }
 
 impl QueryView {
@@ -172,7 +169,6 @@ impl Query for StatusRequest {
             backups: context.home.backups.as_deref(),
             disk_free_min: context.home.disk_free_min,
             node: node.as_ref(),
-            language: self.language(),
         })?;
 
         // An unreadable policy file must not hide the status; `inbox` reports it.
@@ -280,6 +276,5 @@ impl Withdrawals {
 
 /// Whether `check` applies only to a home that has an identity.
 fn needs_identity(check: &Check) -> bool {
-    let mut ids = CheckId::ALL.iter();
-    ids.any(|id| id.needs_identity() && id.as_str() == check.id)
+    check.id.health().is_some_and(CheckId::needs_identity)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{SuggestedCommand, Value, msg};
 use kreisnetz_api::{
     AdmissionCondition, AdmissionPath, AdmissionRule, ApiResponse, ApiResult, LocalRule, Members,
     PendingData, PendingItem, PendingRequest, PendingStatus, Publisher, TrustData, TrustRequest,
@@ -95,7 +95,10 @@ impl QueryView {
         if let Some(slug) = &slug {
             let is_hidden = policy.hidden().contains(&(id, slug.clone()));
             if !is_hidden && self.reader.leaf(&id, slug).map_err(read_failure)?.is_none() {
-                return Err(Failure::new(ErrorCode::NotFound).with("ref", name));
+                return Err(Failure::new(
+                    ErrorCode::NotFound,
+                    msg!("error-not_found-ref", ref = %name),
+                ));
             }
             rules = (is_hidden, false);
         }
@@ -196,19 +199,30 @@ impl QueryView {
 
     /// Reports that we are not a member, with the first cause that applies.
     fn report_not_admitted(&self, checks: &mut Checks, own: &KnownPublisher, is_running: bool) {
-        let rival = self.member_with_ags(own);
-        let cause = match self.membership.admission.reason(&self.membership.own) {
-            Some(MembershipReason::Blocked { by_charter: true }) => "charter",
-            _ if self.membership.charter.trustees.is_empty() => "unfounded",
-            _ if rival.is_some() => "rival",
-            _ if !is_running => "stopped",
-            _ => "vouches",
+        let reason = self.membership.admission.reason(&self.membership.own);
+        let (message, hint) = match (reason, self.member_with_ags(own)) {
+            (Some(MembershipReason::Blocked { by_charter: true }), _) => (
+                msg!("check-not_admitted-charter"),
+                msg!("check-not_admitted-charter-hint"),
+            ),
+            _ if self.membership.charter.trustees.is_empty() => (
+                msg!("check-not_admitted-unfounded"),
+                msg!("check-not_admitted-unfounded-hint"),
+            ),
+            (_, Some(rival)) => (
+                msg!("check-not_admitted-rival"),
+                msg!("check-not_admitted-rival-hint", %rival),
+            ),
+            _ if !is_running => (
+                msg!("check-not_admitted-stopped"),
+                msg!("check-not_admitted-stopped-hint"),
+            ),
+            _ => (
+                msg!("check-not_admitted-vouches"),
+                msg!("check-not_admitted-vouches-hint"),
+            ),
         };
-        let rival = rival.map(ToString::to_string).unwrap_or_default();
-        checks.report(
-            CheckId::NotAdmitted,
-            &args!["cause" => cause, "rival" => rival],
-        );
+        checks.report(CheckId::NotAdmitted, message, hint);
     }
 
     /// Warns if our identity, or one that we vouch for, is disputed.
@@ -226,8 +240,11 @@ impl QueryView {
             .collect();
         if let Some(first) = disputed.first() {
             let names: Vec<_> = disputed.iter().map(|known| known.claim().name()).collect();
-            let args = args!["names" => names.join(", "), "first" => first.slug()];
-            checks.report(CheckId::Disputed, &args);
+            checks.report(
+                CheckId::Disputed,
+                msg!("check-disputed", names = Value::list(&names)),
+                msg!("check-disputed-hint", first = first.slug()),
+            );
         }
     }
 
@@ -326,11 +343,11 @@ impl QueryView {
         known: &KnownPublisher,
         name: &str,
         standing: PendingStatus,
-    ) -> Option<String> {
+    ) -> Option<SuggestedCommand> {
         let id = known.identity.publisher();
         let own = self.own().ok()?;
         if id == self.membership.own {
-            return Some("kreisnetz help admission".to_owned());
+            return Some(SuggestedCommand::new(["help", "admission"]));
         }
 
         match standing {
@@ -338,9 +355,9 @@ impl QueryView {
                 // We vouch for only one identity per AGS. We switch to another identity only if
                 // that county requests it.
                 let may_vouch = own.may_vouch_for(known) && !self.is_taken(known, own);
-                may_vouch.then(|| format!("kreisnetz vouch {name}"))
+                may_vouch.then(|| SuggestedCommand::new(["vouch", name]))
             }
-            PendingStatus::Blocked => Some(format!("kreisnetz trust {name} --forget")),
+            PendingStatus::Blocked => Some(SuggestedCommand::new(["trust", name, "--forget"])),
             PendingStatus::Replaced | PendingStatus::BlockedByCharter | PendingStatus::Unknown => {
                 None
             }

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use kreisnetz_address::{Contact, Invitation};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{ApiResult, InvitationData, InvitationRequest};
 use kreisnetz_identity::PublisherId;
 use kreisnetz_replica::address_book::{AddressBook, NODE_SLUG};
@@ -41,8 +42,10 @@ impl QueryView {
                 self.member_contacts(id)
             }
         });
-        let invitation = Invitation::new(charter, nodes)
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound).detail("invitation"))?;
+        let invitation = Invitation::new(charter, nodes).ok_or_else(|| {
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-invitation"))
+                .hint(msg!("hint-not_found-invitation"))
+        })?;
 
         Ok(InvitationData {
             invitation: invitation.to_string(),

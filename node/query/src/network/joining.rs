@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::SuggestedCommand;
 use kreisnetz_api::{
     ApiResult, AskedMember, InboxItem, InboxKind, PendingItem, PendingStatus, VouchersData,
     VouchersRequest, midnight,
@@ -123,11 +124,8 @@ impl QueryView {
         let own = self.membership.own;
         let candidates = self.voucher_candidates();
         // The suggested command names the id only if several identities have the same name.
-        let is_contested = |item: &PendingItem| {
-            item.next
-                .as_ref()
-                .is_some_and(|command| command.ends_with(&item.id))
-        };
+        let is_contested =
+            |item: &PendingItem| item.next == Some(SuggestedCommand::new(["vouch", &item.id]));
         pending.sort_by_key(|item| (std::cmp::Reverse(item.vouchers.len()), is_contested(item)));
 
         let message = |item: PendingItem| {
@@ -141,7 +139,7 @@ impl QueryView {
             let name = known.stable_slug();
             let at = midnight(self.today());
             Some(InboxItem {
-                reason: Some(item.check_digits),
+                check_digits: Some(item.check_digits),
                 next,
                 ..self.message(InboxKind::VouchRequest, &name, Some(known), at, &item.id)
             })

@@ -8,6 +8,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     ApiResponse, ApiResult, InboxData, InboxItem, InboxKind, InboxRequest, Moment, Problem,
     UntrustedText, midnight, moment_of,
@@ -52,7 +53,7 @@ impl QueryView {
             read: read_count,
         });
         Ok(if is_full {
-            response.warn("inbox_full", Some(ITEMS_MAX.to_string()))
+            response.warn(msg!("warning-inbox_full", where = %ITEMS_MAX))
         } else {
             response
         })
@@ -76,7 +77,10 @@ impl QueryView {
         items.extend(self.requests(self.pending().data.items));
 
         if id != ALL && !items.iter().any(|item| item.id == id) {
-            return Err(Failure::new(ErrorCode::NotFound).with("message", id));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-message", message = %id),
+            ));
         }
 
         let mut ids = Vec::new();
@@ -135,7 +139,7 @@ impl QueryView {
         items.sort_by_cached_key(|item| {
             (
                 item.what,
-                Reverse((item.charter_version(), item.at)),
+                Reverse((item.charter_version, item.at)),
                 item.id.clone(),
             )
         });
@@ -216,8 +220,8 @@ impl QueryView {
                     about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
                     title: adopted.map(|entry| title(&entry, lang)),
                     version_before: self.own_version(adoption)?,
-                    reason: Some(reason.clone()),
-                    next: "kreisnetz help withdrawn".to_owned(),
+                    withdrawal_reason: Some(reason.clone()),
+                    next: SuggestedCommand::new(["help", "withdrawn"]),
                     ..self.message(InboxKind::Withdrawn, &name, Some(known), at, &key)
                 }))
             }
@@ -297,9 +301,8 @@ impl QueryView {
         let at = moment_of(own.updated_at(leaf.rev(), Some(&live.entry)));
         Some(InboxItem {
             about: Some(name.to_owned()),
-            reason: Some(rules.join(", ")),
             problems: problems.collect(),
-            next: format!("kreisnetz edit {}", leaf.slug()),
+            next: SuggestedCommand::new(["edit", leaf.slug().as_str()]),
             ..self.message(InboxKind::Refused, name, Some(own), at, &rules.join(" "))
         })
     }
@@ -333,7 +336,7 @@ impl QueryView {
                 Some((digest, _)) => self.title_by_digest(&digest, lang)?,
                 None => None,
             },
-            next: format!("kreisnetz show {name} --all"),
+            next: SuggestedCommand::new(["show", name, "--all"]),
             ..self.message(InboxKind::Adoption, &reference, Some(adopter), at, &key)
         }))
     }
@@ -454,8 +457,8 @@ impl QueryView {
                 _ => None,
             },
             next: match what {
-                InboxKind::Request => format!("kreisnetz new --answer {name}"),
-                _ => format!("kreisnetz show {name}"),
+                InboxKind::Request => SuggestedCommand::new(["new", "--answer", &name]),
+                _ => SuggestedCommand::new(["show", &name]),
             },
             ..self.message(what, &name, Some(found.known), at, &key)
         }
@@ -489,12 +492,16 @@ impl QueryView {
             charter: None,
             successor: None,
             stage: None,
-            reason: None,
+            withdrawal_reason: None,
+            last_day: None,
+            blocked_by: None,
+            check_digits: None,
+            charter_version: None,
             other_users: Vec::new(),
             problems: Vec::new(),
             more: 0,
             read: false,
-            next: String::new(),
+            next: SuggestedCommand::new(["inbox"]),
         }
     }
 
@@ -519,7 +526,7 @@ impl Query for InboxRequest {
         response.data.items.extend(requests);
         Ok(match omitted {
             0 => response,
-            _ => response.warn("inbox_requests", Some(omitted.to_string())),
+            _ => response.warn(msg!("warning-inbox_requests", where = %omitted)),
         })
     }
 }

@@ -5,8 +5,10 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::{InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of};
+use kreisnetz_api::i18n::{Argument, SuggestedCommand, Value, msg};
+use kreisnetz_api::{
+    BlockSource, InboxItem, InboxKind, Moment, UntrustedText, midnight, moment_of,
+};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_replica::derived::Silence;
 
@@ -35,7 +37,7 @@ struct LiveAdoption<'a> {
 struct SupportLoss {
     kind: InboxKind,
     at: Moment,
-    /// The day that the notice gives as its reason.
+    /// The last day of maintenance, or the day of the last signature.
     day: Option<Date>,
 }
 
@@ -94,11 +96,11 @@ impl QueryView {
             return Ok(None);
         };
 
-        let reason = Some(successor.reference.clone());
+        let event = successor.reference.clone();
         Ok(Some(InboxItem {
             successor: Some(successor),
             next: self.follow_command(used.adoption, &used.live.reference(), &target),
-            ..self.live_notice(InboxKind::HandedOver, used, used.changed, reason, lang)
+            ..self.live_notice(InboxKind::HandedOver, used, used.changed, &event, lang)
         }))
     }
 
@@ -115,11 +117,12 @@ impl QueryView {
 
         let other_users = self.other_adopter_emails(used.subject)?;
         let to_notice = |loss: SupportLoss| {
-            let reason = loss.day.map(|day| day.to_string());
+            let event = loss.day.map(|day| day.to_string()).unwrap_or_default();
             InboxItem {
+                last_day: loss.day.map(Into::into),
                 other_users: other_users.clone(),
-                next: format!("kreisnetz show {} --all", used.live.reference()),
-                ..self.live_notice(loss.kind, used, loss.at, reason, lang)
+                next: SuggestedCommand::new(["show", &used.live.reference(), "--all"]),
+                ..self.live_notice(loss.kind, used, loss.at, &event, lang)
             }
         };
         Ok(losses.into_iter().map(to_notice).collect())
@@ -130,31 +133,27 @@ impl QueryView {
         InboxItem {
             // Without `--update`, `adopt` moves the adoption to the new entry only if the
             // version is unchanged.
-            next: format!("kreisnetz adopt {}", used.live.reference()),
-            ..self.live_notice(InboxKind::NewIdentity, used, used.changed, None, lang)
+            next: SuggestedCommand::new(["adopt", &used.live.reference()]),
+            ..self.live_notice(InboxKind::NewIdentity, used, used.changed, "", lang)
         }
     }
 
-    /// Builds what all notices about a published entry have in common.
+    /// Builds what all notices about a published entry have in common. `event` goes into the id, so
+    /// a notice becomes unread again when it changes.
     fn live_notice(
         &self,
         kind: InboxKind,
         used: &LiveAdoption<'_>,
         at: Moment,
-        reason: Option<String>,
+        event: &str,
         lang: &str,
     ) -> InboxItem {
         let live = &used.live;
         // Include the publisher id so that each identity change produces a new message.
-        let key = format!(
-            "{} {}",
-            used.subject.0,
-            reason.as_deref().unwrap_or_default()
-        );
+        let key = format!("{} {event}", used.subject.0);
         InboxItem {
             about: Some(self.qualified_name(&used.adoption.adopter, &used.adoption.slug)),
             title: Some(self.title(live, lang)),
-            reason,
             ..self.message(kind, &live.reference(), Some(live.known), at, &key)
         }
     }
@@ -172,18 +171,20 @@ impl QueryView {
     }
 
     /// Returns the next command by which `adoption`, of the entry `name`, follows a handover.
-    fn follow_command(&self, adoption: &Adoption, name: &str, successor: &Subject) -> String {
+    fn follow_command(
+        &self,
+        adoption: &Adoption,
+        name: &str,
+        successor: &Subject,
+    ) -> SuggestedCommand {
         let own = self.membership.own;
-        let end = format!("kreisnetz adopt {name} --stage ended");
-        let adopt = format!(
-            "kreisnetz adopt {}",
-            self.qualified_name(&successor.0, &successor.1)
-        );
+        let end = SuggestedCommand::new(["adopt", name, "--stage", "ended"]);
+        let target = self.qualified_name(&successor.0, &successor.1);
         match in_use(&self.derived, own, successor) {
             None if successor.0 == own => end,
-            None => adopt,
+            None => SuggestedCommand::new(["adopt", &target]),
             Some(other) if other.stage < adoption.stage => {
-                format!("{adopt} --stage {}", adoption.stage)
+                SuggestedCommand::new(["adopt", &target, "--stage", &adoption.stage.to_string()])
             }
             Some(_) => end,
         }
@@ -205,18 +206,18 @@ impl QueryView {
         };
 
         let name = self.qualified_name(&subject.0, &subject.1);
-        let since = day_of(since).to_string();
+        let since = day_of(since);
         let known = self.derived.publisher(&subject.0);
         Ok(Some(InboxItem {
             about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-            next: format!("kreisnetz show {name}"),
-            reason: Some(since.clone()),
+            next: SuggestedCommand::new(["show", &name]),
+            last_day: Some(since.into()),
             ..self.message(
                 InboxKind::PublisherReturned,
                 &name,
                 known,
                 moment_of(until),
-                &since,
+                &since.to_string(),
             )
         }))
     }
@@ -226,21 +227,25 @@ impl QueryView {
         let charter = &self.membership.charter;
         let by_charter =
             charter.blocked.contains(publisher) || charter.blocks_entry(publisher, slug);
-        let source = if by_charter { "charter" } else { "policy" };
+        let source = if by_charter {
+            BlockSource::Charter
+        } else {
+            BlockSource::Policy
+        };
 
         let name = self.qualified_name(publisher, slug);
         let known = self.derived.publisher(publisher);
         Ok(InboxItem {
             about: Some(self.qualified_name(&adoption.adopter, &adoption.slug)),
-            reason: Some(source.to_owned()),
+            blocked_by: Some(source),
             other_users: self.other_adopter_emails(subject)?,
-            next: "kreisnetz help blocked".to_owned(),
+            next: SuggestedCommand::new(["help", "blocked"]),
             ..self.message(
                 InboxKind::Blocked,
                 &name,
                 known,
                 midnight(self.today()),
-                source,
+                source.name(),
             )
         })
     }
@@ -281,7 +286,7 @@ impl QueryView {
         let key = adoption.target.0.to_string();
         let about = self.qualified_name(&adoption.adopter, &adoption.slug);
         Ok(Some(InboxItem {
-            next: format!("kreisnetz show {about}"),
+            next: SuggestedCommand::new(["show", &about]),
             about: Some(about),
             other_users: self.other_adopter_emails(subject)?,
             ..self.message(InboxKind::Unavailable, &name, Some(known), at, &key)
@@ -372,21 +377,29 @@ impl QueryView {
 
     /// Warns about adopted entries that may become unsupported.
     pub(crate) fn check_upkeep(&self, checks: &mut Checks) {
-        let language = checks.language();
         let notices = self.unread_notices().unwrap_or_default();
-        let losses = notices.iter().filter(|item| item.what.is_loss_of_support());
-        let losses = losses.map(|item| {
-            let kind = language.say(&format!("inbox-what-{}", item.what.name()));
-            format!("{} ({kind})", item.reference)
-        });
-
-        let mut names: Vec<_> = losses.collect();
+        let mut names: Vec<Value> = notices
+            .iter()
+            .filter(|item| item.what.is_loss_of_support())
+            .map(|item| {
+                msg!(
+                    "check-item",
+                    name = item.reference,
+                    detail = item.what.label()
+                )
+            })
+            .map(|loss| loss.to_value())
+            .collect();
         if names.len() > LISTED_MAX {
             names.truncate(LISTED_MAX);
-            names.push("…".to_owned());
+            names.push("…".to_value());
         }
         if !names.is_empty() {
-            checks.report(CheckId::SupportEnding, &args!["names" => names.join(", ")]);
+            checks.report(
+                CheckId::SupportEnding,
+                msg!("check-support_ending", names = Value::List(names)),
+                msg!("check-support_ending-hint"),
+            );
         }
     }
 }

@@ -4,7 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{InboxItem, InboxKind, args, moment_of};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
+use kreisnetz_api::{InboxItem, InboxKind, moment_of};
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_identity::Timestamp;
 use kreisnetz_replica::derived::{Key, Row};
@@ -67,14 +68,21 @@ impl QueryView {
             named.push("…".to_owned());
         }
 
-        let title = text_language(lang).text("inbox-questions", &args!["count" => rows.len()]);
+        let title = text_language(lang).say(msg!("inbox-questions", count = rows.len()));
         let at = moment_of(self.asked_at(newest).unwrap_or(self.now));
         Ok(Some(InboxItem {
             reference: self.reference_of(newest),
             title: Some(title.into()),
             text: Some(named.join("; ").into()),
             questions: rows.iter().map(|row| self.reference_of(row)).collect(),
-            next: "kreisnetz list request --where state=open --sort fresh".to_owned(),
+            next: SuggestedCommand::new([
+                "list",
+                "request",
+                "--where",
+                "state=open",
+                "--sort",
+                "fresh",
+            ]),
             ..self.message(InboxKind::Questions, "", None, at, "")
         }))
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{SuggestedCommand, msg};
 use kreisnetz_api::{
     HeldRelease, InboxItem, InboxKind, Moment, UNKNOWN_VERSION, UntrustedText, moment_of,
 };
@@ -108,7 +109,7 @@ impl QueryView {
         };
         let known = self.derived.publisher(&subject.0);
         Ok(InboxItem {
-            next: "kreisnetz help resolve".to_owned(),
+            next: SuggestedCommand::new(["help", "resolve"]),
             ..self.message(kind, &self.current_name(subject), known, since, "")
         })
     }
@@ -126,9 +127,11 @@ impl QueryView {
         };
         let mut found = self.holdings_named(name);
         if found.is_empty() {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("holding")
-                .with("ref", name));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-holding", ref = %name),
+            )
+            .hint(msg!("hint-not_found-holding")));
         }
 
         let Some(version) = version else {
@@ -144,10 +147,14 @@ impl QueryView {
         recorded.dedup();
         found.retain(|(_, holding)| version_of(holding) == version);
         if found.is_empty() {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("held_version")
-                .with("ref", text)
-                .with("versions", recorded.join(", ")));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-held_version", ref = %text),
+            )
+            .hint(msg!(
+                "hint-not_found-held_version",
+                versions = recorded.join(", ")
+            )));
         }
         Ok(found)
     }

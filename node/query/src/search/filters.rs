@@ -5,8 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Span;
 use jiff::civil::Date;
 use kreisnetz_api::SearchRequest;
+use kreisnetz_api::choice::with_nearest;
 use kreisnetz_api::facets::{FACETS, FAMILIES, Facet};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::FILTER_VALUES_MAX;
 use kreisnetz_entries::schema::licence::{self, Family};
 use kreisnetz_entries::text::slugify;
@@ -81,9 +83,13 @@ impl QueryView {
         }
         self.add_facets(&request.facet, &mut filters)?;
 
-        let values = filters.facets.values().map(Vec::len).sum();
+        let values: usize = filters.facets.values().map(Vec::len).sum();
         if values > FILTER_VALUES_MAX {
-            return Err(limit_failure("query_filters", values, FILTER_VALUES_MAX));
+            return Err(limit_failure(msg!(
+                "error-usage-query_filters",
+                number = values,
+                limit = FILTER_VALUES_MAX
+            )));
         }
         for text in filters.facets.get(LICENCE).into_iter().flatten() {
             let licence = LicenceFilter::parse("--licence", text.trim())?;
@@ -261,18 +267,10 @@ pub(crate) fn require_one_of<'a>(
 }
 
 pub(crate) fn invalid_value(flag: &str, value: &str, allowed: &str) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail("values")
-        .with("flag", flag)
-        .with("value", value)
-        .with("allowed", allowed)
-}
-
-fn with_nearest(failure: Failure, nearest: Option<&str>) -> Failure {
-    match nearest {
-        Some(nearest) => failure.with("nearest", nearest).hint("nearest"),
-        None => failure,
-    }
+    Failure::new(
+        ErrorCode::Usage,
+        msg!("error-usage-values", flag, value, allowed),
+    )
 }
 
 /// Parses a date or an age such as `7d`.
@@ -366,6 +364,9 @@ mod tests {
     fn suggests_nearest_value_for_a_typo() {
         let failure =
             resolve_value("--topic", Facet::by_name("topic").unwrap(), "mobilty").unwrap_err();
-        assert_eq!(failure.context()["nearest"], "mobility");
+        assert_eq!(
+            failure.hints(),
+            [msg!("hint-usage-nearest", nearest = "mobility")]
+        );
     }
 }

@@ -1,6 +1,7 @@
 //! Looks words up in the search index. No other query waits for it.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_replica::derived::Row;
 use kreisnetz_replica::index::{IndexState, IndexView};
 use kreisnetz_search::limits::{QUERY_BYTES_MAX, QUERY_WORDS_MAX};
@@ -63,17 +64,20 @@ impl QueryView {
 
 fn search_failure(error: &SearchError) -> Failure {
     match error {
-        SearchError::TooLong { bytes } => limit_failure("query_bytes", *bytes, QUERY_BYTES_MAX),
-        SearchError::TooManyWords { words } => {
-            limit_failure("query_words", *words, QUERY_WORDS_MAX)
+        SearchError::TooLong { bytes } => limit_failure(
+            msg!("error-usage-query_bytes", number = %bytes, limit = %QUERY_BYTES_MAX),
+        ),
+        SearchError::TooManyWords { words } => limit_failure(msg!(
+            "error-usage-query_words",
+            number = words,
+            limit = QUERY_WORDS_MAX
+        )),
+        SearchError::Unreadable(_) => {
+            Failure::new(ErrorCode::NodeBusy, msg!("error-node_busy-index"))
         }
-        SearchError::Unreadable(_) => Failure::new(ErrorCode::NodeBusy).detail("index"),
     }
 }
 
-pub(crate) fn limit_failure(detail: &str, number: usize, limit: usize) -> Failure {
-    Failure::new(ErrorCode::Usage)
-        .detail(detail)
-        .with("number", number)
-        .with("limit", limit)
+pub(crate) fn limit_failure(message: Message) -> Failure {
+    Failure::new(ErrorCode::Usage, message).with_cause(Cause::QueryTooLong)
 }

@@ -1,7 +1,7 @@
 //! The `adopters` query: the counties that use an entry, according to what they have signed.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::{Adopter, AdoptionCounts, Costs, moment_of};
+use kreisnetz_api::{Adopter, AdoptionCounts, Costs, Warning, moment_of};
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResponse, ApiResult, CostSummary, Day};
 use kreisnetz_entries::release::Release;
 use kreisnetz_entries::similarity::Distance;
@@ -52,11 +52,11 @@ impl QueryView {
             .retain(|item| request.all || item.stage != Stage::Ended);
         data.counts = self.adoption_counts(&solution);
 
-        let response = self.respond(data);
+        let mut response = self.respond(data);
         if let SolutionId::Entry(subject) = &solution.id
             && self.recall_by_withdrawal(subject)?.is_some()
         {
-            return Ok(response.warn("recalled", Some(reference)));
+            response.warnings.push(Warning::recalled(&reference));
         }
         Ok(response)
     }

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 
 use kreisnetz_api::FactValue::{Adoptions, Bool, Counties, Decimal, Json, Number, Term, Time};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
-    ApiResponse, ApiResult, CompareData, CompareRequest, CompareRow, FactValue, UntrustedText,
-    VocabularyTerm,
+    ApiResponse, ApiResult, CompareData, CompareKey, CompareRequest, CompareRow, FactValue,
+    UntrustedText, VocabularyTerm, Warning,
 };
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_entries::kind::Kind;
@@ -31,7 +32,7 @@ const QUOTATIONS_MAX: usize = 3;
 const QUOTATION_CHARS_MAX: usize = 200;
 
 /// One entry's column in a comparison, as `(row key, value)` pairs in display order.
-type Cells = Vec<(&'static str, Option<FactValue>)>;
+type Cells = Vec<(CompareKey, Option<FactValue>)>;
 
 /// What a county has published, not counting mirrors.
 #[derive(Default)]
@@ -51,9 +52,11 @@ impl QueryView {
     /// Also any error of [`show`](Self::show).
     pub fn compare(&self, request: &CompareRequest) -> Result<ApiResponse<CompareData>, Failure> {
         if !ENTRY_COUNT.contains(&request.references.len()) {
-            return Err(Failure::new(ErrorCode::Usage)
-                .detail("compare_number")
-                .with("number", request.references.len()));
+            return Err(Failure::new(
+                ErrorCode::Usage,
+                msg!("error-usage-compare_number", number = %request.references.len()),
+            )
+            .hint(msg!("hint-usage-compare_number")));
         }
 
         let found = self.distinct_solutions(&request.references)?;
@@ -68,7 +71,7 @@ impl QueryView {
             let mut cells = self.cells(one, &item)?;
             if has_mirror {
                 let source = item.mirror.as_ref().map(|mirror| mirror.source.clone());
-                cells.insert(0, ("mirrored_from", source.map(FactValue::text)));
+                cells.insert(0, (CompareKey::MirroredFrom, source.map(FactValue::text)));
             }
             columns.push(cells);
             items.push(item);
@@ -77,7 +80,7 @@ impl QueryView {
         let (rows, equal) = rows(&columns, request.only_diff);
         let mut response = self.respond(CompareData { items, rows, equal });
         for one in found.iter().filter(|one| self.is_recalled(one)) {
-            response = response.warn("recalled", Some(one.reference()));
+            response.warnings.push(Warning::recalled(&one.reference()));
         }
         let is_silent = found.iter().any(|one| one.known.is_silent(self.now));
         Ok(self.warn_if_out_of_touch(response, is_silent))
@@ -107,7 +110,10 @@ impl QueryView {
             Some(Kind::Asset) => self.solution_cells(found, item),
             Some(Kind::County) => self.county_cells(found),
             _ => {
-                let mut cells = vec![("summary", item.summary.clone().map(FactValue::Text))];
+                let mut cells = vec![(
+                    CompareKey::Summary,
+                    item.summary.clone().map(FactValue::Text),
+                )];
                 cells.extend(self.field_cells(&found.entry));
                 Ok(cells)
             }
@@ -121,7 +127,7 @@ impl QueryView {
         };
         let mut reports = self.reports(&solution, lang)?;
         reports.retain(|report| !report.is_by_maker);
-        reports.sort_by_key(|report| report.recommendation.as_deref() != Some("stop"));
+        reports.sort_by_key(|report| !report.advises_against());
         let users = self.describe_users(solution.users(), lang)?;
 
         let findings = reports
@@ -157,14 +163,17 @@ impl QueryView {
         let land = found.known.county().map(|county| county.land());
 
         Ok(vec![
-            ("population", self.inhabitants(found.known)?.map(Number)),
-            ("density", density.map(Decimal)),
-            ("land", land.map(FactValue::text)),
-            ("programmes", texts(programmes)),
-            ("services", count(work.services)),
-            ("assets", count(work.assets)),
-            ("adopted", count(adopted)),
-            ("adopted_by", count(work.adopters.len())),
+            (
+                CompareKey::Population,
+                self.inhabitants(found.known)?.map(Number),
+            ),
+            (CompareKey::Density, density.map(Decimal)),
+            (CompareKey::Land, land.map(FactValue::text)),
+            (CompareKey::Programmes, texts(programmes)),
+            (CompareKey::Services, count(work.services)),
+            (CompareKey::Assets, count(work.assets)),
+            (CompareKey::Adopted, count(adopted)),
+            (CompareKey::AdoptedBy, count(work.adopters.len())),
         ])
     }
 
@@ -205,7 +214,10 @@ impl QueryView {
             .and(found.entry.body())
             .map(|body| self.body(body))
             .unwrap_or_default();
-        let mut field = |name| (name, body.remove(name).map(Json));
+        let mut field = |key: CompareKey| {
+            let value = body.remove(key.name()).map(Json);
+            (key, value)
+        };
 
         let names_publisher = item.author().is_some() || item.is_contested();
         let publisher = names_publisher.then_some(&item.publisher.name);
@@ -219,34 +231,40 @@ impl QueryView {
 
         let text = |text: &UntrustedText| FactValue::Text(text.clone());
         Ok(vec![
-            ("title", Some(text(&item.title))),
-            ("publisher", publisher.map(text)),
-            ("vendor", vendor.map(text)),
-            ("kind", Some(FactValue::Kind(item.kind.clone()))),
-            ("type", asset_type),
-            ("tasks", FactValue::list(tasks)),
-            ("state", item.state.map(|state| term(&STATE, state.value()))),
-            field("period"),
-            ("in_use", Some(Adoptions(item.adopters))),
-            ("used_by", texts(usage.used_by.iter().cloned())),
-            ("like_mine", like_mine.map(Counties)),
+            (CompareKey::Title, Some(text(&item.title))),
+            (CompareKey::Publisher, publisher.map(text)),
+            (CompareKey::Vendor, vendor.map(text)),
+            (CompareKey::Kind, Some(FactValue::Kind(item.kind.clone()))),
+            (CompareKey::Type, asset_type),
+            (CompareKey::Tasks, FactValue::list(tasks)),
             (
-                "experience",
+                CompareKey::State,
+                item.state.map(|state| term(&STATE, state.value())),
+            ),
+            field(CompareKey::Period),
+            (CompareKey::InUse, Some(Adoptions(item.adopters))),
+            (CompareKey::UsedBy, texts(usage.used_by.iter().cloned())),
+            (CompareKey::LikeMine, like_mine.map(Counties)),
+            (
+                CompareKey::Experience,
                 texts(self.experience(found, &item.lang)?.into_iter()),
             ),
-            ("year", costs.year.map(FactValue::Price)),
-            ("once", costs.once.map(FactValue::Price)),
-            ("publisher_costs", costs.publisher.map(FactValue::Costs)),
-            ("free", costs.is_free.then_some(Bool(true))),
-            ("licence", item.licence.as_ref().map(text)),
-            field("privacy"),
-            field("accessibility"),
-            field("released"),
-            field("maintained_until"),
-            ("contact", email.map(text)),
-            ("updated", Some(Time(item.updated))),
+            (CompareKey::Year, costs.year.map(FactValue::Price)),
+            (CompareKey::Once, costs.once.map(FactValue::Price)),
             (
-                "evaluations",
+                CompareKey::PublisherCosts,
+                costs.publisher.map(FactValue::Costs),
+            ),
+            (CompareKey::Free, costs.is_free.then_some(Bool(true))),
+            (CompareKey::Licence, item.licence.as_ref().map(text)),
+            field(CompareKey::Privacy),
+            field(CompareKey::Accessibility),
+            field(CompareKey::Released),
+            field(CompareKey::MaintainedUntil),
+            (CompareKey::Contact, email.map(text)),
+            (CompareKey::Updated, Some(Time(item.updated))),
+            (
+                CompareKey::Evaluations,
                 (item.evaluations > 0).then_some(Number(item.evaluations)),
             ),
         ])
@@ -276,8 +294,15 @@ impl QueryView {
                 "files" | "manifest" | "release_digest" | "words" | "searchable"
             )
         });
-        let cells = fields.map(|field| (field.name, body.remove(field.name).map(Json)));
-        cells.chain([("tasks", FactValue::list(tasks))]).collect()
+        let cells = fields.map(|field| {
+            (
+                CompareKey::named(field.name),
+                body.remove(field.name).map(Json),
+            )
+        });
+        cells
+            .chain([(CompareKey::Tasks, FactValue::list(tasks))])
+            .collect()
     }
 }
 
@@ -297,9 +322,10 @@ fn compared_kind(found: &ResolvedEntry<'_>) -> Option<Kind> {
 
 /// Checks that there are at least two entries and that their kinds are comparable.
 fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
-    let usage = |detail| Failure::new(ErrorCode::Usage).detail(detail);
+    let usage = |message| Failure::new(ErrorCode::Usage, message);
     if let [only] = found {
-        return Err(usage("compare_same").with("ref", only.reference()));
+        let failure = usage(msg!("error-usage-compare_same", ref = only.reference()));
+        return Err(failure.hint(msg!("hint-usage-compare_same")));
     }
 
     let most_common = most_common_kind(found);
@@ -317,17 +343,20 @@ fn check_comparable(found: &[ResolvedEntry<'_>]) -> Result<(), Failure> {
             .collect::<Vec<_>>()
     };
     let kinds: Vec<&str> = found.iter().map(|one| one.entry.kind_name()).collect();
-    let failure = usage("compare_kinds")
-        .with("kinds", kinds.join(", "))
-        .with("odd", names(&odd).join(", "));
+    let failure = usage(msg!("error-usage-compare_kinds", kinds = kinds.join(", ")));
+    let odd = names(&odd).join(", ");
     Err(match comparable[..] {
         [] => failure,
-        [one] => failure
-            .hint("compare_replace")
-            .with("kind", one.entry.kind_name()),
-        _ => failure
-            .hint("compare_drop")
-            .with("refs", names(&comparable).join(" ")),
+        [one] => failure.hint(msg!(
+            "hint-usage-compare_replace",
+            odd,
+            kind = one.entry.kind_name()
+        )),
+        _ => failure.hint(msg!(
+            "hint-usage-compare_drop",
+            odd,
+            refs = names(&comparable).join(" ")
+        )),
     })
 }
 
@@ -363,7 +392,7 @@ fn rows(columns: &[Cells], only_diff: bool) -> (Vec<CompareRow>, u64) {
             equal += 1;
         } else {
             rows.push(CompareRow {
-                key: (*key).to_owned(),
+                key: key.clone(),
                 cells,
                 differs,
             });

@@ -1,7 +1,7 @@
 //! Builds the entry summary shown in lists.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, Message, msg};
 use kreisnetz_api::{
     AdoptionCounts, ApiResponse, Document, FileCounts, Freshness, UntrustedText, moment_of,
 };
@@ -69,17 +69,18 @@ impl QueryView {
         {
             return product.name.into();
         }
-        self.adoption_text(found, "adoption-title", language)
-            .unwrap_or_else(|| title(&found.entry, language))
+        match self.adoption_texts(found, language) {
+            Some((title, _)) => text_language(language).say(title).into(),
+            None => title(&found.entry, language),
+        }
     }
 
-    /// Formats the localised message `key` for an adoption. Returns `None` for other entries.
-    fn adoption_text(
+    /// Returns a title and a summary for an adoption, or `None` for other entries.
+    fn adoption_texts(
         &self,
         found: &ResolvedEntry<'_>,
-        key: &str,
         language: &str,
-    ) -> Option<UntrustedText> {
+    ) -> Option<(Message, Message)> {
         let adoption = found.entry.adoption()?;
         let (provider, slug) = self.derived.resolve(adoption.about()?);
         let adopted = self.live_entry(&(provider, slug.clone())).ok().flatten();
@@ -92,13 +93,24 @@ impl QueryView {
             .publisher(&provider)
             .map_or_else(|| provider.to_string(), |known| known.name().to_string());
 
-        let names = args![
-            "title" => &name,
-            "stage" => adoption.stage().value(),
-            "provider" => provider,
-            "adopter" => found.known.name().to_string(),
-        ];
-        Some(text_language(language).text(key, &names).into())
+        let adopter = found.known.name().to_string();
+        let summary = match adoption.stage() {
+            Stage::Interest => msg!("adoption-summary-interest", adopter, title = name, provider),
+            Stage::Introduction => msg!(
+                "adoption-summary-introduction",
+                adopter,
+                title = name,
+                provider
+            ),
+            Stage::Operation => msg!(
+                "adoption-summary-operation",
+                adopter,
+                title = name,
+                provider
+            ),
+            Stage::Ended => msg!("adoption-summary-ended", adopter, title = name, provider),
+        };
+        Some((msg!("adoption-title", title = name, adopter), summary))
     }
 
     pub(crate) fn item(
@@ -109,8 +121,10 @@ impl QueryView {
         let entry = &found.entry;
         let language = language.unwrap_or(LANGUAGE);
         let lang = display_language(entry, language);
-        let summary = best_text(entry.summary(), lang)
-            .or_else(|| self.adoption_text(found, "adoption-summary", lang));
+        let summary = best_text(entry.summary(), lang).or_else(|| {
+            let (_, summary) = self.adoption_texts(found, lang)?;
+            Some(text_language(lang).say(summary).into())
+        });
 
         let solution = self.solutions().of_entry(&found.subject());
         let adopters = if found.is_adoption() {
@@ -233,7 +247,7 @@ impl QueryView {
             return response;
         }
         match self.derived.stale_since(&self.membership, self.now) {
-            Some(since) => response.warn("out_of_touch", Some(day_of(since).to_string())),
+            Some(since) => response.warn(msg!("warning-out_of_touch", where = %day_of(since))),
             None => response,
         }
     }

@@ -1,7 +1,8 @@
 //! Mirrored entries: their origin, and how names and uses lead to them.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{Day, Mirror, Warning};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{Day, Mirror, Warning, WarningKind};
 use kreisnetz_entries::entry::Entry;
 use kreisnetz_replica::derived::{Row, Solution, Subject};
 
@@ -67,10 +68,16 @@ pub(crate) fn warnings(entry: &kreisnetz_api::Entry) -> Vec<Warning> {
     let Some(mirror) = &entry.mirror else {
         return Vec::new();
     };
-    let source = || Some(mirror.source.as_untrusted().to_owned());
-    let mut warnings = vec![Warning::new("mirrored", source())];
+
+    let mut warnings = vec![Warning::of_kind(
+        WarningKind::Mirrored,
+        msg!("warning-mirrored", where = mirror.source),
+    )];
     if mirror.delisted {
-        warnings.push(Warning::new("mirror_delisted", source()));
+        warnings.push(Warning::of_kind(
+            WarningKind::Content,
+            msg!("warning-mirror_delisted", where = mirror.source),
+        ));
     }
 
     warnings

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     Adopter, ApiResult, PriceRange, TaskCount, TaskData, TaskRequest, TaskSection, TaskSectionKind,
     TaskSolution, TasksData, TasksRequest, UntrustedText,
@@ -227,9 +228,10 @@ impl QueryView {
     /// Returns the page of a task.
     pub fn task(&self, request: &TaskRequest) -> Result<TaskData, Failure> {
         let task = task::by_label(&request.task).ok_or_else(|| {
-            Failure::new(ErrorCode::NotFound)
-                .detail("task")
-                .with("task", &request.task)
+            Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-task", task = %request.task),
+            )
         })?;
         let lang = request.lang.as_deref().unwrap_or("en");
         let county = self.compared_county(request.like.as_deref())?;

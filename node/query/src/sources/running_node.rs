@@ -7,8 +7,8 @@ use std::time::Duration;
 use kreisnetz_address::Contact;
 use kreisnetz_api::failure::Failure;
 use kreisnetz_api::health::Component;
-use kreisnetz_api::i18n::{Args, args};
-use kreisnetz_api::{File, PeerItem, TrafficStatus};
+use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::{File, PeerItem, TrafficStatus, UnreachablePeer};
 use kreisnetz_blobs::{FileSet, Kept};
 use kreisnetz_catalog::Position;
 use kreisnetz_entries::manifest::{FileMode, ManifestFile};
@@ -99,17 +99,9 @@ pub struct Connectivity {
     /// How long no node of another member has been connected. `None` while one is.
     pub alone_for: Option<Duration>,
     /// The most recent comes first.
-    pub failed_dials: Vec<FailedDial>,
+    pub failed_dials: Vec<UnreachablePeer>,
     /// Host and port of the proxy.
     pub proxy: Option<String>,
-}
-
-#[derive(Clone, Debug, Eq, PartialEq)]
-pub struct FailedDial {
-    /// The address as it is displayed, or `None` if the peer has none.
-    pub address: Option<String>,
-    /// Selects the message `unreached-CAUSE`.
-    pub cause: &'static str,
 }
 
 /// What the store of files reports.
@@ -133,18 +125,67 @@ pub struct ChangedSettings {
     pub to_restart: Vec<&'static str>,
 }
 
+/// Why mail cannot be queued or delivered.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum MailCause {
+    Unreachable,
+    Timeout,
+    NoStarttls,
+    Tls,
+    /// This machine does not accept the relay's certificate.
+    Certificate,
+    /// The relay's certificate is not the pinned one.
+    OtherCertificate,
+    CertificateFile,
+    /// The relay offers no login with a password.
+    LoginMethod,
+    Login,
+    /// A password is configured, but TLS is off.
+    Cleartext,
+    PasswordFile,
+    Settings,
+    /// `mail.relay` names a program.
+    Program,
+    /// The relay refused one message or recipient.
+    Refused,
+    /// The node cannot read or write its own data.
+    Storage,
+}
+
+impl MailCause {
+    /// Returns the name that the log uses.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Unreachable => "unreachable",
+            Self::Timeout => "timeout",
+            Self::NoStarttls => "no_starttls",
+            Self::Tls => "tls",
+            Self::Certificate => "certificate",
+            Self::OtherCertificate => "other_certificate",
+            Self::CertificateFile => "certificate_file",
+            Self::LoginMethod => "login_method",
+            Self::Login => "login",
+            Self::Cleartext => "cleartext",
+            Self::PasswordFile => "password_file",
+            Self::Settings => "settings",
+            Self::Program => "program",
+            Self::Refused => "refused",
+            Self::Storage => "storage",
+        }
+    }
+}
+
 /// Error queueing or delivering mail.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct MailError {
-    /// Short code for the cause, used to select the localised message.
-    pub cause: &'static str,
+    pub cause: MailCause,
     /// The underlying error message. It may contain text from the mail server.
     pub detail: String,
 }
 
 impl MailError {
     /// Creates an error, truncating `detail` to 300 characters.
-    pub fn new(cause: &'static str, detail: impl fmt::Display) -> Self {
+    pub fn new(cause: MailCause, detail: impl fmt::Display) -> Self {
         let detail = kreisnetz_entries::text::shorten(&detail.to_string(), 300);
         Self { cause, detail }
     }
@@ -159,9 +200,48 @@ pub struct MailProblem {
 }
 
 impl MailProblem {
-    /// Returns the values to insert into the localised messages of the `mail` health check.
-    pub fn args(&self) -> Args {
+    /// Returns the message of the `mail` health check.
+    pub fn message(&self) -> Message {
         let MailError { cause, detail } = &self.error;
-        args!["cause" => *cause, "detail" => detail, "waiting" => self.waiting]
+        let problem = match cause {
+            MailCause::Unreachable => msg!("check-mail-unreachable", detail),
+            MailCause::Timeout => msg!("check-mail-timeout"),
+            MailCause::NoStarttls => msg!("check-mail-no_starttls"),
+            MailCause::Tls => msg!("check-mail-tls", detail),
+            MailCause::Certificate => msg!("check-mail-certificate", detail),
+            MailCause::OtherCertificate => msg!("check-mail-other_certificate"),
+            MailCause::CertificateFile => msg!("check-mail-certificate_file", detail),
+            MailCause::LoginMethod => msg!("check-mail-login_method"),
+            MailCause::Login => msg!("check-mail-login", detail),
+            MailCause::Cleartext => msg!("check-mail-cleartext"),
+            MailCause::PasswordFile => msg!("check-mail-password_file", detail),
+            MailCause::Settings => msg!("check-mail-settings", detail),
+            MailCause::Program => msg!("check-mail-program", detail),
+            MailCause::Refused => msg!("check-mail-refused", detail),
+            MailCause::Storage => msg!("check-mail-storage", detail),
+        };
+        msg!("check-mail", problem, waiting = self.waiting)
+    }
+
+    /// Returns the hint of the `mail` health check.
+    pub fn hint(&self) -> Message {
+        let MailError { cause, detail } = &self.error;
+        match cause {
+            MailCause::Unreachable => msg!("check-mail-unreachable-hint"),
+            MailCause::Timeout => msg!("check-mail-timeout-hint"),
+            MailCause::NoStarttls => msg!("check-mail-no_starttls-hint"),
+            MailCause::Tls => msg!("check-mail-tls-hint"),
+            MailCause::Certificate => msg!("check-mail-certificate-hint"),
+            MailCause::OtherCertificate => msg!("check-mail-other_certificate-hint"),
+            MailCause::CertificateFile => msg!("check-mail-certificate_file-hint"),
+            MailCause::LoginMethod => msg!("check-mail-login_method-hint"),
+            MailCause::Login => msg!("check-mail-login-hint"),
+            MailCause::Cleartext => msg!("check-mail-cleartext-hint"),
+            MailCause::PasswordFile => msg!("check-mail-password_file-hint"),
+            MailCause::Settings => msg!("check-mail-settings-hint", detail),
+            MailCause::Program => msg!("check-mail-program-hint"),
+            MailCause::Refused => msg!("check-mail-refused-hint"),
+            MailCause::Storage => msg!("check-mail-storage-hint"),
+        }
     }
 }

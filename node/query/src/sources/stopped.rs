@@ -100,7 +100,7 @@ fn index_on_demand(
         // A node that is starting must not wait for this command.
         let on_progress = |reached| {
             progress.send_replace(reached);
-            HomeLock::require_no_writer(&home).map_err(|_| Failure::new(ErrorCode::NodeStarting))
+            HomeLock::require_no_writer(&home).map_err(|_| Failure::from(ErrorCode::NodeStarting))
         };
         let context = IndexContext {
             reader: &reader,

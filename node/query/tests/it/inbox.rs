@@ -3,7 +3,8 @@
 use kreisnetz_api::failure::ErrorCode;
 use kreisnetz_api::i18n::Language;
 use kreisnetz_api::{
-    AdoptersRequest, AdoptionsRequest, Freshness, InboxItem, InboxKind, InboxRequest, ShowRequest,
+    AdoptersRequest, AdoptionsRequest, Freshness, InboxItem, InboxKind, InboxRequest,
+    ProviderState, ShowRequest,
 };
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::notices;
@@ -74,7 +75,10 @@ fn inbox_reports_new_version_of_a_reused_entry() {
         ),
         (Some("2.1.0".into()), Some("2.2.0".into()))
     );
-    assert_eq!(items[0].next, "kreisnetz show uelzen/kuubu --diff");
+    assert_eq!(
+        items[0].next.to_string(),
+        "kreisnetz show uelzen/kuubu --diff"
+    );
     assert_eq!(
         diff(&world),
         Ok(vec![(
@@ -131,10 +135,7 @@ fn recall_notice_stays_visible_while_entry_is_used() {
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
     world.withdraw(UELZEN, "kuubu", "recall");
     let items = inbox(&world, 3);
-    assert_eq!(
-        (items[0].what, items[0].reason.as_deref()),
-        (InboxKind::Recall, Some("recall"))
-    );
+    assert_eq!(items[0].what, InboxKind::Recall);
     let shown = world
         .view(3)
         .show(&ShowRequest {
@@ -188,7 +189,7 @@ fn erasure_notice_asks_users_to_delete_their_copies() {
     let mut world = adopted();
     world.withdraw(UELZEN, "kuubu", "personal-data");
     let item = &inbox(&world, 3)[0];
-    assert_eq!(item.next, "kreisnetz help withdrawn");
+    assert_eq!(item.next.to_string(), "kreisnetz help withdrawn");
     let text = notices::text(Language::English, item).unwrap();
     assert!(text.contains("Delete the copies that you saved"), "{text}");
 }
@@ -221,16 +222,16 @@ fn blocked_entry_is_not_reported_as_withdrawn() {
         let catalogs = world.view(3);
         let adoptions = catalogs.adoptions(&AdoptionsRequest::default()).unwrap();
         assert_eq!(
-            adoptions.data.items[0].provider_state.as_deref(),
-            Some("blocked")
+            adoptions.data.items[0].provider_state,
+            Some(ProviderState::Blocked)
         );
         let failure = catalogs.find("uelzen/kuubu").err().unwrap();
+        assert!(failure.to_string().contains("by the trustees"));
         assert!(
-            failure
-                .message(Language::English)
-                .contains("by the trustees")
+            Language::English
+                .say(&failure.hints()[0])
+                .starts_with("kreisnetz charter")
         );
-        assert!(failure.hints(Language::English)[0].starts_with("kreisnetz charter"));
     }
 }
 

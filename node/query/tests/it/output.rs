@@ -65,7 +65,7 @@ pub(crate) fn compared(world: &World, references: &[&str], key: &str) -> Option<
     let rows = comparison::rows(Language::German, &data);
     Some(
         rows.iter()
-            .find(|row| row.key == key)?
+            .find(|row| row.key.name() == key)?
             .texts
             .join("|")
             .replace('\u{a0}', " "),

@@ -1,12 +1,13 @@
 //! Search, show, adopters, adoptions and the signed bytes.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
-    Admission, AdoptersRequest, AdoptionsRequest, AnswerSource, Freshness, SearchRequest,
-    ShowRequest, UntrustedText,
+    Admission, AdoptersRequest, AdoptionsRequest, AnswerSource, Freshness, ProviderState,
+    SearchRequest, ShowRequest, UntrustedText,
 };
 use kreisnetz_catalog::{Leaf, merkle_root, parse_head};
+use kreisnetz_entries::vocabulary::State;
 use serde_json::json;
 
 use kreisnetz_query::QueryView;
@@ -207,16 +208,20 @@ fn bad_references_give_specific_errors() {
     assert_eq!(slug(&catalogs, "neu/kuubu"), ErrorCode::Ambiguous);
     assert_eq!(slug(&catalogs, "a/b/c"), ErrorCode::Usage);
     let nearest = show(&catalogs, "uelsen/kuubu").unwrap_err();
+    assert_eq!(nearest.code(), ErrorCode::NotFound);
+    assert_eq!(nearest.suggestions(), ["uelzen/kuubu"]);
+    let nearest = show(&catalogs, "uelsen/xyz").unwrap_err();
     assert_eq!(
-        (nearest.code(), nearest.context()["nearest"].as_str()),
-        (ErrorCode::NotFound, "uelzen")
+        nearest.hints(),
+        [msg!("hint-not_found-nearest", nearest = "uelzen")]
     );
 
     world.withdraw(UELZEN, "kuubu", "replaced");
     let withdrawn = show(&world.view(3), "uelzen/kuubu").unwrap_err();
+    assert_eq!(withdrawn.code(), ErrorCode::Withdrawn);
     assert_eq!(
-        (withdrawn.code(), withdrawn.context()["reason"].as_str()),
-        (ErrorCode::Withdrawn, "replaced")
+        withdrawn.message(),
+        &msg!("error-withdrawn-reason", ref = "uelzen/kuubu", reason = "replaced")
     );
     assert!(references(&search(&world.view(3), "Ehrenamt")).is_empty());
 }
@@ -347,9 +352,10 @@ fn facet_filter_accepts_only_known_values_or_labels() {
         (both, both)
     );
     let wrong = query(&["topic=mobilty"]).unwrap_err();
+    assert_eq!(wrong.code(), ErrorCode::Usage);
     assert_eq!(
-        (wrong.code(), wrong.context()["nearest"].as_str()),
-        (ErrorCode::Usage, "mobility")
+        wrong.hints(),
+        [msg!("hint-usage-nearest", nearest = "mobility")]
     );
     for wrong in [
         "land=XX",
@@ -464,7 +470,10 @@ fn lists_details_of_reused_entries() {
         (Some(390_000), None)
     );
     assert!(!item.newer);
-    assert_eq!(item.provider_state.as_deref(), Some("operation"));
+    assert_eq!(
+        item.provider_state,
+        Some(ProviderState::Published(State::Operation))
+    );
     assert!(list(&world, true).is_empty());
 
     world.publish(UELZEN, vec![kuubu("2.2.0")]);
@@ -476,8 +485,8 @@ fn lists_details_of_reused_entries() {
 
     world.withdraw(UELZEN, "kuubu", "recall");
     assert_eq!(
-        list(&world, false)[0].provider_state.as_deref(),
-        Some("recalled")
+        list(&world, false)[0].provider_state,
+        Some(ProviderState::Recalled)
     );
     let stage = AdoptionsRequest {
         stage: Some("fertig".to_owned()),
@@ -547,19 +556,19 @@ fn errors_are_localised() {
         })
         .unwrap_err();
     assert_eq!(
-        refused.message(Language::German),
+        Language::German.say(refused.message()),
         "Die Anfrage hat 17 Wörter; gesucht wird mit höchstens 16"
     );
     world.withdraw(UELZEN, "kuubu", "replaced");
     let withdrawn = show(&world.view(3), "uelzen/kuubu").unwrap_err();
     assert_eq!(
-        withdrawn.message(Language::German),
+        Language::German.say(withdrawn.message()),
         "uelzen/kuubu wurde vom Herausgeber zurückgezogen: ersetzt"
     );
     assert_eq!(
-        withdrawn.context()["reason"],
-        "replaced",
-        "the context is not localised"
+        withdrawn.message(),
+        &msg!("error-withdrawn-reason", ref = "uelzen/kuubu", reason = "replaced"),
+        "the arguments are not localised"
     );
 }
 
@@ -597,7 +606,7 @@ fn invalid_entry_can_be_shown_but_is_not_searchable() {
         .unwrap()
         .warnings
         .iter()
-        .map(|warning| warning.text(Language::German))
+        .map(|warning| Language::German.say(&warning.message))
         .collect();
     let summary =
         "uelzen/halb verletzt eine Regel für Einträge dieser Art, type: Diese Pflichtangabe fehlt";

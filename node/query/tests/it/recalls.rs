@@ -66,7 +66,7 @@ fn recall_notices_apply_to_users_of_unspecified_version() {
     assert_eq!(kinds(&world), [InboxKind::Recall; 2]);
     assert_eq!(world.view(5).unresolved().len(), 1);
     let failure = show(&world, "uelzen/kuubu").unwrap_err();
-    assert!(failure.message(Language::German).contains(REASON));
+    assert!(Language::German.say(failure.message()).contains(REASON));
 }
 
 #[test]

@@ -3,7 +3,12 @@
 use std::time::Duration;
 
 use kreisnetz_api::failure::ErrorCode;
-use kreisnetz_api::{AnswerSource, Level, NodeState, PeersRequest, SearchRequest, StatusRequest};
+use kreisnetz_api::health::CheckId;
+use kreisnetz_api::i18n::Language;
+use kreisnetz_api::{
+    AnswerSource, Level, NodeState, PeersRequest, SearchRequest, StatusRequest, UnreachablePeer,
+    UnreachedReason,
+};
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_testworld::entries::adoption;
 
@@ -11,7 +16,7 @@ use kreisnetz_home::config::Config;
 use kreisnetz_home::reader::record_sync;
 use kreisnetz_home::{Home, HomeLock, SpaceLevel};
 use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_query::{ChangedSettings, Connectivity, FailedDial, RuntimeStatus, open_stopped};
+use kreisnetz_query::{ChangedSettings, Connectivity, RuntimeStatus, open_stopped};
 use kreisnetz_query::{QueryView, StoppedNode};
 use kreisnetz_replica::index::IndexView;
 use kreisnetz_search::Index;
@@ -81,23 +86,26 @@ fn readiness_depends_on_peers() {
 #[test]
 fn warning_about_missing_peers_gives_cause_and_remedy() {
     let world = World::with_kuubu();
-    let reason = |address: Option<&str>, cause| FailedDial {
+    let reason = |address: Option<&str>, reason| UnreachablePeer {
         address: address.map(str::to_owned),
-        cause,
+        reason,
     };
     let unreached = vec![
-        reason(Some("84.10.0.1:4480"), "refused"),
-        reason(None, "no_address"),
-        reason(None, "no_address"),
+        reason(Some("84.10.0.1:4480"), UnreachedReason::Refused),
+        reason(None, UnreachedReason::NoAddress),
+        reason(None, UnreachedReason::NoAddress),
     ];
-    let no_peers_check = |unreached: &[FailedDial], proxy: Option<&str>| {
+    let no_peers_check = |unreached: &[UnreachablePeer], proxy: Option<&str>| {
         let mut alone = isolated(120);
         alone.network.failed_dials = unreached.to_vec();
         alone.network.proxy = proxy.map(str::to_owned);
         let checks = status(&world, &world.view(0), Some(&alone)).checks;
-        let check = checks.into_iter().find(|check| check.id == "no_peers");
+        let check = checks
+            .into_iter()
+            .find(|check| check.id == CheckId::NoPeers);
         let check = check.unwrap();
-        (check.message, check.hint.unwrap())
+        let hint = Language::English.say(check.hint.unwrap());
+        (Language::English.say(check.message), hint)
     };
     let (message, hint) = no_peers_check(&unreached, None);
     assert_eq!(
@@ -106,17 +114,21 @@ fn warning_about_missing_peers_gives_cause_and_remedy() {
     );
     assert!(hint.starts_with("kreisnetz doctor"), "{hint}");
 
+    // With nobody to dial, only the inbound port can be at fault.
+    let (_, hint) = no_peers_check(&unreached[1..], None);
+    assert!(hint.contains("port opened from outside"), "{hint}");
+
     let web = Some("https://kreisnetz.landkreis-uelzen.de");
     for (cause, remedy) in [
-        ("proxy_password", "proxy.password_file"),
-        ("proxy_refused", "ask the data centre"),
-        ("proxy_unreachable", "proxy.url"),
-        ("certificate", "ca-certificates"),
+        (UnreachedReason::ProxyPassword, "proxy.password_file"),
+        (UnreachedReason::ProxyRefused, "ask the data centre"),
+        (UnreachedReason::ProxyUnreachable, "proxy.url"),
+        (UnreachedReason::Certificate, "ca-certificates"),
     ] {
         let unreached = [&unreached[..], &[reason(web, cause)]].concat();
         let (message, hint) = no_peers_check(&unreached, Some("proxy.intern:3128"));
         assert!(message.contains("proxy.intern:3128"), "{message}");
-        assert!(hint.contains(remedy), "{cause}: {hint}");
+        assert!(hint.contains(remedy), "{cause:?}: {hint}");
     }
 }
 
@@ -444,10 +456,14 @@ fn full_store_and_short_memory_name_the_largest_county() {
             START,
         );
         let mut checks = status(&world, &view, Some(node)).checks;
-        checks.retain(|check| check.message.contains("are uelzen ("));
+        checks.retain(|check| {
+            Language::English
+                .say(&check.message)
+                .contains("are uelzen (")
+        });
         checks
             .into_iter()
-            .map(|check| (check.id, check.level))
+            .map(|check| (check.id.to_string(), check.level))
             .collect::<Vec<_>>()
     };
     let mut node = running();

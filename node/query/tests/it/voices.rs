@@ -122,7 +122,7 @@ fn openly_licensed_dataset_is_shown_as_free() {
     };
     let data = world.view(60).compare(&request).unwrap().data;
     let rows = comparison::rows(Language::German, &data);
-    let year = rows.iter().find(|row| row.key == "year").unwrap();
+    let year = rows.iter().find(|row| row.key.name() == "year").unwrap();
     assert_eq!(
         year.texts[..2],
         ["kostenlos (freie Lizenz)", "keine Angabe"]

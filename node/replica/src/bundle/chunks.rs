@@ -6,7 +6,8 @@ use std::io::{self, Read, Write};
 use std::time::Duration;
 
 use bytes::{Buf, Bytes};
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
@@ -118,7 +119,13 @@ impl Write for ChunkWriter {
 }
 
 fn timed_out() -> Failure {
-    Failure::new(ErrorCode::Timeout).with("seconds", IDLE_TIMEOUT.as_secs())
+    Failure::new(
+        ErrorCode::Timeout,
+        msg!("error-timeout-seconds", seconds = %IDLE_TIMEOUT.as_secs()),
+    )
+    .with_cause(Cause::NoResponse {
+        seconds: IDLE_TIMEOUT.as_secs(),
+    })
 }
 
 /// Converts an I/O error to a `Failure`, unwrapping it if it already contains one.

@@ -59,7 +59,7 @@ pub fn start_export(
         let written = catch_silently(|| {
             write_bundle(&reader, &charter, &publishers, for_backup, &mut writer)
         });
-        match written.unwrap_or_else(|| Err(Failure::new(ErrorCode::StoreDamaged))) {
+        match written.unwrap_or_else(|| Err(Failure::from(ErrorCode::StoreDamaged))) {
             Ok(totals) => tracing::info!(
                 event = "exported",
                 catalogs = totals.catalogs,

@@ -13,6 +13,7 @@ use std::io::{self, Read};
 use std::sync::Arc;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{BundleIntegrity, ImportData};
 use kreisnetz_bundle::{
     Body, CatalogHeader, Integrity, OpenError, Part, ReadError, Reader, Refusal,
@@ -104,10 +105,13 @@ impl<'a> Importer<'a> {
     pub fn open<R: Read>(store: &StoreReader, source: R) -> Result<Reader<R>, Failure> {
         let reader = Reader::open(source).map_err(open_failure)?;
         if reader.network() != store.network() {
-            let failure = Failure::new(ErrorCode::NetworkMismatch)
-                .detail("bundle")
-                .with("bundle", reader.network());
-            return Err(failure.with("expected", store.network()));
+            let bundle = reader.network();
+            let expected = store.network();
+            return Err(Failure::new(
+                ErrorCode::NetworkMismatch,
+                msg!("error-network_mismatch-bundle", %bundle, %expected),
+            )
+            .hint(msg!("hint-network_mismatch-bundle")));
         }
         Ok(reader)
     }
@@ -455,8 +459,16 @@ fn entries_of(delta: &Delta, slugs: &BTreeSet<&Slug>) -> Vec<Vec<u8>> {
 
 fn open_failure(error: OpenError) -> Failure {
     match error {
-        OpenError::NotABundle => Failure::new(ErrorCode::ImportInvalid).detail("bundle"),
-        OpenError::NewerVersion => Failure::new(ErrorCode::ImportInvalid).detail("bundle_newer"),
+        OpenError::NotABundle => Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-bundle"),
+        )
+        .hint(msg!("hint-import_invalid-bundle")),
+        OpenError::NewerVersion => Failure::new(
+            ErrorCode::ImportInvalid,
+            msg!("error-import_invalid-bundle_newer"),
+        )
+        .hint(msg!("hint-import_invalid-bundle_newer")),
         OpenError::Source(error) => chunks::into_failure(error, "reading the bundle"),
     }
 }

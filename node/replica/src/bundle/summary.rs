@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Family, msg};
 use kreisnetz_api::{OutdatedCatalog, Publisher, RejectedCatalog, StoredCatalog};
 use kreisnetz_catalog::{Head, Position};
 use kreisnetz_identity::{Identity, PublisherId};
@@ -45,7 +45,9 @@ pub(super) fn refused(
         publisher: identity.map(|identity| publisher(identity, membership)),
         id: id.map(|id| id.to_string()),
         reason: reason.to_owned(),
-        message: Language::English.say(&format!("refused-{reason}")),
+        message: Family::Refusal
+            .lookup(reason)
+            .unwrap_or_else(|| msg!("refused-internal")),
     }
 }
 
@@ -55,20 +57,23 @@ fn publisher(identity: &Identity, membership: &MembershipView) -> Publisher {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use kreisnetz_api::i18n::Args;
+    use std::collections::BTreeSet;
+
+    use kreisnetz_api::i18n::{Family, Language};
 
     #[test]
-    fn all_refusal_codes_are_translated() {
-        for code in kreisnetz_bundle::REFUSAL_CODES {
-            for language in Language::ALL {
-                assert!(
-                    language
-                        .try_text(&format!("refused-{code}"), &Args::default())
-                        .is_some(),
-                    "{code} in {language:?}"
-                );
-            }
+    fn refusal_codes_and_their_messages_are_the_same() {
+        let mut codes: BTreeSet<_> = kreisnetz_bundle::REFUSAL_CODES.iter().copied().collect();
+        // The store adds this one.
+        codes.insert("internal");
+        assert_eq!(Family::Refusal.names().collect::<BTreeSet<_>>(), codes);
+
+        // Rendering panics if a message needs an argument.
+        for message in codes.iter().filter_map(|code| Family::Refusal.lookup(code)) {
+            assert_ne!(
+                Language::German.say(&message),
+                Language::English.say(&message)
+            );
         }
     }
 }

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::BLOCKED_REASON;
 use kreisnetz_identity::PublisherId;
 use kreisnetz_store::StoreReader;
@@ -49,14 +50,16 @@ impl MembershipView {
 
     /// Fails if the entry is blocked. `name` is shown in the error.
     pub fn require_unblocked(&self, subject: &Subject, name: &str) -> Result<(), Failure> {
-        let blocked = Failure::new(ErrorCode::Blocked).with("ref", name);
+        let blocked =
+            |message| Failure::new(ErrorCode::Blocked, message).with_cause(Cause::BlockedEntry);
         if self.blocks_catalog(&subject.0) {
             let publisher = name.split('/').next().unwrap_or(name);
             Err(self.admission_failure(&subject.0, publisher))
         } else if self.charter.blocked_entries.contains(subject) {
-            Err(blocked.detail("entry"))
+            Err(blocked(msg!("error-blocked-entry", ref = name)))
         } else if self.hidden().contains(subject) {
-            Err(blocked.detail("hidden").hint("hidden"))
+            Err(blocked(msg!("error-blocked-hidden", ref = name))
+                .hint(msg!("hint-blocked-hidden", ref = name)))
         } else {
             Ok(())
         }

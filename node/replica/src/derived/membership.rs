@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use kreisnetz_api::Publisher;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::Register;
 use kreisnetz_catalog::{Admission, Chain, Membership};
 use kreisnetz_identity::Ags;
@@ -109,14 +110,23 @@ impl MembershipView {
 
     /// Returns the error for a publisher that is blocked or not a member.
     pub fn admission_failure(&self, id: &PublisherId, slug: &str) -> Failure {
-        let failure = if self.charter.blocked.contains(id) {
-            Failure::new(ErrorCode::Blocked).detail("charter")
+        if self.charter.blocked.contains(id) {
+            Failure::new(
+                ErrorCode::Blocked,
+                msg!("error-blocked-charter", publisher = slug),
+            )
         } else if self.is_blocked(id) {
-            Failure::new(ErrorCode::Blocked).hint("policy")
+            Failure::new(
+                ErrorCode::Blocked,
+                msg!("error-blocked-publisher", publisher = slug),
+            )
+            .hint(msg!("hint-blocked-policy", publisher = slug))
         } else {
-            Failure::new(ErrorCode::NotAdmitted)
-        };
-        failure.with("publisher", slug)
+            Failure::new(
+                ErrorCode::NotAdmitted,
+                msg!("error-not_admitted-publisher", publisher = slug),
+            )
+        }
     }
 
     /// Returns the members whose vouches we depend on: losing any one of them would end our

@@ -2,7 +2,8 @@
 //!
 //! Suggestions are never applied automatically, since anyone can publish an entry under any name.
 
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_catalog::Leaf;
 use kreisnetz_entries::text::slugify;
 use kreisnetz_identity::PublisherId;
@@ -43,30 +44,48 @@ pub struct Suggester<'a> {
 }
 
 impl Suggester<'_> {
-    /// Adds suggestions to an error about an unknown or malformed reference.
-    pub fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
-        let detail = failure.context().get("detail").map(String::as_str);
-        let is_about_reference = matches!(
-            (failure.code(), detail),
-            (ErrorCode::NotFound, None | Some("no_catalog"))
-                | (ErrorCode::Usage, Some("reference"))
-        );
-        if !is_about_reference {
-            return failure;
-        }
+    /// Returns the error for an `input` that is no reference.
+    pub fn malformed(&self, input: &str) -> Failure {
+        let message = msg!("error-usage-reference", ref = input);
+        self.failure(input, ErrorCode::Usage, message)
+    }
 
-        let slug = split_reference(input)
-            .map(|(_, slug)| slug)
-            .unwrap_or_default();
-        let mut failure = failure.with_suggestions(self.references(input));
-        if failure.code() == ErrorCode::NotFound && !input.contains('/') {
-            failure = failure.detail("bare").with("typed", input);
-            failure = with_publishers_of(&slug, failure);
+    /// Returns the error for an `input` that names no entry. `name` is its full form.
+    pub fn not_found(&self, input: &str, name: &str) -> Failure {
+        let message = if input.contains('/') {
+            msg!("error-not_found-ref", ref = name)
+        } else {
+            msg!("error-not_found-bare", typed = input)
+        };
+        self.failure(input, ErrorCode::NotFound, message)
+    }
+
+    /// Adds suggestions to `failure` if it says that the publisher in `input` was not found.
+    pub fn for_publisher(&self, input: &str, failure: Failure) -> Failure {
+        match failure.code() {
+            ErrorCode::NotFound => self.add_suggestions(input, failure),
+            _ => failure,
         }
-        if !slug.is_empty() {
-            failure = failure.with("words", slug.replace('-', " "));
+    }
+
+    /// Returns a failure that suggests entries like `input`, or else a search for it.
+    fn failure(&self, input: &str, code: ErrorCode, message: Message) -> Failure {
+        let mut failure = Failure::new(code, message);
+        if let Some(slug) = slug_of(input) {
+            failure = failure.hint(msg!("hint-not_found-words", words = slug.replace('-', " ")));
         }
+        self.add_suggestions(input, failure)
+    }
+
+    fn add_suggestions(&self, input: &str, failure: Failure) -> Failure {
+        let suggestions = self.references(input);
         failure
+            .with_suggestions(suggestions.clone())
+            .with_cause(Cause::UnknownEntry {
+                suggestions,
+                typed: Some(input.to_owned()),
+                slug: slug_of(input),
+            })
     }
 
     /// Returns up to five references, best match first. Skips unreadable catalogs.
@@ -150,19 +169,10 @@ impl Suggester<'_> {
     }
 }
 
-/// Adds the publishers of those suggestions that have exactly this slug.
-fn with_publishers_of(slug: &str, failure: Failure) -> Failure {
-    let end = format!("/{slug}");
-    let publishers: Vec<_> = failure
-        .suggestions()
-        .iter()
-        .filter_map(|reference| reference.strip_suffix(&end))
-        .collect();
-    if publishers.is_empty() {
-        return failure;
-    }
-    let publishers = publishers.join(", ");
-    failure.with("publishers", publishers)
+/// Returns the slug in a possibly malformed reference, if it has one.
+fn slug_of(input: &str) -> Option<String> {
+    let (_, slug) = split_reference(input)?;
+    (!slug.is_empty()).then_some(slug)
 }
 
 /// If there is an exact match, similar names in other catalogs are noise. If it is in the named

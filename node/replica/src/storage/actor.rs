@@ -142,7 +142,7 @@ impl Storage {
             Command::Put(put) => self.put_verified(put, batch)?,
             Command::PutIdentity(put) if self.disk_space.can_write() => batch.push_identity(put),
             Command::PutIdentity(put) => {
-                drop(put.reply.send(Err(Failure::new(ErrorCode::DiskFull))))
+                drop(put.reply.send(Err(Failure::from(ErrorCode::DiskFull))))
             }
             Command::Run(job) => {
                 self.commit_batch(std::mem::take(batch))?;

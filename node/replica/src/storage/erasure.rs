@@ -8,6 +8,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::MUNICIPALITY_VOUCHES_MAX;
 use kreisnetz_catalog::{CatalogLimits, VerifiedUpdate};
 use kreisnetz_identity::{Class, Identity, PublisherId, Timestamp};
@@ -286,15 +287,18 @@ impl Storage {
     fn prepare_rewrite(&mut self) -> Result<(), Failure> {
         // The file at the store's path is no longer ours and must not be overwritten.
         if let Some(lost) = self.files.lost().first() {
-            let failure = Failure::new(ErrorCode::StoreDamaged).detail("lost");
-            return Err(failure.with("path", lost.display()));
+            return Err(Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-lost", path = lost.display()),
+            )
+            .hint(msg!("hint-store_damaged-lost")));
         }
         delete_store_leftovers(&self.erasure.home)?;
         cache::delete(&self.erasure.home)?;
         let bytes = self.store.used_bytes();
         let bytes = bytes.map_err(|error| storage_failure(&error))?;
         if !DiskSpace::new(&self.erasure.home).fits(bytes) {
-            return Err(Failure::new(ErrorCode::DiskFull));
+            return Err(Failure::from(ErrorCode::DiskFull));
         }
         Ok(())
     }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use kreisnetz_api::Resolution;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::admission::Policy;
 use kreisnetz_catalog::{Conflict, Delta, Head, Leaf, Position};
 use kreisnetz_home::blocking::spawn_blocking;
@@ -35,7 +36,10 @@ pub struct StorageStopped;
 
 impl From<StorageStopped> for Failure {
     fn from(_: StorageStopped) -> Self {
-        Self::new(ErrorCode::NodeStarting).detail("stopping")
+        Self::new(
+            ErrorCode::NodeStarting,
+            msg!("error-node_starting-stopping"),
+        )
     }
 }
 
@@ -198,7 +202,7 @@ impl StorageHandle {
     pub async fn import(&self, parts: Vec<ImportPart>) -> Result<Vec<ImportOutcome>, Failure> {
         self.run_with_reply(|storage, reply| {
             if storage.disk_space.level() != SpaceLevel::Plenty {
-                let failure = Failure::new(ErrorCode::DiskFull).detail("others");
+                let failure = Failure::new(ErrorCode::DiskFull, msg!("error-disk_full-others"));
                 return respond(reply, Err(failure));
             }
             respond_or_stop(storage.import(parts), reply)

@@ -3,6 +3,7 @@
 use std::ops::ControlFlow;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_catalog::{Change, Head, Position, Rank, Ranked};
 use kreisnetz_identity::Verified;
 use kreisnetz_protocol::SmallDelta;
@@ -34,20 +35,19 @@ pub struct PublishedHead {
 /// Returns the error for a catalog that changed since the caller read it.
 fn unexpected_head(expected: Option<Position>, actual: Option<Position>) -> Failure {
     let seq = |position: Option<Position>| position.map_or(0, |position| position.seq);
-    Failure::new(ErrorCode::ExpectationFailed)
-        .with("expected", seq(expected))
-        .with("actual", seq(actual))
+    Failure::new(
+        ErrorCode::ExpectationFailed,
+        msg!("error-expectation_failed-expected", expected = %seq(expected), actual = %seq(actual)),
+    )
 }
 
 pub(super) fn failure(error: PublishError) -> Failure {
     match error {
         PublishError::Storage(fault) => store::storage_failure(&fault),
-        PublishError::Blocked(slug) => Failure::new(ErrorCode::Blocked)
-            .detail("entry")
-            .with("ref", slug),
-        PublishError::DelegationChanged { epoch } => {
-            Failure::new(ErrorCode::Moved).with("epoch", epoch)
+        PublishError::Blocked(slug) => {
+            Failure::new(ErrorCode::Blocked, msg!("error-blocked-entry", ref = %slug))
         }
+        PublishError::DelegationChanged { .. } => Failure::from(ErrorCode::Moved),
         PublishError::Revision(error) => store::revision_failure(error),
         PublishError::Read(error) => store::read_failure(error),
         error => Failure::internal(format!("failed to sign the new head: {error}")),
@@ -86,10 +86,11 @@ impl Storage {
             ));
         }
         if let Some(lost) = self.files.lost().first() {
-            return Err(Failure::new(ErrorCode::StoreDamaged)
-                .detail("lost")
-                .hint("lost")
-                .with("path", lost.display()));
+            return Err(Failure::new(
+                ErrorCode::StoreDamaged,
+                msg!("error-store_damaged-lost", path = lost.display()),
+            )
+            .hint(msg!("hint-store_damaged-lost")));
         }
         Ok(())
     }

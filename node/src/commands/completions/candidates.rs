@@ -16,7 +16,6 @@ use crate::commands::{GRAMMAR, command_names, flag_with_value, help, parse};
 use crate::connect::open;
 use crate::invocation::{Invocation, block_on};
 use crate::process::Process;
-use crate::render::command_names::translate;
 use crate::session::Session;
 use crate::style;
 
@@ -147,7 +146,11 @@ fn subcommands(command: &Command, language: Language, typed: &str) -> Vec<String
     }
 
     if command.get_name() == GRAMMAR.get_name() {
-        names.extend(command_names().iter().map(|name| translate(language, name)));
+        names.extend(
+            command_names()
+                .iter()
+                .map(|name| language.command_name(name)),
+        );
     }
     names
 }
@@ -209,11 +212,7 @@ fn stored(process: &mut Process<'_>, what: Stored, typed: &str) -> Vec<String> {
         return Vec::new();
     };
 
-    let mut invocation = Invocation {
-        process,
-        global,
-        grammar: &GRAMMAR,
-    };
+    let mut invocation = Invocation { process, global };
     let mut found = Vec::new();
     // Unlike `drop_root`, this never changes the home's ownership.
     if invocation.home().become_owner(&[]).is_ok() {

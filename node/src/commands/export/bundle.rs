@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{ApiResponse, ExportData, ExportRequest, terminal};
 use kreisnetz_home::blocking::spawn_blocking;
 use kreisnetz_home::{AtomicFile, PLAIN_MODE};
@@ -28,9 +28,11 @@ pub(super) async fn run(
 ) -> Result<u8, Failure> {
     let dry_run = session.global.dry_run;
     if !dry_run && !session.global.yes && file.exists() {
-        return Err(Failure::new(ErrorCode::Exists)
-            .with("path", file.display())
-            .hint("yes"));
+        return Err(Failure::new(
+            ErrorCode::Exists,
+            msg!("error-exists-path", path = file.display()),
+        )
+        .hint(msg!("hint-exists-yes")));
     }
 
     let export: Export = open(session).await?.export(&request).await?;
@@ -78,28 +80,41 @@ async fn receive(
     let task = spawn_blocking(move || bundle_file::receive(reader, target, on_progress));
     let writing = async { task.await.map_err(Failure::internal)? };
 
-    let progress = Progress::start("export", Unit::Items, (total > 0).then_some(total));
+    let progress = Progress::start(
+        msg!("progress-export"),
+        Unit::Items,
+        (total > 0).then_some(total),
+    );
     progress.track(writing, &counter, &mut session.output).await
 }
 
 /// Renders the exported bundle's contents and SHA-256.
 pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &Screen) -> String {
     let data = &response.data;
-    let msg_args = args![
-        "catalogs" => data.catalogs,
-        "size" => size(screen.language, data.bytes),
-        "file" => &data.file,
-    ];
+    let size = Value::size(data.bytes);
 
     let mut out = if data.dry_run {
-        message_line(screen, "export-would", &msg_args)
-            + &message_line(screen, "nothing-written", &Args::default())
+        message_line(
+            screen,
+            msg!(
+                "export-would",
+                catalogs = data.catalogs,
+                size,
+                file = data.file
+            ),
+        ) + &message_line(screen, msg!("nothing-written"))
     } else {
-        marked_line(screen, Mark::Success, "export-done", &msg_args)
+        let done = msg!(
+            "export-done",
+            catalogs = data.catalogs,
+            size,
+            file = data.file
+        );
+        marked_line(screen, Mark::Success, done)
     };
     out.push_str(&facts(
         screen,
-        &[Fact::new(screen, "export-sha256", &data.sha256)],
+        &[Fact::new(screen, msg!("export-sha256"), &data.sha256)],
     ));
 
     if !data.skipped.is_empty() {
@@ -111,14 +126,13 @@ pub(in crate::commands) fn render(response: &ApiResponse<ExportData>, screen: &S
         out.push_str(&marked_line(
             screen,
             Mark::Warning,
-            "export-skipped",
-            &args!["names" => names.join(", ")],
+            msg!("export-skipped", names = names.join(", ")),
         ));
     }
 
     if data.dry_run {
         out
     } else {
-        out + &next_hint(screen, "export-next", &args!["file" => &data.file])
+        out + &next_hint(screen, msg!("export-next", file = data.file))
     }
 }

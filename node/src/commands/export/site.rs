@@ -9,7 +9,7 @@ use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Component, Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::i18n::{Value, msg, shell_quote};
 use kreisnetz_api::{AnswerSource, ApiResponse, SITE_OMITTED, SITE_RECORD, SiteData, SiteRequest};
 use kreisnetz_blobs::create_beneath;
 use kreisnetz_entries::path::SafePath;
@@ -51,7 +51,7 @@ pub(super) async fn run(session: &mut Session<'_>, folder: PathBuf) -> Result<u8
 
     let mut response = ApiResponse::new(data, session.output.now, AnswerSource::Node);
     if request.legal_notice.is_empty() || request.privacy_statement.is_empty() {
-        response = response.warn("site_legal", None);
+        response = response.warn(msg!("warning-site_legal"));
     }
     session.print(&response, render)?;
     Ok(0)
@@ -63,7 +63,10 @@ fn write(archive: impl Read, folder: &Path) -> Result<(SiteData, Vec<u8>), Failu
         _ if error.get_ref().is_some_and(|inner| inner.is::<Failure>()) => {
             into_failure(error, "exporting the site")
         }
-        ErrorKind::PermissionDenied => io_failure(folder, &error).hint("site"),
+        ErrorKind::PermissionDenied => {
+            let path = shell_quote(&folder.to_string_lossy());
+            io_failure(folder, &error).hint(msg!("hint-permission_denied-site", path))
+        }
         _ => io_failure(folder, &error),
     };
 
@@ -100,7 +103,7 @@ impl FileList {
             .open(folder.join(LIST))?;
         match file.try_lock() {
             Err(TryLockError::WouldBlock) => {
-                Err(io::Error::other(Failure::new(ErrorCode::NodeBusy)))
+                Err(io::Error::other(Failure::from(ErrorCode::NodeBusy)))
             }
             locked => Ok(locked.map(|()| Self {
                 file: LockFile(file),
@@ -162,7 +165,8 @@ fn unpack(archive: impl Read, staging: &Path) -> io::Result<Unpacked> {
         site.paths.insert(path);
     }
     Err(io::Error::other(
-        Failure::new(ErrorCode::StoreDamaged).detail("export"),
+        Failure::new(ErrorCode::StoreDamaged, msg!("error-store_damaged-export"))
+            .hint(msg!("hint-store_damaged-export")),
     ))
 }
 
@@ -182,9 +186,11 @@ fn install(
     let mut added = paths.difference(&earlier).map(|path| folder.join(path));
     if let Some(foreign) = added.find(|path| path.symlink_metadata().is_ok()) {
         return Err(io::Error::other(
-            Failure::new(ErrorCode::Exists)
-                .hint("site")
-                .with("path", foreign.display()),
+            Failure::new(
+                ErrorCode::Exists,
+                msg!("error-exists-path", path = foreign.display()),
+            )
+            .hint(msg!("hint-exists-site")),
         ));
     }
 
@@ -237,8 +243,10 @@ fn reject_links(folder: &Path, path: &Path) -> io::Result<()> {
     for component in path.components() {
         reached.push(component);
         if reached.is_symlink() {
-            let failure = Failure::new(ErrorCode::Exists).hint("site_link");
-            return Err(io::Error::other(failure.with("path", reached.display())));
+            let failure =
+                Failure::new(ErrorCode::Exists, msg!("error-exists-path", path = reached))
+                    .hint(msg!("hint-exists-site_link"));
+            return Err(io::Error::other(failure));
         }
     }
     Ok(())
@@ -286,18 +294,17 @@ fn render(response: &ApiResponse<SiteData>, screen: &Screen) -> String {
         bytes,
         omitted,
     } = &response.data;
-    let values = args![
-        "folder" => folder,
-        "files" => *files,
-        "size" => size(screen.language, *bytes),
-        "names" => omitted.join(", "),
-    ];
 
-    let mut text = marked_line(screen, Mark::Success, "site-done", &values);
+    let done = msg!("site-done", folder, files, size = Value::size(*bytes));
+    let mut text = marked_line(screen, Mark::Success, done);
     if !omitted.is_empty() {
-        text += &marked_line(screen, Mark::Warning, "site-omitted", &values);
+        text += &marked_line(
+            screen,
+            Mark::Warning,
+            msg!("site-omitted", names = omitted.join(", ")),
+        );
     }
-    text + &message_line(screen, "site-next", &values)
+    text + &message_line(screen, msg!("site-next"))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! `show COUNTY` and `list COUNTY`: who a publisher is, and what it offers and uses.
 
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::search_limits::HITS_MAX;
 use kreisnetz_api::{Admission, CountyData, CountyRequest, PublisherData, PublisherRequest};
 use kreisnetz_entries::county::{self, CountyError};
@@ -67,16 +67,23 @@ pub(crate) fn render(data: &CountyData, all: bool, window: Window, screen: &Scre
 fn list_facts(data: &CountyData, all: bool, screen: &Screen) -> Vec<Fact> {
     let mut facts = Vec::new();
     let limit = if all { usize::MAX } else { USES_MAX };
-    for (key, uses) in [("view-uses", &data.uses), ("view-plans", &data.planned)] {
+    for (label, uses) in [
+        (msg!("view-uses"), &data.uses),
+        (msg!("view-plans"), &data.planned),
+    ] {
         let listed = uses.items.iter().take(limit);
         let mut names: Vec<_> = listed.map(|used| used.reference.clone()).collect();
         let omitted = uses.total.saturating_sub(names.len() as u64);
         if omitted > 0 {
-            let more = if all { "list-more" } else { "view-more" };
-            names.push(screen.language.text(more, &args!["count" => omitted]));
+            let more = if all {
+                msg!("list-more", count = omitted)
+            } else {
+                msg!("view-more", count = omitted)
+            };
+            names.push(screen.say(more));
         }
         if !names.is_empty() {
-            facts.push(Fact::new(screen, key, names.join(", ")));
+            facts.push(Fact::new(screen, label, names.join(", ")));
         }
     }
 
@@ -85,7 +92,7 @@ fn list_facts(data: &CountyData, all: bool, screen: &Screen) -> Vec<Fact> {
     {
         facts.push(Fact::new(
             screen,
-            "heading-contact",
+            msg!("heading-contact"),
             labels::format_contact(contact),
         ));
     }

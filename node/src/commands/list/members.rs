@@ -1,7 +1,7 @@
 //! `list counties` and `list neighbours`.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::search_limits::FACET_VALUES_MAX;
 use kreisnetz_api::{
     Admission, ApiResponse, Document, FacetValue, OverviewRequest, Publisher, PublisherKind,
@@ -54,7 +54,13 @@ pub(super) async fn neighbours(
 ) -> Result<u8, Failure> {
     let (mut response, own) = members(session, &query, "neighbours").await?;
     let centre = if name.is_empty() {
-        own.ok_or_else(|| Failure::new(ErrorCode::MissingInput).detail("neighbours"))?
+        own.ok_or_else(|| {
+            Failure::new(
+                ErrorCode::MissingInput,
+                msg!("error-missing_input-neighbours"),
+            )
+            .hint(msg!("hint-missing_input-neighbours"))
+        })?
     } else {
         county::find_by_prefix(name).map_err(|error| unknown_county(name, error))?
     };
@@ -72,8 +78,10 @@ pub(super) async fn neighbours(
     query.limit.get_or_insert(NEIGHBOURS);
     response.data.items = items;
 
-    let centre = args!["county" => centre.full_name()];
-    let heading = message_line(session.screen, "list-neighbours", &centre);
+    let heading = message_line(
+        session.screen,
+        msg!("list-neighbours", county = centre.full_name()),
+    );
     print(session, "list neighbours", heading, response, &query)
 }
 
@@ -125,13 +133,18 @@ fn county_of(publisher: &Publisher) -> Option<&'static County> {
 
 fn unknown_county(name: &str, error: CountyError) -> Failure {
     match error {
-        CountyError::Ambiguous { slugs } => Failure::new(ErrorCode::Ambiguous)
-            .with("name", name)
-            .with("candidates", slugs.join(", ")),
+        CountyError::Ambiguous { slugs } => Failure::new(
+            ErrorCode::Ambiguous,
+            msg!("error-ambiguous-candidates", %name, candidates = slugs.join(", ")),
+        ),
         CountyError::NotFound { nearest } => {
-            let failure = Failure::new(ErrorCode::NotFound).with("county", name);
+            let failure = Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-county", county = name),
+            )
+            .hint(msg!("hint-not_found-county"));
             match nearest {
-                Some(nearest) => failure.hint("nearest").with("nearest", nearest),
+                Some(nearest) => failure.hint(msg!("hint-not_found-nearest", nearest)),
                 None => failure,
             }
         }
@@ -152,7 +165,7 @@ fn print(
 
     let members = &response.data.items;
     let count = match total {
-        0 => screen.language.say("list-no-members"),
+        0 => screen.say(msg!("list-no-members")),
         _ => window.count(screen, members.len(), total),
     };
     let rows = members.iter().map(|member| row(screen.language, member));

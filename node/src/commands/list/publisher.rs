@@ -1,6 +1,6 @@
 //! A publisher's identity, heads and conflicts, as `show COUNTY` prints them.
 
-use kreisnetz_api::i18n::{Args, Language, args, integer, utc_day};
+use kreisnetz_api::i18n::{Language, Message, integer, msg, utc_day};
 use kreisnetz_api::{
     Admission, AdmissionRule, ApiResponse, HeadInfo, HeadLink, Publisher, PublisherData,
     PublisherKind,
@@ -23,14 +23,14 @@ pub(crate) fn render(response: &ApiResponse<PublisherData>, screen: &Screen) -> 
     let data = &response.data;
     heading(data, None, screen)
         + &facts(screen, &identity(data, screen))
-        + &section(screen, "publisher-heads", &render_heads(data, screen))
+        + &section(screen, msg!("publisher-heads"), &render_heads(data, screen))
 }
 
 pub(super) fn sort(language: Language, publisher: &Publisher) -> String {
     language.say(match publisher.kind {
-        PublisherKind::County => "row-county",
-        PublisherKind::Municipality => "row-municipality",
-        PublisherKind::Partner => "row-partner",
+        PublisherKind::County => msg!("row-county"),
+        PublisherKind::Municipality => msg!("row-municipality"),
+        PublisherKind::Partner => msg!("row-partner"),
     })
 }
 
@@ -44,17 +44,14 @@ pub(super) fn heading(data: &PublisherData, inhabitants: Option<u64>, screen: &S
     );
     let mut details = vec![publisher.slug.clone(), sort];
     if let Some(count) = inhabitants {
-        details.push(language.text(
-            "task-inhabitants",
-            &args!["count" => integer(language, count)],
-        ));
+        details.push(screen.say(msg!("task-inhabitants", count = integer(language, count))));
     }
-    details.push(language.say(match data.path.rule {
-        _ if publisher.admission == Admission::Blocked => "admission-blocked",
-        AdmissionRule::Founding => "view-member-founding",
-        AdmissionRule::Vouched => "view-member-vouched",
-        AdmissionRule::Allowed => "view-member-allowed",
-        AdmissionRule::None => "admission-pending",
+    details.push(screen.say(match data.path.rule {
+        _ if publisher.admission == Admission::Blocked => msg!("admission-blocked"),
+        AdmissionRule::Founding => msg!("view-member-founding"),
+        AdmissionRule::Vouched => msg!("view-member-vouched"),
+        AdmissionRule::Allowed => msg!("view-member-allowed"),
+        AdmissionRule::None => msg!("admission-pending"),
     }));
     // The name comes from the official list, because a profile could claim any title.
     page::heading(screen, &labels::full_name(publisher), details) + &warnings(data, screen)
@@ -66,57 +63,58 @@ fn warnings(data: &PublisherData, screen: &Screen) -> String {
         data.publisher.admission,
         Admission::Pending | Admission::Blocked
     ) {
-        let name = args!["name" => &data.publisher.name];
-        out += &marked_line(screen, Mark::Warning, "view-not-admitted", &name);
-    }
-    if let Some(since) = data.silent_since {
-        let key = if data.has_left {
-            "freshness-left"
-        } else {
-            "freshness-silent"
-        };
-        let day = args!["day" => utc_day(screen.language, since)];
-        out += &marked_line(screen, Mark::Warning, key, &day);
-    }
-    if data.publisher.disputed {
-        let no_args = Args::default();
-        out.push_str(&marked_line(
+        out += &marked_line(
             screen,
             Mark::Warning,
-            "publisher-disputed",
-            &no_args,
-        ));
+            msg!("view-not-admitted", name = data.publisher.name),
+        );
+    }
+    if let Some(since) = data.silent_since {
+        let day = utc_day(screen.language, since);
+        let message = if data.has_left {
+            msg!("freshness-left", day)
+        } else {
+            msg!("freshness-silent", day)
+        };
+        out += &marked_line(screen, Mark::Warning, message);
+    }
+    if data.publisher.disputed {
+        out += &marked_line(screen, Mark::Warning, msg!("publisher-disputed"));
     }
     out + &render_conflict(data, screen)
 }
 
-fn section(screen: &Screen, key: &str, table: &str) -> String {
+fn section(screen: &Screen, heading: Message, table: &str) -> String {
     match screen.layout() {
         _ if table.is_empty() => String::new(),
         Layout::Pipe => table.to_owned(),
         Layout::Terminal | Layout::Accessible => {
-            format!("{}\n{table}", screen.bold(&screen.language.say(key)))
+            format!("{}\n{table}", screen.bold(&screen.say(heading)))
         }
     }
 }
 
 pub(super) fn identity(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
     let mut facts = vec![
-        Fact::new(screen, "publisher-id", &data.publisher.id),
-        Fact::new(screen, "publisher-digits", &data.check_digits),
-        Fact::new(screen, "publisher-path", membership_reason(data, screen)),
+        Fact::new(screen, msg!("publisher-id"), &data.publisher.id),
+        Fact::new(screen, msg!("publisher-digits"), &data.check_digits),
+        Fact::new(
+            screen,
+            msg!("publisher-path"),
+            membership_reason(data, screen),
+        ),
     ];
 
     for note in &data.path.lacks {
         let requirement = pending::describe_requirement(note, screen);
-        facts.push(Fact::new(screen, "publisher-missing", requirement));
+        facts.push(Fact::new(screen, msg!("publisher-missing"), requirement));
     }
     for voucher in &data.path.vouchers {
         let name = labels::publisher(voucher);
-        facts.push(Fact::new(screen, "publisher-voucher", name));
+        facts.push(Fact::new(screen, msg!("publisher-voucher"), name));
     }
     for rival in &data.rivals {
-        facts.push(Fact::new(screen, "publisher-rival", &rival.id));
+        facts.push(Fact::new(screen, msg!("publisher-rival"), &rival.id));
     }
     facts
 }
@@ -124,25 +122,25 @@ pub(super) fn identity(data: &PublisherData, screen: &Screen) -> Vec<Fact> {
 /// Describes why the publisher is or is not a member.
 fn membership_reason(data: &PublisherData, screen: &Screen) -> String {
     let path = &data.path;
-    let key = match (path.rule, path.standing) {
-        (AdmissionRule::Founding, _) => "publisher-admitted",
-        (AdmissionRule::Allowed, _) => "publisher-allowed",
-        (AdmissionRule::Vouched, _) => "publisher-vouched",
+    let message = match (path.rule, path.standing) {
+        (AdmissionRule::Founding, _) => msg!("publisher-admitted"),
+        (AdmissionRule::Allowed, _) => msg!("publisher-allowed"),
+        (AdmissionRule::Vouched, _) => msg!("publisher-vouched"),
         (AdmissionRule::None, Some(standing)) => {
-            let (key, _) = pending::standing(standing);
-            key
+            let (message, _) = pending::standing(standing);
+            message
         }
-        (AdmissionRule::None, None) => "standing-pending",
+        (AdmissionRule::None, None) => msg!("standing-pending"),
     };
-    screen.language.say(key)
+    screen.say(message)
 }
 
 fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     let columns = vec![
-        Column::number(screen, "column-seq"),
-        Column::reference(screen, "column-issued"),
-        Column::number(screen, "column-records"),
-        Column::reference(screen, "column-link"),
+        Column::number(screen, msg!("column-seq")),
+        Column::reference(screen, msg!("column-issued")),
+        Column::number(screen, msg!("column-records")),
+        Column::reference(screen, msg!("column-link")),
     ];
 
     let inner = screen.amid_text();
@@ -160,9 +158,7 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
     match data.heads.len().saturating_sub(limit) {
         0 => table.render(),
         count => {
-            let more = screen
-                .language
-                .text("publisher-heads-more", &args!["count" => count]);
+            let more = screen.say(msg!("publisher-heads-more", count));
             table.render() + &more + "\n"
         }
     }
@@ -170,17 +166,17 @@ fn render_heads(data: &PublisherData, screen: &Screen) -> String {
 
 fn head_cells(head: &HeadInfo, has_older: bool, screen: &Screen) -> Vec<Cell> {
     let link = match head.link {
-        HeadLink::First if has_older => "head-restarted",
-        HeadLink::First => "head-first",
-        HeadLink::Linked => "head-linked",
-        HeadLink::Gap => "head-gap",
-        HeadLink::Oldest => "head-oldest",
+        HeadLink::First if has_older => msg!("head-restarted"),
+        HeadLink::First => msg!("head-first"),
+        HeadLink::Linked => msg!("head-linked"),
+        HeadLink::Gap => msg!("head-gap"),
+        HeadLink::Oldest => msg!("head-oldest"),
     };
     vec![
         Cell::literal(head.seq.to_string()),
         Cell::literal(utc_day(screen.language, head.issued)),
         Cell::literal(head.count.to_string()),
-        Cell::literal(screen.language.say(link)),
+        Cell::literal(screen.say(link)),
     ]
 }
 
@@ -188,8 +184,8 @@ fn render_conflict(data: &PublisherData, screen: &Screen) -> String {
     let Some(fork) = &data.conflict else {
         return String::new();
     };
-    let args = args!["name" => &data.publisher.name, "seq" => fork.seq.to_string()];
     let heads = heads::conflict(screen.language, &fork.heads)
         .map(|fact| Fact::with_label(&fact.name, fact.text));
-    marked_line(screen, Mark::Warning, "publisher-conflict", &args) + &facts(screen, &heads)
+    let warning = msg!("publisher-conflict", name = data.publisher.name, seq = %fork.seq);
+    marked_line(screen, Mark::Warning, warning) + &facts(screen, &heads)
 }

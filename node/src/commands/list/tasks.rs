@@ -1,8 +1,8 @@
 //! `list tasks`, `list others` and `show TASK`.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{ApiResponse, TaskCount, TaskData, TaskRequest, TasksData, TasksRequest, args};
+use kreisnetz_api::i18n::{Language, msg};
+use kreisnetz_api::{ApiResponse, TaskCount, TaskData, TaskRequest, TasksData, TasksRequest};
 use kreisnetz_entries::task::by_id;
 use kreisnetz_entries::vocabulary::TOPIC;
 use kreisnetz_wording::text::{capitalize, format_list, line};
@@ -46,7 +46,7 @@ pub(crate) async fn show(
 
 pub(crate) fn render(data: &TaskData, window: Window, screen: &Screen) -> Page {
     let language = screen.language;
-    let mut details = vec![data.id.clone(), language.say("row-task")];
+    let mut details = vec![data.id.clone(), screen.say(msg!("row-task"))];
     details.extend(by_id(&data.id).map(|task| labels::term(&TOPIC, language, task.topic)));
     let heading = page::heading(
         screen,
@@ -69,7 +69,7 @@ pub(crate) fn render(data: &TaskData, window: Window, screen: &Screen) -> Page {
 
     let page = Page::new(screen, heading, rows);
     if total == 0 {
-        let ask = language.text("next-request-task", &args!["id" => &data.id]);
+        let ask = screen.say(msg!("next-request-task", id = data.id));
         return page.with_footer(count, ask);
     }
     page.with_details_footer(screen, count)
@@ -102,8 +102,10 @@ pub(super) async fn of_others(
         like: (!county.is_empty()).then(|| county.to_owned()),
     };
     let mut response = open(session).await?.call(&request).await?;
-    let intro = task::comparison(session.screen.language, &response.data)
-        .ok_or_else(|| Failure::new(ErrorCode::MissingInput).detail("like"))?;
+    let intro = task::comparison(session.screen.language, &response.data).ok_or_else(|| {
+        Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-like"))
+            .hint(msg!("hint-missing_input-like"))
+    })?;
 
     response.data.items = response.data.of_others().into_iter().cloned().collect();
 
@@ -114,22 +116,23 @@ pub(super) async fn of_others(
     let data = &response.data;
     let mut comparison = hanging(screen, "", 0, &intro, None);
     if !data.peers.is_empty() {
-        let key = if data.items.is_empty() {
-            "others-none"
-        } else {
-            "others-lead"
-        };
         let county = data.county.as_ref().map(line).unwrap_or_default();
-        comparison += &message_line(screen, key, &args!["county" => county]);
+        let message = if data.items.is_empty() {
+            msg!("others-none", county)
+        } else {
+            msg!("others-lead", county)
+        };
+        comparison += &message_line(screen, message);
     }
     print(session, response, &query, Some(comparison))
 }
 
 fn reject_filters(query: &Query, view: &str) -> Result<(), Failure> {
     if has_filters(query) {
-        return Err(Failure::new(ErrorCode::Usage)
-            .detail("list_filter")
-            .with("value", view));
+        return Err(Failure::new(
+            ErrorCode::Usage,
+            msg!("error-usage-list_filter", value = %view),
+        ));
     }
     Ok(())
 }
@@ -154,7 +157,7 @@ fn print(
             let names = format_list(language, item.peers.iter().map(line), NAMES_MAX);
             (names.clone(), names)
         } else {
-            let counties = language.text("cost-figure-counties", &args!["count" => item.counties]);
+            let counties = screen.say(msg!("cost-figure-counties", count = item.counties));
             (counties, item.counties.to_string())
         };
         rows.push(row(language, item, who));
@@ -182,7 +185,7 @@ fn row(language: Language, item: &TaskCount, who: String) -> Row {
     Row {
         reference: item.id.clone(),
         title: capitalize(&labels::task(language, &item.id)),
-        sort: language.say("row-task"),
+        sort: language.say(msg!("row-task")),
         details: vec![item.id.clone(), who],
         ..Row::default()
     }

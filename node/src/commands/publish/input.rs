@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ApiResult, DraftText, LeavesRequest, Problem, ProblemLevel, PublishData, PublishRequest,
 };
@@ -127,18 +127,19 @@ impl Input {
         for draft in &drafts {
             // The user has named only the folder, and a link could lead to any private draft.
             if session.as_user(draft, || draft.is_symlink()) {
-                return Err(Failure::new(ErrorCode::ImportInvalid)
-                    .detail("document_link")
-                    .with("file", draft.display()));
+                return Err(Failure::new(
+                    ErrorCode::ImportInvalid,
+                    msg!("error-import_invalid-document_link", file = draft.display()),
+                )
+                .hint(msg!("hint-import_invalid-document_link")));
             }
             self.add_toml(session, draft, true)?;
         }
         for other in others {
-            self.problems.push(Problem::with_args(
+            self.problems.push(Problem::new(
                 ProblemLevel::Warning,
-                &other.to_string_lossy(),
-                "no_draft",
-                &[],
+                other.to_string_lossy(),
+                msg!("problem-no_draft"),
             ));
         }
         Ok(true)
@@ -221,10 +222,9 @@ impl Input {
                 continue;
             }
 
-            let language = session.screen.language;
             let note = match session.as_user(path, || std::fs::remove_file(path)) {
-                Ok(()) => language.text("edit-kept-removed", &args!["path" => &draft.path]),
-                Err(error) => io_failure(path, &error).message(language),
+                Ok(()) => session.say(msg!("edit-kept-removed", path = draft.path)),
+                Err(error) => session.say(io_failure(path, &error).message()),
             };
             session.output.note(&note);
         }
@@ -234,14 +234,8 @@ impl Input {
     /// cannot revert somebody else's change. Failing only makes that `publish` ask for a fresh copy.
     async fn save_bases(&mut self, session: &mut Session<'_>, client: &Client) {
         if let Err(failure) = self.try_save_bases(client).await {
-            let language = session.screen.language;
-            let problem = Problem::with_args(
-                ProblemLevel::Warning,
-                &self.home.file_bases().display().to_string(),
-                "bases_not_saved",
-                &[("detail", &failure.message(language))],
-            );
-            session.output.note(&problem.text(language));
+            let note = session.say(msg!("problem-bases_not_saved", detail = failure.message()));
+            session.output.note(&note);
         }
     }
 

@@ -1,7 +1,7 @@
 //! The questions that `publish` asks about a file or a folder.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{
     AssetDraftsRequest, DraftText, FetchProgress, FetchRequest, File, Problem, ProblemLevel,
     choice, terminal,
@@ -25,13 +25,10 @@ use crate::progress::waiting;
 use crate::prompts::Choice;
 use crate::session::Session;
 
-/// The licences that are offered, each with the key of its explanation. The first is the default.
-const LICENCES: [(&str, &str); 4] = [
-    (DEFAULT_LICENCE, "edit-licence-documents"),
-    ("CC-BY-SA-4.0", "edit-licence-share-alike"),
-    ("CC0-1.0", "edit-licence-free"),
-    (NO_LICENCE, "edit-licence-none"),
-];
+/// The licences that are offered for documents. The first is the default.
+const LICENCES: [&str; 4] = [DEFAULT_LICENCE, SHARE_ALIKE, PUBLIC_DOMAIN, NO_LICENCE];
+const SHARE_ALIKE: &str = "CC-BY-SA-4.0";
+const PUBLIC_DOMAIN: &str = "CC0-1.0";
 /// The same for software. The first is the default.
 const SOFTWARE_LICENCES: [&str; 5] = [
     "EUPL-1.2",
@@ -82,7 +79,10 @@ impl Answers {
         let is_unused = count == 0 && *self != Self::default();
         let is_title_shared = count > 1 && (self.title.is_some() || self.replace.is_some());
         if is_unused || is_title_shared {
-            return Err(Failure::new(ErrorCode::Usage).detail("document_flags"));
+            return Err(
+                Failure::new(ErrorCode::Usage, msg!("error-usage-document_flags"))
+                    .hint(msg!("hint-usage-document_flags")),
+            );
         }
         Ok(())
     }
@@ -110,10 +110,7 @@ pub(super) async fn describe(
     }
 
     if session.is_interactive() {
-        session.explain(
-            "document-new",
-            &args!["name" => terminal::line(share.name())],
-        );
+        session.explain(msg!("document-new", name = terminal::line(share.name())));
     }
     let assets = client.call(&AssetDraftsRequest {}).await?.data.items;
     let earlier = match &answers.replace {
@@ -151,15 +148,14 @@ fn confirm_spreadsheets(session: &mut Session<'_>, share: &Share) -> Result<(), 
         return Ok(());
     };
     if !session.is_interactive() {
-        return Err(Failure::new(ErrorCode::MissingInput)
-            .detail("spreadsheet")
-            .with("names", names));
+        return Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-spreadsheet", %names),
+        )
+        .hint(msg!("hint-missing_input-spreadsheet")));
     }
-    session.explain(
-        "publish-spreadsheet",
-        &args!["names" => terminal::line(&names)],
-    );
-    session.confirm("publish-spreadsheet-go-on")
+    session.explain(msg!("publish-spreadsheet", names = terminal::line(&names)));
+    session.confirm(msg!("publish-spreadsheet-go-on"))
 }
 
 /// Collects the fields for one file or folder.
@@ -219,8 +215,8 @@ impl Interview<'_> {
         text_of(&self.fields, key).is_some()
     }
 
-    fn report_missing(&mut self, slug: &str, args: &[(&str, &str)]) {
-        let problem = Problem::with_args(ProblemLevel::Error, self.share.name(), slug, args);
+    fn report_missing(&mut self, message: Message) {
+        let problem = Problem::error(self.share.name(), message);
         self.missing.push(problem);
     }
 
@@ -231,9 +227,14 @@ impl Interview<'_> {
         let name = self.guess("title").unwrap_or_default();
         let title = match self.found.heading.as_deref() {
             Some(heading) if heading != name => {
-                choose_text(session, "document-titles", "title", &[name, heading])?
+                choose_text(session, msg!("document-titles"), "title", &[name, heading])?
             }
-            _ => ask_line(session, "document-title", "title", name)?,
+            _ => ask_line(
+                session,
+                msg!("document-title", default = name),
+                "title",
+                name,
+            )?,
         };
         set_text(&mut self.fields, "title", "de", &title);
         Ok(())
@@ -245,30 +246,32 @@ impl Interview<'_> {
         }
         if !session.is_interactive() {
             if is_software(&self.found.guessed) {
-                self.report_missing("summary_unstated", &[]);
+                self.report_missing(msg!("problem-summary_unstated"));
             }
             return Ok(());
         }
 
         if let Some(text) = &self.found.foreign_summary {
-            session.explain(
+            session.explain(msg!(
                 "document-summary-foreign",
-                &args!["text" => terminal::line(text)],
-            );
+                text = terminal::line(text)
+            ));
         }
         let summary = match self.guess("summary") {
-            Some(guess) => ask_line(session, "document-summary", "summary", guess)?,
+            Some(guess) => ask_line(
+                session,
+                msg!("document-summary", default = guess),
+                "summary",
+                guess,
+            )?,
             // The name of a program rarely says what it does, so Enter does not skip this.
-            None if is_software(&self.found.guessed) => {
-                let language = session.screen.language;
-                session.flag_or_prompt(
-                    None,
-                    "--summary",
-                    "document-summary-software",
-                    |answer| check_answer("summary", answer, language),
-                )?
-            }
-            None => ask_line(session, "document-summary-open", "summary", NO_TEXT)?,
+            None if is_software(&self.found.guessed) => session.flag_or_prompt(
+                None,
+                "--summary",
+                msg!("document-summary-software"),
+                |answer| check_answer("summary", answer),
+            )?,
+            None => ask_line(session, msg!("document-summary-open"), "summary", NO_TEXT)?,
         };
         if summary != NO_TEXT {
             set_text(&mut self.fields, "summary", "de", &summary);
@@ -283,7 +286,8 @@ impl Interview<'_> {
             && self.answers.searchable != Some(false)
         {
             session.show(&format!("{}\n", terminal::block(guess)));
-            let description = ask_line(session, "document-description", "description", guess)?;
+            let description =
+                ask_line(session, msg!("document-description"), "description", guess)?;
             if description != NO_TEXT {
                 self.fields.insert("description".into(), description.into());
             }
@@ -315,7 +319,12 @@ impl Interview<'_> {
         let is_source = self.share.is_checkout() && is_software(&self.fields);
         if is_source && session.is_interactive() && !self.has("repository") {
             let guess = self.guess("repository").unwrap_or(NO_TEXT);
-            let address = ask_line(session, "document-repository", "repository", guess)?;
+            let address = ask_line(
+                session,
+                msg!("document-repository", default = guess),
+                "repository",
+                guess,
+            )?;
             if address != NO_TEXT {
                 self.fields.insert("repository".into(), address.into());
             }
@@ -343,12 +352,11 @@ impl Interview<'_> {
         if let Some(stated) = text_of(&self.found.stated, "licence")
             && stated != licence
         {
-            let args = [("actual", stated)];
-            problems.push(Problem::with_args(
+            let message = msg!("problem-licence_overruled", actual = stated);
+            problems.push(Problem::new(
                 ProblemLevel::Warning,
                 self.share.name(),
-                "licence_overruled",
-                &args,
+                message,
             ));
         }
         if licence == NO_LICENCE {
@@ -369,7 +377,7 @@ impl Interview<'_> {
         if is_software(&self.fields) {
             let published = waiting(
                 &mut session.output,
-                "check",
+                msg!("progress-check"),
                 published_files(client, earlier),
             )
             .await;
@@ -385,18 +393,13 @@ impl Interview<'_> {
 
     /// Says why the author has to name the licence.
     fn open_licence(&self) -> Problem {
-        let slug = if self.earlier.is_some() {
-            "licence_unconfirmed"
+        let message = if self.earlier.is_some() {
+            let before = text_of(&self.fields, "licence").unwrap_or(NO_TEXT);
+            msg!("problem-licence_unconfirmed", before)
         } else {
-            "licence_unstated"
+            msg!("problem-licence_unstated")
         };
-        let before = text_of(&self.fields, "licence").unwrap_or(NO_TEXT);
-        Problem::with_args(
-            ProblemLevel::Error,
-            self.share.name(),
-            slug,
-            &[("before", before)],
-        )
+        Problem::error(self.share.name(), message)
     }
 
     fn ask_licence(&self, session: &mut Session<'_>) -> Result<String, Failure> {
@@ -409,16 +412,16 @@ impl Interview<'_> {
             None => {}
         }
         if self.earlier.is_some() {
-            session.explain(
+            session.explain(msg!(
                 "document-licence-again",
-                &args!["before" => before.unwrap_or(NO_TEXT)],
-            );
+                before = before.unwrap_or(NO_TEXT)
+            ));
             offered.push(before.unwrap_or(NO_LICENCE));
         }
         if is_software(&self.fields) {
             offered.extend(SOFTWARE_LICENCES);
         } else {
-            offered.extend(LICENCES.map(|(value, _)| value));
+            offered.extend(LICENCES);
         }
         choose_licence(session, &offered)
     }
@@ -434,13 +437,21 @@ impl Interview<'_> {
         };
         let version = match (&candidates[..], text_of(&self.fields, "version")) {
             ([], None) => return Ok(()),
-            ([], Some(before)) => ask_line(session, "document-version", "version", before)?,
+            ([], Some(before)) => ask_line(
+                session,
+                msg!("document-version", default = before),
+                "version",
+                before,
+            )?,
             ([only], _) => only.clone(),
             _ if session.is_interactive() => {
-                choose_text(session, "document-versions", "version", &candidates)?
+                choose_text(session, msg!("document-versions"), "version", &candidates)?
             }
             _ => {
-                self.report_missing("version_unstated", &[("names", &candidates.join(", "))]);
+                self.report_missing(msg!(
+                    "problem-version_unstated",
+                    names = candidates.join(", ")
+                ));
                 return Ok(());
             }
         };
@@ -450,9 +461,11 @@ impl Interview<'_> {
 
     fn finish(mut self) -> Result<DraftText, Failure> {
         if !self.missing.is_empty() {
-            return Err(Failure::new(ErrorCode::MissingInput)
-                .detail("answers")
-                .with_problems(self.missing));
+            return Err(
+                Failure::new(ErrorCode::MissingInput, msg!("error-missing_input-answers"))
+                    .hint(msg!("hint-missing_input-answers"))
+                    .with_problems(self.missing),
+            );
         }
         // An English summary can only accompany a German one.
         if !self.has("summary") {
@@ -490,9 +503,11 @@ fn by_slug<'a>(assets: &'a [DraftText], slug: &str) -> Result<&'a DraftText, Fai
         .iter()
         .find(|asset| asset.slug.as_deref() == slug.rsplit('/').next());
     found.ok_or_else(|| {
-        Failure::new(ErrorCode::NotFound)
-            .detail("own_asset")
-            .with("value", slug)
+        Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-own_asset", value = %slug),
+        )
+        .hint(msg!("hint-not_found-own_asset"))
     })
 }
 
@@ -506,8 +521,12 @@ fn ask_replaced<'a>(
     let language = session.screen.language;
     let choice = |asset: &DraftText| {
         let slug = asset.slug.as_deref().unwrap_or_default();
-        let names = args!["slug" => slug, "title" => text_of(&fields_of(asset), "title").unwrap_or_default()];
-        Choice::new(slug, &language.text("document-replace-entry", &names))
+        let names = msg!(
+            "document-replace-entry",
+            slug,
+            title = text_of(&fields_of(asset), "title").unwrap_or_default()
+        );
+        Choice::new(slug, &language.say(names))
     };
     let similar = assets
         .iter()
@@ -516,13 +535,13 @@ fn ask_replaced<'a>(
     let mut choices: Vec<Choice> = likely.into_iter().map(choice).collect();
     choices.push(Choice::new(
         NEW_ENTRY,
-        &language.say("document-replace-none"),
+        &language.say(msg!("document-replace-none")),
     ));
     choices.extend(similar.take(REPLACEABLE_MAX).map(choice));
     if choices.len() == 1 {
         return Ok(None);
     }
-    let slug = session.choose("document-replace", choices, |slug| {
+    let slug = session.choose(msg!("document-replace"), choices, |slug| {
         Ok(vec![choice(by_slug(assets, slug)?)])
     })?;
     Ok(by_slug(assets, &slug).ok())
@@ -531,16 +550,16 @@ fn ask_replaced<'a>(
 /// Asks until the answer is valid for `field`, so that one mistake does not cost all the answers.
 fn ask_line(
     session: &mut Session<'_>,
-    key: &str,
+    question: Message,
     field: &str,
     default: &str,
 ) -> Result<String, Failure> {
     while session.is_interactive() {
-        let answer = session.prompt_with(key, &args!["default" => terminal::line(default)])?;
+        let answer = session.prompt(&question)?;
         if answer.is_empty() {
             break;
         }
-        match check_answer(field, &answer, session.screen.language) {
+        match check_answer(field, &answer) {
             Ok(()) => return Ok(answer),
             Err(failure) => session.output.explain_failure(&failure),
         }
@@ -551,28 +570,28 @@ fn ask_line(
 /// Offers some texts for `field`, and accepts another one too.
 fn choose_text(
     session: &mut Session<'_>,
-    key: &str,
+    question: Message,
     field: &str,
     offered: &[impl AsRef<str>],
 ) -> Result<String, Failure> {
-    let language = session.screen.language;
     let choices = offered
         .iter()
         .map(|text| Choice::new(text.as_ref(), text.as_ref()));
-    session.choose(key, choices.collect(), |typed| {
-        check_answer(field, typed, language)?;
+    session.choose(question, choices.collect(), |typed| {
+        check_answer(field, typed)?;
         Ok(vec![Choice::new(typed, typed)])
     })
 }
 
-fn check_answer(field: &str, answer: &str, language: Language) -> Result<(), Failure> {
+fn check_answer(field: &str, answer: &str) -> Result<(), Failure> {
     let issues = objections(field, &normalise(answer));
     match issues.iter().find(|issue| issue.level() == Level::Error) {
         Some(issue) if answer != NO_TEXT => {
-            let why = Problem::from_violation(field, issue).text(language);
-            Err(Failure::new(ErrorCode::Usage)
-                .detail("invalid_answer")
-                .with("why", why))
+            let why = Problem::from_violation(field, issue).message;
+            Err(
+                Failure::new(ErrorCode::Usage, msg!("error-usage-invalid_answer", why))
+                    .hint(msg!("hint-usage-invalid_answer")),
+            )
         }
         _ => Ok(()),
     }
@@ -595,7 +614,7 @@ fn ask_type(
     let choices = std::iter::once(default)
         .chain(offered)
         .map(|asset_type| Choice::new(asset_type.value(), asset_type.label(language)));
-    session.choose("document-type", choices.collect(), |name| {
+    session.choose(msg!("document-type"), choices.collect(), |name| {
         Ok(vec![Choice::new(
             choice::term("--type", name, &ASSET_TYPE)?,
             name,
@@ -622,16 +641,18 @@ fn ask_task(
     choices.extend(suggest_task(summary).map(|task| choice(task.id())));
     choices.push(choice(OTHER_TASK));
 
-    session.choose("document-task", choices, |words| {
+    session.choose(msg!("document-task"), choices, |words| {
         // Even a single match is shown in a list, so that the user sees what was understood.
         let mut choices: Vec<Choice> = tasks_for(words)
             .iter()
             .map(|task| choice(task.id()))
             .collect();
         if choices.is_empty() {
-            return Err(Failure::new(ErrorCode::NotFound)
-                .detail("task_words")
-                .with("words", words));
+            return Err(Failure::new(
+                ErrorCode::NotFound,
+                msg!("error-not_found-task_words", %words),
+            )
+            .hint(msg!("hint-not_found-task_words")));
         }
         choices.push(choice(OTHER_TASK));
         Ok(choices)
@@ -664,13 +685,19 @@ fn tasks_for(text: &str) -> Vec<&'static Task> {
 
 fn choose_licence(session: &mut Session<'_>, offered: &[&str]) -> Result<String, Failure> {
     let language = session.screen.language;
-    let choice = |value: &str| match LICENCES.iter().find(|(offered, _)| *offered == value) {
-        Some((_, key)) => Choice::new(value, &language.text(key, &args!["value" => value])),
-        None => Choice::new(value, value),
+    let choice = |value: &str| {
+        let label = match value {
+            DEFAULT_LICENCE => msg!("edit-licence-documents", value),
+            SHARE_ALIKE => msg!("edit-licence-share-alike", value),
+            PUBLIC_DOMAIN => msg!("edit-licence-free", value),
+            NO_LICENCE => msg!("edit-licence-none"),
+            _ => return Choice::new(value, value),
+        };
+        Choice::new(value, &language.say(label))
     };
 
     let choices = offered.iter().copied().map(choice);
-    session.choose("document-licence", choices.collect(), |name| {
+    session.choose(msg!("document-licence"), choices.collect(), |name| {
         Ok(vec![choice(&parse_licence(name)?)])
     })
 }
@@ -680,8 +707,7 @@ fn parse_licence(name: &str) -> Result<String, Failure> {
         return Ok(NO_LICENCE.to_owned());
     }
     licence::canonical(name).map_err(|_| {
-        Failure::new(ErrorCode::Usage)
-            .detail("licence")
-            .with("value", name)
+        Failure::new(ErrorCode::Usage, msg!("error-usage-licence", value = %name))
+            .hint(msg!("hint-usage-licence"))
     })
 }

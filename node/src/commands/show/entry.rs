@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, Message, msg, shell_quote};
 use kreisnetz_api::{Admission, Freshness, Related, ReportInfo, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task;
@@ -14,7 +14,6 @@ use super::{readme, users};
 use crate::render::layout::{Fact, command, facts, hanging, prose, sources};
 use crate::render::page::{self, Page, Row, Window};
 use crate::render::screen::{Mark, Screen};
-use crate::shell::shell_quote;
 
 /// Renders an entry. `all` appends the other fields, each user's details and the signature.
 pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Page {
@@ -33,12 +32,13 @@ pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Pa
     let count = match total {
         0 if !is_question(data) => String::new(),
         _ if rows.len() < total => window.count(screen, rows.len(), total as u64),
-        _ if is_question(data) => language.text("view-answers", &args!["count" => total]),
-        _ if total < data.reports_list.len() => {
-            let counts = args!["count" => total, "total" => data.reports_list.len()];
-            language.text("view-reports-some", &counts)
-        }
-        _ => language.text("view-reports", &args!["count" => total]),
+        _ if is_question(data) => screen.say(msg!("view-answers", count = total)),
+        _ if total < data.reports_list.len() => screen.say(msg!(
+            "view-reports-some",
+            count = total,
+            total = data.reports_list.len()
+        )),
+        _ => screen.say(msg!("view-reports", count = total)),
     };
 
     let mut page = Page::new(screen, text, rows);
@@ -50,7 +50,7 @@ pub fn render(data: &ShowData, all: bool, window: Window, screen: &Screen) -> Pa
             page.text += &sources(screen);
         }
     }
-    page.with_footer(count, next_step(language, data))
+    page.with_footer(count, screen.say(next_step(data)))
 }
 
 /// Renders the entry's title, its byline and its warnings.
@@ -65,7 +65,7 @@ pub(super) fn heading(data: &ShowData, screen: &Screen) -> String {
     }
     let warned: BTreeSet<_> = data.unresolved.iter().map(|item| &item.reference).collect();
     for reference in warned {
-        let steps = command(screen, "recall-steps", &args!["ref" => reference]);
+        let steps = command(screen, msg!("recall-steps", ref = reference));
         text += &textwrap::indent(&steps, "  ");
     }
     text
@@ -124,7 +124,7 @@ fn answer_row(language: Language, answer: &Related) -> Row {
     Row {
         reference: answer.reference.clone(),
         title: line(&answer.title),
-        sort: language.text("row-answer", &args!["files" => answer.files]),
+        sort: language.say(msg!("row-answer", files = answer.files)),
         texts: answer.text.iter().map(line).collect(),
         details: vec![answer.reference.clone()],
         ..Row::default()
@@ -153,24 +153,25 @@ fn report_row(language: Language, report: &ReportInfo, all: bool) -> Row {
 }
 
 /// Returns the command that a reader most likely wants next.
-pub(super) fn next_step(language: Language, data: &ShowData) -> String {
+pub(super) fn next_step(data: &ShowData) -> Message {
     let entry = &data.entry;
-    let step = |key, name: &str| language.text(key, &args!["ref" => shell_quote(name)]);
+    let name = shell_quote(&entry.reference);
     let mut users = data.adopters_list.iter();
     let is_adopted = users.any(|user| user.publisher.admission == Admission::Own);
     let is_available = !entry.recalled && entry.freshness != Freshness::Withdrawn;
 
     if is_question(data) && entry.state == Some(State::Open) && !entry.is_own() {
-        step("next-answer", &entry.reference)
+        msg!("next-answer", ref = name)
     } else if entry.is_joinable() && entry.is_offered() && !is_adopted {
-        step("next-join", &entry.reference)
+        msg!("next-join", ref = name)
     } else if entry.files.is_some() && is_available {
-        step("next-download", &entry.reference)
+        msg!("next-download", ref = name)
     } else if entry.is_outside() && entry.is_offered() && !entry.is_document() && !is_adopted {
-        step("download-next", &entry.reference)
+        msg!("download-next", ref = name)
     } else if let Some(task) = entry.tasks.iter().find_map(|id| task::by_id(id)) {
-        step("next-similar", task.id())
+        msg!("next-similar", ref = task.id())
     } else {
-        step("next-publisher", &format!("{}/", entry.publisher.slug))
+        let county = format!("{}/", entry.publisher.slug);
+        msg!("next-publisher", ref = shell_quote(&county))
     }
 }

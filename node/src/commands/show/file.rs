@@ -6,7 +6,7 @@ use std::io::{self, Read, Seek, Write};
 use std::path::Path;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Args, args, size};
+use kreisnetz_api::i18n::{Value, msg};
 use kreisnetz_api::{AnswerSource, ApiResponse, FetchData, FetchRequest, FileRequest, Warning};
 use kreisnetz_entries::path::SafePath;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -31,16 +31,20 @@ pub(super) async fn run(
     path: &str,
 ) -> Result<u8, Failure> {
     let Some(target) = args.output.as_deref() else {
-        return Err(Failure::new(ErrorCode::MissingInput)
-            .with("flag", "-o")
-            .hint("flag"));
+        return Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-flag", flag = "-o"),
+        )
+        .hint(msg!("hint-missing_input-flag", flag = "-o")));
     };
     let dry_run = session.global.dry_run;
     let to_stdout = target == Path::new(DASH);
     if !dry_run && !to_stdout && !session.global.yes && target.exists() {
-        return Err(Failure::new(ErrorCode::Exists)
-            .with("path", target.display())
-            .hint("yes"));
+        return Err(Failure::new(
+            ErrorCode::Exists,
+            msg!("error-exists-path", path = target.display()),
+        )
+        .hint(msg!("hint-exists-yes")));
     }
 
     let reference = session.reference(&args.reference)?;
@@ -57,7 +61,10 @@ pub(super) async fn run(
     let mut fetched = fetch(session, &client, &request).await?;
     let Some(sha256) = fetched.files.first().map(|file| file.sha256.clone()) else {
         let reference = format!("{}#{path}", fetched.reference);
-        return Err(Failure::new(ErrorCode::NotFound).with("ref", reference));
+        return Err(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-ref", ref = %reference),
+        ));
     };
 
     let warnings = warnings(&fetched);
@@ -163,7 +170,10 @@ fn copy_verified(
     if hex::encode(hasher.finalize()) == sha256 {
         Ok(())
     } else {
-        Err(Failure::new(ErrorCode::HashMismatch).with("path", display_path.display()))
+        Err(Failure::new(
+            ErrorCode::HashMismatch,
+            msg!("error-hash_mismatch-path", path = display_path.display()),
+        ))
     }
 }
 
@@ -175,29 +185,23 @@ fn render(response: &ApiResponse<FetchData>, screen: &Screen) -> String {
         .first()
         .map(|file| file.path.as_untrusted().to_owned())
         .unwrap_or_default();
-    let mut msg_args = args!["path" => path, "size" => size(screen.language, data.total_bytes)];
+    let size = Value::size(data.total_bytes);
 
     if data.dry_run {
-        let holders: Vec<&str> = data
-            .holders
-            .iter()
-            .map(|holder| holder.slug.as_str())
-            .collect();
-        msg_args.set("missing", size(screen.language, data.fetched_bytes));
-        msg_args.set("holders", holders.join(", "));
-        let key = if data.fetched_bytes == 0 {
-            "file-would-held"
+        let plan = if data.fetched_bytes == 0 {
+            msg!("file-would-held", path, size)
         } else {
-            "file-would-fetch"
+            let missing = Value::size(data.fetched_bytes);
+            let holders = Value::list(data.holders.iter().map(|holder| &holder.slug));
+            msg!("file-would-fetch", path, size, missing, holders)
         };
-        return message_line(screen, key, &msg_args)
-            + &message_line(screen, "nothing-written", &Args::default());
+        return message_line(screen, plan) + &message_line(screen, msg!("nothing-written"));
     }
 
-    msg_args.set("to", data.to.as_deref().unwrap_or_default());
+    let to = data.to.as_deref().unwrap_or_default();
     if !is_verified(data) {
-        return marked_line(screen, Mark::Warning, "file-saved", &msg_args);
+        return marked_line(screen, Mark::Warning, msg!("file-saved", path, size, to));
     }
-    marked_line(screen, Mark::Success, "file-written", &msg_args)
-        + &next_hint(screen, "file-next", &args!["ref" => &data.reference])
+    marked_line(screen, Mark::Success, msg!("file-written", path, size, to))
+        + &next_hint(screen, msg!("file-next", ref = data.reference))
 }

@@ -3,7 +3,7 @@
 use std::io::Read;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::{msg, shell_quote};
 use kreisnetz_api::{ApiResponse, FetchRequest, FileRequest, Readme, ShowData, terminal};
 use kreisnetz_entries::vocabulary::AssetType;
 use kreisnetz_home::blocking::spawn_blocking;
@@ -15,7 +15,6 @@ use crate::handover::connect_synced;
 use crate::render::layout::command;
 use crate::render::screen::Screen;
 use crate::session::Session;
-use crate::shell::shell_quote;
 
 const EXCERPT_LINES: usize = 15;
 const EXCERPT_COLUMNS_MAX: usize = 120;
@@ -26,8 +25,10 @@ const BYTES_MAX: u64 = 4 * 1024 * 1024;
 
 /// Renders the first lines of the README, and how to get the rest. Empty if there is none.
 pub(super) fn excerpt(data: &ShowData, screen: &Screen) -> String {
-    let name = args!["ref" => shell_quote(&data.entry.reference)];
-    let hint = command(screen, "view-readme", &name);
+    let hint = command(
+        screen,
+        msg!("view-readme", ref = shell_quote(&data.entry.reference)),
+    );
     let Some(readme) = &data.readme else {
         return if may_exist(data) { hint } else { String::new() };
     };
@@ -130,10 +131,11 @@ async fn load(session: &mut Session<'_>, reference: &str) -> Result<Readme, Fail
     let listed = fetch(session, &client, &request).await?.files;
     let found = asset_files::readme(&listed).filter(|file| file.size_bytes <= BYTES_MAX);
     let Some(file) = found.cloned() else {
-        return Err(Failure::new(ErrorCode::NotFound)
-            .detail("no_readme")
-            .hint("no_readme")
-            .with("ref", reference));
+        return Err(Failure::new(
+            ErrorCode::NotFound,
+            msg!("error-not_found-no_readme", ref = %reference),
+        )
+        .hint(msg!("hint-not_found-no_readme", ref = %reference)));
     };
 
     let path = file.path.as_untrusted().to_owned();

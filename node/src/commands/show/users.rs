@@ -2,7 +2,7 @@
 
 use kreisnetz_api::Adopter;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AdoptersData, AdoptersRequest, ApiResult};
 use kreisnetz_wording::adopters;
 use kreisnetz_wording::text::{join_nonempty, line};
@@ -24,7 +24,7 @@ pub(super) async fn print_withdrawn(
         _ => return Err(withdrawn),
     };
     session.print(&response, |response, screen| {
-        let mut text = paragraphs(screen, &withdrawn.message(screen.language));
+        let mut text = paragraphs(screen, &screen.say(withdrawn.message()));
         for adopter in &response.data.items {
             text += &section(screen, adopter);
         }
@@ -48,7 +48,7 @@ async fn query(
 
 pub(super) fn section(screen: &Screen, adopter: &Adopter) -> String {
     let language = screen.language;
-    let name = language.text("heading-adopter", &args!["name" => &adopter.publisher.name]);
+    let name = screen.say(msg!("heading-adopter", name = adopter.publisher.name));
     let heading = join_nonempty(
         [Some(screen.bold(&name)), adopter.version.as_ref().map(line)],
         ", ",

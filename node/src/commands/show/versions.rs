@@ -1,6 +1,6 @@
 //! `show --versions`: the releases of an entry, with their notes and recalls.
 
-use kreisnetz_api::i18n::Args;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AdoptionItem, ShowData, UntrustedText, terminal};
 use kreisnetz_wording::{fields, recalls};
 use serde_json::Value;
@@ -36,14 +36,14 @@ pub(super) fn render(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Scre
         let is_ours = Some(*name) == in_use;
         let mut parts = vec![screen.bold(&terminal::line(name))];
         if is_current {
-            parts.push(language.say("show-version-current"));
+            parts.push(screen.say(msg!("show-version-current")));
         }
         if is_ours {
-            parts.push(language.say("show-version-ours"));
+            parts.push(screen.say(msg!("show-version-ours")));
         }
         let is_ours_recalled = is_ours && ours.is_some_and(AdoptionItem::is_recalled);
         if is_ours_recalled || (is_current && data.entry.recalled) {
-            parts.push(language.say("freshness-recalled"));
+            parts.push(screen.say(msg!("freshness-recalled")));
         }
 
         text += &hanging(screen, "", 0, &joined(screen, parts), None);
@@ -53,7 +53,7 @@ pub(super) fn render(data: &ShowData, ours: Option<&AdoptionItem>, screen: &Scre
     }
 
     if releases.len() < 2 {
-        text += &message_line(screen, "show-versions-note", &Args::default());
+        text += &message_line(screen, msg!("show-versions-note"));
     }
     format!("\n{text}{}", other_recalls(data, screen))
 }

@@ -10,14 +10,14 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Installation, Language, msg};
 use kreisnetz_api::{AnswerSource, ApiResponse, ApiResult, Level, NodeState, StatusData, terminal};
 use kreisnetz_home::Instance;
 use serde_json::{Value, json};
 
 use super::monitoring::{self, Monitor, State};
 use crate::invocation::Invocation;
-use crate::output::{Output, OutputFormat, insert_home_flag};
+use crate::output::{Output, OutputFormat};
 
 /// Default timeout per node. It is short because monitoring agents abort slow checks.
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -54,8 +54,22 @@ impl Report {
         result.map_or_else(Failure::exit_code, monitoring::exit_code)
     }
 
+    /// Each line suggests the commands for its own node.
+    fn installation(&self) -> Installation {
+        match &self.instance {
+            Some(instance) => Installation::of_instance(instance.name()),
+            None => Installation::default(),
+        }
+    }
+
     fn line(&self, monitor: Monitor, language: Language) -> String {
-        let (line, _) = monitoring::line(monitor, &self.name(), self.status(), language);
+        let (line, _) = monitoring::line(
+            monitor,
+            &self.name(),
+            self.status(),
+            language,
+            &self.installation(),
+        );
         line
     }
 
@@ -65,31 +79,28 @@ impl Report {
         self.instance.is_none() && self.status().is_err_and(is_uninitialised)
     }
 
-    /// Adds this node's `--home` flag to the commands in `text`.
-    fn adapt(&self, text: String, grammar: &clap::Command) -> String {
-        match &self.instance {
-            Some(instance) => insert_home_flag(&text, &instance.to_string(), grammar),
-            None => text,
-        }
-    }
-
     /// Returns the node's state, and either its worst problem or its peer count.
     fn summary(&self, language: Language) -> (String, String) {
         let response = match &self.result {
             Ok(response) => response,
-            Err(failure) => return (language.say("status-all-failed"), failure.message(language)),
+            Err(failure) => {
+                return (
+                    language.say(msg!("status-all-failed")),
+                    language.say_for(&self.installation(), failure.message()),
+                );
+            }
         };
         let data = &response.data;
         let state = match (response.source, data.state) {
-            (AnswerSource::Store, _) => "status-all-stopped",
-            (_, NodeState::Ready) => "status-state-ready",
-            (_, NodeState::Degraded) => "status-state-degraded",
-            (_, NodeState::NotReady) => "status-state-not-ready",
+            (AnswerSource::Store, _) => msg!("status-all-stopped"),
+            (_, NodeState::Ready) => msg!("status-state-ready"),
+            (_, NodeState::Degraded) => msg!("status-state-degraded"),
+            (_, NodeState::NotReady) => msg!("status-state-not-ready"),
         };
         let first = |level| data.checks.iter().find(|check| check.level == level);
         let detail = match first(Level::Error).or_else(|| first(Level::Warning)) {
-            Some(check) => check.message.clone(),
-            None => language.text("status-peers", &args!["connected" => data.peers.connected]),
+            Some(check) => language.say_for(&self.installation(), &check.message),
+            None => language.say(msg!("status-peers", connected = data.peers.connected)),
         };
         (language.say(state), detail)
     }
@@ -114,12 +125,9 @@ pub(super) fn run(
     let default = if wait { DEFAULT_WAIT } else { DEFAULT_TIMEOUT };
     let timeout = global.timeout.map_or(default, |span| span.duration());
     let quiet = global.quiet;
-    let grammar = invocation.grammar;
     let instances = Instance::list(&invocation.process.system_dir)?;
     let mut output = invocation.output();
     let language = output.language;
-    // Each line gets the `--home` of its own node.
-    output.home = None;
 
     let reports = query(instances, language, timeout, wait);
     let worst = reports
@@ -128,12 +136,12 @@ pub(super) fn run(
 
     match monitor {
         Some(Monitor::Checkmk) => {
-            output.text(&checkmk_lines(&reports, language, grammar))?;
+            output.text(&checkmk_lines(&reports, language))?;
             Ok(0)
         }
         Some(Monitor::Nagios) => {
             let state = worst.map_or(State::Ok, Report::state);
-            output.text(&nagios_lines(&reports, state, language, grammar))?;
+            output.text(&nagios_lines(&reports, state, language))?;
             Ok(state as u8)
         }
         None => {
@@ -153,50 +161,43 @@ fn print(output: &mut Output<'_>, reports: &[Report], quiet: bool) -> Result<(),
     let shown = reports
         .iter()
         .filter(|report| !quiet || report.exit_code() != 0);
-    let text = table(shown, output.language, output.grammar);
+    let text = table(shown, output.language);
     output.text(&text)
 }
 
-fn checkmk_lines(reports: &[Report], language: Language, grammar: &clap::Command) -> String {
+fn checkmk_lines(reports: &[Report], language: Language) -> String {
     let lines: Vec<String> = reports
         .iter()
-        .map(|report| report.adapt(report.line(Monitor::Checkmk, language), grammar))
+        .map(|report| report.line(Monitor::Checkmk, language))
         .collect();
     lines.join("\n")
 }
 
 /// Returns a summary with the overall `state`, followed by one line for each node.
-fn nagios_lines(
-    reports: &[Report],
-    state: State,
-    language: Language,
-    grammar: &clap::Command,
-) -> String {
+fn nagios_lines(reports: &[Report], state: State, language: Language) -> String {
     let nodes: Vec<_> = reports
         .iter()
         .map(|report| (report.name(), report.status()))
         .collect();
     let mut lines = vec![monitoring::nagios_summary(state, &nodes, language)];
     for report in reports {
-        let mut line = report.line(Monitor::Nagios, language);
+        let text = monitoring::describe(report.status(), language, &report.installation());
         // The summary carries the performance data of all nodes.
-        if let Some(end) = line.find(" | ") {
-            line.truncate(end);
-        }
-        lines.push(report.adapt(line, grammar));
+        lines.push(monitoring::nagios_line(
+            &report.name(),
+            report.state(),
+            &text,
+            &[],
+        ));
     }
     lines.join("\n")
 }
 
-fn table<'a>(
-    reports: impl Iterator<Item = &'a Report>,
-    language: Language,
-    grammar: &clap::Command,
-) -> String {
+fn table<'a>(reports: impl Iterator<Item = &'a Report>, language: Language) -> String {
     let rows: Vec<[String; 3]> = reports
         .map(|report| {
             let (state, detail) = report.summary(language);
-            [report.name(), state, report.adapt(detail, grammar)].map(|cell| terminal::line(&cell))
+            [report.name(), state, detail].map(|cell| terminal::line(&cell))
         })
         .collect();
 
@@ -316,7 +317,12 @@ impl Query {
         // The child is not awaited, because one that is stuck on a disk does not exit.
         let _ = self.child.kill();
         let bytes = output
-            .ok_or_else(|| Failure::new(ErrorCode::Timeout).with("seconds", timeout.as_secs()))?
+            .ok_or_else(|| {
+                Failure::new(
+                    ErrorCode::Timeout,
+                    msg!("error-timeout-seconds", seconds = %timeout.as_secs()),
+                )
+            })?
             .map_err(|error| Failure::internal(format!("reading the status: {error}")))?;
         serde_json::from_slice::<ApiResponse<StatusData>>(&bytes).map_err(|error| {
             serde_json::from_slice(&bytes)

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::health::{CheckId, Checks};
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::health::CheckId;
+use kreisnetz_api::i18n::{Installation, Language, Message, msg};
 use kreisnetz_api::{AnswerSource, ApiResponse, Check, Level, NodeState, StatusData, terminal};
 use kreisnetz_home::Instance;
 use kreisnetz_wording::heads;
@@ -69,8 +69,12 @@ pub(super) fn nagios_summary(
         .iter()
         .filter(|(_, status)| State::of(*status) != State::Ok);
     let failing: Vec<&str> = failing.map(|(name, _)| name.as_str()).collect();
-    let counts = args!["ready" => nodes.len() - failing.len(), "count" => nodes.len()];
-    let ready = language.text("status-all-ready", &counts);
+    let counts = msg!(
+        "status-all-ready",
+        ready = nodes.len() - failing.len(),
+        count = nodes.len()
+    );
+    let ready = language.say(counts);
 
     let mut line = format!("KREISNETZ {}: ", state.label());
     if !failing.is_empty() {
@@ -95,12 +99,10 @@ pub(crate) fn line(
     service: &str,
     status: Result<&StatusData, &Failure>,
     language: Language,
+    installation: &Installation,
 ) -> (String, u8) {
     let state = State::of(status);
-    let text = match status {
-        Ok(data) => summarize_checks(data, language),
-        Err(failure) => failure.message(language),
-    };
+    let text = describe(status, language, installation);
     let metrics = status.map(collect_metrics).unwrap_or_default();
 
     match monitor {
@@ -108,6 +110,17 @@ pub(crate) fn line(
         // fails. The state is reported in the output line instead.
         Monitor::Checkmk => (checkmk_line(service, state, &text, &metrics), 0),
         Monitor::Nagios => (nagios_line(service, state, &text, &metrics), state as u8),
+    }
+}
+
+pub(super) fn describe(
+    status: Result<&StatusData, &Failure>,
+    language: Language,
+    installation: &Installation,
+) -> String {
+    match status {
+        Ok(data) => summarize_checks(data, language, installation),
+        Err(failure) => language.say_for(installation, failure.message()),
     }
 }
 
@@ -125,7 +138,7 @@ fn checkmk_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> 
     format!("{code} \"{service}\" {metrics} {}", terminal::line(text))
 }
 
-fn nagios_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> String {
+pub(super) fn nagios_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> String {
     // `|` starts the performance data, so it must not appear in the text.
     let text = terminal::line(text).replace('|', "/");
     let mut line = format!("{} {}: {text}", service.to_uppercase(), state.label());
@@ -138,11 +151,14 @@ fn nagios_line(service: &str, state: State, text: &str, metrics: &[Metric]) -> S
 }
 
 /// Adds a failed check to `data` if the node is not running. Does nothing for a read-only home.
-pub(super) fn require_node(data: &mut StatusData, language: Language) {
+pub(super) fn require_node(data: &mut StatusData) {
     if data.uptime_s.is_none() && data.reader.is_none() && !data.is_stopped() {
-        let mut checks = Checks::new(language);
-        checks.report(CheckId::Stopped, &args![]);
-        data.checks.splice(..0, checks.finish(false));
+        let stopped = Check::failed(
+            CheckId::Stopped,
+            msg!("check-stopped"),
+            msg!("check-stopped-hint"),
+        );
+        data.checks.insert(0, stopped);
         data.state = NodeState::NotReady;
     }
 }
@@ -180,23 +196,29 @@ fn state_without_status(failure: &Failure) -> State {
     }
 }
 
-fn summarize_checks(data: &StatusData, language: Language) -> String {
+fn summarize_checks(data: &StatusData, language: Language, installation: &Installation) -> String {
     let failed = data.checks.iter().filter(|check| check.level != Level::Ok);
     let messages: Vec<String> = failed
-        .map(|check| describe_check(check, data, language))
+        .map(|check| describe_check(check, data, language, installation))
         .collect();
     if messages.is_empty() {
-        language.say("status-state-ready")
+        language.say(msg!("status-state-ready"))
     } else {
         messages.join("; ")
     }
 }
 
 /// Formats a failed check as one line.
-fn describe_check(check: &Check, data: &StatusData, language: Language) -> String {
-    let mut parts = vec![format!("{}: {}", check.id, check.message)];
-    if check.id == CheckId::ForeignHead.as_str() {
-        parts.extend(check.hint.clone());
+fn describe_check(
+    check: &Check,
+    data: &StatusData,
+    language: Language,
+    installation: &Installation,
+) -> String {
+    let say = |message: &Message| language.say_for(installation, message);
+    let mut parts = vec![format!("{}: {}", check.id, say(&check.message))];
+    if check.id == CheckId::ForeignHead {
+        parts.extend(check.hint.as_ref().map(say));
         if let Some(head) = data.keys.foreign_heads.listed.first() {
             let (title, lines) = heads::foreign(language, head, data.keys.foreign_heads.unsaved);
             parts.push(format!("{title}: {}", lines.join("; ")));

@@ -1,14 +1,14 @@
 //! Tests for the output of `adoptions`.
 
 use kreisnetz_api::i18n::Language;
-use kreisnetz_api::{AdoptionItem, AdoptionsData};
-use kreisnetz_entries::vocabulary::Stage;
+use kreisnetz_api::{AdoptionItem, AdoptionsData, ProviderState};
+use kreisnetz_entries::vocabulary::{Stage, State};
 
 use super::{county, screen, wrap_response};
 use crate::commands::adoptions;
 use crate::render::screen::Screen;
 
-fn adoption(reference: &str, state: &str) -> AdoptionItem {
+fn adoption(reference: &str, state: ProviderState) -> AdoptionItem {
     AdoptionItem {
         title: reference.into(),
         maker: None,
@@ -31,13 +31,13 @@ fn adoption(reference: &str, state: &str) -> AdoptionItem {
         held_bytes: 0,
         total_bytes: 0,
         silent_since: None,
-        provider_state: Some(state.into()),
+        provider_state: Some(state),
     }
 }
 
 #[test]
 fn marks_the_version_in_use_as_recalled() {
-    let mut item = adoption("uelzen/kuubu", "recalled");
+    let mut item = adoption("uelzen/kuubu", ProviderState::Recalled);
     item.latest_version = Some("2.2.0".into());
     item.newer = true;
     let data = wrap_response(AdoptionsData {
@@ -51,9 +51,9 @@ fn marks_the_version_in_use_as_recalled() {
 #[test]
 fn list_shows_status_of_withdrawn_entries() {
     let items = vec![
-        adoption("uelzen/kuubu", "recalled"),
-        adoption("uelzen/bus", "withdrawn"),
-        adoption("uelzen/wiki", "operation"),
+        adoption("uelzen/kuubu", ProviderState::Recalled),
+        adoption("uelzen/bus", ProviderState::Withdrawn),
+        adoption("uelzen/wiki", ProviderState::Published(State::Operation)),
     ];
     let data = wrap_response(AdoptionsData {
         items,
@@ -93,9 +93,9 @@ fn list_shows_status_of_withdrawn_entries() {
 fn blocked_entries_and_inactive_publishers_are_marked() {
     let silent = AdoptionItem {
         silent_since: Some(super::moment("2026-01-01T12:00:00Z")),
-        ..adoption("uelzen/bus", "operation")
+        ..adoption("uelzen/bus", ProviderState::Published(State::Operation))
     };
-    let items = vec![adoption("uelzen/kuubu", "blocked"), silent];
+    let items = vec![adoption("uelzen/kuubu", ProviderState::Blocked), silent];
     let text = adoptions::render(
         &wrap_response(AdoptionsData {
             items,

@@ -1,6 +1,6 @@
 //! The terminal, JSON and the pages list the same entries in the same order.
 
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Installation, Language, msg};
 use kreisnetz_api::{CountyRequest, SearchHit, SearchRequest, TaskData, TaskRequest};
 use kreisnetz_home::config::Config;
 use kreisnetz_query::{Context, HomeView};
@@ -171,8 +171,8 @@ fn terminal_json_and_page_agree_on_every_county() {
         assert_same_rows(&data.offers.items, &terminal, &html);
 
         for (id, label, uses) in [
-            ("uses", "view-uses", &data.uses),
-            ("planned", "view-plans", &data.planned),
+            ("uses", msg!("view-uses"), &data.uses),
+            ("planned", msg!("view-plans"), &data.planned),
         ] {
             let (_, below) = html
                 .split_once(&format!(r#"<h2 id="{id}">"#))
@@ -183,7 +183,7 @@ fn terminal_json_and_page_agree_on_every_county() {
                 assert!(section.contains(&used.reference), "{used:?}");
                 assert_in_order(
                     &terminal.text,
-                    &[Language::German.say(label), used.reference.clone()],
+                    &[Language::German.say(&label), used.reference.clone()],
                 );
             }
         }
@@ -304,6 +304,7 @@ fn screen(width: usize) -> Screen {
         is_terminal: true,
         color: false,
         accessible: false,
+        installation: Installation::default(),
         now: at(9),
     }
 }

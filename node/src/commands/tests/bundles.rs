@@ -1,5 +1,5 @@
 use insta::assert_snapshot;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{
     BundleIntegrity, ExportData, ImportCounts, ImportData, RejectedCatalog, SkippedPublisher,
     StoredCatalog,
@@ -10,11 +10,15 @@ use crate::commands::export::bundle;
 use crate::commands::import;
 
 fn imported() -> ImportData {
-    let refused = |publisher, reason: &str| RejectedCatalog {
+    let newer = serde_json::json!({
+        "message": "a newer node says more\u{1b}[2J",
+        "message_key": "refused-moon_phase",
+    });
+    let refused = |publisher, reason: &str, message| RejectedCatalog {
         publisher,
         id: Some("7f".repeat(32)),
         reason: reason.to_owned(),
-        message: "a newer node says more\u{1b}[2J".to_owned(),
+        message,
     };
     ImportData {
         catalogs: ImportCounts {
@@ -27,8 +31,9 @@ fn imported() -> ImportData {
             refused(
                 Some(county("coesfeld", "Coesfeld", "05558")),
                 "hash_mismatch",
+                msg!("refused-hash_mismatch"),
             ),
-            refused(None, "moon_phase"),
+            refused(None, "moon_phase", serde_json::from_value(newer).unwrap()),
         ],
         stored: vec![StoredCatalog {
             publisher: county("uelzen", "Uelzen", "03360"),

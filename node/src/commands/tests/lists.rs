@@ -1,10 +1,10 @@
 use std::collections::BTreeMap;
 
 use insta::assert_snapshot;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, SuggestedCommand};
 use kreisnetz_api::{
-    ApiResponse, CompareData, FactValue, FileCounts, InboxData, InboxItem, InboxKind, SearchData,
-    SearchHit, SearchRequest, ShowData, SigningHead, UntrustedText,
+    ApiResponse, CompareData, FactValue, FileCounts, InboxData, InboxItem, InboxKind,
+    MembershipBasis, SearchData, SearchHit, SearchRequest, ShowData, SigningHead, UntrustedText,
 };
 use kreisnetz_entries::vocabulary::State;
 use kreisnetz_entries::vocabulary::TOPIC;
@@ -124,7 +124,7 @@ fn kuubu(language: Language) -> ApiResponse<ShowData> {
         trust: kreisnetz_api::TrustChain {
             signing_key: "2".repeat(64),
             check_digits: "1234 5678".into(),
-            basis: "trustee".into(),
+            basis: MembershipBasis::Trustee,
             vouchers: Vec::new(),
             charter_version: 1,
             charter_check_digits: "8765 4321".into(),
@@ -164,7 +164,7 @@ fn weak_hits_appear_only_on_request_or_alone() {
 
     let pipe = Screen {
         is_terminal: false,
-        ..screen
+        ..screen.clone()
     };
     assert_eq!(search::render(&request, &data, &pipe).text, "");
 }
@@ -323,21 +323,22 @@ fn message(what: InboxKind, id: &str, reference: &str) -> InboxItem {
         text: None,
         questions: Vec::new(),
         stage: None,
-        reason: None,
+        withdrawal_reason: None,
+        last_day: None,
+        blocked_by: None,
+        check_digits: None,
+        charter_version: None,
         other_users: Vec::new(),
         problems: Vec::new(),
         more: 0,
         read: false,
-        next: format!("kreisnetz show {reference}"),
+        next: SuggestedCommand::new(["show", reference]),
     }
 }
 
 #[test]
 fn renders_inbox_for_terminal_and_pipe() {
-    let recall = InboxItem {
-        reason: Some("recall".into()),
-        ..message(InboxKind::Recall, "0a1b2c3d", "uelzen/kuubu")
-    };
+    let recall = message(InboxKind::Recall, "0a1b2c3d", "uelzen/kuubu");
     let version = InboxItem {
         version_after: Some("2.2.0".into()),
         ..message(InboxKind::NewVersion, "4e5f6071", "coesfeld/landraeume")

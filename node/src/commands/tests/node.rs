@@ -1,8 +1,9 @@
 use insta::assert_snapshot;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::health::CheckId;
+use kreisnetz_api::i18n::{Installation, Language, msg};
 use kreisnetz_api::{
-    AnswerSource, ApiResponse, Check, ForeignHead, ForeignHeads, KeysStatus, Level, Members,
-    NodeState, StatusData,
+    AnswerSource, ApiResponse, Check, ForeignHead, ForeignHeads, KeysStatus, Members, NodeState,
+    StatusData,
 };
 use serde_json::json;
 
@@ -118,12 +119,11 @@ fn alarmed() -> ApiResponse<StatusData> {
         listed: vec![merged, withheld],
         unsaved: 0,
     };
-    response.data.checks = vec![Check {
-        id: "foreign_head".into(),
-        level: Level::Warning,
-        message: "stolen?".into(),
-        hint: Some("otherwise: kreisnetz acknowledge".into()),
-    }];
+    response.data.checks = vec![Check::failed(
+        CheckId::ForeignHead,
+        msg!("check-foreign_head", count = 40_u64),
+        msg!("check-foreign_head-hint"),
+    )];
     response
 }
 
@@ -158,6 +158,7 @@ fn foreign_head_is_critical_for_monitoring() {
         "kreisnetz",
         Ok(&alarmed().data),
         Language::English,
+        &Installation::default(),
     );
     assert_eq!(code, 2);
     for expected in [

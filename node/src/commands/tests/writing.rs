@@ -1,7 +1,5 @@
-use std::collections::BTreeMap;
-
 use insta::assert_snapshot;
-use kreisnetz_api::i18n::Language;
+use kreisnetz_api::i18n::{Language, SuggestedCommand, msg};
 use kreisnetz_api::{
     AdoptData, ApiResponse, Change, File, Operation, Problem, ProblemLevel, PublishData,
 };
@@ -30,16 +28,12 @@ fn plan() -> ApiResponse<PublishData> {
         files_held_by: None,
     };
 
-    let args = BTreeMap::from([
-        ("actual".to_owned(), "EUPL".to_owned()),
-        ("nearest".to_owned(), "EUPL-1.2".to_owned()),
-    ]);
-    let problem = Problem::new(
-        ProblemLevel::Warning,
-        "drafts/kuubu.toml",
-        "unknown_value_nearest",
-        args,
+    let message = msg!(
+        "problem-unknown_value_nearest",
+        actual = "EUPL",
+        nearest = "EUPL-1.2"
     );
+    let problem = Problem::new(ProblemLevel::Warning, "drafts/kuubu.toml", message);
 
     wrap_response(PublishData {
         is_alone: false,
@@ -96,7 +90,7 @@ fn adoption() -> ApiResponse<AdoptData> {
             head: Some("2".repeat(64)),
             changes: plan().data.changes[..1].to_vec(),
             problems: Vec::new(),
-            undo: Some("kreisnetz undo".into()),
+            undo: Some(SuggestedCommand::new(["undo"])),
             ..plan().data
         },
         product: None,
@@ -108,6 +102,7 @@ fn adoption() -> ApiResponse<AdoptData> {
         digest: "1".repeat(64),
 
         stage: Stage::Introduction,
+        is_document: false,
         adoption_ref: "luechow-dannenberg/nachnutzung-kuubu".into(),
 
         files: vec![file],
@@ -147,7 +142,7 @@ fn renders_the_result_of_publishing() {
         county("coesfeld", "Coesfeld", "05558"),
         county("loerrach", "Lörrach", "08336"),
     ];
-    done.data.undo = Some("kreisnetz undo".into());
+    done.data.undo = Some(SuggestedCommand::new(["undo"]));
     assert_snapshot!(publish::render(
         &done.data,
         done.data.dry_run,
@@ -239,4 +234,23 @@ fn renders_dry_run_of_the_adopt_command() {
         adopt::render(&plan.data, true, false, &screen)
             .contains("\n1 Datei, 148 MB: bereits vorhanden.\n")
     );
+}
+
+#[test]
+fn adopted_document_is_reused_rather_than_in_operation() {
+    let mut data = adoption().data;
+    data.publication.dry_run = true;
+    let change = &mut data.publication.changes[0];
+    change.kind = "adoption".into();
+    change.fields = vec![kreisnetz_api::Difference {
+        field: "stage".into(),
+        before: None,
+        after: Some(Stage::Operation.value().into()),
+    }];
+
+    for (is_document, stage) in [(false, ": in operation\n"), (true, ": reused\n")] {
+        data.is_document = is_document;
+        let text = adopt::render(&data, true, false, &screen(Language::English));
+        assert!(text.contains(stage), "{text}");
+    }
 }

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_authoring::desk::{Action, Edit, Proposal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::State;
@@ -9,6 +10,7 @@ use kreisnetz_entries::vocabulary::State;
 use super::editor::{Editor, Outcome};
 use super::preview::confirmation_href;
 use super::wording;
+use crate::done::Done;
 use crate::ui::Ui;
 
 #[derive(Template)]
@@ -41,7 +43,7 @@ pub(super) fn close(editor: &Editor<'_>, slug: &str) -> Result<Outcome, Failure>
     let preview = desk.preview(&id)?;
     let href = match preview.digest {
         Some(digest) if preview.may_approve => {
-            confirmation_href(editor.ui, "published", &desk.approve(&id, &digest)?)
+            confirmation_href(editor.ui, Done::Published, &desk.approve(&id, &digest)?)
         }
         // The preview says who can publish it, or why there is nothing to publish.
         _ => editor.preview_href(&id, false),

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use kreisnetz_api::i18n::{args, size};
+use kreisnetz_api::i18n::{Message, msg, size};
 use kreisnetz_api::terminal;
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::scalar;
@@ -26,20 +26,6 @@ pub(super) const PICK: &str = "_pick:";
 /// Value of the menu option "another licence".
 const OTHER_LICENCE: &str = "?";
 
-/// Common licences, each with the suffix of its message key.
-const LICENCES: [(&str, &str); 11] = [
-    ("CC-BY-4.0", "documents"),
-    ("CC-BY-SA-4.0", "share-alike"),
-    ("CC0-1.0", "free"),
-    ("EUPL-1.2", "software"),
-    ("AGPL-3.0-or-later", "other-software"),
-    ("Apache-2.0", "other-software"),
-    ("MIT", "other-software"),
-    ("DL-DE-BY-2.0", "data"),
-    ("DL-DE-ZERO-2.0", "data"),
-    (PROPRIETARY, "proprietary"),
-    (OTHER_LICENCE, "other"),
-];
 const RADIOS_MAX: usize = 9;
 /// Maximum number of entry searches that one form page runs.
 const SEARCHES_MAX: usize = 8;
@@ -166,7 +152,10 @@ impl<'a> Builder<'a> {
                 && field.presence == Presence::Optional
                 && control.widget != Widget::Flag
             {
-                control.label = self.wording.ui.fill("edit-optional", &control.label);
+                control.label = self
+                    .wording
+                    .ui
+                    .say(msg!("edit-optional", value = control.label));
             }
             // The style sheet shows the period of an asset only for a strategy.
             if marks_optional && (self.wording.form, field.name) == (Kind::Asset.name(), "period") {
@@ -186,8 +175,13 @@ impl<'a> Builder<'a> {
     }
 
     fn field(&mut self, name: String, field: &Field) {
+        let mut label = self.wording.label(&name, field);
+        // The other inputs of a file are filled in already, so this one would look required.
+        if is_within(&name, "files") && field.name == "label" {
+            label = self.wording.ui.say(msg!("edit-optional", value = label));
+        }
         let control = Control {
-            label: self.wording.label(&name, field),
+            label,
             hint: self.wording.hint(&name, field),
             is_required: field.presence == Presence::Required,
             key: name.clone(),
@@ -316,7 +310,7 @@ impl<'a> Builder<'a> {
             && let Some(suggested) = tasks::suggestion(values)
         {
             ids.push(suggested.id());
-            control.note = ui.say("edit-task-suggested");
+            control.note = ui.say(msg!("edit-task-suggested"));
         }
         if ids.is_empty() || ui.parameter("add") == Some("tasks") {
             ids.push("");
@@ -326,7 +320,7 @@ impl<'a> Builder<'a> {
             control.choices.push(Choice {
                 name: format!("tasks[{row}]"),
                 value: labels::task(ui.language, id),
-                label: ui.fill("edit-task-number", row + 1),
+                label: ui.say(msg!("edit-task-number", value = row + 1)),
                 is_chosen: true,
             });
         }
@@ -335,12 +329,12 @@ impl<'a> Builder<'a> {
     }
 
     fn search_note(&self, hits: usize) -> String {
-        let key = if hits == 0 {
-            "edit-no-hits"
+        let note = if hits == 0 {
+            msg!("edit-no-hits")
         } else {
-            "edit-hits"
+            msg!("edit-hits")
         };
-        self.wording.ui.say(key)
+        self.wording.ui.say(note)
     }
 
     fn one_of(&mut self, mut control: Control, shape: &Shape) {
@@ -385,20 +379,18 @@ impl<'a> Builder<'a> {
     fn licence(&mut self, mut control: Control) {
         let ui = self.wording.ui;
         let value = self.value(&control.name);
-        let is_listed = value.is_empty() || LICENCES.iter().any(|(known, _)| *known == value);
+        let licences = licences();
+        let is_listed = value.is_empty() || licences.iter().any(|(known, _)| *known == value);
         if value == OTHER_LICENCE || !is_listed {
-            control.hint = ui.say("edit-licence-name");
+            control.hint = ui.say(msg!("edit-licence-name"));
             control.value = value.trim_start_matches(OTHER_LICENCE).to_owned();
             self.shown.insert(control.name.clone());
             return self.push(control, Widget::Text);
         }
 
-        let options = LICENCES.map(|(value, text)| {
-            let label = ui.text(&format!("edit-licence-{text}"), &args!["value" => value]);
-            (value.to_owned(), label)
-        });
+        let options = licences.map(|(value, label)| (value.to_owned(), ui.say(label)));
         control.choices = self.choices(&control.name, &Shape::Spdx, options.to_vec());
-        control.note = ui.say("edit-licence-none");
+        control.note = ui.say(msg!("edit-licence-none"));
         self.input(control, Widget::Select);
     }
 
@@ -457,7 +449,7 @@ impl<'a> Builder<'a> {
         }
 
         if control.hint.is_empty() {
-            control.hint = ui.say("edit-search-hint");
+            control.hint = ui.say(msg!("edit-search-hint"));
         }
         self.input(control, Widget::Search);
     }
@@ -529,8 +521,11 @@ impl<'a> Builder<'a> {
             if shown.len() < max {
                 // Below a search for an entry, "add" would read as confirming the choice.
                 let text = match list.element {
-                    Shape::Ref(_) => this.wording.ui.say("edit-add-entry"),
-                    _ => this.wording.ui.fill("edit-add", &list.item_label),
+                    Shape::Ref(_) => this.wording.ui.say(msg!("edit-add-entry")),
+                    _ => this
+                        .wording
+                        .ui
+                        .say(msg!("edit-add", value = list.item_label)),
                 };
                 this.button(text, format!("add:{}", list.name));
             }
@@ -545,8 +540,10 @@ impl<'a> Builder<'a> {
             let label = if shown.len() == 1 {
                 list.item_label.clone()
             } else {
-                let args = args!["label" => &list.item_label, "number" => u64::from(row) + 1];
-                self.wording.ui.text("edit-row", &args)
+                let number = u64::from(row) + 1;
+                self.wording
+                    .ui
+                    .say(msg!("edit-row", label = list.item_label, number))
             };
             let control = part(format!("{}[{row}]", list.name), label);
             match list.element {
@@ -561,12 +558,12 @@ impl<'a> Builder<'a> {
     fn files_upload(&mut self) {
         let ui = self.wording.ui;
         let control = Control {
-            hint: ui.say("edit-upload-hint"),
-            ..part("_upload".to_owned(), ui.say("edit-upload"))
+            hint: ui.say(msg!("edit-upload-hint")),
+            ..part("_upload".to_owned(), ui.say(msg!("edit-upload")))
         };
         self.push(control, Widget::Upload);
         if is_new_asset(&self.proposal.summary.action) && !self.proposal.is_saved {
-            self.button(ui.say("edit-upload-split"), "split:files".to_owned());
+            self.button(ui.say(msg!("edit-upload-split")), "split:files".to_owned());
         }
     }
 
@@ -576,10 +573,36 @@ impl<'a> Builder<'a> {
         self.group(with_class(control, "table item"), |this| {
             this.table_parts(&name, fields, is_required);
             if is_stored {
-                this.button(this.wording.ui.say("edit-remove"), format!("remove:{name}"));
+                this.button(
+                    this.wording.ui.say(msg!("edit-remove")),
+                    format!("remove:{name}"),
+                );
             }
         });
     }
+}
+
+/// Returns the common licences, each with its text in the menu.
+fn licences() -> [(&'static str, Message); 11] {
+    let documents = |value: &'static str| (value, msg!("edit-licence-documents", value));
+    let share_alike = |value: &'static str| (value, msg!("edit-licence-share-alike", value));
+    let free = |value: &'static str| (value, msg!("edit-licence-free", value));
+    let software = |value: &'static str| (value, msg!("edit-licence-software", value));
+    let other_software = |value: &'static str| (value, msg!("edit-licence-other-software", value));
+    let data = |value: &'static str| (value, msg!("edit-licence-data", value));
+    [
+        documents("CC-BY-4.0"),
+        share_alike("CC-BY-SA-4.0"),
+        free("CC0-1.0"),
+        software("EUPL-1.2"),
+        other_software("AGPL-3.0-or-later"),
+        other_software("Apache-2.0"),
+        other_software("MIT"),
+        data("DL-DE-BY-2.0"),
+        data("DL-DE-ZERO-2.0"),
+        (PROPRIETARY, msg!("edit-licence-proprietary")),
+        (OTHER_LICENCE, msg!("edit-licence-other")),
+    ]
 }
 
 fn part(name: String, label: String) -> Control {

@@ -3,6 +3,7 @@
 use crate::rich_text::{self, Token};
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Label, msg};
 use kreisnetz_api::{ProblemLevel, ShowData};
 use kreisnetz_authoring::form_values::rows;
 use kreisnetz_entries::kind::Kind;
@@ -111,7 +112,7 @@ pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> V
         .filter(|problem| problem.level == ProblemLevel::Error)
         .map(|problem| Mistake {
             key: problem.key.clone().unwrap_or_default(),
-            text: wording::problem(ui, problem),
+            text: wording::sentence(ui, &problem.message),
         })
         .collect();
     if let Some((key, failure)) = &preview.failure {
@@ -127,7 +128,7 @@ pub(super) fn mistakes(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> V
     if needs_task && rows(&proposal.values, "tasks").is_empty() {
         mistakes.push(Mistake {
             key: "tasks".to_owned(),
-            text: ui.say("edit-problem-task"),
+            text: ui.say(msg!("edit-missing-task")),
         });
     }
     mistakes
@@ -192,8 +193,8 @@ pub(super) fn page(
         focus_requested(ui, &mut controls);
     }
     let errors_title = match status {
-        200 | 422 => ui.fill("edit-mistakes", errors.len()),
-        _ => ui.say("edit-unsaved"),
+        200 | 422 => ui.say(msg!("edit-mistakes", value = errors.len())),
+        _ => ui.say(msg!("edit-unsaved")),
     };
     let has_upload = controls
         .iter()
@@ -207,7 +208,7 @@ pub(super) fn page(
         .get("type")
         .is_some_and(|name| name == "strategy");
     let title = match action {
-        Action::New { .. } if is_strategy => ui.say("edit-title-strategy"),
+        Action::New { .. } if is_strategy => ui.say(msg!("edit-title-strategy")),
         _ => wording::title(ui, action, is_short),
     };
 
@@ -285,7 +286,7 @@ fn layout(
 ) -> Result<(Layout, bool), Failure> {
     let layout = |is_short| {
         Layout::new(&proposal.summary.action, &proposal.summary.kind, is_short)
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound))
+            .ok_or_else(|| Failure::from(ErrorCode::NotFound))
     };
     let names = layout(is_short)?.names();
     let mut keys = mistakes.iter().map(|mistake| field_of(&mistake.key));
@@ -310,8 +311,22 @@ fn subject_link(ui: &Ui<'_>, data: &ShowData) -> Link {
     let version = entry
         .version
         .as_ref()
-        .map(|version| ui.fill("edit-version", version));
+        .map(|version| ui.say(msg!("edit-version", value = version)));
     Link::new(text, ui.entry_href(&entry.reference)).note(version.unwrap_or_default())
+}
+
+/// Another page that may suit the user better than this form.
+#[derive(Label)]
+#[label(note = "edit-pointer-{}", link = "edit-pointer-{}-link")]
+enum Pointer {
+    Edition,
+    Service,
+    Search,
+    AllClear,
+    Withdraw,
+    RecallMore,
+    Recall,
+    Open,
 }
 
 fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<Link> {
@@ -321,9 +336,8 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
 
     let ui = editor.ui;
     let action = &proposal.summary.action;
-    let pointer = |key: &str, href| {
-        let note = ui.say(&format!("edit-pointer-{key}"));
-        Link::new(ui.say(&format!("edit-pointer-{key}-link")), href).note(note)
+    let pointer = |pointer: Pointer, href| {
+        Link::new(ui.say(pointer.link()), href).note(ui.say(pointer.note()))
     };
     let task = |slug: &str, task: &str| ui.to(&format!("/edit/entries/{slug}/{task}"));
     let is_adoptable =
@@ -332,19 +346,23 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     let mut pointers = Vec::new();
     match action {
         Action::New { kind } if kind == Kind::Asset.name() => {
-            pointers.push(pointer("edition", ui.to(&ui.own_county_path())));
-            pointers.push(pointer("service", ui.to("/edit/new/service")));
+            pointers.push(pointer(Pointer::Edition, ui.to(&ui.own_county_path())));
+            pointers.push(pointer(Pointer::Service, ui.to("/edit/new/service")));
         }
         Action::New { kind } if kind == Kind::Request.name() => {
-            pointers.push(pointer("search", ui.to("/")));
+            pointers.push(pointer(Pointer::Search, ui.to("/")));
         }
         Action::Recall { slug } if is_recalled => {
-            pointers.push(pointer("all-clear", task(slug, "all-clear")));
+            pointers.push(pointer(Pointer::AllClear, task(slug, "all-clear")));
         }
-        Action::Recall { slug } => pointers.push(pointer("withdraw", task(slug, "withdraw"))),
-        Action::AllClear { slug } => pointers.push(pointer("recall-more", task(slug, "recall"))),
+        Action::Recall { slug } => {
+            pointers.push(pointer(Pointer::Withdraw, task(slug, "withdraw")))
+        }
+        Action::AllClear { slug } => {
+            pointers.push(pointer(Pointer::RecallMore, task(slug, "recall")))
+        }
         Action::Withdraw { slug } if is_adoptable && !is_recalled => {
-            pointers.push(pointer("recall", task(slug, "recall")));
+            pointers.push(pointer(Pointer::Recall, task(slug, "recall")));
         }
         _ => {}
     }
@@ -352,7 +370,10 @@ fn pointers(editor: &Editor<'_>, proposal: &Proposal, is_recalled: bool) -> Vec<
     if editor.subject(action).is_some() {
         let mut open = editor.desk.list().unwrap_or_default().into_iter();
         if let Some(other) = open.find(|other| other.action == *action) {
-            pointers.push(pointer("open", editor.preview_href(&other.id, false)));
+            pointers.push(pointer(
+                Pointer::Open,
+                editor.preview_href(&other.id, false),
+            ));
         }
     }
     pointers

@@ -1,6 +1,7 @@
 //! Reads a posted form, stores it, and performs the operation of the pressed button.
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::reference::from_page_url;
 use kreisnetz_entries::schema::Presence;
 use kreisnetz_entries::text::clean;
@@ -45,7 +46,7 @@ pub(super) fn text<'f>(form: &'f Submission, name: &str) -> &'f str {
 pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<Outcome, Failure> {
     let ui = editor.ui;
     let is_short = editor.is_short();
-    let usage = || Failure::new(ErrorCode::Usage);
+    let usage = || Failure::from(ErrorCode::Usage);
     let action: Action = serde_json::from_str(text(form, "_action")).map_err(|_| usage())?;
     let kind = text(form, "_kind");
     let layout = Layout::new(&action, kind, is_short).ok_or_else(usage)?;
@@ -86,7 +87,7 @@ pub(super) fn save(editor: &Editor<'_>, id: &str, form: &Submission) -> Result<O
     if was_closed {
         mistakes.push(Mistake {
             key: String::new(),
-            text: ui.say("edit-was-closed"),
+            text: ui.say(msg!("edit-was-closed")),
         });
     }
     if is_short && button.verb == "preview" {
@@ -153,7 +154,7 @@ fn missing_main_field(ui: &Ui<'_>, layout: &Layout, proposal: &Proposal) -> Opti
     }
     Some(Mistake {
         key: main.name.to_owned(),
-        text: ui.say("edit-problem-missing"),
+        text: wording::sentence(ui, &msg!("problem-missing")),
     })
 }
 
@@ -233,7 +234,10 @@ fn unsaved(editor: &Editor<'_>, edit: Edit, failure: &Failure) -> Result<Outcome
 
     let mistakes = [Mistake {
         key: String::new(),
-        text: ui.fill("edit-unsaved-text", wording::failure(ui, failure)),
+        text: ui.say(msg!(
+            "edit-unsaved-text",
+            value = wording::failure(ui, failure)
+        )),
     }];
     let status = failure.http_status();
     form::page(editor, &proposal, editor.is_short(), &mistakes, status)

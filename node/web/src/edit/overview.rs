@@ -3,7 +3,7 @@
 use askama::Template;
 use kreisnetz_api::PublisherKind;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::instant;
+use kreisnetz_api::i18n::{Label, Message, instant, msg};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema;
 use kreisnetz_identity::Class;
@@ -12,19 +12,31 @@ use kreisnetz_wording::text::capitalize;
 use super::editor::{Editor, Outcome};
 use super::layout::writable;
 use super::wording;
+use crate::done::Done;
 use crate::links::Link;
 use crate::table::{Cell, Row, Table};
 use crate::ui::Ui;
 use kreisnetz_authoring::desk::{Action, Summary};
 
-/// For each main task: the kind of entry that it creates, its name in message keys, and its path.
-/// The most frequent comes first.
-const MAIN_TASKS: [(Kind, &str, &str); 5] = [
-    (Kind::Adoption, "use", "/edit/use"),
-    (Kind::Request, "need", "/edit/new/request"),
-    (Kind::Asset, "solution", "/edit/new/asset"),
-    (Kind::Report, "report", "/edit/new/report"),
-    (Kind::Service, "service", "/edit/new/service"),
+/// What the start page offers most prominently.
+#[derive(Label)]
+#[label(title = "edit-main-{}", text = "edit-main-{}-text")]
+enum MainTask {
+    Use,
+    Need,
+    Solution,
+    Report,
+    Service,
+}
+
+/// Each main task, with the kind of entry that it creates and its path. The most frequent comes
+/// first.
+const MAIN_TASKS: [(Kind, MainTask, &str); 5] = [
+    (Kind::Adoption, MainTask::Use, "/edit/use"),
+    (Kind::Request, MainTask::Need, "/edit/new/request"),
+    (Kind::Asset, MainTask::Solution, "/edit/new/asset"),
+    (Kind::Report, MainTask::Report, "/edit/new/report"),
+    (Kind::Service, MainTask::Service, "/edit/new/service"),
 ];
 
 #[derive(Template)]
@@ -51,12 +63,11 @@ pub(super) fn start(editor: &Editor<'_>) -> Result<Outcome, Failure> {
         Some(PublisherKind::County) | None => Class::County,
     };
 
-    let done = ui.parameter("done");
     let published = ui.all("ref").into_iter();
     let page = Start {
         ui,
         user: editor.user_name(),
-        done: done.and_then(|done| wording::optional(ui, &format!("edit-done-{done}"))),
+        done: Done::in_url(ui).map(|done| ui.say(done.confirmation())),
         warning: ui.parameter("ref").and_then(|_| ui.no_peers_warning()),
         published: published
             .filter_map(|entry| published_link(ui, &entry))
@@ -78,21 +89,21 @@ fn main_tasks(ui: &Ui<'_>, class: Class) -> Vec<Link> {
         .iter()
         .filter(|(kind, ..)| may_write(class, *kind))
         .map(|(_, task, path)| {
-            let note = ui.say(&format!("edit-task-{task}-text"));
-            Link::new(ui.say(&format!("edit-task-{task}")), ui.to(path)).note(note)
+            let note = ui.say(task.text());
+            Link::new(ui.say(task.title()), ui.to(path)).note(note)
         })
         .collect()
 }
 
 fn other_tasks(editor: &Editor<'_>) -> Vec<Link> {
     let ui = editor.ui;
-    let link = |key: &str, path: &str| Link::new(ui.say(key), ui.to(path));
+    let link = |label: Message, path: &str| Link::new(ui.say(label), ui.to(path));
     let slug = Kind::County.name().to_owned();
     let has_profile = editor.subject_link(&Action::Change { slug }).is_some();
 
-    let mut links = vec![link("edit-ours", &ui.own_county_path())];
+    let mut links = vec![link(msg!("edit-ours"), &ui.own_county_path())];
     if has_profile {
-        links.push(link("edit-profile", "/edit/entries/county"));
+        links.push(link(msg!("edit-profile"), "/edit/entries/county"));
     }
     links
 }
@@ -110,7 +121,7 @@ fn other_kinds(ui: &Ui<'_>, class: Class) -> Vec<Link> {
         links.push(Link::new(capitalize(kind.label(ui.language.tag())), href));
     }
     links.push(Link::new(
-        ui.say("edit-strategy"),
+        ui.say(msg!("edit-strategy")),
         ui.href("/edit/new/asset", [("type", "strategy")]),
     ));
     links
@@ -133,18 +144,18 @@ fn proposal_table(editor: &Editor<'_>, proposals: &[Summary]) -> Table {
             .note(wording::title(ui, &summary.action, false))
             .link(editor.preview_href(&summary.id, false));
         let author = Cell::new(wording::user(ui, &summary.author));
-        let changed = Cell::new(instant(ui.language, summary.changed, ui.now));
+        let changed = Cell::new(ui.say(instant(summary.changed, ui.now)));
         Row::new(vec![subject, author, changed], false)
     });
 
     let columns = [
-        "edit-column-proposal",
-        "edit-column-author",
-        "edit-column-changed",
+        msg!("edit-column-proposal"),
+        msg!("edit-column-author"),
+        msg!("edit-column-changed"),
     ];
     Table {
-        caption: ui.say("edit-open"),
-        headings: columns.iter().map(|key| ui.heading(key)).collect(),
+        caption: ui.say(msg!("edit-open")),
+        headings: columns.iter().map(|column| ui.heading(column)).collect(),
         rows: rows.collect(),
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use jiff::ToSpan as _;
-use kreisnetz_api::i18n::{Language, args};
+use kreisnetz_api::i18n::{Language, msg};
 use kreisnetz_api::{Admission, TaskRequest};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::task::answer_title;
@@ -51,7 +51,7 @@ fn refer_to(ui: &Ui<'_>, kind: Kind, reference: &str, values: &mut Values) {
 
     values.insert("title.de".to_owned(), answer_title(title.as_untrusted()));
     if let Some(names) = own_solutions(ui, reference) {
-        let text = Language::German.text("edit-answer-we-use", &args!["names" => names]);
+        let text = Language::German.say(msg!("edit-answer-we-use", names));
         values.insert("description.de".to_owned(), text);
     }
 }

@@ -2,11 +2,10 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, instant, size};
+use kreisnetz_api::i18n::{Message, Value, instant, msg};
 use kreisnetz_api::{Operation, ProblemLevel, encode_path, terminal};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::Field;
-use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::{capitalize, join_nonempty};
 
@@ -15,6 +14,7 @@ use super::editor::{Editor, Outcome};
 use super::layout::{Layout, REUSE};
 use super::wording::{self, Wording};
 use super::{form, input, references};
+use crate::done::Done;
 use crate::links::{Link, encode_segments};
 use crate::rich_text::{self, Token};
 use crate::table::Detail;
@@ -104,14 +104,14 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
         "discard" => editor
             .desk
             .discard(id)
-            .map(|()| confirmation_href(ui, "discarded", &[])),
-        _ => return Err(Failure::new(ErrorCode::Usage)),
+            .map(|()| confirmation_href(ui, Done::Discarded, &[])),
+        _ => return Err(Failure::from(ErrorCode::Usage)),
     };
 
     match confirmation {
         Ok(href) => Ok(Outcome::SeeOther(href)),
         Err(failure) if failure.code() == ErrorCode::ExpectationFailed => {
-            refuse(409, ui.say("edit-changed-meanwhile"))
+            refuse(409, ui.say(msg!("edit-changed-meanwhile")))
         }
         Err(failure) => refuse(failure.http_status(), wording::failure(ui, &failure)),
     }
@@ -120,19 +120,19 @@ pub(super) fn decide(editor: &Editor<'_>, id: &str, form: &Submission) -> Result
 /// Publishes a proposal. Returns the URL of the page that confirms it.
 fn approve(editor: &Editor<'_>, id: &str, digest: &str) -> Result<String, Failure> {
     let done = match editor.desk.load(id).map(|proposal| proposal.summary.action) {
-        Ok(Action::New { .. }) => "created",
-        Ok(Action::Change { .. }) if editor.is_short() => "released",
-        Ok(Action::Use { .. }) => "reported",
-        Ok(Action::Recall { .. }) => "recalled",
-        Ok(Action::Withdraw { .. }) => "withdrawn",
-        _ => "published",
+        Ok(Action::New { .. }) => Done::Created,
+        Ok(Action::Change { .. }) if editor.is_short() => Done::Released,
+        Ok(Action::Use { .. }) => Done::Reported,
+        Ok(Action::Recall { .. }) => Done::Recalled,
+        Ok(Action::Withdraw { .. }) => Done::Withdrawn,
+        _ => Done::Published,
     };
     let entries = editor.desk.approve(id, digest)?;
     Ok(confirmation_href(editor.ui, done, &entries))
 }
 
 /// Returns the URL of the page that confirms the decision `done`, which has published `entries`.
-pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> String {
+pub(super) fn confirmation_href(ui: &Ui<'_>, done: Done, entries: &[String]) -> String {
     // A county's first publication also includes its profile and its addresses.
     let is_automatic = |entry: &str| entry.ends_with("/county") || entry.ends_with("/node");
     let shown: Vec<_> = entries
@@ -141,24 +141,24 @@ pub(super) fn confirmation_href(ui: &Ui<'_>, done: &str, entries: &[String]) -> 
         .collect();
     let has_page = |entry: &str| match done {
         // These are not looked up, because this request's view predates the signature.
-        "created" | "released" | "reported" => true,
-        "published" => ui
+        Done::Created | Done::Released | Done::Reported => true,
+        Done::Published => ui
             .show(entry)
             .is_ok_and(|response| response.data.entry.kind != Kind::Recall.name()),
-        _ => false,
+        Done::Recalled | Done::Withdrawn | Done::Discarded => false,
     };
     if let [entry] = shown[..]
         && has_page(entry)
     {
         let path = format!("/entries/{}", encode_segments(entry));
-        return ui.href(&path, [("done", done)]);
+        return ui.href(&path, [done.parameter()]);
     }
 
     let linked = entries
         .iter()
         .take(LINKED_MAX)
         .map(|entry| ("ref", entry.as_str()));
-    ui.href("/edit/", [("done", done)].into_iter().chain(linked))
+    ui.href("/edit/", [done.parameter()].into_iter().chain(linked))
 }
 
 /// Renders the preview of a proposal, or its form if the author has to revise it.
@@ -187,16 +187,19 @@ pub(super) fn page(
         _ => (None, None),
     };
     let lead = if !needs_revision {
-        ui.say(next_step_key(&preview, user.is_approver))
+        ui.say(next_step(&preview, user.is_approver))
     } else if is_author {
-        ui.say("edit-lead-invalid")
+        ui.say(msg!("edit-lead-invalid"))
     } else {
-        ui.fill("edit-lead-ask-author", wording::user(ui, &summary.author))
+        ui.say(msg!(
+            "edit-lead-ask-author",
+            value = wording::user(ui, &summary.author)
+        ))
     };
-    let approve_key = match summary.action {
-        Action::Withdraw { .. } => "edit-approve-withdraw",
-        _ if is_author => "edit-approve-own",
-        _ => "edit-approve",
+    let approve_label = match summary.action {
+        Action::Withdraw { .. } => msg!("edit-approve-withdraw"),
+        _ if is_author => msg!("edit-approve-own"),
+        _ => msg!("edit-approve"),
     };
     let changes = preview
         .changes
@@ -208,7 +211,7 @@ pub(super) fn page(
         errors.push(refusal.text.clone());
     }
     if proposal.is_outdated {
-        errors.push(ui.say("edit-outdated"));
+        errors.push(ui.say(msg!("edit-outdated")));
     }
     errors.extend(mistakes.into_iter().map(|mistake| mistake.text));
 
@@ -222,11 +225,11 @@ pub(super) fn page(
         ),
         title: wording::proposal_title(ui, summary),
         meta: vec![
-            ui.fill("edit-by", wording::user(ui, &summary.author)),
-            instant(ui.language, summary.changed, ui.now),
+            ui.say(msg!("edit-by", value = wording::user(ui, &summary.author))),
+            ui.say(instant(summary.changed, ui.now)),
         ],
         lead,
-        expiry: ui.fill("edit-expiry", LIFETIME_DAYS.to_string()),
+        expiry: ui.say(msg!("edit-expiry", value = %LIFETIME_DAYS)),
         errors,
         warnings: warnings(ui, &proposal, &preview),
         subject: editor.subject_link(&summary.action),
@@ -235,7 +238,7 @@ pub(super) fn page(
         changes: changes.collect(),
         target: editor.preview_href(id, is_short),
         digest,
-        approve: ui.say(approve_key),
+        approve: ui.say(approve_label),
         handover,
         decline: editor.form_href(id, false, &[("at", "searchable")]),
         form: is_author.then(|| editor.form_href(id, is_short, &[])),
@@ -243,16 +246,16 @@ pub(super) fn page(
     Outcome::html(refusal.map_or(200, |refusal| refusal.status), &page)
 }
 
-/// Returns the key of the message that says what happens next with a valid proposal.
-fn next_step_key(preview: &Preview, is_approver: bool) -> &'static str {
+/// Says what happens next with a valid proposal.
+fn next_step(preview: &Preview, is_approver: bool) -> Message {
     if preview.digest.is_none() {
-        "edit-lead-unchanged"
+        msg!("edit-lead-unchanged")
     } else if preview.may_approve {
-        "edit-lead-approve"
+        msg!("edit-lead-approve")
     } else if is_approver {
-        "edit-lead-four-eyes"
+        msg!("edit-lead-four-eyes")
     } else {
-        "edit-lead-send"
+        msg!("edit-lead-send")
     }
 }
 
@@ -261,8 +264,11 @@ fn handover(editor: &Editor<'_>, proposal: &Proposal) -> Option<Handover> {
     let href = editor.preview_href(&proposal.summary.id, editor.is_short());
     let address = format!("{}{href}", editor.origin?);
     let title = wording::proposal_title(ui, &proposal.summary);
-    let subject = encode_path(&ui.fill("edit-send-subject", title));
-    let body = encode_path(&format!("{}\r\n\r\n{address}", ui.say("edit-send-body")));
+    let subject = encode_path(&ui.say(msg!("edit-send-subject", value = title)));
+    let body = encode_path(&format!(
+        "{}\r\n\r\n{address}",
+        ui.say(msg!("edit-send-body"))
+    ));
     Some(Handover {
         address,
         mail: format!("mailto:?subject={subject}&body={body}"),
@@ -283,20 +289,13 @@ fn warnings(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<String> 
         let field = fields.iter().find(|field| field.name == name);
         let label = field.map(|field| Wording { ui, form: kind }.label(name, field));
         warnings.push(join_nonempty(
-            [label, Some(wording::problem(ui, problem))],
+            [label, Some(wording::sentence(ui, &problem.message))],
             ": ",
         ));
     }
 
-    // Ending a use is the right response to a recall, so it needs no warning.
-    let is_ended = proposal
-        .values
-        .get("stage")
-        .is_some_and(|stage| stage == Stage::Ended.value());
     for warning in &preview.warnings {
-        if !(is_ended && warning.slug == "recalled") {
-            warnings.push(wording::warning(ui, warning));
-        }
+        warnings.push(wording::sentence(ui, &warning.message));
     }
     warnings
 }
@@ -330,8 +329,8 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     if matches!(summary.action, Action::Recall { .. })
         && !preview.changes.iter().any(names_versions)
     {
-        let all = ui.say("recall-all-versions");
-        facts.push(Detail::new(ui.say("edit-affected"), [all]));
+        let all = ui.say(msg!("recall-all-versions"));
+        facts.push(Detail::new(ui.say(msg!("edit-affected")), [all]));
     }
 
     if let Action::Use { reference } = &summary.action
@@ -342,7 +341,7 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
             Some(licence) => Some(labels::licence(ui.language, licence.as_untrusted())),
             None => labels::missing_licence(ui.language, &entry),
         };
-        facts.push(Detail::new(ui.say("label-licence"), licence));
+        facts.push(Detail::new(ui.say(msg!("label-licence")), licence));
         if entry.kind == Kind::Asset.name()
             && entry.version.is_none()
             && preview.version_in_use.is_none()
@@ -352,12 +351,15 @@ fn facts(ui: &Ui<'_>, proposal: &Proposal, preview: &Preview) -> Vec<Detail> {
     }
     if let Some(version) = &preview.version_in_use {
         facts.push(Detail::new(
-            ui.say("edit-version-in-use"),
+            ui.say(msg!("edit-version-in-use")),
             [version.clone()],
         ));
     }
     if let Some(contact) = &preview.profile_contact {
-        facts.push(Detail::contact(ui.say("edit-profile-contact"), contact));
+        facts.push(Detail::contact(
+            ui.say(msg!("edit-profile-contact")),
+            contact,
+        ));
     }
     facts
 }
@@ -369,17 +371,17 @@ fn release_facts(ui: &Ui<'_>, change: &EntryChange) -> Vec<Detail> {
     }
     let licence = match change.values_after.get("licence") {
         Some(licence) => labels::licence(ui.language, licence),
-        None => ui.say("edit-without-licence"),
+        None => ui.say(msg!("edit-without-licence")),
     };
     vec![
-        Detail::new(ui.say("label-licence"), [licence]),
+        Detail::new(ui.say(msg!("label-licence")), [licence]),
         version_fact(ui, change.values_after.get("version").cloned()),
     ]
 }
 
 fn version_fact(ui: &Ui<'_>, version: Option<String>) -> Detail {
-    let version = version.unwrap_or_else(|| ui.say("edit-without-version"));
-    Detail::new(ui.say("adopt-version"), [terminal::line(&version)])
+    let version = version.unwrap_or_else(|| ui.say(msg!("edit-without-version")));
+    Detail::new(ui.say(msg!("adopt-version")), [terminal::line(&version)])
 }
 
 fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Change {
@@ -395,10 +397,9 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         [&change.values_before, &change.values_after].map(|values| Description { wording, values });
     let fields = change.kind.parse().map(public_fields).unwrap_or_default();
 
-    let (heading_key, titled_values) = match change.op {
-        Operation::Add => ("edit-change-add", after.values),
-        Operation::Change => ("edit-change-change", after.values),
-        Operation::Withdraw => ("edit-change-withdraw", before.values),
+    let titled_values = match change.op {
+        Operation::Add | Operation::Change => after.values,
+        Operation::Withdraw => before.values,
     };
     let kind = capitalize(&labels::kind(ui.language, &change.kind));
     let title = entry_title(ui, titled_values)
@@ -413,16 +414,17 @@ fn describe_change(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Ch
         Vec::new()
     };
 
-    // The page's own heading already names what is used.
-    let heading = if is_use {
-        ui.say("edit-change-use")
-    } else {
-        ui.text(heading_key, &args!["kind" => &kind, "title" => &title])
+    let heading = match change.op {
+        // The page's own heading already names what is used.
+        _ if is_use => msg!("edit-change-use"),
+        Operation::Add => msg!("edit-change-add", kind, title),
+        Operation::Change => msg!("edit-change-change", kind, title),
+        Operation::Withdraw => msg!("edit-change-withdraw", kind, title),
     };
 
     let has_card = change.op != Operation::Withdraw;
     Change {
-        heading,
+        heading: ui.say(heading),
         release: release_facts(ui, change),
         differences,
         files: files(ui, proposal, change),
@@ -506,13 +508,13 @@ fn files(ui: &Ui<'_>, proposal: &Proposal, change: &EntryChange) -> Vec<Link> {
         } else {
             String::new()
         };
-        let key = match file.op {
-            Operation::Add => "edit-file-add",
-            Operation::Change => "edit-file-change",
-            Operation::Withdraw => "edit-file-withdraw",
+        let size = Value::size(file.size_bytes);
+        let note = match file.op {
+            Operation::Add => msg!("edit-file-add", value = size),
+            Operation::Change => msg!("edit-file-change", value = size),
+            Operation::Withdraw => msg!("edit-file-withdraw", value = size),
         };
-        let note = ui.fill(key, size(ui.language, file.size_bytes));
-        Link::new(terminal::line(&file.path), href).note(note)
+        Link::new(terminal::line(&file.path), href).note(ui.say(note))
     });
     links.collect()
 }

@@ -2,6 +2,7 @@
 //!
 //! Until an entry is chosen, the value of a reference holds the words that were searched for.
 
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::reference::Reference;
 use kreisnetz_entries::schema::Targets;
 use kreisnetz_wording::labels;
@@ -22,7 +23,7 @@ pub(super) fn describe(ui: &Ui<'_>, value: &str) -> Option<String> {
     let publisher = reference.publisher().filter(is_slug)?;
     let entry = format!("{publisher}/{}", reference.slug());
     let Some(title) = ui.source.title(&entry, ui.language) else {
-        return Some(ui.fill("edit-unavailable", value));
+        return Some(ui.say(msg!("edit-unavailable", value)));
     };
 
     let mut text = line(&title);

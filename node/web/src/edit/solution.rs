@@ -2,6 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, SearchHit};
 use kreisnetz_entries::schema;
 use kreisnetz_wording::labels;

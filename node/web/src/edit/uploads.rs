@@ -1,7 +1,7 @@
 //! Lists uploaded files in a form, and fills the form in from a document.
 
-use kreisnetz_api::args;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_authoring::desk::{Action, Edit, Submission, Values};
 use kreisnetz_authoring::form_values::{is_within, next_row, renumber, rows};
 use kreisnetz_entries::vocabulary::MAIN_ROLES;
@@ -19,10 +19,10 @@ pub(super) fn mistakes(ui: &Ui<'_>, form: &Submission) -> Vec<Mistake> {
     let mut mistakes = Vec::new();
     for upload in &form.uploads {
         if let Some(original) = &upload.renamed_from {
-            let args = args!["name" => original, "stored" => &upload.name];
+            let renamed = msg!("edit-upload-renamed", name = original, stored = upload.name);
             mistakes.push(Mistake {
                 key: "_upload".to_owned(),
-                text: ui.text("edit-upload-renamed", &args),
+                text: ui.say(renamed),
             });
         }
         if let Some(refusal) = &upload.refusal {
@@ -33,10 +33,10 @@ pub(super) fn mistakes(ui: &Ui<'_>, form: &Submission) -> Vec<Mistake> {
 }
 
 fn refused(ui: &Ui<'_>, name: &str, why: &Failure) -> Mistake {
-    let args = args!["name" => name, "why" => wording::failure(ui, why)];
+    let why = wording::failure(ui, why);
     Mistake {
         key: "_upload".to_owned(),
-        text: ui.text("edit-upload-refused", &args),
+        text: ui.say(msg!("edit-upload-refused", name, why)),
     }
 }
 

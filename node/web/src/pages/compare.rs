@@ -2,8 +2,8 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, utc_day};
-use kreisnetz_api::{CompareData, CompareRequest, Entry, FactValue};
+use kreisnetz_api::i18n::{Label, msg, utc_day};
+use kreisnetz_api::{CompareData, CompareKey, CompareRequest, Entry, FactValue};
 use kreisnetz_wording::entry::age_notes;
 use kreisnetz_wording::text::{join_nonempty, line};
 use kreisnetz_wording::{comparison, costs, labels};
@@ -16,25 +16,39 @@ use crate::ui::Ui;
 /// Maximum number of entries in a comparison.
 const COLUMNS_MAX: usize = 6;
 
+/// Rows that stand under one heading.
+#[derive(Clone, Copy, Label)]
+#[label(heading = "web-compare-group-{}")]
+enum Group {
+    Proof,
+    Costs,
+    Operation,
+}
+
 /// The groups of rows in a comparison, each with the keys of its rows. Unlisted rows go into the
 /// last group.
-const GROUPS: [(&str, &[&str]); 3] = [
+const GROUPS: [(Group, &[CompareKey]); 3] = [
     (
-        "web-compare-proof",
+        Group::Proof,
         &[
-            "in_use",
-            "used_by",
-            "like_mine",
-            "state",
-            "evaluations",
-            "mirrored_from",
+            CompareKey::InUse,
+            CompareKey::UsedBy,
+            CompareKey::LikeMine,
+            CompareKey::State,
+            CompareKey::Evaluations,
+            CompareKey::MirroredFrom,
         ],
     ),
     (
-        "web-compare-costs",
-        &["free", "year", "once", "publisher_costs"],
+        Group::Costs,
+        &[
+            CompareKey::Free,
+            CompareKey::Year,
+            CompareKey::Once,
+            CompareKey::PublisherCosts,
+        ],
     ),
-    ("web-compare-operation", &[]),
+    (Group::Operation, &[]),
 ];
 
 #[derive(Template)]
@@ -60,9 +74,9 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let are_solutions = items.iter().all(Entry::is_adoptable);
 
     let mut rows = comparison::rows(ui.language, data);
-    rows.retain(|row| !["title", "publisher"].contains(&row.key));
+    rows.retain(|row| ![CompareKey::Title, CompareKey::Publisher].contains(row.key));
     if are_solutions {
-        rows.retain(|row| row.key != "updated");
+        rows.retain(|row| *row.key != CompareKey::Updated);
         rows.sort_by_key(|row| position(row.key));
     }
     // What all entries have in common is stated once, outside the table.
@@ -74,7 +88,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     Response::html(&Page {
         ui,
         names: join_nonempty(items.iter().map(|item| line(&item.title)), ", "),
-        basis: are_solutions.then(|| ui.say("cost-compared")),
+        basis: are_solutions.then(|| ui.say(msg!("cost-compared"))),
         age_notes: age_notes(ui.language, items),
         recalled: recalled.map(|item| line(&item.title)).collect(),
         table: table(ui, data, &rows, are_solutions),
@@ -93,29 +107,29 @@ fn table(ui: &Ui<'_>, data: &CompareData, rows: &[comparison::Row<'_>], is_group
         let mut table_row = Row::new(cells(ui, data, row), false);
         let (group, _) = position(row.key);
         if is_grouped && previous_group != Some(group) {
-            let (heading_key, _) = GROUPS[group];
-            table_row.group = ui.say(heading_key);
+            let (begun, _) = GROUPS[group];
+            table_row.group = ui.say(begun.heading());
         }
         previous_group = Some(group);
         table_rows.push(table_row);
     }
 
-    let mut headings = vec![ui.heading("web-compare-property")];
+    let mut headings = vec![ui.heading(msg!("web-compare-property"))];
     headings.extend(data.items.iter().map(|item| column_heading(ui, item)));
     Table {
-        caption: ui.say("web-compare-caption"),
+        caption: ui.say(msg!("web-compare-caption")),
         headings,
         rows: table_rows,
     }
 }
 
 fn source_note(ui: &Ui<'_>, item: &Entry) -> String {
-    let args = args![
-        "ref" => &item.title,
-        "name" => &item.publisher.name,
-        "day" => utc_day(ui.language, item.updated),
-    ];
-    ui.text("web-compare-source", &args)
+    ui.say(msg!(
+        "web-compare-source",
+        ref = item.title,
+        name = item.publisher.name,
+        day = utc_day(ui.language, item.updated)
+    ))
 }
 
 fn column_heading(ui: &Ui<'_>, item: &Entry) -> Cell {
@@ -167,7 +181,7 @@ fn search_href(ui: &Ui<'_>, data: &CompareData) -> String {
 fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     let references = ui.all("ref");
     if references.len() > COLUMNS_MAX {
-        return Err(Failure::new(ErrorCode::Usage));
+        return Err(Failure::from(ErrorCode::Usage));
     }
 
     let request = CompareRequest {
@@ -177,17 +191,15 @@ fn load_comparison(ui: &Ui<'_>) -> Result<CompareData, Failure> {
     };
     let mut data = ui.source.compare(&request)?.data;
     data.rows
-        .retain(|row| row.key != "like_mine" || ui.has_county());
+        .retain(|row| row.key != CompareKey::LikeMine || ui.has_county());
     Ok(data)
 }
 
 /// Returns the position of the row `key` as `(group index, index within the group)`.
-fn position(key: &str) -> (usize, usize) {
+fn position(key: &CompareKey) -> (usize, usize) {
     let mut groups = GROUPS.iter().enumerate();
     groups
-        .find_map(|(group, (_, keys))| {
-            Some((group, keys.iter().position(|listed| *listed == key)?))
-        })
+        .find_map(|(group, (_, keys))| Some((group, keys.iter().position(|listed| listed == key)?)))
         .unwrap_or((GROUPS.len() - 1, 0))
 }
 
@@ -199,7 +211,7 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
             cells.push(Cell::new(amount).note(source));
             continue;
         }
-        if let ("experience", Some(FactValue::List(quotations))) = (row.key, value) {
+        if let (CompareKey::Experience, Some(FactValue::List(quotations))) = (row.key, value) {
             let paragraphs = quotations.iter().map(|quotation| match quotation {
                 FactValue::Text(words) => Some(line(words)),
                 _ => None,
@@ -208,13 +220,15 @@ fn cells(ui: &Ui<'_>, data: &CompareData, row: &comparison::Row<'_>) -> Vec<Cell
             continue;
         }
         cells.push(match (row.key, ui.entry_link(text)) {
-            ("licence", _) => Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default()),
+            (CompareKey::Licence, _) => {
+                Cell::new(text).note(ui.licence_meaning(item).unwrap_or_default())
+            }
             (_, Some(link)) => Cell::new(link.text).link(link.href),
             (_, None) => Cell::new(text),
         });
     }
     if let Some(column) = row.most_used() {
-        cells[column + 1].badge = ui.say("web-compare-most");
+        cells[column + 1].badge = ui.say(msg!("web-compare-most"));
     }
     cells
 }

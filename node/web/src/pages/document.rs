@@ -4,8 +4,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::terminal;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_wording::text::line;
 
 use crate::exchange::{Response, TextFile};
@@ -39,31 +38,35 @@ struct Page<'a> {
 pub(crate) fn page(ui: &Ui<'_>, file: &TextFile) -> Result<Response, Failure> {
     let data = ui.show(&file.reference)?.data;
     let entry = &data.entry;
-    let path = terminal::line(&file.path);
     let text = file.text.as_deref().unwrap_or_default();
     let shown = &text[..text.floor_char_boundary(SHOWN_BYTES_MAX)];
 
     let _guard = lock_rendering();
     let content = if TextFile::is_markdown(&file.path) {
-        rich_text::document(shown, &ui.say("web-read-picture"))
+        rich_text::document(shown, &ui.say(msg!("web-read-picture")))
     } else {
         rich_text::preformatted(shown)
     };
 
     let note = match file.text {
-        None => Some("web-read-unreadable"),
-        Some(_) => (shown.len() < text.len() || content.is_cut).then_some("web-read-cut"),
+        None => Some(msg!("web-read-unreadable")),
+        Some(_) => (shown.len() < text.len() || content.is_cut).then_some(msg!("web-read-cut")),
     };
     let name = full_name(&entry.publisher);
-    let origin = args!["path" => &path, "title" => &entry.title, "name" => name];
+    let origin = msg!(
+        "web-read-origin",
+        path = file.path,
+        title = entry.title,
+        name
+    );
     let download = format!("/entries/{}/files/{}", entry.reference, file.path);
     Response::html(&Page {
         ui,
         title: file_label(ui, &data, &file.path).unwrap_or_else(|| line(&entry.title)),
-        origin: ui.text("web-read-origin", &origin),
+        origin: ui.say(origin),
         entry_href: ui.entry_href(&entry.reference),
         download_href: ui.to(&encode_segments(&download)),
-        note: note.map(|key| ui.say(key)),
+        note: note.map(|note| ui.say(note)),
         tokens: content.tokens,
     })
 }

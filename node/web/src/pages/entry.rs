@@ -10,9 +10,10 @@ use std::collections::BTreeMap;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::terminal;
+use kreisnetz_api::i18n::{Label, Message, msg};
 use kreisnetz_api::{ApiResponse, Entry, Freshness, InboxKind, ReportInfo, ShowData, Warning};
+use kreisnetz_api::{WarningKind, terminal};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::task::{self, TASKS_MAX};
 use kreisnetz_entries::text::shorten;
 use kreisnetz_entries::vocabulary::Stage;
@@ -26,6 +27,7 @@ use self::first_screen::FirstScreen;
 use self::readme::Readme;
 use self::usage::Usage;
 use crate::card::Tag;
+use crate::done::Done;
 use crate::exchange::Response;
 use crate::links::{Link, external_host, mailto};
 use crate::pages::files::download_button;
@@ -106,6 +108,18 @@ struct Step {
     command: Option<String>,
 }
 
+/// The steps whose texts are the same for all entries.
+#[derive(Label)]
+#[label(title = "web-step-{}-title", text = "web-step-{}-text")]
+enum StepKind {
+    Try,
+    Visit,
+    Join,
+    Update,
+    TakePart,
+    Report,
+}
+
 struct Related<'a> {
     link: Link,
     summary: Option<String>,
@@ -124,21 +138,35 @@ struct Finding {
 }
 
 impl Page<'_> {
+    /// Returns `None` for a kind that a later version has added.
+    fn known_kind(&self) -> Option<Kind> {
+        self.data.entry.kind.parse().ok()
+    }
+
     /// Returns the entry's type in the vocabulary of schema.org.
     fn schema_type(&self) -> &'static str {
         let subtype = self.data.body.get("type").and_then(|term| term.as_str());
-        match (self.data.entry.kind.as_str(), subtype) {
-            ("asset", Some("software")) => "SoftwareApplication",
-            ("asset", Some("dataset")) => "Dataset",
-            ("service", _) => "GovernmentService",
-            ("report", _) => "Report",
+        match (self.known_kind(), subtype) {
+            (Some(Kind::Asset), Some("software")) => "SoftwareApplication",
+            (Some(Kind::Asset), Some("dataset")) => "Dataset",
+            (Some(Kind::Service), _) => "GovernmentService",
+            (Some(Kind::Report), _) => "Report",
             _ => "CreativeWork",
         }
     }
 
     /// Whether the related entries are the point of the page: answers, or the results of a programme.
     fn leads_with_related(&self) -> bool {
-        matches!(self.data.entry.kind.as_str(), "request" | "programme")
+        matches!(self.known_kind(), Some(Kind::Request | Kind::Programme))
+    }
+
+    fn description_heading(&self) -> Message {
+        match self.known_kind() {
+            Some(Kind::Request) => msg!("web-what-request"),
+            Some(Kind::Programme) => msg!("web-what-programme"),
+            Some(Kind::Report) => msg!("web-what-report"),
+            _ => msg!("web-what"),
+        }
     }
 
     fn json_href(&self) -> String {
@@ -201,7 +229,7 @@ pub(crate) fn page(ui: &Ui<'_>, reference: &str) -> Result<Response, Failure> {
         files,
         pictures: Pictures::new(ui, data),
         links,
-        signature: ui.text("web-signature", &args!["name" => &entry.publisher.name]),
+        signature: ui.say(msg!("web-signature", name = entry.publisher.name)),
     })
 }
 
@@ -214,10 +242,10 @@ fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
         meta.push(wording::solution::vendor(language, entry));
     }
     if let Some(version) = &entry.version {
-        meta.push(ui.fill("web-version", version));
+        meta.push(ui.say(msg!("web-version", value = version)));
     }
     if entry.stage == Some(Stage::Operation) && is_about_document(ui, data) {
-        meta.push(ui.say("web-reused"));
+        meta.push(ui.say(msg!("web-reused")));
     } else {
         meta.extend(wording::entry::state(language, entry));
     }
@@ -227,8 +255,11 @@ fn meta(ui: &Ui<'_>, data: &ShowData, warnings: &[Warning]) -> Vec<String> {
     }
     meta.extend(labels::variant(language, entry));
     meta.push(labels::date_of(language, entry));
-    if let Some(source) = warnings.iter().find(|warning| warning.slug == "mirrored") {
-        meta.push(source.text(language));
+    if let Some(source) = warnings
+        .iter()
+        .find(|warning| warning.kind == Some(WarningKind::Mirrored))
+    {
+        meta.push(ui.say(&source.message));
     }
     meta.retain(|fact| !fact.is_empty());
     meta
@@ -256,7 +287,7 @@ fn notices(ui: &Ui<'_>, response: &ApiResponse<ShowData>) -> Vec<Notice> {
     let mut notices = publication_notices(ui, entry);
 
     if entry.freshness == Freshness::Withdrawn {
-        notices.push(Notice::new("bad", ui.say("web-recalled")));
+        notices.push(Notice::new("bad", ui.say(msg!("web-recalled"))));
     }
     for (text, is_in_force) in recalls::beside_entry(ui.language, data) {
         let level = if is_in_force { "bad" } else { "plain" };
@@ -279,10 +310,10 @@ fn publication_notices(ui: &Ui<'_>, entry: &Entry) -> Vec<Notice> {
     let mut notices = Vec::new();
     if ui.can_edit()
         && entry.is_own()
-        && let Some(done @ ("created" | "released" | "reported" | "published")) =
-            ui.parameter("done")
+        && let Some(done @ (Done::Created | Done::Released | Done::Reported | Done::Published)) =
+            Done::in_url(ui)
     {
-        notices.push(Notice::new("plain", ui.say(&format!("edit-done-{done}"))));
+        notices.push(Notice::new("plain", ui.say(done.confirmation())));
         if let Some(warning) = ui.no_peers_warning() {
             notices.push(Notice::new("warn", warning));
         }
@@ -291,13 +322,10 @@ fn publication_notices(ui: &Ui<'_>, entry: &Entry) -> Vec<Notice> {
 }
 
 fn warning_notice(ui: &Ui<'_>, warning: &Warning) -> Option<Notice> {
-    match (warning.slug.as_str(), &warning.place) {
+    match warning.kind {
         // Recalls have notices of their own, and the source of a mirror is part of `meta`.
-        ("recalled" | "mirrored", _) => None,
-        ("mirror_superseded", Some(original)) => {
-            Some(Notice::new("warn", ui.say("web-superseded")).link(ui.entry_link(original)))
-        }
-        _ => Some(Notice::new("warn", warning.text(ui.language))),
+        Some(WarningKind::Recalled | WarningKind::Mirrored) => None,
+        _ => Some(Notice::new("warn", ui.say(&warning.message))),
     }
 }
 
@@ -307,13 +335,12 @@ fn new_version_notice(ui: &Ui<'_>, entry: &Entry) -> Option<Notice> {
     let item =
         news.find(|item| item.what == InboxKind::NewVersion && item.reference == entry.reference)?;
     let text = match (&item.version_before, &item.version_after) {
-        (Some(before), Some(after)) if before != after => ui.text(
-            "web-newer-version",
-            &args!["before" => before, "after" => after],
-        ),
-        _ => ui.say("web-newer"),
+        (Some(before), Some(after)) if before != after => {
+            ui.say(msg!("web-newer-version", before, after))
+        }
+        _ => ui.say(msg!("web-newer")),
     };
-    let changes = Link::new(ui.say("web-changes"), ui.to("/new"));
+    let changes = Link::new(ui.say(msg!("web-changes")), ui.to("/new"));
     Some(Notice::new("plain", text).link(Some(changes)))
 }
 
@@ -325,7 +352,7 @@ fn runs_on_notice(ui: &Ui<'_>, data: &ShowData) -> Option<Notice> {
     }
     let uses = data.body.get("uses")?;
     let asset = ui.entry_link(uses[0]["ref"].as_str()?)?;
-    Some(Notice::new("plain", ui.say("web-runs-on")).link(Some(asset)))
+    Some(Notice::new("plain", ui.say(msg!("web-runs-on"))).link(Some(asset)))
 }
 
 /// Lists the tasks with their other solutions. Of a solution, only the title is a link.
@@ -362,7 +389,7 @@ fn related<'a>(ui: &'a Ui<'a>, data: &ShowData) -> Vec<(String, Vec<Related<'a>>
     for item in data.related_list.iter().take(LISTED_MAX) {
         let href = ui.entry_href(&item.reference);
         let mut files = None;
-        if data.entry.kind == "request"
+        if data.entry.kind == Kind::Request.name()
             && item.files > 0
             && let Ok(answer) = ui.show(&item.reference)
         {
@@ -433,9 +460,9 @@ fn steps(
     download: Option<&Link>,
     website: Option<&Link>,
 ) -> Vec<Step> {
-    let step = |name: &str, button: Link| Step {
-        title: ui.say(&format!("web-step-{name}")),
-        text: ui.say(&format!("web-step-{name}-text")),
+    let step = |kind: StepKind, button: Link| Step {
+        title: ui.say(kind.title()),
+        text: ui.say(kind.text()),
         button,
         command: None,
     };
@@ -444,29 +471,32 @@ fn steps(
     if data.entry.is_offered() {
         steps.extend(contact_step(ui, data));
         if let Some(link) = download {
-            steps.push(step("try", download_button(ui, data, link)));
+            steps.push(step(StepKind::Try, download_button(ui, data, link)));
         } else if let Some(link) = website {
-            steps.push(step("visit", Link::new(&link.note, link.href.clone())));
+            steps.push(step(
+                StepKind::Visit,
+                Link::new(&link.note, link.href.clone()),
+            ));
         }
         if ui.is_public() {
             steps.push(step(
-                "join",
-                Link::new(ui.say("web-join-title"), ui.to("/join")),
+                StepKind::Join,
+                Link::new(ui.say(msg!("web-join-title")), ui.to("/join")),
             ));
         }
     }
     if let Some(button) = actions::report_use(ui, data) {
-        let name = if actions::is_used_by_us(data) {
-            "update"
+        let kind = if actions::is_used_by_us(data) {
+            StepKind::Update
         } else if data.entry.is_joinable() && !data.entry.is_outside() {
             // This promises to notify the operator, who has to be a member for that.
-            "take-part"
+            StepKind::TakePart
         } else {
-            "report"
+            StepKind::Report
         };
-        let mut report = step(name, button);
+        let mut report = step(kind, button);
         if !ui.can_edit() && data.entry.is_offered() {
-            report.command = Some(ui.fill("web-command-adopt", &data.entry.reference));
+            report.command = Some(ui.say(msg!("web-command-adopt", value = data.entry.reference)));
         }
         steps.push(report);
     }
@@ -475,34 +505,31 @@ fn steps(
 
 /// Names the user that is most similar to our county, or else the entry's author.
 fn contact_step(ui: &Ui<'_>, data: &ShowData) -> Option<Step> {
-    let (key, publisher, contact) = match data.closest_adopter() {
+    let (lead, publisher, contact) = match data.closest_adopter() {
         Some(user)
             if ui.has_county()
                 && !data.entry.is_joinable()
                 && let Some(contact) = &user.contact =>
         {
-            let key = if user.distance.is_some() {
-                "web-step-closest"
+            let lead = if user.distance.is_some() {
+                msg!("web-step-closest", value = user.publisher.name)
             } else {
-                "web-step-adopter"
+                msg!("web-step-adopter", value = user.publisher.name)
             };
-            (key, &user.publisher, contact)
+            (lead, &user.publisher, contact)
         }
-        _ => (
-            "web-step-author",
-            data.entry.author()?,
-            data.contact.as_ref()?,
-        ),
+        _ => {
+            let author = data.entry.author()?;
+            let lead = msg!("web-step-author", value = author.name);
+            (lead, author, data.contact.as_ref()?)
+        }
     };
-    let text = [
-        ui.fill(key, &publisher.name),
-        labels::format_contact(contact),
-    ];
+    let text = [ui.say(lead), labels::format_contact(contact)];
     Some(Step {
-        title: ui.say("web-step-talk"),
+        title: ui.say(msg!("web-step-talk")),
         text: join_nonempty(text, " "),
         button: Link::new(
-            ui.fill("web-write-to", &publisher.name),
+            ui.say(msg!("web-write-to", value = publisher.name)),
             mailto(contact.email.as_untrusted()),
         ),
         command: None,

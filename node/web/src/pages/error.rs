@@ -1,7 +1,8 @@
 //! The error page.
 
 use askama::Template;
-use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Label, msg};
 
 use crate::exchange::Response;
 use crate::links::Link;
@@ -18,10 +19,23 @@ struct Page<'a> {
     suggestions: Vec<Link>,
 }
 
+/// What has gone wrong, as far as it matters to the reader.
+#[derive(Label)]
+#[label(title = "web-error-title-{}", text = "web-error-text-{}")]
+enum Case {
+    Missing,
+    Blocked,
+    Withdrawn,
+    Failed,
+    Compare,
+    Query,
+    Address,
+}
+
 pub(crate) fn status(failure: &Failure) -> u16 {
     match failure.code() {
         ErrorCode::Withdrawn => 410,
-        ErrorCode::Blocked if failure.context().contains_key("ref") => 410,
+        ErrorCode::Blocked if failure.cause() == Some(&Cause::BlockedEntry) => 410,
         ErrorCode::Ambiguous | ErrorCode::NotAdmitted | ErrorCode::Blocked => 404,
         _ => failure.http_status(),
     }
@@ -29,12 +43,18 @@ pub(crate) fn status(failure: &Failure) -> u16 {
 
 /// Renders the error page for `failure`.
 pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> {
-    let case = message_case(&ui.path, failure);
-    let mut text = ui.say(&format!("web-error-text-{case}"));
+    let case = case_of(&ui.path, failure);
+    let mut text = ui.say(case.text());
     if status(failure) == 410 {
-        text = format!("{}. {text}", failure.message(ui.language));
+        text = format!("{}. {text}", ui.say(failure.message()));
     }
 
+    let words = match failure.cause() {
+        Some(Cause::UnknownEntry {
+            slug: Some(slug), ..
+        }) => slug.replace('-', " "),
+        _ => String::new(),
+    };
     let suggestions = failure
         .suggestions()
         .iter()
@@ -42,26 +62,22 @@ pub(crate) fn page(ui: &Ui<'_>, failure: &Failure) -> Result<Response, Failure> 
 
     Response::html(&Page {
         ui,
-        title: ui.say(&format!("web-error-title-{case}")),
+        title: ui.say(case.title()),
         text,
-        words: ui.parameter("q").unwrap_or(context(failure, "words")),
+        words: ui.parameter("q").unwrap_or(&words),
         suggestions: suggestions.collect(),
     })
 }
 
-/// Returns the suffix of the message keys that explain `failure` on the page at `path`.
-fn message_case(path: &str, failure: &Failure) -> &'static str {
+/// Returns the case that explains `failure` on the page at `path`.
+fn case_of(path: &str, failure: &Failure) -> Case {
     match status(failure) {
-        404 => "missing",
-        410 if failure.code() == ErrorCode::Blocked => "blocked",
-        410 => "withdrawn",
-        500.. => "failed",
-        _ if path.starts_with("/compare") => "compare",
-        _ if context(failure, "detail").starts_with("query_") => "query",
-        _ => "address",
+        404 => Case::Missing,
+        410 if failure.code() == ErrorCode::Blocked => Case::Blocked,
+        410 => Case::Withdrawn,
+        500.. => Case::Failed,
+        _ if path.starts_with("/compare") => Case::Compare,
+        _ if failure.cause() == Some(&Cause::QueryTooLong) => Case::Query,
+        _ => Case::Address,
     }
-}
-
-fn context<'a>(failure: &'a Failure, name: &str) -> &'a str {
-    failure.context().get(name).map_or("", String::as_str)
 }

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use askama::Template;
-use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::size;
+use kreisnetz_api::failure::{Cause, ErrorCode, Failure};
+use kreisnetz_api::i18n::{Label, Message, msg, size};
 use kreisnetz_api::{Entry, FetchData, File, ShowData};
 use kreisnetz_entries::path::PICTURE_COPIES;
 use kreisnetz_wording::labels;
@@ -88,7 +88,7 @@ impl<'a> FileList<'a> {
             .splice(..0, folders.into_iter().map(|link| (link, None)));
         if listed.is_empty() || listed.len() < data.files.len() {
             let path = format!("/entries/{reference}/files");
-            list.push("web-download-all", &path, String::new());
+            list.push(msg!("web-download-all"), &path, String::new());
         }
         let counts = data.entry.files.unwrap_or_default();
         list.with_archive(reference, counts.count, counts.bytes)
@@ -127,13 +127,17 @@ impl<'a> FileList<'a> {
     fn with_archive(mut self, reference: &str, count: u64, bytes: u64) -> Self {
         if count > 1 || self.files.iter().any(|(link, _)| link.href.is_empty()) {
             let path = format!("/entries/{reference}/files.zip");
-            self.push("web-download-archive", &path, size(self.ui.language, bytes));
+            self.push(
+                msg!("web-download-archive"),
+                &path,
+                size(self.ui.language, bytes),
+            );
         }
         self
     }
 
-    fn push(&mut self, key: &str, path: &str, note: String) {
-        let link = Link::new(self.ui.say(key), self.ui.to(path));
+    fn push(&mut self, label: Message, path: &str, note: String) {
+        let link = Link::new(self.ui.say(label), self.ui.to(path));
         self.files.push((link.note(note), None));
     }
 }
@@ -185,7 +189,7 @@ pub(crate) fn download_button(ui: &Ui<'_>, data: &ShowData, link: &Link) -> Link
     let text = if ui.is_public() && data.files.is_empty() {
         link.text.clone()
     } else {
-        ui.say("web-action-download")
+        ui.say(msg!("web-action-download"))
     };
     Link::new(text, link.href.clone())
 }
@@ -201,33 +205,67 @@ fn elsewhere(ui: &Ui<'_>, entry: &Entry) -> Link {
             page.trim_end_matches('/'),
             encode_segments(&entry.reference)
         );
-        return Link::new(ui.fill("web-public-files-at", &entry.publisher.name), href).note(host);
+        return Link::new(
+            ui.say(msg!("web-public-files-at", value = entry.publisher.name)),
+            href,
+        )
+        .note(host);
     }
 
-    Link::new(ui.say("web-public-files-elsewhere"), ui.to("/join"))
+    Link::new(ui.say(msg!("web-public-files-elsewhere")), ui.to("/join"))
 }
 
 /// Names the members that a failed download has asked.
 fn asked_members(ui: &Ui<'_>, failure: &Failure) -> Option<String> {
-    let slugs = failure.context().get("asked")?.split(", ");
+    let Some(Cause::Undelivered { asked }) = failure.cause() else {
+        return None;
+    };
+    let slugs = asked.iter().map(String::as_str);
     let name = |slug: &str| {
         ui.member(slug)
             .map_or_else(|| "…".to_owned(), labels::full_name)
     };
     let names: Vec<String> = slugs.map(name).collect();
-    Some(ui.fill("web-download-asked", names.join(", ")))
+    Some(ui.say(msg!("web-download-asked", value = names.join(", "))))
+}
+
+/// Whether the page lists the files, or why it does not.
+#[derive(Label)]
+#[label(text = "web-download-text-{}")]
+enum Case {
+    List,
+    Empty,
+    Unreachable,
+    Recalled,
+    Slow,
+    Space,
+    Refused,
+}
+
+impl Case {
+    fn title(&self, entry: &str) -> Message {
+        match self {
+            Self::List => msg!("web-download-title-list", value = entry),
+            Self::Empty => msg!("web-download-title-empty", value = entry),
+            Self::Unreachable => msg!("web-download-title-unreachable", value = entry),
+            Self::Recalled => msg!("web-download-title-recalled", value = entry),
+            Self::Slow => msg!("web-download-title-slow", value = entry),
+            Self::Space => msg!("web-download-title-space", value = entry),
+            Self::Refused => msg!("web-download-title-refused", value = entry),
+        }
+    }
 }
 
 pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Response, Failure> {
     let (status, case) = match &list {
-        Ok(list) if list.files.is_empty() => (404, "none"),
-        Ok(_) => (200, "list"),
+        Ok(list) if list.files.is_empty() => (404, Case::Empty),
+        Ok(_) => (200, Case::List),
         Err(failure) => match failure.code() {
-            ErrorCode::NoHolder | ErrorCode::FilesIncomplete => (503, "unreachable"),
-            ErrorCode::Recalled => (403, "recalled"),
-            ErrorCode::NodeBusy => (503, "slow"),
-            ErrorCode::Quota | ErrorCode::DiskFull => (507, "space"),
-            ErrorCode::HashMismatch | ErrorCode::EncodingInvalid => (422, "refused"),
+            ErrorCode::NoHolder | ErrorCode::FilesIncomplete => (503, Case::Unreachable),
+            ErrorCode::Recalled => (403, Case::Recalled),
+            ErrorCode::NodeBusy => (503, Case::Slow),
+            ErrorCode::Quota | ErrorCode::DiskFull => (507, Case::Space),
+            ErrorCode::HashMismatch | ErrorCode::EncodingInvalid => (422, Case::Refused),
             _ => return general_error_page(ui, failure),
         },
     };
@@ -235,14 +273,14 @@ pub(crate) fn page(ui: &Ui<'_>, list: Result<FetchData, Failure>) -> Result<Resp
     let reference = reference_in(&ui.path);
     let entry = ui.entry_link(&reference);
     let name = entry.as_ref().map_or(&reference, |entry| &entry.text);
-    let explanation = ui.say(&format!("web-download-text-{case}"));
+    let explanation = ui.say(case.text());
     let asked = list
         .as_ref()
         .err()
         .and_then(|failure| asked_members(ui, failure));
     let page = Page {
         ui,
-        title: ui.fill(&format!("web-download-title-{case}"), name),
+        title: ui.say(case.title(name)),
         text: join_nonempty([Some(explanation), asked], " "),
         entry,
         files: list
@@ -278,8 +316,8 @@ pub(crate) fn public_page(ui: &Ui<'_>, reference: &str) -> Result<Response, Fail
     let reference = &data.entry.reference;
     Response::html(&Page {
         ui,
-        title: ui.fill("web-download-title-list", &data.entry.title),
-        text: ui.say("web-public-files"),
+        title: ui.say(msg!("web-download-title-list", value = data.entry.title)),
+        text: ui.say(msg!("web-public-files")),
         entry: ui.entry_link(reference),
         files: Some(FileList::complete(ui, reference, &data.files)),
     })

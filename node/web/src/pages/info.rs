@@ -2,32 +2,45 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
+use kreisnetz_api::i18n::{Label, msg};
 
 use crate::exchange::Response;
 use crate::links::{Link, mailto};
 use crate::ui::Ui;
 
+/// What a page is about.
+#[derive(Clone, Copy, Eq, Label, PartialEq)]
+#[label(title = "web-info-title-{}", text = "web-info-text-{}")]
+pub(crate) enum Topic {
+    About,
+    Accessibility,
+    Easy,
+    Contribute,
+}
+
 #[derive(Template)]
 #[template(path = "info.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
-    name: &'a str,
+    topic: Topic,
     title: String,
     /// The page's text, with one paragraph per line. Headings start with `# `.
     body: String,
     mailbox: Option<Link>,
 }
 
-pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
+pub(crate) fn page(ui: &Ui<'_>, topic: Topic) -> Result<Response, Failure> {
+    let body = match topic {
+        Topic::About if ui.is_public() => msg!("web-public-text-about"),
+        Topic::Accessibility if ui.is_public() => msg!("web-public-text-accessibility"),
+        Topic::Easy if ui.is_public() => msg!("web-public-text-easy"),
+        _ => topic.text(),
+    };
     Response::html(&Page {
         ui,
-        name,
-        title: ui.say(&format!("web-info-title-{name}")),
-        body: if ui.is_public() {
-            ui.say(&format!("web-public-text-{name}"))
-        } else {
-            ui.say(&format!("web-info-text-{name}"))
-        },
+        topic,
+        title: ui.say(topic.title()),
+        body: ui.say(body),
         mailbox: ui
             .feedback()
             .map(|address| Link::new(&address, mailto(&address))),

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Admission, FacetValue, Publisher, SearchRequest};
 use kreisnetz_entries::vocabulary::TOPIC;
 use kreisnetz_entries::vocabulary::{MODEL_REGION, Stage};
@@ -75,7 +76,7 @@ struct View {
 }
 
 impl Role {
-    /// Returns the role's CSS class. It is also the suffix of the role's message key.
+    /// Returns the role's CSS class.
     fn name(self) -> &'static str {
         match self {
             Self::Provider => "provider",
@@ -121,12 +122,17 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 fn legend(ui: &Ui<'_>, view: &View, areas: &[Area<'_>]) -> Vec<(&'static str, String)> {
     let roles: BTreeSet<_> = areas.iter().map(|area| area.place.role).collect();
     let meaning = |role: Role| match role {
-        Role::Member if !view.topics.is_empty() => ui.say("web-map-with-entries"),
-        _ => ui.say(&format!("web-map-{}", role.name())),
+        Role::Provider => msg!("web-map-provider"),
+        Role::Running => msg!("web-map-running"),
+        Role::Preparing => msg!("web-map-preparing"),
+        Role::Ended => msg!("web-map-ended"),
+        Role::Own => msg!("web-map-own"),
+        Role::Member if view.topics.is_empty() => msg!("web-map-member"),
+        Role::Member => msg!("web-map-with-entries"),
     };
     roles
         .into_iter()
-        .map(|role| (role.name(), meaning(role)))
+        .map(|role| (role.name(), ui.say(meaning(role))))
         .collect()
 }
 
@@ -134,7 +140,7 @@ fn legend(ui: &Ui<'_>, view: &View, areas: &[Area<'_>]) -> Vec<(&'static str, St
 fn zoom_links(ui: &Ui<'_>, geometry: &Geometry, areas: &[Area<'_>]) -> Vec<Link> {
     if !geometry.land.is_empty() {
         return vec![Link::new(
-            ui.say("web-map-germany"),
+            ui.say(msg!("web-map-germany")),
             ui.with_parameter("land", ""),
         )];
     }
@@ -161,9 +167,14 @@ fn table(ui: &Ui<'_>, view: &View) -> Table {
         Row::new(cells, place.publisher.admission == Admission::Own)
     });
 
+    let caption = if ui.has_county() {
+        msg!("web-map-caption")
+    } else {
+        msg!("web-counties")
+    };
     let [name, _, fact] = view.headings(ui).map(Cell::new);
     Table {
-        caption: ui.say_ours("web-map-caption", "web-counties"),
+        caption: ui.say(caption),
         headings: vec![name, fact],
         rows: rows.collect(),
     }
@@ -182,20 +193,20 @@ impl View {
             None => "publishers",
         };
 
-        let tab = |key, value| {
+        let tab = |label: Message, value| {
             Link::new(
-                ui.say(key),
+                ui.say(label),
                 ui.href("/map", [("show", value), ("land", land.as_str())]),
             )
             .current(show == value)
         };
         let mut view = Self {
-            title: ui.say("web-map-all"),
+            title: ui.say(msg!("web-map-all")),
             geometry: MAPS.iter().find(|map| map.land == land).unwrap_or(&MAPS[0]),
             tabs: vec![
-                tab("web-map-all", "publishers"),
-                tab("web-by-topic", "topic"),
-                tab("web-map-model-regions", MODEL_REGION),
+                tab(msg!("web-map-all"), "publishers"),
+                tab(msg!("web-by-topic"), "topic"),
+                tab(msg!("web-map-model-regions"), MODEL_REGION),
             ],
             topics: Vec::new(),
             entry: None,
@@ -205,7 +216,7 @@ impl View {
         match (show, subject) {
             ("publishers", _) => view.add_members(ui, None)?,
             (MODEL_REGION, _) => {
-                view.title = ui.say("web-map-model-regions-title");
+                view.title = ui.say(msg!("web-map-model-regions-title"));
                 view.add_members(ui, None)?;
                 view.places.retain(|place| {
                     county_of(&place.publisher).is_some_and(|county| county.is_model_region())
@@ -213,7 +224,7 @@ impl View {
             }
             ("topic", topic) => view.add_topic(ui, topic)?,
             ("adopters", Some(reference)) => view.add_adopters(ui, reference)?,
-            _ => return Err(Failure::new(ErrorCode::Usage)),
+            _ => return Err(Failure::from(ErrorCode::Usage)),
         }
 
         if !land.is_empty() {
@@ -266,10 +277,10 @@ impl View {
         };
         let selected = parse_facet_value("topic", selected)?;
 
-        self.title = ui.fill(
+        self.title = ui.say(msg!(
             "web-map-topic",
-            labels::term(&TOPIC, ui.language, &selected),
-        );
+            value = labels::term(&TOPIC, ui.language, &selected)
+        ));
         self.topics = topics
             .iter()
             .map(|topic| {
@@ -285,9 +296,9 @@ impl View {
 
     fn add_adopters(&mut self, ui: &Ui<'_>, reference: &str) -> Result<(), Failure> {
         let entry_data = ui.show(reference)?.data;
-        self.title = ui.fill("web-map-who", &entry_data.entry.title);
+        self.title = ui.say(msg!("web-map-who", value = entry_data.entry.title));
         self.tabs
-            .push(Link::new(ui.say("web-adopters"), ui.same_at("/map")).current(true));
+            .push(Link::new(ui.say(msg!("web-adopters")), ui.same_at("/map")).current(true));
         self.entry = Some(Link::new(
             line(&entry_data.entry.title),
             ui.entry_href(&entry_data.entry.reference),
@@ -298,7 +309,7 @@ impl View {
                 ui,
                 publisher,
                 Role::Provider,
-                ui.say("web-map-provider"),
+                ui.say(msg!("web-map-provider")),
             ));
         }
         // The provider may run its own work, and has its place already.
@@ -321,8 +332,12 @@ impl View {
         if let Some(own) = &ui.overview.own
             && self.places.iter().all(|place| place.publisher.id != own.id)
         {
-            self.places
-                .push(MapItem::new(ui, own, Role::Own, ui.say("web-map-unused")));
+            self.places.push(MapItem::new(
+                ui,
+                own,
+                Role::Own,
+                ui.say(msg!("web-map-unused")),
+            ));
         }
         Ok(())
     }
@@ -345,11 +360,11 @@ impl View {
 
     fn headings(&self, ui: &Ui<'_>) -> [String; 3] {
         let fact = if self.entry.is_some() {
-            "web-stage"
+            msg!("web-stage")
         } else {
-            "web-entries"
+            msg!("web-entries")
         };
-        ["web-county", "web-facet-land", fact].map(|key| ui.say(key))
+        [msg!("web-county"), msg!("web-facet-land"), fact].map(|heading| ui.say(heading))
     }
 }
 
@@ -402,5 +417,5 @@ fn facet_values(
 fn parse_facet_value(facet: &str, word: &str) -> Result<String, Failure> {
     Facet::by_name(facet)
         .and_then(|facet| facet.value(word))
-        .ok_or(Failure::new(ErrorCode::NotFound))
+        .ok_or(Failure::from(ErrorCode::NotFound))
 }

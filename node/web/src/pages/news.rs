@@ -2,8 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::args;
-use kreisnetz_api::i18n::utc_day;
+use kreisnetz_api::i18n::{Message, SuggestedCommand, msg, utc_day};
 use kreisnetz_api::{InboxItem, InboxKind, Moment, ShowRequest};
 use kreisnetz_wording::text::line;
 use kreisnetz_wording::{difference, notices};
@@ -21,8 +20,8 @@ const DETAILED_MAX: usize = 10;
 #[template(path = "news.html")]
 struct Page<'a> {
     ui: &'a Ui<'a>,
-    urgent: Vec<Message>,
-    other: Vec<Message>,
+    urgent: Vec<NewsItem>,
+    other: Vec<NewsItem>,
     omitted: usize,
 }
 
@@ -33,10 +32,10 @@ struct Page<'a> {
 struct Feed<'a> {
     ui: &'a Ui<'a>,
     updated: Moment,
-    messages: Vec<Message>,
+    messages: Vec<NewsItem>,
 }
 
-pub(super) struct Message {
+pub(super) struct NewsItem {
     id: String,
     at: Moment,
     day: String,
@@ -49,9 +48,8 @@ pub(super) struct Message {
     action: Option<Link>,
 }
 
-impl Message {
+impl NewsItem {
     pub(super) fn new(ui: &Ui<'_>, item: &InboxItem) -> Self {
-        let what = item.what.name();
         let about = item.about.as_deref().unwrap_or_default();
         let about = ui
             .entry_link(about)
@@ -73,7 +71,7 @@ impl Message {
                 InboxKind::Blocked => String::new(),
                 _ => utc_day(ui.language, item.at),
             },
-            label: ui.say(&format!("web-news-label-{what}")),
+            label: ui.say(item.what.heading()),
             is_recall: item.unresolved.is_some()
                 || matches!(
                     item.what,
@@ -108,15 +106,15 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let mut urgent = Vec::new();
     let mut other = Vec::new();
     for item in &items {
-        let mut message = Message::new(ui, item);
+        let mut message = NewsItem::new(ui, item);
         if item.what.needs_decision() {
             if urgent.len() < DETAILED_MAX {
                 message.details = details(ui, item).unwrap_or_default();
             }
             if item.unresolved.is_some() {
-                let steps = ui.text("recall-steps", &args!["ref" => &item.reference]);
+                let steps = ui.say(msg!("recall-steps", ref = item.reference));
                 message.details.push(Detail::new(
-                    ui.say("web-news-command"),
+                    ui.say(msg!("web-news-command")),
                     steps.lines().map(str::to_owned),
                 ));
             }
@@ -140,7 +138,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 pub(crate) fn feed(ui: &Ui<'_>) -> Result<Response, Failure> {
     let news = ui.overview.news.iter().take(MESSAGES_MAX);
     let message = |item: &InboxItem| {
-        let mut message = Message::new(ui, item);
+        let mut message = NewsItem::new(ui, item);
         // The questions keep one id, but a feed reader announces only an id that is new.
         if let Some(newest) = item.event_ids().into_iter().next() {
             message.id = newest;
@@ -166,15 +164,15 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
 
     if item.what == InboxKind::Request {
         return Some(Link::new(
-            ui.say("web-action-answer"),
+            ui.say(msg!("web-action-answer")),
             ui.href("/edit/answer", [("ref", item.reference.as_str())]),
         ));
     }
     if let Some(successor) = &item.successor
-        && item.next.ends_with(&successor.reference)
+        && item.next == SuggestedCommand::new(["adopt", &successor.reference])
     {
         return Some(Link::new(
-            ui.say("web-action-follow"),
+            ui.say(msg!("web-action-follow")),
             ui.href("/edit/use", [("ref", successor.reference.as_str())]),
         ));
     }
@@ -187,29 +185,32 @@ fn action(ui: &Ui<'_>, item: &InboxItem) -> Option<Link> {
     };
     is_about_use.then(|| {
         let href = ui.href("/edit/use", [("ref", item.reference.as_str())]);
-        Link::new(ui.say("web-action-update"), href)
+        Link::new(ui.say(msg!("web-action-update")), href)
     })
 }
 
 fn details(ui: &Ui<'_>, item: &InboxItem) -> Option<Vec<Detail>> {
-    let command = |key| {
-        let line = (!ui.can_edit()).then(|| ui.fill(key, &item.reference));
-        Detail::new(ui.say("web-news-command"), line)
+    let command = |text: Message| {
+        let line = (!ui.can_edit()).then(|| ui.say(text));
+        Detail::new(ui.say(msg!("web-news-command")), line)
     };
 
     match item.what {
         InboxKind::Recall | InboxKind::FilesChanged => {
             let contact = ui.show(&item.reference).ok()?.data.contact?;
-            Some(vec![Detail::contact(ui.say("web-ask"), &contact)])
+            Some(vec![Detail::contact(ui.say(msg!("web-ask")), &contact)])
         }
         InboxKind::NewVersion => Some(vec![
             version_changes(ui, &item.reference)?,
-            command("web-command-update"),
+            command(msg!("web-command-update", value = item.reference)),
         ]),
-        InboxKind::NewIdentity => Some(vec![command("web-command-adopt")]),
+        InboxKind::NewIdentity => Some(vec![command(msg!(
+            "web-command-adopt",
+            value = item.reference
+        ))]),
         InboxKind::HandedOver if !ui.can_edit() => Some(vec![Detail::new(
-            ui.say("web-news-command"),
-            [item.next.clone()],
+            ui.say(msg!("web-news-command")),
+            [item.next.to_string()],
         )]),
         _ => None,
     }
@@ -230,5 +231,5 @@ fn version_changes(ui: &Ui<'_>, reference: &str) -> Option<Detail> {
         .flatten()
         .filter(|change| !change.field.starts_with("release"))
         .filter_map(|change| difference::change_text(&data.entry.kind, change, ui.language));
-    Some(Detail::new(ui.say("web-changes"), changes))
+    Some(Detail::new(ui.say(msg!("web-changes")), changes))
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use askama::Template;
 use kreisnetz_api::TasksRequest;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, Moment, SearchHit, SearchRequest};
 use kreisnetz_entries::text::slugify;
 use kreisnetz_query::page_source::PublicSource;
@@ -76,7 +77,7 @@ pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, F
     Response::html(&Join {
         ui,
         invitation,
-        body: ui.say("web-join-text"),
+        body: ui.say(msg!("web-join-text")),
         mailbox: ui
             .feedback()
             .map(|address| Link::new(&address, mailto(&address))),
@@ -88,7 +89,7 @@ pub(crate) fn join(ui: &Ui<'_>, source: &dyn PublicSource) -> Result<Response, F
 pub(crate) fn index(ui: &Ui<'_>) -> Result<Response, Failure> {
     let (mut links, omitted) = entry_links(ui)?;
     for item in &ui.source.tasks(&TasksRequest::default())?.data.items {
-        links.push(tasks::link(ui, item).note(ui.say("heading-task")));
+        links.push(tasks::link(ui, item).note(ui.say(msg!("heading-task"))));
     }
     links.sort_by_cached_key(|link| slugify(&link.text));
 
@@ -176,7 +177,7 @@ pub(crate) fn feed(ui: &Ui<'_>, task: Option<&str>) -> Result<Response, Failure>
         ui,
         id,
         title: join_nonempty(
-            [ui.say("web-public-feed"), request.q]
+            [ui.say(msg!("web-public-feed")), request.q]
                 .into_iter()
                 .chain(tasks),
             ": ",

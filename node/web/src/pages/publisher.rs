@@ -2,7 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
-use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::i18n::{msg, utc_day};
 use kreisnetz_api::{
     Admission, CountyData, CountyRequest, Entry, Publisher, PublisherData, ShowData, UsedSolution,
 };
@@ -82,7 +82,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
     let members = &ui.overview.members;
     let is_member = members.iter().any(|member| member.id == publisher.id);
     if !is_member {
-        return Err(Failure::new(ErrorCode::NotAdmitted));
+        return Err(Failure::from(ErrorCode::NotAdmitted));
     }
 
     let profile = county.profile.as_ref();
@@ -103,7 +103,7 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         .and_then(|profile| profile.contact.as_ref())
         .map(|contact| {
             Link::new(
-                ui.fill("web-write-to", &publisher.name),
+                ui.say(msg!("web-write-to", value = publisher.name)),
                 mailto(contact.email.as_untrusted()),
             )
             .note(labels::format_contact(contact))
@@ -127,23 +127,23 @@ pub(crate) fn page(ui: &Ui<'_>, name: &str) -> Result<Response, Failure> {
         uses: [
             (
                 "uses",
-                ui.fill("web-county-uses", &publisher.name),
+                ui.say(msg!("web-county-uses", value = publisher.name)),
                 by_field(ui, publisher, &county.uses.items),
             ),
             (
                 "planned",
-                ui.fill("web-county-planned", &publisher.name),
+                ui.say(msg!("web-county-planned", value = publisher.name)),
                 by_field(ui, publisher, &county.planned.items),
             ),
         ],
         lists: [(
-            ui.fill("web-county-offers", &publisher.name),
+            ui.say(msg!("web-county-offers", value = publisher.name)),
             Teaser::list(ui, others),
         )],
         forms,
         contact,
         everything: Link::new(
-            ui.fill("web-only-from", &publisher.name),
+            ui.say(msg!("web-only-from", value = publisher.name)),
             ui.href("/entries", [("publisher", publisher.slug.as_str())]),
         ),
         details: details(ui, data),
@@ -173,15 +173,23 @@ fn form_links<'a>(ui: &Ui<'_>, entries: impl Iterator<Item = &'a Entry>) -> Vec<
 
 fn figures(ui: &Ui<'_>, county: &CountyData) -> Vec<Figure> {
     let counts = [
-        (county.offers.reusable, "web-figure-reusable", "#shared"),
-        (county.uses.total, "web-figure-used", "#uses"),
-        (county.planned.total, "web-figure-planned", "#planned"),
+        (
+            county.offers.reusable,
+            msg!("web-figure-reusable"),
+            "#shared",
+        ),
+        (county.uses.total, msg!("web-figure-used"), "#uses"),
+        (county.planned.total, msg!("web-figure-planned"), "#planned"),
     ];
     counts
         .into_iter()
         .filter(|(count, _, _)| *count > 0)
         .map(|(count, label, href)| {
-            Figure::new(ui.fill("web-figure-solutions", count), ui.say(label), href)
+            Figure::new(
+                ui.say(msg!("web-figure-solutions", value = count)),
+                ui.say(label),
+                href,
+            )
         })
         .collect()
 }
@@ -192,13 +200,13 @@ fn meta(ui: &Ui<'_>, county: &CountyData) -> Vec<String> {
 
     let mut meta = Vec::new();
     if let Some(count) = county.inhabitants {
-        meta.push(ui.text("task-inhabitants", &args!["count" => ui.number(count)]));
+        meta.push(ui.say(msg!("task-inhabitants", count = ui.number(count))));
     }
     if let Some(size) = size {
         meta.push(format!(
             "{} {}",
             ui.number(size.density.round() as u64),
-            ui.say("web-density")
+            ui.say(msg!("web-density"))
         ));
     }
     if let Some(head) = county.identity.heads.first() {
@@ -214,7 +222,9 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, uses: &[UsedSolution]) -> Vec<Fi
     uses.sort_by_cached_key(|used| (!used.is_reusable, line(&used.title).to_lowercase()));
     let tile = |used: &UsedSolution| {
         let remark = match used.stage {
-            Stage::Operation => used.is_also_ours.then(|| ui.say("web-county-also-ours")),
+            Stage::Operation => used
+                .is_also_ours
+                .then(|| ui.say(msg!("web-county-also-ours"))),
             stage => Some(labels::stage(ui.language, stage)),
         };
         let href = if used.has_entry {
@@ -237,7 +247,7 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, uses: &[UsedSolution]) -> Vec<Fi
         Field {
             title: match topic {
                 Some(topic) => capitalize(&labels::term(&TOPIC, ui.language, topic)),
-                None => ui.say("web-county-no-field"),
+                None => ui.say(msg!("web-county-no-field")),
             },
             icon: icons::of_topic(topic.unwrap_or_default()),
             tiles: within.map(tile).collect(),
@@ -249,12 +259,12 @@ fn by_field(ui: &Ui<'_>, publisher: &Publisher, uses: &[UsedSolution]) -> Vec<Fi
 /// Returns the line above the name: the federal state, and what is unusual about the member.
 fn kicker(ui: &Ui<'_>, data: &PublisherData) -> String {
     let silence = data.silent_since.map(|since| {
-        let key = if data.has_left {
-            "freshness-left"
+        let day = utc_day(ui.language, since);
+        if data.has_left {
+            ui.say(msg!("freshness-left", day))
         } else {
-            "freshness-silent"
-        };
-        ui.text(key, &args!["day" => utc_day(ui.language, since)])
+            ui.say(msg!("freshness-silent", day))
+        }
     });
     let admission = data.publisher.admission;
     let is_ordinary = matches!(admission, Admission::Founding | Admission::Admitted);
@@ -268,11 +278,10 @@ fn kicker(ui: &Ui<'_>, data: &PublisherData) -> String {
 
 fn conflict_notice(ui: &Ui<'_>, data: &PublisherData) -> Option<String> {
     if data.publisher.disputed {
-        return Some(ui.say("publisher-disputed"));
+        return Some(ui.say(msg!("publisher-disputed")));
     }
-    let seq = data.conflict.as_ref()?.seq.to_string();
-    let args = args!["name" => &data.publisher.name, "seq" => seq];
-    Some(ui.text("publisher-conflict", &args))
+    let seq = data.conflict.as_ref()?.seq;
+    Some(ui.say(msg!("publisher-conflict", name = data.publisher.name, %seq)))
 }
 
 fn details(ui: &Ui<'_>, data: &PublisherData) -> Vec<Detail> {
@@ -280,14 +289,17 @@ fn details(ui: &Ui<'_>, data: &PublisherData) -> Vec<Detail> {
     let names = data.path.vouchers.iter().map(|voucher| line(&voucher.name));
     let vouchers = format_list(ui.language, names, VOUCHERS_MAX);
     if !vouchers.is_empty() {
-        admission.push(ui.fill("web-county-vouchers", vouchers));
+        admission.push(ui.say(msg!("web-county-vouchers", value = vouchers)));
     }
-    let check_digits = [data.check_digits.clone(), ui.say("web-check-digits-use")];
+    let check_digits = [
+        data.check_digits.clone(),
+        ui.say(msg!("web-check-digits-use")),
+    ];
 
     let mut details = vec![
-        Detail::new(ui.say("web-county-key"), data.publisher.ags.clone()),
-        Detail::new(ui.say("web-map-member"), admission),
-        Detail::new(ui.say("web-check-digits"), check_digits),
+        Detail::new(ui.say(msg!("web-county-key")), data.publisher.ags.clone()),
+        Detail::new(ui.say(msg!("web-map-member")), admission),
+        Detail::new(ui.say(msg!("web-check-digits")), check_digits),
     ];
     if let Some(conflict) = &data.conflict {
         for fact in heads::conflict(ui.language, &conflict.heads) {
@@ -311,13 +323,13 @@ fn similar(ui: &Ui<'_>, profile: &ShowData) -> Table {
         Some(Row::new(cells, other.publisher.admission == Admission::Own))
     });
     Table {
-        caption: ui.say("web-county-similar-caption"),
+        caption: ui.say(msg!("web-county-similar-caption")),
         headings: vec![
-            ui.heading("web-county"),
-            ui.heading("web-inhabitants").numeric(),
-            ui.heading("web-density").numeric(),
-            ui.heading("web-county-compared"),
-            ui.heading("web-county-from-others"),
+            ui.heading(msg!("web-county")),
+            ui.heading(msg!("web-inhabitants")).numeric(),
+            ui.heading(msg!("web-density")).numeric(),
+            ui.heading(msg!("web-county-compared")),
+            ui.heading(msg!("web-county-from-others")),
         ],
         rows: rows.collect(),
     }

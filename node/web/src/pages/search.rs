@@ -5,7 +5,8 @@ mod facets;
 use askama::Template;
 use kreisnetz_api::facets::Facet;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResponse, SearchData, SearchRequest, args, quoted_words};
+use kreisnetz_api::i18n::{Message, msg};
+use kreisnetz_api::{ApiResponse, SearchData, SearchRequest, quoted_words};
 use kreisnetz_entries::{county, schema};
 use kreisnetz_wording::labels;
 use kreisnetz_wording::text::join_nonempty;
@@ -57,12 +58,12 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
     let data = &response.data;
     let words = request.q.as_str();
 
-    let count = ui.fill("web-hits", data.total);
+    let count = ui.say(msg!("web-hits", value = data.total));
     let chosen = facets::active_filters(ui);
     let mut title = vec![count.clone(), words.to_owned()];
     title.extend(chosen.iter().map(|filter| filter.text.clone()));
     if page_number(ui) > 1 {
-        title.push(ui.fill("web-page-number", page_number(ui)));
+        title.push(ui.say(msg!("web-page-number", value = page_number(ui))));
     }
 
     let request_href = if ui.can_edit() {
@@ -87,13 +88,12 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         facets: facets::groups(ui, data),
         task: data.task.as_ref().map(|id| {
             Link::new(
-                ui.fill("web-task-all", labels::task(ui.language, id)),
+                ui.say(msg!("web-task-all", value = labels::task(ui.language, id))),
                 ui.entry_href(id),
             )
         }),
         related: Teaser::list(ui, &data.related),
-        inexact: (!data.related.is_empty())
-            .then(|| ui.text("search-only-weak", &args!["words" => words])),
+        inexact: (!data.related.is_empty()).then(|| ui.say(msg!("search-only-weak"))),
         request_href,
     })
 }
@@ -101,24 +101,32 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
 /// Returns the warnings about a search, and which words were corrected.
 fn notes(ui: &Ui<'_>, response: &ApiResponse<SearchData>) -> Vec<String> {
     let warnings = response.warnings.iter();
-    let mut notes: Vec<_> = warnings.map(|warning| warning.text(ui.language)).collect();
+    let mut notes: Vec<_> = warnings.map(|warning| ui.say(&warning.message)).collect();
 
     let corrections = &response.data.corrections;
     if !corrections.is_empty() {
         let words = corrections.iter().map(|word| word.as_untrusted());
-        notes.push(ui.fill("web-search-corrected", quoted_words(ui.language, words)));
+        notes.push(ui.say(msg!(
+            "web-search-corrected",
+            value = quoted_words(ui.language, words)
+        )));
     }
     notes
 }
 
 fn orders(ui: &Ui<'_>) -> Vec<Link> {
     let current = ui.parameter("sort").unwrap_or("relevance");
-    ["relevance", "adopters", "similar", "fresh"]
+    let orders = [
+        ("relevance", msg!("web-order-relevance")),
+        ("adopters", msg!("web-order-adopters")),
+        ("similar", msg!("web-order-similar")),
+        ("fresh", msg!("web-order-fresh")),
+    ];
+    orders
         .into_iter()
-        .filter(|order| *order != "similar" || ui.has_county())
-        .map(|order| {
-            let label = ui.say(&format!("web-order-{order}"));
-            Link::new(label, ui.with_parameter("sort", order)).current(order == current)
+        .filter(|(order, _)| *order != "similar" || ui.has_county())
+        .map(|(order, label)| {
+            Link::new(ui.say(label), ui.with_parameter("sort", order)).current(order == current)
         })
         .collect()
 }
@@ -168,9 +176,13 @@ fn tabs(ui: &Ui<'_>, request: &SearchRequest, data: &SearchData) -> Result<Vec<L
             .note(ui.number(count))
             .current(chosen.unwrap_or_default() == kind)
     };
-    let mut tabs = vec![tab(ui.say("web-everything"), "", solutions + others_total)];
+    let mut tabs = vec![tab(
+        ui.say(msg!("web-everything")),
+        "",
+        solutions + others_total,
+    )];
     if solutions > 0 {
-        tabs.push(tab(ui.say("web-solutions"), SOLUTIONS, solutions));
+        tabs.push(tab(ui.say(msg!("web-solutions")), SOLUTIONS, solutions));
     }
     for kind in others {
         tabs.push(tab(plural_label(ui, &kind.value), &kind.value, kind.count));
@@ -196,25 +208,27 @@ fn count_hits(ui: &Ui<'_>, request: &SearchRequest, kinds: Vec<String>) -> Resul
 fn plural_label(ui: &Ui<'_>, kind: &str) -> String {
     match schema::by_name(kind) {
         Some(schema) => schema.label(ui.language.tag()).plural.to_owned(),
-        None => ui.say("web-kinds-other"),
+        None => ui.say(msg!("web-kinds-other")),
     }
 }
 
 fn pagination_links(ui: &Ui<'_>, data: &SearchData) -> Vec<Link> {
     let page = page_number(ui);
     let last = data.total.div_ceil(PAGE_SIZE).min(PAGES_MAX);
-    let to = |key, page: u64| Link::new(ui.say(key), ui.with_parameter("page", &page.to_string()));
+    let to = |label: Message, page: u64| {
+        Link::new(ui.say(label), ui.with_parameter("page", &page.to_string()))
+    };
 
     let mut links = Vec::new();
     if page > 1 {
-        links.push(to("web-previous", last.min(page - 1)));
+        links.push(to(msg!("web-previous"), last.min(page - 1)));
     }
     if page < last {
-        links.push(to("web-next", page + 1));
+        links.push(to(msg!("web-next"), page + 1));
     }
     if data.hidden_expired > 0 {
         links.push(Link::new(
-            ui.fill("web-search-expired", data.hidden_expired),
+            ui.say(msg!("web-search-expired", value = data.hidden_expired)),
             ui.with_parameter("all", "yes"),
         ));
     }
@@ -232,17 +246,22 @@ fn place_shortcuts(ui: &Ui<'_>, words: &str) -> Vec<Link> {
         .and_then(|county| ui.member(county.slug()))
     {
         links.push(Link::new(
-            ui.fill("web-search-profile", full_name(member)),
+            ui.say(msg!("web-search-profile", value = full_name(member))),
             ui.publisher_href(member),
         ));
         links.push(Link::new(
-            ui.fill("web-only-from", &member.name),
+            ui.say(msg!("web-only-from", value = member.name)),
             ui.href("/entries", [("publisher", member.slug.as_str())]),
         ));
     } else if let Some(land) = Facet::by_name("land").and_then(|facet| facet.value(words)) {
-        for (key, path) in [("web-search-map", "/map"), ("web-only-from", "/entries")] {
+        let name = labels::land(&land);
+        let pages = [
+            (msg!("web-search-map", value = name), "/map"),
+            (msg!("web-only-from", value = name), "/entries"),
+        ];
+        for (label, path) in pages {
             links.push(Link::new(
-                ui.fill(key, labels::land(&land)),
+                ui.say(label),
                 ui.href(path, [("land", land.as_str())]),
             ));
         }

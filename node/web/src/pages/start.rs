@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::utc_day;
+use kreisnetz_api::i18n::{Label, msg, utc_day};
 use kreisnetz_api::{Entry, InboxKind, SearchHit};
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_wording::text::{capitalize, join_nonempty, line};
 
-use super::news::{Message, questions_href};
+use super::news::{NewsItem, questions_href};
 use crate::card::{Card, SHARED, Tag};
 use crate::exchange::Response;
 use crate::geometry::{self, Geometry, Shape};
@@ -22,18 +22,35 @@ const FIELDS_MAX: usize = 12;
 const LISTED_MAX: usize = 3;
 /// Maximum number of members that are drawn with their outlines. Dots take a tenth of the bytes.
 const OUTLINES_MAX: usize = 60;
-/// The points of the programme: the name in a message key, and the parameter of the list with its value.
-const SHELVES: [(&str, &str, &str); 10] = [
-    ("joinable", "availability", "joinable"),
-    ("platform", "q", "gemeinsame Plattform"),
-    ("participation", "type", "participation"),
-    ("training-material", "type", "training-material"),
-    ("trial", "type", "trial"),
-    ("evaluation", "type", "evaluation"),
-    ("strategy", "type", "strategy"),
-    ("programme", "kind", "programme"),
-    ("offer", "kind", "offer"),
-    ("model-region", "region", "model-region"),
+
+/// A point of the programme.
+#[derive(Label)]
+#[label(label = "web-shelf-{}")]
+enum Shelf {
+    Joinable,
+    Platform,
+    Participation,
+    TrainingMaterial,
+    Trial,
+    Evaluation,
+    Strategy,
+    Programme,
+    Offer,
+    ModelRegion,
+}
+
+/// Each shelf, with the parameter of its list and that parameter's value.
+const SHELVES: [(Shelf, &str, &str); 10] = [
+    (Shelf::Joinable, "availability", "joinable"),
+    (Shelf::Platform, "q", "gemeinsame Plattform"),
+    (Shelf::Participation, "type", "participation"),
+    (Shelf::TrainingMaterial, "type", "training-material"),
+    (Shelf::Trial, "type", "trial"),
+    (Shelf::Evaluation, "type", "evaluation"),
+    (Shelf::Strategy, "type", "strategy"),
+    (Shelf::Programme, "kind", "programme"),
+    (Shelf::Offer, "kind", "offer"),
+    (Shelf::ModelRegion, "region", "model-region"),
 ];
 
 #[derive(Template)]
@@ -53,7 +70,7 @@ struct Page<'a> {
     all_reusable: String,
     fields: Vec<FieldOfWork>,
     shelves: Vec<Link>,
-    news: Vec<Message>,
+    news: Vec<NewsItem>,
     /// The open questions, each with the number of its answers.
     questions: Vec<(Link, Tag)>,
     all_questions: String,
@@ -108,7 +125,7 @@ pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
         all_reusable: ui.href("/entries", SHARED.map(|value| ("availability", value))),
         fields: fields_of_work(ui, &data.tasks),
         shelves: shelves(ui),
-        news: news.map(|item| Message::new(ui, item)).collect(),
+        news: news.map(|item| NewsItem::new(ui, item)).collect(),
         questions: data
             .questions
             .iter()
@@ -170,8 +187,8 @@ fn shelves(ui: &Ui<'_>) -> Vec<Link> {
     if ui.is_static() || ui.overview.needs_first_entry {
         return Vec::new();
     }
-    let link = |(name, parameter, value)| {
-        let label = ui.say(&format!("web-shelf-{name}"));
+    let link = |(shelf, parameter, value): (Shelf, &str, &str)| {
+        let label = ui.say(shelf.label());
         Link::new(label, ui.href("/entries", [(parameter, value)]))
     };
     SHELVES.into_iter().map(link).collect()
@@ -185,7 +202,7 @@ fn question(ui: &Ui<'_>, entry: &Entry, answers: usize) -> (Link, Tag) {
     let link = Link::new(line(&entry.title), ui.entry_href(&entry.reference));
     let tag = Tag {
         class: if answers == 0 { "warn" } else { "plain" },
-        text: ui.fill("web-figure-answers", answers),
+        text: ui.say(msg!("web-figure-answers", value = answers)),
     };
     (link.note(join_nonempty(origin, " · ")), tag)
 }

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::i18n::{ago, utc_day};
+use kreisnetz_api::i18n::{Message, ago, msg, utc_day};
 use kreisnetz_api::{ForeignHeads, Level, StatusRequest};
 use kreisnetz_wording::heads;
 
@@ -22,51 +22,54 @@ struct Page<'a> {
 }
 
 pub(crate) fn page(ui: &Ui<'_>) -> Result<Response, Failure> {
-    let status = ui.source.status(&StatusRequest { lang: ui.lang() })?.data;
+    let status = ui.source.status(&StatusRequest {})?.data;
     let failed: Vec<_> = status
         .checks
         .into_iter()
         .filter(|check| check.level != Level::Ok)
-        .map(|check| ui.say(&format!("web-health-{}", check.id)))
+        .map(|check| ui.say(check.id.summary()))
         .collect();
 
     let reconciled = status.replica.reconciled_at.map_or_else(
-        || ui.say("web-status-never"),
-        |at| ago(ui.language, at, ui.now),
+        || ui.say(msg!("web-status-never")),
+        |at| ui.say(ago(at, ui.now)),
     );
-    let counted = |count, key| Figure::new(ui.number(count), ui.fill(key, count), "");
+    let members = status.members.admitted;
+    let peers = status.peers.connected;
+    let entries = status.replica.entries;
+    let counted = |count, label: Message| Figure::new(ui.number(count), ui.say(label), "");
     let figures = vec![
-        counted(status.members.admitted, "web-status-members"),
-        counted(status.peers.connected, "web-status-peers"),
-        counted(status.replica.entries, "web-status-entries"),
-        Figure::new(reconciled, ui.say("web-status-compared"), ""),
+        counted(members, msg!("web-status-members", value = members)),
+        counted(peers, msg!("web-status-peers", value = peers)),
+        counted(entries, msg!("web-status-entries", value = entries)),
+        Figure::new(reconciled, ui.say(msg!("web-status-compared")), ""),
     ];
 
     let alarm = match (status.keys.moved, status.keys.foreign_heads.count) {
-        (true, _) => Some(ui.say("web-status-moved")),
-        (false, 1..) => Some(ui.say("web-status-foreign")),
+        (true, _) => Some(ui.say(msg!("web-status-moved"))),
+        (false, 1..) => Some(ui.say(msg!("web-status-foreign"))),
         (false, 0) => None,
     };
 
     Response::html(&Page {
         ui,
-        verdict: ui.fill("web-status-verdict", failed.len()),
+        verdict: ui.say(msg!("web-status-verdict", value = failed.len())),
         alarm,
         foreign_heads: foreign_heads(ui, &status.keys.foreign_heads),
         figures,
         details: vec![
-            Detail::new(ui.say("web-status-checks"), failed),
-            Detail::new(ui.say("web-status-network"), [status.network.name]),
+            Detail::new(ui.say(msg!("web-status-checks")), failed),
+            Detail::new(ui.say(msg!("web-status-network")), [status.network.name]),
             Detail::new(
-                ui.say("web-status-signed"),
+                ui.say(msg!("web-status-signed")),
                 status.catalog.issued.map(|at| utc_day(ui.language, at)),
             ),
             Detail::new(
-                ui.say("web-check-digits"),
+                ui.say(msg!("web-check-digits")),
                 status.publisher.map(|_| status.keys.check_digits),
             ),
-            Detail::new(ui.say("web-status-version"), [status.version]),
-            Detail::new(ui.say("heading-contact"), ui.feedback()),
+            Detail::new(ui.say(msg!("web-status-version")), [status.version]),
+            Detail::new(ui.say(msg!("heading-contact")), ui.feedback()),
         ],
     })
 }
@@ -77,6 +80,6 @@ fn foreign_heads(ui: &Ui<'_>, foreign: &ForeignHeads) -> Vec<Detail> {
         Detail::new(title, lines)
     });
     let unlisted = heads::unlisted(ui.language, foreign)
-        .map(|line| Detail::new(ui.say("status-foreign"), [line]));
+        .map(|line| Detail::new(ui.say(msg!("status-foreign")), [line]));
     listed.chain(unlisted).collect()
 }

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{Label, msg};
 use kreisnetz_api::{
-    PriceRange, TaskData, TaskRequest, TaskSection, TaskSectionKind, TaskSolution, args,
+    PriceRange, TaskData, TaskRequest, TaskSection, TaskSectionKind, TaskSolution,
 };
 use kreisnetz_entries::county::{self, County};
 use kreisnetz_entries::task::{self, Task};
@@ -49,8 +50,21 @@ struct Page<'a> {
     lists: Vec<(String, Vec<Teaser>)>,
     /// A link to the search for all entries, if the page leaves some out.
     everything: Option<Link>,
-    /// What the reader can do next: names in message keys, and their URLs.
-    actions: Vec<(&'static str, String)>,
+    /// What the reader can do next, and where.
+    actions: Vec<(Action, String)>,
+}
+
+/// A next step for the reader.
+#[derive(Label)]
+#[label(
+    title = "task-step-{}-title",
+    text = "task-step-{}-text",
+    button = "task-step-{}-button"
+)]
+enum Action {
+    Ask,
+    Print,
+    Use,
 }
 
 /// A group of rows in the table.
@@ -119,7 +133,7 @@ pub(crate) fn page(ui: &Ui<'_>, id: &str) -> Result<Response, Failure> {
     let has_more = data.sections.iter().any(TaskSection::has_more);
     let everything = has_more.then(|| {
         let href = ui.href("/entries", [("task", task.id())]);
-        Link::new(ui.say("task-everything"), href)
+        Link::new(ui.say(msg!("task-everything")), href)
     });
     let comparison = (data.used().count() > 1 && !ui.is_static()).then(|| {
         let compared = data.used().take(COMPARED_MAX);
@@ -169,9 +183,11 @@ fn card(ui: &Ui<'_>, solution: &TaskSolution) -> Card {
     let against = solution
         .reports
         .iter()
-        .find(|report| report.recommendation.as_deref() == Some("stop"));
+        .find(|report| report.advises_against());
     let card = Card::new(ui, &solution.entry, &solution.costs, &solution.used_by);
-    card.warning(against.map(|report| ui.fill("task-advised-against", &report.publisher.name)))
+    card.warning(
+        against.map(|report| ui.say(msg!("task-advised-against", value = report.publisher.name))),
+    )
 }
 
 fn product(ui: &Ui<'_>, solution: &TaskSolution) -> Product {
@@ -184,7 +200,7 @@ fn product(ui: &Ui<'_>, solution: &TaskSolution) -> Product {
         .collect();
     for row in &costs::rows(ui.language, &solution.without_task) {
         let mut row = describe(row);
-        row.county.note = join_nonempty([row.county.note, ui.say("task-named-none")], ", ");
+        row.county.note = join_nonempty([row.county.note, ui.say(msg!("task-named-none"))], ", ");
         rows.push(row);
     }
 
@@ -247,14 +263,14 @@ fn closest(
         county_of(&paid.row.user.publisher).map(County::ags) != Some(compared.ags())
     });
     let paid = others.min_by_key(|paid| paid.inhabitants.abs_diff(compared.population()))?;
-    let values = args![
-        "name" => &paid.row.user.publisher.name,
-        "inhabitants" => &paid.row.inhabitants,
-        "product" => &products[paid.product].link.text,
-        "amount" => &paid.row.year,
-        "share" => &paid.row.per_inhabitant,
-    ];
-    Some(ui.text("task-closest-text", &values))
+    Some(ui.say(msg!(
+        "task-closest-text",
+        name = paid.row.user.publisher.name,
+        inhabitants = paid.row.inhabitants,
+        product = products[paid.product].link.text,
+        amount = paid.row.year,
+        share = paid.row.per_inhabitant
+    )))
 }
 
 fn figures(
@@ -265,15 +281,15 @@ fn figures(
     let mut figures = Vec::new();
     if let Some(section) = reusable {
         figures.push(Figure::new(
-            ui.fill("web-figure-solutions", section.total),
-            ui.say("web-figure-reusable"),
+            ui.say(msg!("web-figure-solutions", value = section.total)),
+            ui.say(msg!("web-figure-reusable")),
             "#reusable",
         ));
     }
     if let Some(section) = bought {
         figures.push(Figure::new(
-            ui.fill("web-figure-products", section.total),
-            ui.say("web-figure-reported"),
+            ui.say(msg!("web-figure-products", value = section.total)),
+            ui.say(msg!("web-figure-reported")),
             "#used",
         ));
         figures.extend(section.yearly.as_ref().map(|range| yearly_range(ui, range)));
@@ -284,27 +300,27 @@ fn figures(
 fn yearly_range(ui: &Ui<'_>, range: &PriceRange) -> Figure {
     let source = match range.counties {
         1 => line(&range.lowest.name),
-        count => ui.fill("web-figure-prices", count),
+        count => ui.say(msg!("web-figure-prices", value = count)),
     };
     Figure::new(
         costs::range(ui.language, range.lowest.cents, range.highest.cents),
-        ui.fill("web-figure-yearly-product", source),
+        ui.say(msg!("web-figure-yearly-product", value = source)),
         "#used",
     )
 }
 
-fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {
+fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(Action, String)> {
     let id = data.id.as_str();
     let mut actions = Vec::new();
     if ui.has_county() {
-        actions.push(("ask", ui.form_href("/edit/new/request", ("task", id))));
+        actions.push((Action::Ask, ui.form_href("/edit/new/request", ("task", id))));
     }
     if data.has_solution() && !ui.is_public() && !ui.is_print_view() {
-        actions.push(("print", ui.with_parameter("view", "print")));
+        actions.push((Action::Print, ui.with_parameter("view", "print")));
     }
     if ui.has_county() {
         let words = kreisnetz_entries::task::label(id, "de");
-        actions.push(("use", ui.form_href("/edit/use", ("q", words))));
+        actions.push((Action::Use, ui.form_href("/edit/use", ("q", words))));
     }
     actions
 }
@@ -312,10 +328,5 @@ fn actions(ui: &Ui<'_>, data: &TaskData) -> Vec<(&'static str, String)> {
 impl Page<'_> {
     fn euros(&self, cents: &u64) -> String {
         labels::euros(self.ui.language, *cents)
-    }
-
-    /// Returns the heading, the explanation or the button of one of the `actions`.
-    fn action_text(&self, name: &str, part: &str) -> String {
-        self.ui.say(&format!("task-step-{name}-{part}"))
     }
 }

@@ -2,7 +2,8 @@
 
 use askama::Template;
 use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{TaskCount, TasksData, TasksRequest, args};
+use kreisnetz_api::i18n::msg;
+use kreisnetz_api::{TaskCount, TasksData, TasksRequest};
 use kreisnetz_entries::task::by_heading;
 use kreisnetz_wording::text::{capitalize, format_list, line};
 use kreisnetz_wording::{labels, task};
@@ -59,12 +60,12 @@ pub(crate) fn list(ui: &Ui<'_>) -> Result<Response, Failure> {
     if let Some(county) = &data.county
         && !data.peers.is_empty()
     {
-        let key = if others.is_empty() {
-            "others-none"
+        let lead = if others.is_empty() {
+            msg!("others-none", county)
         } else {
-            "others-lead"
+            msg!("others-lead", county)
         };
-        comparison.push(ui.text(key, &args!["county" => county]));
+        comparison.push(ui.say(lead));
     }
 
     Response::html(&List {
@@ -80,7 +81,7 @@ fn list_without_comparison(ui: &Ui<'_>, reason: &Failure) -> Result<Response, Fa
     let data = ui.source.tasks(&TasksRequest::default())?.data;
     Response::html(&List {
         ui,
-        comparison: vec![reason.message(ui.language)],
+        comparison: vec![ui.say(reason.message())],
         others: others_table(ui, &[]),
         fields: fields_of_work(ui, &data),
     })
@@ -94,8 +95,11 @@ fn others_table(ui: &Ui<'_>, others: &[&TaskCount]) -> Table {
         Row::new(vec![Cell::new(text).link(href), Cell::new(peers)], false)
     });
     Table {
-        caption: ui.say("others-title"),
-        headings: vec![ui.heading("heading-task"), ui.heading("others-column")],
+        caption: ui.say(msg!("others-title")),
+        headings: vec![
+            ui.heading(msg!("heading-task")),
+            ui.heading(msg!("others-column")),
+        ],
         rows: rows.collect(),
     }
 }

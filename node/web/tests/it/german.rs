@@ -33,7 +33,9 @@ fn german_pages_contain_no_internal_codes() {
 #[test]
 fn every_health_check_has_german_text() {
     for id in CheckId::ALL {
-        let key = format!("web-health-{}", id.as_str());
-        assert_ne!(Language::German.say(&key), key);
+        assert_ne!(
+            Language::German.say(id.summary()),
+            Language::English.say(id.summary())
+        );
     }
 }

@@ -330,10 +330,35 @@ fn failed_download_names_who_was_asked() {
     town.nodes[0].stop();
 
     let failed = adopt(&town.nodes[1], &[]).fails(30, "no_holder");
-    let asked = failed["error"]["context"]["asked"].as_str().unwrap();
-    let mut asked: Vec<&str> = asked.split(", ").collect();
+    let asked = failed["error"]["cause"]["asked"].as_array().unwrap();
+    let mut asked: Vec<&str> = asked.iter().filter_map(Value::as_str).collect();
     asked.sort_unstable();
     assert_eq!(asked, ["coesfeld", "uelzen"]);
+}
+
+#[test]
+fn download_that_times_out_names_who_was_asked() {
+    let mut town = town(3, "none");
+    // The node keeps asking for new files while it is connected to anybody.
+    town.nodes[1].timing.spread_time = Duration::from_mins(10);
+    town.nodes.iter_mut().for_each(Node::start);
+    town.nodes.iter().for_each(Node::wait_ready);
+    town.nodes[1].wait_peers(2);
+    write_asset(&town.nodes[0], 5, 300_000);
+    town.nodes[0].publish();
+    wait_known(&[&town.nodes[1]]);
+    town.nodes[0].stop();
+
+    let folder = town.folder().join("saved");
+    let to = folder.to_str().unwrap();
+    let output = town.nodes[1].run(&["download", REF, "--to", to, "--timeout", "3s", "--json"]);
+    let failed = output.fails(32, "timeout");
+    let message = failed["error"]["message"].as_str().unwrap();
+    assert!(
+        message.starts_with("no answer within 3 s; asked: "),
+        "{message}"
+    );
+    assert!(message.contains("uelzen"), "{message}");
 }
 
 #[test]

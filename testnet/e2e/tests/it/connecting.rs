@@ -226,11 +226,12 @@ fn connect_reports_each_address_with_its_reason() {
     let reader = town.visitor("reader");
     let output = reader.run(&["connect", &invitation, "--json"]);
     let failure = output.fails(32, "timeout");
-    let unreached = format!("127.0.0.1:{closed} refused\nlocalhost:22 not_allowed");
-    assert_eq!(failure["error"]["context"]["unreached"], unreached.as_str());
+
     let message = failure["error"]["message"].as_str().unwrap();
-    let line = format!("\n127.0.0.1:{closed}: refused\n");
-    assert!(message.contains(&line), "{message}");
+    let unreached: Vec<_> = message.lines().skip(1).collect();
+    let refused = format!("127.0.0.1:{closed}: refused");
+    let private = "localhost:22: private address, which network.private_ranges does not allow";
+    assert_eq!(unreached, [refused.as_str(), private]);
 }
 
 #[test]

@@ -304,7 +304,7 @@ fn suggests_fixes_for_network_problems() {
                 let response = ran.json();
                 let check = check(&response, id);
                 assert_eq!(check["level"], *level, "{case:?}: {response:#}");
-                let hint = check["hint"].as_str().unwrap_or_default();
+                let hint = check["hint"]["message"].as_str().unwrap_or_default();
                 assert!(hint.contains(remedy), "{case:?}: {hint}");
                 let worst = response["data"]["checks"].as_array().unwrap().iter();
                 let worst = worst.map(|check| match check["level"].as_str() {
@@ -329,7 +329,10 @@ fn suggests_fixes_for_network_problems() {
             let clock = check(&response, "clock");
             assert_eq!(clock["level"], "warning", "{response:#}");
             assert!(
-                clock["hint"].as_str().unwrap().contains("set-ntp"),
+                clock["hint"]["message"]
+                    .as_str()
+                    .unwrap()
+                    .contains("set-ntp"),
                 "{clock}"
             );
         });
@@ -415,7 +418,13 @@ fn reports_own_expired_certificate() {
         own["message"].as_str().unwrap().contains("expired"),
         "{own}"
     );
-    assert!(own["hint"].as_str().unwrap().starts_with("renew"), "{own}");
+    assert!(
+        own["hint"]["message"]
+            .as_str()
+            .unwrap()
+            .starts_with("renew"),
+        "{own}"
+    );
 }
 
 #[test]
@@ -452,7 +461,7 @@ fn missing_ipv6_is_not_blamed_on_firewall() {
     let doctor = town.nodes[0].command(&["doctor", "--pre", "[2003:e5::1]:4480", "--json"]);
     let response =
         CommandOutput::from(wrap_command(&["unshare", "-rn"], &doctor).output().unwrap()).json();
-    let hint = check(&response, "tcp")["hint"].as_str().unwrap();
+    let hint = check(&response, "tcp")["hint"]["message"].as_str().unwrap();
     assert!(
         hint.contains("no IPv6") && !hint.contains("data centre"),
         "{hint}"

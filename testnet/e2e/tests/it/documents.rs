@@ -134,6 +134,27 @@ fn file_of_the_same_name_can_be_another_entry() {
 }
 
 #[test]
+fn home_flag_is_not_inserted_into_a_title() {
+    const TITLE: &str = "Kurs: kreisnetz publish lernen";
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    let home = node.home.to_str().unwrap();
+    let path = write(&town, "kurs.md", "Text");
+    let run = |words: &[&str]| node.run(&[&["--home", home], words].concat()).ok().stdout;
+    let publish = |flag| run(&["publish", &path, "--title", TITLE, "--licence=none", flag]);
+
+    let preview = publish("--dry-run");
+    assert!(preview.contains(TITLE), "{preview}");
+
+    let done = publish("--yes");
+    let undo = format!("kreisnetz --home {home} undo");
+    assert!(done.contains(&undo), "{done}");
+
+    let shown = run(&["show", "uelzen/kurs-kreisnetz-publish-lernen"]);
+    assert!(shown.contains(TITLE), "{shown}");
+}
+
+#[test]
 fn titles_with_one_slug_are_two_entries() {
     let town = Town::started(1);
     let node = &town.nodes[0];

@@ -93,7 +93,7 @@ fn county_list_can_be_overridden() {
     assert_eq!(version().ok().json()["data"]["counties"], "2026-07-01");
     let found = uelzen.run(&["show", "wendland/", "--json"]);
     assert_eq!(
-        found.fails(4, "not_found")["error"]["context"]["county"],
+        found.fails(4, "not_found")["error"]["args"]["county"],
         Value::from("wendland")
     );
     let text = uelzen.run(&["show", "wendland/"]);

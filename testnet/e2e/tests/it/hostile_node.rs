@@ -90,7 +90,12 @@ fn read_head(message: impl BufRead) -> io::Result<(String, u64)> {
     Err(io::ErrorKind::UnexpectedEof.into())
 }
 
-fn forge_field(node: &Node, route: &'static str, field: &'static str, value: &'static str) {
+pub(crate) fn forge_field(
+    node: &Node,
+    route: &'static str,
+    field: &'static str,
+    value: &'static str,
+) {
     intercept(node, route, move |body| {
         let mut answer: Value = serde_json::from_slice(&body).unwrap();
         *answer.pointer_mut(field).unwrap() = value.into();

@@ -79,7 +79,7 @@ fn new_county_can_join_with_two_commands() {
                 wait_for("the request", || {
                     let inbox = town.nodes[0].run(&["inbox", "--json"]).ok().json();
                     let item = &inbox["data"]["items"][0];
-                    item["what"] == "vouch_request" && item["reason"] == digits.as_str()
+                    item["what"] == "vouch_request" && item["check_digits"] == digits.as_str()
                 });
                 town.nodes[2].start();
                 town.nodes[2].wait_ready();

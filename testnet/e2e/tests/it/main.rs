@@ -50,6 +50,7 @@ mod interop;
 mod invalid_input;
 mod joining;
 mod kinds;
+mod languages;
 mod laptop;
 mod listeners;
 mod mail;

@@ -70,12 +70,12 @@ fn metrics_endpoint_requires_a_token() {
     node.start();
     node.wait_ready();
     assert_eq!(get(port, "/health/live", &[]).0, 200);
+    // Monitoring that was set up for 0.11 may still ask for a language.
     let (code, _, ready) = get(port, "/health/ready?lang=de", &[]);
     assert!(
         code == 200
-            && ready.contains(
-                r#""id":"disk_low","level":"warning","message":"auf dem Datenträger sind nur noch "#
-            ),
+            && ready.contains(r#""id":"disk_low","level":"warning","message":"only "#)
+            && ready.contains(r#""message_key":"check-disk_low""#),
         "{ready}"
     );
     assert_eq!(get(port, "/metrics", &[]).0, 401);

@@ -310,8 +310,11 @@ fn read_only_node_connects_through_proxy() {
     let page = Proxy::start(serve_file(on_loopback.clone().into_bytes()), &authority);
     let url = format!("https://{NAME}/katalog/");
     let refused = run(&page, "geheim", &["connect", &url]).fails(32, "timeout");
-    let unreached = refused["error"]["context"]["unreached"].as_str().unwrap();
-    assert!(unreached.ends_with(" not_allowed"), "{unreached}");
+    let unreached = refused["error"]["message"].as_str().unwrap();
+    assert!(
+        unreached.ends_with("network.private_ranges does not allow"),
+        "{unreached}"
+    );
     fs::create_dir(&reader.home).unwrap();
     set(&reader, "network.private_ranges", "127.0.0.0/8");
     run(&page, "geheim", &["connect", &url]).ok();
@@ -321,8 +324,11 @@ fn read_only_node_connects_through_proxy() {
     let address = format!("/dns/{NAME}/tcp/443/https");
     let invitation = crate::connecting::with_address(&on_loopback, &address);
     let refused = run(&proxy, "falsch", &["connect", &invitation]).fails(32, "timeout");
-    let unreached = refused["error"]["context"]["unreached"].as_str().unwrap();
-    assert!(unreached.ends_with(" proxy_password"), "{unreached}");
+    let unreached = refused["error"]["message"].as_str().unwrap();
+    assert!(
+        unreached.ends_with("password for the proxy are missing or wrong"),
+        "{unreached}"
+    );
     run(&proxy, "geheim", &["connect", &invitation]).ok();
     run(&proxy, "geheim", &["sync"]).ok();
     assert_eq!(reader.search("Lotse"), ["uelzen/lotse"]);

@@ -44,7 +44,7 @@ fn signing_needs_confirmation() {
     };
     uelzen.write_draft("raeume", &service("LandRäume"));
     let refused = uelzen.publish_with(&["--json"]).fails(2, "missing_input");
-    assert_eq!(refused["error"]["context"]["flag"], "--yes");
+    assert_eq!(refused["error"]["args"]["flag"], "--yes");
     let seen = run_in_terminal(uelzen, &["publish", &uelzen.drafts()], "n");
     assert!(
         seen.contains("raeume") && seen.contains("Sign it?"),

@@ -114,9 +114,12 @@ fn failed_sync_is_not_recorded() {
     let reader = reader_of(&town);
     let home = Home::new(&reader.home);
     let failure = reader.run(&["sync", "--json"]).fails(32, "timeout");
-    assert_eq!(failure["error"]["context"]["detail"], "sync", "{failure}");
-    let unreached = failure["error"]["context"]["unreached"].as_str().unwrap();
-    assert!(unreached.ends_with(" refused"), "{unreached}");
+    let message = failure["error"]["message"].as_str().unwrap();
+    assert!(
+        message.starts_with("no other node could be reached\n"),
+        "{message}"
+    );
+    assert!(message.ends_with(": refused"), "{message}");
 
     // Ctrl-C while a silent peer holds up the sync.
     let silent = TcpListener::bind(("127.0.0.1", town.nodes[0].port)).unwrap();

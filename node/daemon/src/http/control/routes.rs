@@ -9,6 +9,7 @@ use axum::routing::{MethodFilter, on};
 use futures::future::BoxFuture;
 use kreisnetz_api::endpoint::{self, Endpoint, Route, Visit, kind};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{AliveRequest, ExportRequest, OpenApiRequest, openapi};
 use kreisnetz_query::Query;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -158,11 +159,13 @@ async fn read_only_export(node: Node, call: Call) -> Result<Reply, Failure> {
 }
 
 async fn unknown_route(method: Method, uri: Uri) -> Reply {
-    reply::error(
-        &Failure::new(ErrorCode::NotFound)
-            .detail("route")
-            .with("route", format!("{method} {}", uri.path())),
-    )
+    reply::error(&Failure::new(
+        ErrorCode::NotFound,
+        msg!(
+            "error-not_found-route",
+            route = format!("{method} {}", uri.path())
+        ),
+    ))
 }
 
 /// Responds with 405 Method Not Allowed. The router adds the `Allow` header.

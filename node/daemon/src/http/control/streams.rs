@@ -7,6 +7,7 @@ use axum::http::{HeaderName, HeaderValue, StatusCode};
 use futures::{StreamExt, stream};
 use kreisnetz_api::endpoint::kind::{Operation, Stream};
 use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{
     ApiResult, ContentRequest, ExportRequest, FetchData, FetchLine, FetchProgress, FetchRequest,
     FileRequest, ImportRequest, ManifestRequest, SiteRequest,
@@ -103,7 +104,10 @@ async fn forward_bundle(body: Body, chunks: mpsc::Sender<Chunk>) {
     while let Some(chunk) = body.next().await {
         size += chunk.as_ref().map_or(0, |chunk| chunk.len() as u64);
         let chunk = if size > BUNDLE_BYTES_MAX {
-            Err(Failure::new(ErrorCode::TooLarge).with("limit", BUNDLE_BYTES_MAX))
+            Err(Failure::new(
+                ErrorCode::TooLarge,
+                msg!("error-too_large-limit", limit = %BUNDLE_BYTES_MAX),
+            ))
         } else {
             chunk.map_err(|error| Failure::internal(format!("receiving the bundle: {error}")))
         };
@@ -124,10 +128,13 @@ impl Serve<Stream> for FetchRequest {
         let fetch = tokio::spawn(async move { node.fetch(request, requester, sender).await });
         let mut fetch = AbortOnDropHandle::new(fetch);
 
-        // Delay the response until a transfer has started, so that early errors get a status code.
+        // Delay the response until holders are being asked, so that early errors get a status code.
         let started = async {
             tokio::time::sleep(PROGRESS_INTERVAL).await;
-            progress.wait_for(|now| now.total > 0).await.is_ok()
+            progress
+                .wait_for(|now| now.total > 0 || !now.asked.is_empty())
+                .await
+                .is_ok()
         };
         let lines = tokio::select! {
             result = &mut fetch => {
@@ -148,16 +155,18 @@ fn fetch_lines(
     fetch: AbortOnDropHandle<ApiResult<FetchData>>,
     progress: watch::Receiver<FetchProgress>,
 ) -> impl futures::Stream<Item = FetchLine> {
-    stream::unfold(Some((fetch, progress)), |state| async {
+    let first = FetchLine::Progress(progress.borrow().clone());
+    let rest = stream::unfold(Some((fetch, progress)), |state| async {
         let (mut fetch, progress) = state?;
         let result = tokio::time::timeout(PROGRESS_INTERVAL, &mut fetch).await;
         match result.map(|joined| joined.map_err(Failure::internal).flatten()) {
             Ok(Ok(response)) => Some((FetchLine::Done(Box::new(response.data)), None)),
             Ok(Err(failure)) => Some((FetchLine::Failed(failure), None)),
             Err(_) => {
-                let line = FetchLine::Progress(*progress.borrow());
+                let line = FetchLine::Progress(progress.borrow().clone());
                 Some((line, Some((fetch, progress))))
             }
         }
-    })
+    });
+    stream::iter([first]).chain(rest)
 }

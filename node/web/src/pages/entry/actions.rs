@@ -1,6 +1,8 @@
 //! What a reader can do with an entry, besides its main button.
 
+use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{Admission, Freshness, ShowData};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::schema::{self, Listing};
 
 use crate::links::{Link, encode_segments};
@@ -18,7 +20,7 @@ pub(super) fn reading(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
     if is_comparable {
         let task = entry.tasks.first().map_or("", String::as_str);
         let href = ui.href("/entries", [this, ("kind", SOLUTIONS), ("task", task)]);
-        links.push(Link::new(ui.say("web-action-compare"), href));
+        links.push(Link::new(ui.say(msg!("web-action-compare")), href));
     }
     links
 }
@@ -30,19 +32,19 @@ pub(super) fn report_use(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     if !ui.has_county() || (entry.is_own() && !entry.is_outside()) {
         return None;
     }
-    let key = if is_used_by_us(data) {
-        "web-action-update"
+    let label = if is_used_by_us(data) {
+        msg!("web-action-update")
     } else if entry.is_offered() && entry.is_document() {
-        "edit-title-reuse"
+        msg!("edit-title-reuse")
     } else if entry.is_offered() && entry.is_joinable() {
-        "web-action-take-part"
+        msg!("web-action-take-part")
     } else if entry.is_offered() {
-        "web-action-use"
+        msg!("web-action-use")
     } else {
         return None;
     };
     Some(Link::new(
-        ui.say(key),
+        ui.say(label),
         ui.form_href("/edit/use", ("ref", &entry.reference)),
     ))
 }
@@ -69,7 +71,7 @@ pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
         return Vec::new();
     }
 
-    let is_use = entry.kind == "adoption";
+    let is_use = entry.kind == Kind::Adoption.name();
     let mut recalls = data.recalls.iter().chain(&data.other_recalls);
     let has_open_recall = recalls.any(|recall| recall.all_clear.is_none());
     let is_original = entry.mirror.is_none();
@@ -78,25 +80,25 @@ pub(super) fn own(ui: &Ui<'_>, data: &ShowData) -> Vec<Link> {
 
     let base = format!("/edit/entries/{}", encode_segments(slug));
     let mut links = Vec::new();
-    let mut add = |key: &str, path: &str| {
-        links.push(Link::new(ui.say(key), ui.to(&format!("{base}{path}"))));
+    let mut add = |label: Message, path: &str| {
+        links.push(Link::new(ui.say(label), ui.to(&format!("{base}{path}"))));
     };
     if is_use {
-        add("web-action-update", "");
+        add(msg!("web-action-update"), "");
     } else {
-        add("web-action-change", "");
+        add(msg!("web-action-change"), "");
     }
-    if entry.kind == "asset" && is_original {
-        add("web-action-release", "/release");
+    if entry.kind == Kind::Asset.name() && is_original {
+        add(msg!("web-action-release"), "/release");
     }
     if can_recall {
-        add("web-action-recall", "/recall");
+        add(msg!("web-action-recall"), "/recall");
     }
     if schema.adoptable && has_open_recall {
-        add("web-action-all-clear", "/all-clear");
+        add(msg!("web-action-all-clear"), "/all-clear");
     }
     if !schema.singleton {
-        add("web-action-withdraw", "/withdraw");
+        add(msg!("web-action-withdraw"), "/withdraw");
     }
     links
 }

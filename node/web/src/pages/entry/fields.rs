@@ -1,6 +1,8 @@
 //! Kind-specific fields of an entry, with references rendered as links.
 
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{Entry, ShowData};
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_wording::{Fact, costs, fields, labels, solution};
 use serde_json::Value;
 
@@ -31,7 +33,7 @@ impl Fields {
         let mut body = fields::body(data);
         let mut features = Value::Null;
         let mut requirements = Value::Null;
-        if entry.kind == "asset" {
+        if entry.kind == Kind::Asset.name() {
             features = body.remove("features").unwrap_or_default();
             requirements = body.remove("requirements").unwrap_or_default();
         }
@@ -63,12 +65,12 @@ impl Fields {
         if expected.is_some()
             && aside
                 .iter()
-                .all(|detail| detail.name != ui.say("web-costs"))
+                .all(|detail| detail.name != ui.say(msg!("web-costs")))
         {
-            aside.push(Detail::new(ui.say("web-costs"), expected));
+            aside.push(Detail::new(ui.say(msg!("web-costs")), expected));
         }
         if let Some(contact) = &data.contact {
-            aside.push(Detail::contact(ui.say("heading-contact"), contact));
+            aside.push(Detail::contact(ui.say(msg!("heading-contact")), contact));
         }
 
         let features = features
@@ -97,7 +99,7 @@ fn explain_licence(ui: &Ui<'_>, entry: &Entry, details: &mut Vec<Detail>) {
         detail.lines.push(vec![Span::plain(&meaning)]);
     }
     if let Some(unstated) = labels::missing_licence(ui.language, entry) {
-        details.insert(0, Detail::new(ui.say("label-licence"), [unstated]));
+        details.insert(0, Detail::new(ui.say(msg!("label-licence")), [unstated]));
     }
 }
 

@@ -1,6 +1,6 @@
 //! What each kind of entry shows first: its tags, its figures and its one main button.
 
-use kreisnetz_api::i18n::day;
+use kreisnetz_api::i18n::{day, msg};
 use kreisnetz_api::{Day, Freshness, ShowData};
 use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::vocabulary::{AssetType, Stage, State};
@@ -61,11 +61,11 @@ impl FirstScreen {
 
 pub(super) fn steps_title(ui: &Ui<'_>, data: &ShowData) -> String {
     ui.say(if data.entry.is_joinable() && !data.entry.recalled {
-        "web-steps-take-part"
+        msg!("web-steps-take-part")
     } else if data.entry.is_reusable() && !data.entry.recalled {
-        "web-steps"
+        msg!("web-steps")
     } else {
-        "task-steps"
+        msg!("task-steps")
     })
 }
 
@@ -81,50 +81,50 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     {
         let value = match counts.in_use {
             1 => line(&first.publisher.name),
-            count => ui.fill("web-figure-counties", count),
+            count => ui.say(msg!("web-figure-counties", value = count)),
         };
-        let key = if data.entry.is_document() {
-            "web-figure-reuse"
+        let verb = if data.entry.is_document() {
+            msg!("web-figure-reuse", value = counts.in_use)
         } else if data.entry.is_joinable() {
-            "web-figure-take-part"
+            msg!("web-figure-take-part", value = counts.in_use)
         } else {
-            "web-figure-use"
+            msg!("web-figure-use", value = counts.in_use)
         };
-        let label = [
-            ui.fill(key, counts.in_use),
-            adopters::other_counts(ui.language, counts),
-        ];
+        let label = [ui.say(verb), adopters::other_counts(ui.language, counts)];
         figures.push(Figure::new(value, join_nonempty(label, ", "), "#who"));
     }
 
-    let prices = [
-        (&data.costs.year, "web-figure-yearly"),
-        (&data.costs.once, "web-figure-once"),
-    ];
-    if let Some((price, key)) = prices
-        .into_iter()
-        .find_map(|(price, key)| Some((price.as_ref()?, key)))
+    if let Some(price) = data.costs.year.as_ref().or(data.costs.once.as_ref())
         && !data.entry.is_joinable()
     {
         let (amount, source) = costs::figure(ui.language, price);
-        figures.push(Figure::new(amount, ui.fill(key, source), "#who"));
+        let label = if data.costs.year.is_some() {
+            msg!("web-figure-yearly", value = source)
+        } else {
+            msg!("web-figure-once", value = source)
+        };
+        figures.push(Figure::new(amount, ui.say(label), "#who"));
     }
 
     let (reports, _) = data.findings();
     if !reports.is_empty() {
-        let verdicts = ["rollout", "adapt", "stop"].map(|value| {
+        let [rollout, adapt, stop] = ["rollout", "adapt", "stop"].map(|value| {
             let alike = reports.iter().filter(|report| {
                 !report.is_by_maker && report.recommendation.as_deref() == Some(value)
             });
-            let count = alike.count();
-            (count > 0).then(|| ui.fill(&format!("web-verdicts-{value}"), count))
+            alike.count()
         });
+        let verdicts = [
+            (rollout > 0).then(|| ui.say(msg!("web-verdicts-rollout", value = rollout))),
+            (adapt > 0).then(|| ui.say(msg!("web-verdicts-adapt", value = adapt))),
+            (stop > 0).then(|| ui.say(msg!("web-verdicts-stop", value = stop))),
+        ];
         let label = match join_nonempty(verdicts, ", ") {
-            label if label.is_empty() => ui.say("web-figure-judged"),
+            label if label.is_empty() => ui.say(msg!("web-figure-judged")),
             label => label,
         };
         figures.push(Figure::new(
-            ui.fill("web-figure-reports", data.reports_list.len()),
+            ui.say(msg!("web-figure-reports", value = data.reports_list.len())),
             label,
             "#findings",
         ));
@@ -135,10 +135,10 @@ fn solution_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
 fn joining_figure(ui: &Ui<'_>, data: &ShowData) -> Figure {
     let price = costs::expected(ui.language, &data.costs, &data.entry.publisher.name);
     Figure::new(
-        capitalize(&ui.say("label-joinable")),
+        capitalize(&ui.say(msg!("sourcing-joinable"))),
         price.map_or_else(
-            || ui.say("web-price-on-request"),
-            |price| ui.fill("web-price-of-joining", price),
+            || ui.say(msg!("web-price-on-request")),
+            |price| ui.say(msg!("web-price-of-joining", value = price)),
         ),
         "",
     )
@@ -153,8 +153,8 @@ fn question_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     if !data.related_list.is_empty() {
         let answers = data.related_list.len();
         figures.push(Figure::new(
-            ui.fill("web-figure-answers", answers),
-            ui.say("web-figure-so-far"),
+            ui.say(msg!("web-figure-answers", value = answers)),
+            ui.say(msg!("web-figure-so-far")),
             "#related",
         ));
     }
@@ -163,7 +163,7 @@ fn question_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     {
         figures.push(Figure::new(
             day(ui.language, last),
-            ui.say("web-figure-answer-by"),
+            ui.say(msg!("web-figure-answer-by")),
             "",
         ));
     }
@@ -183,34 +183,34 @@ fn question_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     }
     if !entry.is_own() {
         let href = ui.href("/edit/answer", [("ref", entry.reference.as_str())]);
-        return Some(Link::new(ui.say("web-action-answer"), href));
+        return Some(Link::new(ui.say(msg!("web-action-answer")), href));
     }
     let (_, slug) = entry.reference.split_once('/')?;
     let href = ui.to(&format!("/edit/entries/{}/close", encode_segments(slug)));
-    Some(Link::new(ui.say("web-action-close"), href))
+    Some(Link::new(ui.say(msg!("web-action-close")), href))
 }
 
 fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
     let mut figures = Vec::new();
     if let Some(last) = deadline(data) {
-        let key = if last < ui.now.day() {
-            "web-figure-deadline-past"
+        let label = if last < ui.now.day() {
+            msg!("web-figure-deadline-past")
         } else {
-            "web-figure-deadline"
+            msg!("web-figure-deadline")
         };
-        figures.push(Figure::new(day(ui.language, last), ui.say(key), ""));
+        figures.push(Figure::new(day(ui.language, last), ui.say(label), ""));
     }
     if let Some(cents) = data.body.get("amount").and_then(|amount| amount.as_u64()) {
         figures.push(Figure::new(
             labels::euros(ui.language, cents),
-            ui.say("web-figure-amount"),
+            ui.say(msg!("web-figure-amount")),
             "",
         ));
     }
     if !data.related_list.is_empty() {
         figures.push(Figure::new(
-            ui.fill("web-figure-entries", data.related_list.len()),
-            ui.say("web-figure-funded"),
+            ui.say(msg!("web-figure-entries", value = data.related_list.len())),
+            ui.say(msg!("web-figure-funded")),
             "#related",
         ));
     }
@@ -218,7 +218,7 @@ fn programme_figures(ui: &Ui<'_>, data: &ShowData) -> Vec<Figure> {
 }
 
 fn write_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
-    let text = ui.fill("web-write-to", &data.entry.publisher.name);
+    let text = ui.say(msg!("web-write-to", value = data.entry.publisher.name));
     let href = mailto(data.contact.as_ref()?.email.as_untrusted());
     (!data.entry.is_own()).then(|| Link::new(text, href))
 }
@@ -231,5 +231,5 @@ fn row_button(ui: &Ui<'_>, data: &ShowData) -> Option<Link> {
     };
     ui.entry_link(solution)?;
     let href = ui.use_href(solution, &data.entry.publisher);
-    Some(Link::new(ui.say("web-action-all-users"), href))
+    Some(Link::new(ui.say(msg!("web-action-all-users")), href))
 }

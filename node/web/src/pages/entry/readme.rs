@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use kreisnetz_api::i18n::msg;
 use kreisnetz_api::{File, ShowData};
 use kreisnetz_entries::readme::resolve;
 use kreisnetz_wording::text::line;
@@ -38,7 +39,7 @@ impl Readme {
 
         let _guard = lock_rendering();
         let mut content = if TextFile::is_markdown(path) {
-            rich_text::readme::render(shown, &ui.say("web-read-picture"), &locate)
+            rich_text::readme::render(shown, &ui.say(msg!("web-read-picture")), &locate)
         } else {
             rich_text::preformatted(shown)
         };

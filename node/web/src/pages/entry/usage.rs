@@ -1,6 +1,6 @@
 //! The table and the map of a solution's users.
 
-use kreisnetz_api::i18n::{args, utc_day};
+use kreisnetz_api::i18n::{msg, utc_day};
 use kreisnetz_api::{Adopter, ShowData};
 use kreisnetz_entries::vocabulary::Stage;
 use kreisnetz_wording::text::{capitalize, quoted};
@@ -44,7 +44,7 @@ impl Usage {
         for priced in costs::rows_of_entry(ui.language, data) {
             let mut row = Row::new(ui, priced.user, UserRow::new(ui, &priced));
             if data.entry.is_document() && priced.user.stage == Stage::Operation {
-                row.stage = ui.say("web-reused");
+                row.stage = ui.say(msg!("web-reused"));
             }
             rows.push(row);
         }
@@ -66,9 +66,9 @@ impl Usage {
             germany: geometry::germany(),
             operating: places(&[Stage::Operation]),
             operating_label: ui.say(if data.entry.is_document() {
-                "web-reused"
+                msg!("web-reused")
             } else {
-                "web-pin-operating"
+                msg!("web-pin-operating")
             }),
             preparing: places(&[Stage::Interest, Stage::Introduction]),
             own: ui.overview.own.as_ref().and_then(geometry::place),
@@ -79,20 +79,20 @@ impl Usage {
 impl Row {
     fn new(ui: &Ui<'_>, adopter: &Adopter, user: UserRow) -> Self {
         let language = ui.language;
-        let dated = ui.text(
+        let dated = ui.say(msg!(
             "origin-updated",
-            &args!["day" => utc_day(language, adopter.updated)],
-        );
+            day = utc_day(language, adopter.updated)
+        ));
         let details = [
             adopters::operating_model(language, adopter),
             adopters::provider(language, adopter),
             adopter
                 .effort_days
-                .map(|days| ui.text("cost-days", &args!["count" => days])),
+                .map(|days| ui.say(msg!("cost-days", count = days))),
             adopter
                 .version
                 .as_ref()
-                .map(|version| ui.fill("web-version", version)),
+                .map(|version| ui.say(msg!("web-version", value = version))),
             adopter
                 .note
                 .as_ref()

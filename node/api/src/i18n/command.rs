@@ -1,0 +1,231 @@
+//! Commands that the program suggests to its user.
+//!
+//! A suggestion must work when the user pastes it. Only the command line knows what that takes, so
+//! `sudo`, `--home` and the names of an instance are added while rendering.
+
+use std::borrow::Cow;
+use std::fmt;
+
+use schemars::{JsonSchema, Schema, SchemaGenerator};
+use serde::{Deserialize, Serialize};
+
+use crate::terminal;
+
+const PROGRAM: &str = "kreisnetz";
+
+/// How the user reaches her node. The default needs neither `sudo` nor `--home`.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Installation {
+    /// Everything that stands before the name of a command.
+    program: Cow<'static, str>,
+    /// Empty, or the flag with a space before it. For commands that always need `sudo`.
+    home_flag: String,
+    service_unit: Cow<'static, str>,
+    backup_unit: Cow<'static, str>,
+    settings_folder: Cow<'static, str>,
+}
+
+impl Default for Installation {
+    fn default() -> Self {
+        Self {
+            program: PROGRAM.into(),
+            home_flag: String::new(),
+            service_unit: "kreisnetz".into(),
+            backup_unit: "kreisnetz-backup".into(),
+            settings_folder: "/etc/kreisnetz".into(),
+        }
+    }
+}
+
+impl Installation {
+    /// Describes a node whose commands need `--home` with the value `home`.
+    pub fn at_home(home: &str) -> Self {
+        let home_flag = format!(" --home {}", shell_quote(&terminal::line(home)));
+        Self {
+            program: format!("{PROGRAM}{home_flag}").into(),
+            home_flag,
+            ..Self::default()
+        }
+    }
+
+    /// Describes the instance `name` of `kreisnetz@.service`.
+    pub fn of_instance(name: &str) -> Self {
+        let word = shell_quote(&terminal::line(name));
+        Self {
+            service_unit: format!("kreisnetz@{word}").into(),
+            backup_unit: format!("kreisnetz-backup@{word}").into(),
+            settings_folder: format!("/etc/kreisnetz/instances/{word}").into(),
+            ..Self::at_home(&format!("@{name}"))
+        }
+    }
+
+    pub fn with_sudo(mut self) -> Self {
+        self.program = format!("sudo {PROGRAM}{}", self.home_flag).into();
+        self
+    }
+
+    /// Returns the variables that every message may use. `kreisnetz_macros` has the same list.
+    pub(super) fn variables(&self) -> [(&'static str, &str); 5] {
+        [
+            ("kreisnetz", &*self.program),
+            ("home_flag", self.home_flag.as_str()),
+            ("service_unit", &*self.service_unit),
+            ("backup_unit", &*self.backup_unit),
+            ("settings_folder", &*self.settings_folder),
+        ]
+    }
+}
+
+/// A command line in English, without `--home`, such as `kreisnetz show uelzen/kuubu`.
+#[derive(Clone, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct SuggestedCommand(Action);
+
+#[derive(Clone, Debug, Eq, PartialEq)]
+enum Action {
+    /// A command of this program. Its arguments are already quoted for the shell.
+    Run {
+        name: String,
+        arguments: String,
+    },
+    StartService,
+}
+
+impl SuggestedCommand {
+    /// Takes the words after the program's name, unquoted: `["show", &name, "--all"]`.
+    pub fn new(words: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let mut words = words.into_iter().map(|word| quote_word(word.as_ref()));
+        let name = words.next().unwrap_or_default();
+        let arguments = words.collect::<Vec<_>>().join(" ");
+        Self(Action::Run { name, arguments })
+    }
+
+    /// Returns the command that has systemd start the node.
+    pub const fn start_service() -> Self {
+        Self(Action::StartService)
+    }
+
+    /// Whether this runs the command with the English name `command`.
+    pub fn runs(&self, command: &str) -> bool {
+        matches!(&self.0, Action::Run { name, .. } if name == command)
+    }
+
+    /// Returns the line to paste. `translate` gets the English name of the command.
+    pub(super) fn line(
+        &self,
+        installation: &Installation,
+        translate: impl FnOnce(&str) -> String,
+    ) -> String {
+        let Action::Run { name, arguments } = &self.0 else {
+            return format!("sudo systemctl start {}", installation.service_unit);
+        };
+        // Anybody can read the help, and it is the same for every home.
+        let program = if self.runs("help") {
+            PROGRAM
+        } else {
+            &*installation.program
+        };
+        let line = format!("{program} {} {arguments}", translate(name));
+        terminal::line(line.trim_end())
+    }
+}
+
+impl fmt::Display for SuggestedCommand {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.line(&Installation::default(), str::to_owned))
+    }
+}
+
+impl From<SuggestedCommand> for String {
+    fn from(command: SuggestedCommand) -> Self {
+        command.to_string()
+    }
+}
+
+impl TryFrom<String> for SuggestedCommand {
+    type Error = &'static str;
+
+    fn try_from(line: String) -> Result<Self, Self::Error> {
+        let start_line = Self::start_service().to_string();
+        if line == start_line {
+            return Ok(Self::start_service());
+        }
+        let mut parts = line.splitn(3, ' ');
+        if parts.next() != Some(PROGRAM) {
+            return Err("not a command of kreisnetz");
+        }
+        let name = parts.next().unwrap_or_default().to_owned();
+        let arguments = parts.next().unwrap_or_default().to_owned();
+        Ok(Self(Action::Run { name, arguments }))
+    }
+}
+
+impl JsonSchema for SuggestedCommand {
+    fn inline_schema() -> bool {
+        true
+    }
+
+    fn schema_name() -> Cow<'static, str> {
+        "SuggestedCommand".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        String::json_schema(generator)
+    }
+}
+
+/// Like [`shell_quote`], but leaves a word with umlauts alone, such as a German command's name.
+fn quote_word(word: &str) -> String {
+    if !word.is_empty() && word.chars().all(char::is_alphabetic) {
+        word.to_owned()
+    } else {
+        shell_quote(word)
+    }
+}
+
+/// Quotes `text` as a single shell word if necessary (POSIX.1-2017, Shell Command Language, 2.2.2).
+pub fn shell_quote(text: &str) -> String {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_./:@%+=,".contains(c);
+    if !text.is_empty() && text.chars().all(is_plain) {
+        text.to_owned()
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::{SuggestedCommand, shell_quote};
+
+    #[test]
+    fn quotes_only_when_needed() {
+        assert_eq!(shell_quote("127.0.0.1:8480"), "127.0.0.1:8480");
+        assert_eq!(shell_quote(""), "''");
+        assert_eq!(
+            shell_quote(r#"["/ip4/203.0.113.10/tcp/443"]"#),
+            r#"'["/ip4/203.0.113.10/tcp/443"]'"#
+        );
+        assert_eq!(shell_quote("Amt d'Or"), r"'Amt d'\''Or'");
+    }
+
+    #[test]
+    fn a_command_is_a_string_in_json() {
+        for (command, line) in [
+            (SuggestedCommand::new(["undo"]), "kreisnetz undo"),
+            (
+                SuggestedCommand::new(["search", "a b", "--all"]),
+                "kreisnetz search 'a b' --all",
+            ),
+            (
+                SuggestedCommand::start_service(),
+                "sudo systemctl start kreisnetz",
+            ),
+        ] {
+            let json = serde_json::to_value(&command).unwrap();
+            assert_eq!(json, line);
+            let received: SuggestedCommand = serde_json::from_value(json).unwrap();
+            assert_eq!(received, command);
+        }
+    }
+}
