@@ -1,6 +1,7 @@
 //! Finds a network's charter from an invitation, a public page or a bundle, and prepares a home for
 //! reading it.
 
+use std::hash::{BuildHasher, RandomState};
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
@@ -197,7 +198,7 @@ impl Network {
         }
 
         let mut bootstrap = settings.bootstrap.clone();
-        for contact in self.contacts.iter().take(SAVED_CONTACTS_MAX) {
+        for contact in self.contacts_to_save(&settings.bootstrap) {
             for address in contact.addresses() {
                 let prefix = format!("{address}/p2p/");
                 bootstrap.retain(|earlier| !earlier.starts_with(&prefix));
@@ -208,6 +209,20 @@ impl Network {
             set("network.bootstrap", &bootstrap)?;
         }
         Ok(())
+    }
+
+    /// Prefers the contacts that are `saved` already. Otherwise chance decides, so that the users of
+    /// one invitation do not all depend on the same nodes.
+    fn contacts_to_save(&self, saved: &[String]) -> Vec<&Contact> {
+        let random = RandomState::new();
+        let mut contacts: Vec<&Contact> = self.contacts.iter().collect();
+        contacts.sort_by_cached_key(|contact| {
+            let peer = contact.peer().to_string();
+            let position = saved.iter().position(|address| address.ends_with(&peer));
+            (position.unwrap_or(usize::MAX), random.hash_one(&peer))
+        });
+        contacts.truncate(SAVED_CONTACTS_MAX);
+        contacts
     }
 }
 
@@ -289,7 +304,7 @@ fn open_bundle(path: &Path) -> Result<Reader<BufReader<std::fs::File>>, Failure>
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use std::collections::BTreeMap;
+    use std::collections::{BTreeMap, BTreeSet};
 
     use kreisnetz_home::config::{Sources, find_home, load};
     use kreisnetz_home::peer_id;
@@ -328,6 +343,14 @@ mod tests {
         };
 
         network.save(&loaded()).unwrap();
-        assert_eq!(loaded().config.network.bootstrap, addresses[..2]);
+        let saved = loaded().config.network.bootstrap;
+        assert_eq!(saved.len(), 2);
+        assert!(saved.iter().all(|address| addresses.contains(address)));
+        network.save(&loaded()).unwrap();
+        assert_eq!(loaded().config.network.bootstrap, saved);
+
+        let chosen = (0..100).flat_map(|_| network.contacts_to_save(&[]));
+        let peers: BTreeSet<_> = chosen.map(Contact::peer).collect();
+        assert_eq!(peers.len(), 4, "other homes choose other contacts");
     }
 }
