@@ -638,10 +638,11 @@ fn commands_in_the_operating_manual_are_valid() {
     let manual = concat!(
         include_str!("../../docs/manual.md"),
         include_str!("../../docs/de/handbuch.md"),
-        include_str!("../../docs/everyday-work.md"),
+        include_str!("../../docs/finding.md"),
+        include_str!("../../docs/publishing.md"),
     )
     .replace("\\\n", " ");
-    let command = regex::Regex::new(r"(?m)(?:^ *|`)(?:sudo )?kreisnetz ([^`#|>\n]+)").unwrap();
+    let command = regex::Regex::new(r"(?m)(?:^[ $]*|`)(?:sudo )?kreisnetz ([^`#|>\n]+)").unwrap();
     let word = regex::Regex::new(r#"'([^']*)'|"([^"]*)"|(\S+)"#).unwrap();
     assert!(command.find_iter(&manual).count() > 50);
     for (_, [line]) in command.captures_iter(&manual).map(|found| found.extract()) {
@@ -674,7 +675,7 @@ fn guide_for_staff_names_only_existing_labels() {
 
 #[test]
 fn withdraw_examples_in_the_manual_have_a_reason() {
-    let manual = include_str!("../../docs/everyday-work.md");
+    let manual = include_str!("../../docs/publishing.md");
     let example = regex::Regex::new(r"`(?:sudo )?(?:kreisnetz )?withdraw [^`]+`").unwrap();
     for found in example.find_iter(manual) {
         assert!(found.as_str().contains("--reason"), "{}", found.as_str());

@@ -1,4 +1,4 @@
-"""Extracts the commands of docs/manual.md and docs/everyday-work.md."""
+"""Extracts the commands of docs/manual.md and the two guides."""
 
 import re
 from dataclasses import dataclass, field
@@ -7,7 +7,8 @@ from pathlib import Path
 from shell import ADMIN, type_in
 
 REPOSITORY = Path(__file__).parents[2]
-PAGES = ["manual", "everyday-work"]
+# The recall that "finding" deals with is made in "publishing".
+PAGES = ["manual", "publishing", "finding"]
 # These run after all other sections.
 LAST = {"Leaving", "Removing"}
 PARTS = re.compile(
@@ -18,7 +19,7 @@ PLACEHOLDERS = {
     "COMMAND": "search", "COUNTY": "coesfeld", "LOGIN": ADMIN, "WORD": "ehrenamt", "WORDS": "ehrenamt",
 }
 # Sections that are not about the package. The process tests in testnet/e2e cover them.
-ELSEWHERE = {"Sharing software", "Updating adopted software", "Without a server", "Publishing each release from CI"}
+ELSEWHERE = {"Without a server", "Publishing each release from CI"}
 
 
 @dataclass

@@ -165,12 +165,16 @@ def several_counties(text):
     text.run()
     centre.run()
 
-@section("Everyday work")
-def everyday(text):
+@section("Commands for publishing")
+def publishing(text):
     text.commands.remove("sudo kreisnetz new asset")  # It would wait in the editor.
     sh("sed '/^files = /,/^]/d' /srv/celle/heidehelfer.toml >termine.toml; kreisnetz publish termine.toml --yes")
     sh("echo 'Vereine melden ihre Termine bis zum Monatsende.' >merkblatt.txt")
-    text.run(PATH="merkblatt.txt", SLUG="termine", CODE="mistake", DIR="/tmp/adopted", FILE="heidehelfer", TASK="ehrenamt")
+    text.run(PATH="merkblatt.txt", SLUG="termine", CODE="mistake")
+
+@section("Commands for finding and adopting")
+def finding(text):
+    text.run(DIR="/tmp/adopted")
     sh("find /tmp/adopted -type f | grep .")
 
 @section("Solutions from outside the network")

@@ -62,7 +62,7 @@ fn municipality_publishes_files_without_a_server() {
         "init --county {AGS} --name Bevensen --contact digital@bevensen.example --proxy none \
          --sheet sheet.txt --no-input --json >init.json --network"
     );
-    let recipe = Recipe::load("docs/everyday-work.md", "Publishing each release from CI")
+    let recipe = Recipe::load("docs/publishing.md", "Publishing each release from CI")
         .replace("init --network", &answers)
         .replace(
             "--wait 1",
