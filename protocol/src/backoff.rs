@@ -1,4 +1,7 @@
 //! Exponential back-off: the paces at which requests are repeated, and a table for dials.
+//!
+//! The usual crates for this sleep or draw random numbers, whereas the engine must run in virtual
+//! time.
 
 use std::collections::BTreeMap;
 

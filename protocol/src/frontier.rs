@@ -3,6 +3,8 @@
 //!
 //! Buckets are copy-on-write, so cloning a frontier copies 256 pointers. Each bucket caches its
 //! fingerprint until it changes.
+//!
+//! With a single list, each change would hash 1.1 MB again at 11,000 publishers.
 
 use std::sync::{Arc, OnceLock};
 

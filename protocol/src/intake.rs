@@ -3,6 +3,9 @@
 //!
 //! A new epoch starts with fresh quotas, so that a key thief cannot exhaust the quotas of the
 //! rightful owner.
+//!
+//! Only four new epochs a day get fresh quotas. Otherwise a member could escape its quotas by
+//! starting one epoch after another.
 
 use std::collections::BTreeMap;
 
@@ -31,6 +34,8 @@ struct Quota {
     /// The heads that may be relayed.
     relays: Bucket,
     /// The heads whose catalogs may be fetched, however we learnt of them.
+    ///
+    /// If only gossip were limited, a publisher could flood the network through the lists of heads.
     pulls: Bucket,
     day: Day,
     /// Bytes downloaded today for catalogs that the publisher signed with an older key.

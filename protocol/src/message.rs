@@ -5,6 +5,9 @@
 //!
 //! To add a message, add a row to [`Request`] and one to [`Response`], serve the request in
 //! `engine/serving.rs`, and describe it under "Messages" in docs/protocol.md.
+//!
+//! A macro declares the messages instead of serde, because each has its own limits, and an unknown
+//! type must be told apart from a malformed body.
 
 mod codec;
 

@@ -1,4 +1,6 @@
 //! The table of next tries: when to ask one neighbour for each need.
+//!
+//! Each neighbour has its own table, so that the failures of one source never delay another.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -6,6 +6,9 @@
 //! the peer or on a shared machine. Loss would show only after the work had been wasted.
 //!
 //! Late requests leave the window, so that a few silent peers cannot occupy all slots.
+//!
+//! A fixed limit is not enough. With four requests per peer, 400 nodes on two cores produced
+//! 161,000 timeouts, and were not in sync after 33 minutes.
 
 use std::collections::BTreeSet;
 

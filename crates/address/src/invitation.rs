@@ -31,7 +31,8 @@ impl Invitation {
     /// Creates an invitation with the addresses of the first few `members`.
     ///
     /// Returns `None` if no member has a usable address. Private addresses are used only if the
-    /// charter lists no public address.
+    /// charter lists no public address. The recipient will dial them, so a member of a public
+    /// network must not be able to plant one.
     pub fn new(charter: &Chain, members: impl IntoIterator<Item = Vec<Contact>>) -> Option<Self> {
         let is_public_network =
             trustee_contacts(charter).any(|contact| contact.addresses().iter().any(is_public));

@@ -1,4 +1,7 @@
 //! Partial files, which are being downloaded or repaired. Each group is verified before it is written.
+//!
+//! No record on disk says which groups are present. After a power cut, it could claim data that was
+//! never written.
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Read};

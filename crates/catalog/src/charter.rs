@@ -4,6 +4,9 @@
 //! A [`Charter`] is one version. Its [`Terms`] list the trustees, the starting points of
 //! membership, and blocked publishers and entries. A [`Chain`] stores the current version with its
 //! ancestors, and decides which new versions to accept.
+//!
+//! Two charters are never merged. The result would inherit the blocks of whoever signed the other
+//! one, and members would lapse under the new trustees.
 
 mod chain;
 mod terms;

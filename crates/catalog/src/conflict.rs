@@ -2,6 +2,9 @@
 //!
 //! The cause may be a restored snapshot, a cloned machine or a stolen key. A conflict does not
 //! affect the catalog and is kept only for display.
+//!
+//! Conflicts are not gossiped, because a thief can sign any number of them. They spread when
+//! neighbours compare their state.
 
 use std::cmp::Reverse;
 

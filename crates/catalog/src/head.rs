@@ -36,6 +36,9 @@ pub struct Head {
     /// The owner of the catalog.
     pub publisher: PublisherId,
     /// The certificate that authorises the signing key.
+    ///
+    /// Embedding it costs about 300 bytes. In return, the inception is enough to verify any head,
+    /// and key changes need not arrive in order.
     pub delegation: Signed<Delegation>,
     /// Revision up to which expired tombstones have been removed.
     pub purge_floor: u64,

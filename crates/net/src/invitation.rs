@@ -1,4 +1,7 @@
 //! Fetches the charter that an invitation names.
+//!
+//! The user has typed the invitation, so even its private addresses are dialled. Otherwise a trial
+//! or a network inside a Land would need settings first.
 
 use std::collections::BTreeMap;
 use std::io;

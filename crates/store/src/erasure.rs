@@ -2,6 +2,9 @@
 //!
 //! The withdrawal removes all versions of the entry, and schedules a rewrite of the file. Only the
 //! copies of the own catalog that the alarm keeps are exempt, until it is cleared.
+//!
+//! Other nodes keep no copy, even though the withdrawal may be a thief's. Personal data would stay
+//! on them for weeks, and a thief could overwrite the entry before erasing it.
 
 use std::collections::BTreeSet;
 

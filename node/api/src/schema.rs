@@ -2,6 +2,8 @@
 //!
 //! They only describe a field in the OpenAPI document. The handler of a request validates it, and
 //! the schemathesis test checks that the two agree.
+//!
+//! Validation is left to the handlers because they suggest corrections and accept German labels.
 
 use schemars::Schema;
 use serde_json::Value;

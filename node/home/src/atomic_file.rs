@@ -1,4 +1,7 @@
 //! Atomic file creation: write under a temporary name, sync, then rename.
+//!
+//! The temporary name is fixed. With the random names of `tempfile`, every killed run would leave
+//! another file behind.
 
 use std::fs::{self, File};
 use std::io;

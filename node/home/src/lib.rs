@@ -213,6 +213,9 @@ impl Home {
     }
 
     /// Path of the empty file that marks the home as read-only.
+    ///
+    /// Inferring this from a missing key would silently turn a county that has lost its key into a
+    /// reader.
     pub fn reader_marker(&self) -> PathBuf {
         self.root.join("reader")
     }

@@ -1,4 +1,7 @@
 //! Asks members for their vouches: writes the e-mail, and submits the identity to their nodes.
+//!
+//! The e-mail contains the identity too. Nodes do not relay the identities of strangers, and the
+//! newcomer may be unable to reach the member's node.
 
 use std::time::Duration;
 

@@ -1,6 +1,8 @@
 //! The public page as plain files: the start page, every entry, and everything that they link to.
 //!
 //! All links are relative and name a file, so the site works below any path, and from a disk.
+//!
+//! Following the links saves a second list of pages. A page that nothing links to is not exported.
 
 use std::collections::BTreeSet;
 

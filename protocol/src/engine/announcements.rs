@@ -189,6 +189,8 @@ impl<P: Clone + Ord> Engine<P> {
             self.observe(peer, &lower);
         }
         match (reason, claims) {
+            // The verdict does not wait for the identity, so this head is not relayed. Once we have
+            // pulled the catalog, the next greeting tells the neighbours.
             (Reason::NeedIdentity | Reason::Unadmitted, Some((publisher, rank))) => {
                 self.add_offer(peer, publisher, rank, false);
             }

@@ -1,5 +1,8 @@
 //! Fork handling: records conflicts, offers losing catalogs to their publisher's nodes, and pulls
 //! the local publisher's losing catalogs. See "Two heads with one number" in docs/protocol.md.
+//!
+//! An offer of a losing catalog is answered with *busy* until it is merged. After an earlier
+//! acknowledgement the holder would stop dialling, and a failed pull could lose the fork.
 
 use kreisnetz_catalog::{Conflict, ConflictError, Head, Ranked, Since};
 use kreisnetz_identity::{Digest, PublisherId, Verified};

@@ -34,6 +34,9 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Plans to greet all neighbours at `at`, unless that is planned for an earlier time.
+    ///
+    /// This includes those in the gossip mesh. A greeting is small, and gives a second source to a
+    /// neighbour that got the head from a peer which does not deliver.
     pub(super) fn plan_news(&mut self, at: u64) {
         self.news_at = Some(self.news_at.map_or(at, |planned| planned.min(at)));
     }

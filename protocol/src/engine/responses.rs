@@ -165,7 +165,8 @@ impl<P: Clone + Ord> Engine<P> {
             (_, Purpose::Clock | Purpose::Greeting) => return,
             // Firewalls break streams.
             (Failure::Broken, _) => (Reason::UnexpectedResponse, false),
-            // The line may be at fault, even our own.
+            // The line may be at fault, even our own. A penalty would lower a member's gossip
+            // score, which delays changes for minutes.
             (Failure::Timeout, _) => (Reason::Timeout, self.owners.of(peer).next().is_none()),
         };
 

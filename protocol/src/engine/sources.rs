@@ -185,6 +185,8 @@ impl<P: Clone + Ord> Engine<P> {
     }
 
     /// Ends each slow pull from a guest or a timed-out source that a better member can take over.
+    ///
+    /// Letting both pulls race would need a second set of buffers.
     pub(super) fn preempt_slow_pulls(&mut self) {
         let now = self.now.millis;
         let slow: Vec<_> = self
@@ -242,6 +244,7 @@ impl<P: Clone + Ord> Engine<P> {
     ///
     /// Gossip reports only the first peer that relays a head. If that one stalls, we would know of
     /// no other source until the next greeting. The members are asked once, and only if it does.
+    /// With an unverified head, a guest could make us exceed our quota at every member.
     pub(super) fn guess_sources(&mut self, publisher: PublisherId, rank: Rank) {
         let mut members = self.peers();
         members.retain(|peer| {

@@ -245,6 +245,9 @@ impl BlobStore {
     }
 
     /// Evicts copies of a lower priority than `purpose` until `bytes` fit.
+    ///
+    /// A full steward thus gives up the fifth copy of one asset to keep the first of another.
+    /// Otherwise new files would get no copies once all stewards are full.
     pub fn make_room(&self, purpose: Purpose, bytes: u64) -> Result<(), RoomError> {
         let mut records = lock(&self.kept);
         // A victim frees less than expected if it shares files with another set.

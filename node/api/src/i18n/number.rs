@@ -52,6 +52,8 @@ pub fn with_fraction(language: Language, int_part: u64, fraction: &str) -> Strin
 }
 
 /// Formats a size in SI units, such as `6 kB` or `1.2 GB`, rounding up.
+///
+/// The crate `bytesize` has no decimal comma, and does not round up.
 pub fn size(language: Language, bytes: u64) -> String {
     const UNITS: [(&str, u64); 4] = [
         ("TB", 1_000_000_000_000),

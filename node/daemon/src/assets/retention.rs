@@ -13,6 +13,9 @@
 //!
 //! A user's request only stamps a set. For a week, such a set is neither evicted nor dropped, unless
 //! its entry is erased or blocked.
+//!
+//! A request does not change why a set is kept. Otherwise downloading an adopted version would take
+//! it out of the next backup.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::PoisonError;

@@ -3,6 +3,8 @@
 //! An attacker who stole our keys also has the transport key. The attacker can get that key banned
 //! everywhere and then publish from another peer id. This node would then never see the attacker's
 //! heads. Connecting with a throwaway key avoids the ban.
+//!
+//! Exempting members from bans would also work, but would let them misbehave without penalty.
 
 use std::hash::{BuildHasher, RandomState};
 use std::sync::Arc;

@@ -1,4 +1,7 @@
 //! Reports the node's state to systemd (sd_notify(3)). Does nothing if `NOTIFY_SOCKET` is unset.
+//!
+//! The crate `sd-notify` 0.5 is not used: it cannot reach an abstract socket, and sends without a
+//! timeout.
 
 use std::collections::BTreeMap;
 use std::os::linux::net::SocketAddrExt;

@@ -4,6 +4,8 @@
 //! TOML syntax. Its doc comment is written for operators. The environment variable, `config show`,
 //! `config set` and `config/node.toml` are derived from it. After a change, run
 //! `UPDATE_TEXTS=1 cargo test -p kreisnetz-home sample`.
+//!
+//! Deriving with serde instead would stop at the first error, and need a second place for defaults.
 
 use std::path::PathBuf;
 

@@ -171,9 +171,13 @@ impl QueryView {
             disputed: known()
                 .filter(|(id, known)| known.is_disputed && is_first_of_ags(id))
                 .count() as u64,
+            // A thief who withdraws vouches can make a silent county lapse. Nobody reads that
+            // county's own status, so the other nodes name it.
             lapsed: membership.publishers(&self.derived, lapsed.map(|(id, _)| *id)),
             silent: self.silent_members(network),
             vouches: admission.vouchers(&membership.own).len() as u64,
+            // This is advice and not a health check, because a member of a small network cannot get
+            // that many vouches.
             vouches_advised: advised.then_some(VOUCHES_RECOMMENDED as u64),
             sole_supports: if is_vouched {
                 membership.publishers(&self.derived, membership.sole_supports().iter().copied())

@@ -1,4 +1,8 @@
 //! Collects the reports about an entry.
+//!
+//! A report about a service is also shown with the software that the service uses. The service's
+//! publisher can change that link later, so the report does not count as an evaluation of the
+//! software.
 
 use std::collections::BTreeMap;
 

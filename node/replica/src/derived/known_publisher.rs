@@ -186,6 +186,8 @@ impl KnownPublisher {
     }
 
     /// Appends "disputed" to `name` if the publisher is disputed.
+    ///
+    /// The marker is part of the name, so that no output can forget it.
     fn with_dispute_marker(&self, name: String) -> String {
         if !self.is_disputed {
             return name;

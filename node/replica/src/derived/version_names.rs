@@ -1,6 +1,7 @@
 //! The notations by which a recall names versions.
 //!
-//! A version is excluded only if the name clearly does not cover it.
+//! A version is excluded only if the name clearly does not cover it, because a needless warning
+//! costs less than a missed one.
 
 use std::cmp::Ordering;
 use std::ops::Bound::{self, Excluded, Included, Unbounded};

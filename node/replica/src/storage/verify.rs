@@ -1,5 +1,8 @@
 //! Verifies a received catalog against the stored one. Large catalogs are verified outside the
 //! storage thread, because hashing dominates the cost.
+//!
+//! The engine does not do this itself, because reading and hashing entries would stall the network
+//! task.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;

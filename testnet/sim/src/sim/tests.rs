@@ -135,7 +135,7 @@ fn key_rotation_quickly_invalidates_a_stolen_key() {
 }
 
 /// Regression test: a key thief could stop a node from fetching the victim's recovered catalog (see
-/// `docs/decisions.md`).
+/// "Choosing a source" in `docs/protocol.md`).
 #[test]
 fn stolen_key_cannot_block_replication_after_recovery() {
     for seed in [276, 739, 1_597, 51_752] {

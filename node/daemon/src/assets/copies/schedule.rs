@@ -6,6 +6,9 @@
 //!
 //! The rate of repeated challenges does not grow with the number of assets. All retries to a member
 //! share one exponential back-off, and all renewals share one rate limit.
+//!
+//! A county behind a firewall never reaches some stewards. Retrying each asset separately would
+//! cost its proxy about 200 requests a minute.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
