@@ -294,7 +294,7 @@ fn only_reachable_node_is_recovered_with_a_members_copy() {
     let warned = run_line(&town.nodes[0], &line).ok();
     assert!(warned.stderr.contains("export bundle"), "{warned:?}");
 
-    follow(&recipe("The machine is lost"), &mut town);
+    follow(&recipe("The only reachable node is lost"), &mut town);
     let uelzen = &town.nodes[0];
     uelzen.wait_title("harburg/bus", "Rufbus");
     wait_error(uelzen, "uelzen/lotse", "withdrawn");
