@@ -40,8 +40,8 @@ pub(crate) enum Command {
     /// and 50 ms. Compares with `git clone --depth 1` and `git fetch`.
     Software(crate::software::Software),
     /// Internal subcommands that this program runs in child processes.
-    #[command(name = "beside", hide = true, subcommand)]
-    LocalFile(crate::beside::LocalFile),
+    #[command(name = "job", hide = true, subcommand)]
+    Job(crate::subprocess::Job),
 }
 
 /// Options for `sync`.

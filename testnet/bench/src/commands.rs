@@ -13,7 +13,7 @@ use serde::Serialize;
 use crate::args::Country;
 use crate::memory::{self, Watch};
 use crate::node::Node;
-use crate::{beside, entries, home};
+use crate::{entries, home, subprocess};
 use kreisnetz_testkit::process::free_port;
 
 /// AGS of the county whose node is queried.
@@ -37,7 +37,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
     let folder = given.common.folder()?;
     let sizes = given.sizes()?;
     let home = home::make(folder.path(), COUNTY)?;
-    let (publishers, _) = beside::filled(folder.path(), &sizes, &[COUNTY], 0)?;
+    let (publishers, _) = subprocess::filled(folder.path(), &sizes, &[COUNTY], 0)?;
     let founders = [home::own(&home)?].into_iter().chain(publishers);
     std::fs::write(
         folder.path().join(COUNTY).join("charter.cbor"),

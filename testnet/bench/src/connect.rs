@@ -18,7 +18,7 @@ use crate::catalogs::Sizes;
 use crate::git::GitServer;
 use crate::memory::timed;
 use crate::node::Node;
-use crate::{beside, entries, home};
+use crate::{entries, home, subprocess};
 
 /// AGS of the county whose node serves the catalogs.
 const COUNTY: &str = "03360";
@@ -98,7 +98,7 @@ pub(crate) fn run(given: &Country) -> anyhow::Result<()> {
 /// Starts a node that stores all catalogs. Returns the node and its charter.
 pub(crate) fn serve(folder: &Path, sizes: &Sizes) -> anyhow::Result<(Node, Chain)> {
     let home = home::make(folder, COUNTY)?;
-    let (publishers, _) = beside::filled(folder, sizes, &[COUNTY], 0)?;
+    let (publishers, _) = subprocess::filled(folder, sizes, &[COUNTY], 0)?;
     let charter = home::charter([home::own(&home)?].into_iter().chain(publishers))?;
     fs::write(home.charter(), charter.encode())?;
     let mut node = Node::at(folder.join(COUNTY));

@@ -12,7 +12,7 @@ use crate::machine::Machine;
 use crate::metering::Mark;
 use crate::report::{Document, GrowthRow};
 use crate::sync::Pair;
-use crate::{beside, home, quiet, table};
+use crate::{home, idle, subprocess, table};
 
 /// Number of entries in the catalog that the benchmark changes.
 const OWN: usize = 500;
@@ -41,7 +41,7 @@ fn row(arguments: &args::Growth, held: usize) -> anyhow::Result<GrowthRow> {
         home::make(folder.path(), "uelzen")?,
         home::make(folder.path(), "coesfeld")?,
     ];
-    let (publishers, cost) = beside::filled(
+    let (publishers, cost) = subprocess::filled(
         folder.path(),
         &sizes,
         &["uelzen", "coesfeld"],
@@ -83,7 +83,7 @@ fn row(arguments: &args::Growth, held: usize) -> anyhow::Result<GrowthRow> {
     }
     uelzen.settle()?;
     coesfeld.settle()?;
-    quiet::wait();
+    idle::wait();
 
     let before = [uelzen.status()?, coesfeld.status()?];
     let mark = Mark::now()?;

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
-use kreisnetz_lifecycle::init::{InitRequest, NonInteractive, RootKeys, init_with};
 use kreisnetz_api::i18n::Language;
 use kreisnetz_catalog::{Chain, LeafTree, Terms, VerifiedUpdate};
 use kreisnetz_home::Home;
-use kreisnetz_identity::{PublisherId, Timestamp};
-use kreisnetz_store::Store;
 use kreisnetz_home::clock::Clock;
 use kreisnetz_home::entropy::Entropy;
+use kreisnetz_identity::{PublisherId, Timestamp};
+use kreisnetz_lifecycle::init::{InitRequest, NonInteractive, RootKeys, init_with};
+use kreisnetz_store::Store;
 
 use crate::catalogs::Sizes;
 use crate::publisher::{NETWORK, Publisher, network_id};

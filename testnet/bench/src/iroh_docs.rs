@@ -30,7 +30,7 @@ use tokio::sync::Notify;
 
 use crate::catalogs::Sizes;
 use crate::metering::{Cost, Mark};
-use crate::{entries, quiet};
+use crate::{entries, idle};
 
 /// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
@@ -199,12 +199,12 @@ impl Filled {
 
     /// Measures the initial sync of a new node, followed by several single-entry changes.
     pub(crate) fn measure(&mut self, folder: &Path) -> anyhow::Result<Outcome> {
-        quiet::wait();
+        idle::wait();
         let second = Node::start(folder)?;
         let (first, doc, heard) = self.first_sync(&second)?;
         let mut changes = Vec::new();
         for _ in 0..crate::args::CHANGES {
-            quiet::wait();
+            idle::wait();
             changes.push(self.one_change(&second, &heard)?);
         }
         changes.sort_by_key(|cost| cost.time);
@@ -313,7 +313,7 @@ impl Filled {
         let runtime = &self.node.runtime;
         // Exclude earlier writes from the measurement.
         runtime.block_on(async { tokio::try_join!(self.node.flush(), second.flush()) })?;
-        quiet::wait();
+        idle::wait();
         let start = Instant::now();
         let (sent, received) = runtime.block_on(async { tokio::try_join!(send, receive) })?;
         Ok(sent.max(received) - start)

@@ -32,7 +32,7 @@ impl Machine {
                 .next()
                 .and_then(|load| load.parse().ok())
                 .unwrap_or_default(),
-            own_network: crate::alone::is_alone(),
+            own_network: crate::namespace::is_inside(),
         }
     }
 }

@@ -7,9 +7,8 @@
 //! This crate is outside the workspace so that the other implementations do not slow down the build
 //! and tests of kreisnetz.
 
-mod alone;
 mod args;
-mod beside;
+mod baseline;
 mod blobs;
 mod catalogs;
 mod commands;
@@ -20,19 +19,20 @@ mod entries;
 mod git;
 mod growth;
 mod home;
+mod idle;
 mod iroh_docs;
-mod line;
 mod machine;
 mod memory;
 mod metering;
 mod mission;
+mod namespace;
 mod node;
 mod publisher;
-mod quiet;
 mod report;
 mod search;
 mod software;
 mod store_cost;
+mod subprocess;
 mod sync;
 mod table;
 
@@ -45,7 +45,7 @@ use clap::Parser;
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
 fn main() -> ExitCode {
-    if beside::PROGRAM.is_node() {
+    if subprocess::PROGRAM.is_node() {
         return kreisnetz_cli::main();
     }
     tracing_subscriber::fmt()
@@ -53,7 +53,7 @@ fn main() -> ExitCode {
         .with_writer(std::io::stderr)
         .init();
     let arguments = args::Arguments::parse();
-    if let Some(ended) = alone::rerun() {
+    if let Some(ended) = namespace::rerun() {
         return ended;
     }
     let done = match arguments.command {
@@ -65,7 +65,7 @@ fn main() -> ExitCode {
         args::Command::Connect(connect) => connect::run(&connect),
         args::Command::Delay(country) => delay::run(&country),
         args::Command::Software(software) => software::run(&software),
-        args::Command::LocalFile(beside) => beside.run(),
+        args::Command::Job(job) => job.run(),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

@@ -8,8 +8,8 @@ use anyhow::{Context, bail, ensure};
 use kreisnetz_testkit::process::{Running, free_port, log_to};
 use serde_json::Value;
 
-use crate::beside::PROGRAM;
 use crate::catalogs::Sizes;
+use crate::subprocess::PROGRAM;
 
 /// Timeout for `poll_until`.
 const PATIENCE: Duration = Duration::from_secs(300);

@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
+use crate::baseline::Baseline;
 use crate::blobs::Carried;
 use crate::iroh_docs;
-use crate::line::Line;
 use crate::machine::Machine;
 use crate::metering::Cost;
 use crate::sync::{Outcome, Runs};
@@ -153,7 +153,7 @@ pub(crate) struct Row {
     pub(crate) kreisnetz_wire_bytes: u64,
     pub(crate) kreisnetz_payload_bytes: u64,
     #[serde(flatten)]
-    pub(crate) line: Line,
+    pub(crate) baseline: Baseline,
     /// Sync throughput relative to a baseline. The baseline bulk-inserts the same entries into redb
     /// in random order.
     pub(crate) share_of_redb_bulk: f64,
@@ -225,7 +225,7 @@ impl Row {
     pub(crate) fn of(
         entries: usize,
         catalogs: usize,
-        line: Line,
+        baseline: Baseline,
         runs: &Runs,
         theirs: Option<&[iroh_docs::Outcome]>,
     ) -> Self {
@@ -246,8 +246,8 @@ impl Row {
             kreisnetz_cpu_seconds: median(first.iter().map(|cost| cost.cpu.as_secs_f64())),
             kreisnetz_wire_bytes: of(|run| run.first.wire.bytes),
             kreisnetz_payload_bytes: of(|run| run.first_traffic.stream_bytes),
-            line,
-            share_of_redb_bulk: rate / line.redb_bulk_entries_per_s,
+            baseline,
+            share_of_redb_bulk: rate / baseline.redb_bulk_entries_per_s,
             one_change_kreisnetz_ms: median(
                 ours.iter().map(|run| run.change.time.as_secs_f64() * 1e3),
             ),

@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 use kreisnetz_catalog::LeafTree;
 use kreisnetz_home::Home;
-use kreisnetz_store::{ApplyOutcome, Store};
 use kreisnetz_home::clock::Clock;
+use kreisnetz_store::{ApplyOutcome, Store};
 use serde::{Deserialize, Serialize};
 
 use crate::catalogs::change;

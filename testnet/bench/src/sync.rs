@@ -12,13 +12,13 @@ use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
 use kreisnetz_net::traffic::TrafficStats;
 
 use crate::args::{self, CHANGES};
+use crate::baseline::Baseline;
 use crate::catalogs::{Sizes, change, filling};
 use crate::county::{County, Index};
-use crate::line::Line;
 use crate::machine::Machine;
 use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
-use crate::{beside, entries, home, iroh_docs, quiet, table};
+use crate::{entries, home, idle, iroh_docs, subprocess, table};
 
 /// Pause between two runs, so that the rate limit `DELTAS_PER_TEN_SECONDS` resets.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
@@ -75,7 +75,7 @@ fn row(arguments: &args::Sync, sizes: &Sizes, entries: usize) -> anyhow::Result<
     Ok(Row::of(
         entries,
         sizes.count(),
-        Line::median(&ours.lines),
+        Baseline::median(&ours.baselines),
         &ours,
         theirs.as_deref(),
     ))
@@ -106,7 +106,7 @@ pub(crate) struct Runs {
     /// `indexed[i]`.
     pub(crate) unindexed: Vec<Outcome>,
     /// Baseline throughput of redb and SHA-256, measured just before each run.
-    pub(crate) lines: Vec<Line>,
+    pub(crate) baselines: Vec<Baseline>,
 }
 
 fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Result<Runs> {
@@ -124,12 +124,12 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
             std::thread::sleep(QUOTAS_FULL);
         }
 
-        let line = beside::line(folder, sizes)?;
+        let baseline = subprocess::baseline(folder, sizes)?;
         eprintln!(
             "  redb: {:.0} entries a second",
-            line.redb_bulk_entries_per_s
+            baseline.redb_bulk_entries_per_s
         );
-        runs.lines.push(line);
+        runs.baselines.push(baseline);
 
         let home = second_home(folder, number + 1)?;
         let now = measure(
@@ -162,7 +162,7 @@ fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Re
 /// Starts a node that holds all catalogs. Returns it with the charter of its network.
 fn source(folder: &Path, sizes: &Sizes) -> anyhow::Result<(County, Chain)> {
     let first = home::make(folder, "uelzen")?;
-    let (publishers, _) = beside::filled(folder, sizes, &["uelzen"], 0)?;
+    let (publishers, _) = subprocess::filled(folder, sizes, &["uelzen"], 0)?;
     let own = [home::own(&first)?, home::own(&second_home(folder, 0)?)?];
     let network = home::charter(own.into_iter().chain(publishers))?;
     let uelzen = County::start(&first, &network)?;
@@ -202,7 +202,7 @@ fn measure(
 ) -> anyhow::Result<Outcome> {
     let coesfeld = County::start_with(home, network, index)?;
     let contact = uelzen.contact()?;
-    quiet::wait();
+    idle::wait();
     let before = [uelzen.status()?, coesfeld.status()?];
     let first = pull(&coesfeld, contact, catalogs)?;
     let after = [uelzen.status()?, coesfeld.status()?];
@@ -235,7 +235,7 @@ fn one_change(
     version: u64,
     index: Index,
 ) -> anyhow::Result<(Cost, Pair, Duration)> {
-    quiet::wait();
+    idle::wait();
     let before = [uelzen.status()?, coesfeld.status()?];
     let mut events = coesfeld.events()?;
     let changes = change(0, 0, version).into_iter().collect();

@@ -55,10 +55,10 @@ pub(crate) fn sync(document: &Document<Row>) -> String {
             ),
             or_none(iroh.map(|iroh| format!("{:.0}", iroh.iroh_docs_entries_per_s))),
             or_none(iroh.map(|iroh| format!("{:.1}", iroh.ratio_to_iroh_docs))),
-            format!("{:.0}", row.line.redb_bulk_entries_per_s),
+            format!("{:.0}", row.baseline.redb_bulk_entries_per_s),
             format!("{:.2}", row.share_of_redb_bulk),
-            format!("{:.0}", row.line.redb_bulk_sorted_entries_per_s),
-            format!("{:.0}", row.line.sha256_entries_per_s),
+            format!("{:.0}", row.baseline.redb_bulk_sorted_entries_per_s),
+            format!("{:.0}", row.baseline.sha256_entries_per_s),
         ]);
         bytes.add_row([
             row.entries.to_string(),

@@ -17,7 +17,7 @@ use iroh_blobs::{BlobFormat, BlobsProtocol};
 use tokio::runtime::Runtime;
 
 use super::{Carried, Workspace, watched};
-use crate::beside::PROGRAM;
+use crate::subprocess::PROGRAM;
 
 /// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
@@ -73,7 +73,7 @@ struct Side {
 
 impl Side {
     fn start(what: &str, store: &Path, more: &[&str]) -> anyhow::Result<Self> {
-        let mut command = PROGRAM.beside(what)?;
+        let mut command = PROGRAM.job(what)?;
         command
             .arg("--store")
             .arg(store)
@@ -86,7 +86,7 @@ impl Side {
             child
                 .stdout
                 .take()
-                .context("the output of the process beside")?,
+                .context("the output of the child process")?,
         );
         Ok(Self {
             child,
@@ -99,7 +99,7 @@ impl Side {
         let mut line = String::new();
         let read = self.output.read_line(&mut line)?;
         if read == 0 {
-            Err(anyhow!("the process beside ended"))
+            Err(anyhow!("the child process ended"))
         } else {
             Ok(line.trim_end().to_owned())
         }

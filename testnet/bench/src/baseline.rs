@@ -16,7 +16,7 @@ const TABLE: TableDefinition<'_, &[u8; 32], &[u8]> = TableDefinition::new("entri
 
 /// Baseline throughput of plain redb and SHA-256, in entries per second.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
-pub(crate) struct Line {
+pub(crate) struct Baseline {
     /// Rate of inserting into redb in one transaction, with keys in random order.
     pub(crate) redb_bulk_entries_per_s: f64,
     /// Rate of inserting into redb in one transaction, with sorted keys.
@@ -25,21 +25,21 @@ pub(crate) struct Line {
     pub(crate) sha256_entries_per_s: f64,
 }
 
-impl Line {
+impl Baseline {
     /// Returns the median of each rate.
-    pub(crate) fn median(lines: &[Self]) -> Self {
-        let of = |rate: fn(&Self) -> f64| crate::report::median(lines.iter().map(rate));
+    pub(crate) fn median(baselines: &[Self]) -> Self {
+        let of = |rate: fn(&Self) -> f64| crate::report::median(baselines.iter().map(rate));
         Self {
-            redb_bulk_entries_per_s: of(|line| line.redb_bulk_entries_per_s),
-            redb_bulk_sorted_entries_per_s: of(|line| line.redb_bulk_sorted_entries_per_s),
-            sha256_entries_per_s: of(|line| line.sha256_entries_per_s),
+            redb_bulk_entries_per_s: of(|baseline| baseline.redb_bulk_entries_per_s),
+            redb_bulk_sorted_entries_per_s: of(|baseline| baseline.redb_bulk_sorted_entries_per_s),
+            sha256_entries_per_s: of(|baseline| baseline.sha256_entries_per_s),
         }
     }
 }
 
 /// Measures the throughput of redb and SHA-256. Like the node's store, redb uses two-phase commits
 /// that are flushed to disk.
-pub(crate) fn measure(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
+pub(crate) fn measure(folder: &Path, sizes: &Sizes) -> anyhow::Result<Baseline> {
     let all: Vec<Vec<u8>> = sizes
         .iter()
         .flat_map(|(catalog, size)| (0..size).map(move |number| entries::entry(catalog, number, 0)))
@@ -53,7 +53,7 @@ pub(crate) fn measure(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
     let redb_bulk_entries_per_s = bulk(&folder.join("random.redb"), &rows)?;
     rows.sort_unstable_by_key(|(digest, _)| *digest);
     let redb_bulk_sorted_entries_per_s = bulk(&folder.join("sorted.redb"), &rows)?;
-    Ok(Line {
+    Ok(Baseline {
         redb_bulk_entries_per_s,
         redb_bulk_sorted_entries_per_s,
         sha256_entries_per_s,

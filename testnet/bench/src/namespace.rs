@@ -10,7 +10,7 @@ pub(crate) const MARK: &str = "KREISNETZ_COMPARE_ALONE";
 const SCRIPT: &str = r#"ip link set lo up && exec "$0" "$@""#;
 
 /// Returns whether this process runs in its own network namespace.
-pub(crate) fn is_alone() -> bool {
+pub(crate) fn is_inside() -> bool {
     env::var_os(MARK).is_some()
 }
 
@@ -18,7 +18,7 @@ pub(crate) fn is_alone() -> bool {
 ///
 /// Returns `None` if the benchmark should continue in the current process.
 pub(crate) fn rerun() -> Option<ExitCode> {
-    if is_alone() || !may_skip() {
+    if is_inside() || !is_available() {
         return None;
     }
     let program = env::current_exe().ok()?;
@@ -42,7 +42,7 @@ fn namespace() -> Command {
     command
 }
 
-fn may_skip() -> bool {
+fn is_available() -> bool {
     let tried = namespace()
         .arg("true")
         .stdout(Stdio::null())

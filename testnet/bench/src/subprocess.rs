@@ -9,13 +9,13 @@ use std::process::{Command, Stdio};
 use anyhow::{Context, ensure};
 use clap::{Args, Subcommand};
 use kreisnetz_home::Home;
-use kreisnetz_identity::PublisherId;
 use kreisnetz_home::clock::Clock;
+use kreisnetz_identity::PublisherId;
 
+use crate::baseline::{self, Baseline};
 use crate::blobs::iroh_blobs;
 use crate::catalogs::Sizes;
 use crate::home;
-use crate::line::{self, Line};
 use crate::store_cost::{self, StoreCost};
 
 /// Builds commands that run the current executable as a child process.
@@ -41,24 +41,24 @@ impl Own {
         );
         command
             .env(NODE, "1")
-            .env_remove(crate::alone::MARK)
+            .env_remove(crate::namespace::MARK)
             .env("LANG", "en_GB.UTF-8");
         command
     }
 
     /// Returns a command that runs the internal subcommand `what`.
-    pub(crate) fn beside(&self, what: &str) -> anyhow::Result<Command> {
+    pub(crate) fn job(&self, what: &str) -> anyhow::Result<Command> {
         let mut command = Command::new(std::env::current_exe()?);
-        command.args(["beside", what]);
+        command.args(["job", what]);
         Ok(command)
     }
 }
 
 /// Internal subcommands, only invoked by this program.
 #[derive(Debug, Subcommand)]
-pub(crate) enum LocalFile {
+pub(crate) enum Job {
     /// Measures the throughput of plain redb and SHA-256, as a baseline.
-    Line(Material),
+    Baseline(Material),
     /// Stores the catalogs of the synthetic publishers in the given home directories.
     Fill(Rebuilding),
     /// Serves files with iroh-blobs.
@@ -90,11 +90,11 @@ pub(crate) struct Rebuilding {
     changes: usize,
 }
 
-impl LocalFile {
-    /// Runs the subcommand. `Line` and `Fill` print their result as JSON.
+impl Job {
+    /// Runs the subcommand. `Baseline` and `Fill` print their result as JSON.
     pub(crate) fn run(self) -> anyhow::Result<()> {
         let told = match self {
-            Self::Line(material) => serde_json::to_string(&line::measure(
+            Self::Baseline(material) => serde_json::to_string(&baseline::measure(
                 &material.folder,
                 &Sizes::given(material.sizes),
             )?)?,
@@ -126,8 +126,13 @@ fn fill(filling: Rebuilding) -> anyhow::Result<StoreCost> {
 }
 
 /// Runs the baseline benchmarks (redb and SHA-256) on the entries of the given catalogs.
-pub(crate) fn line(folder: &Path, sizes: &Sizes) -> anyhow::Result<Line> {
-    Ok(serde_json::from_str(&call("line", folder, sizes, &[])?)?)
+pub(crate) fn baseline(folder: &Path, sizes: &Sizes) -> anyhow::Result<Baseline> {
+    Ok(serde_json::from_str(&call(
+        "baseline",
+        folder,
+        sizes,
+        &[],
+    )?)?)
 }
 
 /// Fills `homes` with synthetic catalogs. Returns the publishers' IDs and the cost of storing one
@@ -157,7 +162,7 @@ pub(crate) fn filled(
 }
 
 fn call(what: &str, folder: &Path, sizes: &Sizes, more: &[&str]) -> anyhow::Result<String> {
-    let mut command = PROGRAM.beside(what)?;
+    let mut command = PROGRAM.job(what)?;
     if sizes.is_mission {
         command.arg("--mission");
     }
@@ -169,7 +174,7 @@ fn call(what: &str, folder: &Path, sizes: &Sizes, more: &[&str]) -> anyhow::Resu
     let output = command
         .stderr(Stdio::inherit())
         .output()
-        .context("the work beside")?;
-    ensure!(output.status.success(), "the work beside failed");
+        .context("the child process")?;
+    ensure!(output.status.success(), "the child process failed");
     Ok(String::from_utf8(output.stdout)?)
 }
