@@ -1,48 +1,12 @@
-//! Command-line arguments.
+//! Command-line options of the benchmarks.
 
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand};
+use clap::Args;
 use kreisnetz_protocol::limits::HEADS_BURST;
 use serde::Serialize;
 
 use crate::catalogs::Sizes;
-
-/// Benchmarks that compare kreisnetz with other implementations.
-#[derive(Debug, Parser)]
-#[command(name = "cargo compare", version)]
-pub(crate) struct Arguments {
-    #[command(subcommand)]
-    pub(crate) command: Command,
-}
-
-#[derive(Debug, Subcommand)]
-pub(crate) enum Command {
-    /// Measures the initial sync between two nodes, and the sync of a single change. Compares with
-    /// iroh-docs.
-    ///
-    /// Both nodes use durable stores.
-    Sync(Sync),
-    /// Measures the cost of changing one entry as the number of stored entries grows.
-    Growth(Growth),
-    /// Measures the transfer of an asset's files between two processes. Compares with iroh-blobs.
-    Blobs(Blobs),
-    /// Measures search recall, precision and latency. Compares with SQLite FTS5.
-    Search(crate::search::Search),
-    /// Measures command latency on a running node that stores many catalogs.
-    Commands(Country),
-    /// Measures the time from an invitation to the first search result. Compares with `git clone`
-    /// and SQLite FTS5.
-    Connect(Country),
-    /// Measures `connect` through a link of 20 Mbit/s and 50 ms. Compares with `git clone`.
-    Delay(Country),
-    /// Measures the download of real software, and of its next release, through a link of 20 Mbit/s
-    /// and 50 ms. Compares with `git clone --depth 1` and `git fetch`.
-    Software(crate::software::Software),
-    /// Internal subcommands that this program runs in child processes.
-    #[command(name = "job", hide = true, subcommand)]
-    Job(crate::subprocess::Job),
-}
 
 /// Options for `sync`.
 #[derive(Args, Debug)]

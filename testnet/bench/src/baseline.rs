@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::catalogs::Sizes;
 use crate::entries;
+use crate::statistics::median;
 
 const TABLE: TableDefinition<'_, &[u8; 32], &[u8]> = TableDefinition::new("entries");
 
@@ -28,7 +29,7 @@ pub(crate) struct Baseline {
 impl Baseline {
     /// Returns the median of each rate.
     pub(crate) fn median(baselines: &[Self]) -> Self {
-        let of = |rate: fn(&Self) -> f64| crate::report::median(baselines.iter().map(rate));
+        let of = |rate: fn(&Self) -> f64| median(baselines.iter().map(rate));
         Self {
             redb_bulk_entries_per_s: of(|baseline| baseline.redb_bulk_entries_per_s),
             redb_bulk_sorted_entries_per_s: of(|baseline| baseline.redb_bulk_sorted_entries_per_s),

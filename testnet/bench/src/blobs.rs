@@ -19,21 +19,11 @@ use anyhow::{Context, ensure};
 
 use crate::machine::Machine;
 use crate::memory::{self, Watch};
-use crate::report::{BlobsDocument, BlobsRow, Memory};
+use crate::report::{BlobsDocument, BlobsRow, Carried, Memory};
 use crate::{args, table};
 
 /// Time allowed for the processes to become idle before a measurement.
 const REST: Duration = Duration::from_secs(2);
-
-/// Time and resources used by one transfer.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Carried {
-    pub(crate) time: Duration,
-    /// Combined CPU time of both processes.
-    pub(crate) cpu: Duration,
-    /// Memory usage of the sender and the receiver, in that order.
-    pub(crate) memory: [Memory; 2],
-}
 
 /// Runs the benchmark for each file count and prints the results.
 pub(crate) fn run(arguments: &args::Blobs) -> anyhow::Result<()> {

@@ -101,18 +101,8 @@ impl Sizes {
 /// Returns the changes that fill an empty catalog with `size` entries.
 pub(crate) fn filling(catalog: usize, size: usize) -> Vec<Change> {
     (0..size)
-        .filter_map(|number| change(catalog, number, 0))
+        .filter_map(|number| entries::change(catalog, number, 0))
         .collect()
-}
-
-/// Returns a change that writes the given version of one entry.
-pub(crate) fn change(catalog: usize, number: usize, version: u64) -> Option<Change> {
-    let slug = entries::slug(number).parse().ok()?;
-    Some(Change::Put {
-        slug,
-        kind: entries::kind(number).into(),
-        entry: entries::entry(catalog, number, version),
-    })
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
+use kreisnetz_catalog::Change;
 use kreisnetz_entries::task::{self, Task};
 use kreisnetz_identity::PublisherId;
 use serde::Serialize;
@@ -120,6 +121,16 @@ pub(crate) fn slug(number: usize) -> String {
 /// Returns an encoded entry. Each `version` has a different text.
 pub(crate) fn entry(catalog: usize, number: usize, version: u64) -> Vec<u8> {
     kreisnetz_cbor::encode(&generate(catalog, number, version))
+}
+
+/// Returns a change that writes the given version of one entry.
+pub(crate) fn change(catalog: usize, number: usize, version: u64) -> Option<Change> {
+    let slug = slug(number).parse().ok()?;
+    Some(Change::Put {
+        slug,
+        kind: kind(number).into(),
+        entry: entry(catalog, number, version),
+    })
 }
 
 /// Returns an entry as a JSON file.

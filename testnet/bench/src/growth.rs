@@ -6,12 +6,13 @@ use std::time::{Duration, Instant};
 use kreisnetz_net::handle::NetworkEvent;
 
 use crate::args;
-use crate::catalogs::{Sizes, change, filling};
+use crate::catalogs::{Sizes, filling};
 use crate::county::County;
+use crate::entries::change;
 use crate::machine::Machine;
 use crate::metering::Mark;
 use crate::report::{Document, GrowthRow};
-use crate::sync::Pair;
+use crate::sync_runs::Pair;
 use crate::{home, idle, subprocess, table};
 
 /// Number of entries in the catalog that the benchmark changes.

@@ -27,45 +27,84 @@ mod metering;
 mod mission;
 mod namespace;
 mod node;
+mod program;
 mod publisher;
 mod report;
 mod search;
 mod software;
+mod statistics;
 mod store_cost;
 mod subprocess;
 mod sync;
+mod sync_runs;
 mod table;
 
 use std::process::ExitCode;
 
-use clap::Parser;
+use clap::{Parser, Subcommand};
 
 /// All implementations use the same allocator as a kreisnetz node.
 #[global_allocator]
 static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 
+/// Benchmarks that compare kreisnetz with other implementations.
+#[derive(Debug, Parser)]
+#[command(name = "cargo compare", version)]
+struct Arguments {
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Measures the initial sync between two nodes, and the sync of a single change. Compares with
+    /// iroh-docs.
+    ///
+    /// Both nodes use durable stores.
+    Sync(args::Sync),
+    /// Measures the cost of changing one entry as the number of stored entries grows.
+    Growth(args::Growth),
+    /// Measures the transfer of an asset's files between two processes. Compares with iroh-blobs.
+    Blobs(args::Blobs),
+    /// Measures search recall, precision and latency. Compares with SQLite FTS5.
+    Search(search::Search),
+    /// Measures command latency on a running node that stores many catalogs.
+    Commands(args::Country),
+    /// Measures the time from an invitation to the first search result. Compares with `git clone`
+    /// and SQLite FTS5.
+    Connect(args::Country),
+    /// Measures `connect` through a link of 20 Mbit/s and 50 ms. Compares with `git clone`.
+    Delay(args::Country),
+    /// Measures the download of real software, and of its next release, through a link of 20 Mbit/s
+    /// and 50 ms. Compares with `git clone --depth 1` and `git fetch`.
+    Software(software::Software),
+    /// Internal subcommands that this program runs in child processes.
+    #[command(name = "job", hide = true, subcommand)]
+    Job(subprocess::Job),
+}
+
 fn main() -> ExitCode {
-    if subprocess::PROGRAM.is_node() {
+    if program::PROGRAM.is_node() {
         return kreisnetz_cli::main();
     }
     tracing_subscriber::fmt()
         .with_env_filter(tracing_subscriber::EnvFilter::from_default_env())
         .with_writer(std::io::stderr)
         .init();
-    let arguments = args::Arguments::parse();
+    let arguments = Arguments::parse();
     if let Some(ended) = namespace::rerun() {
         return ended;
     }
     let done = match arguments.command {
-        args::Command::Sync(sync) => sync::run(&sync),
-        args::Command::Blobs(blobs) => blobs::run(&blobs),
-        args::Command::Growth(growth) => growth::run(&growth),
-        args::Command::Search(search) => search::run(&search),
-        args::Command::Commands(commands) => commands::run(&commands),
-        args::Command::Connect(connect) => connect::run(&connect),
-        args::Command::Delay(country) => delay::run(&country),
-        args::Command::Software(software) => software::run(&software),
-        args::Command::Job(job) => job.run(),
+        Command::Sync(sync) => sync::run(&sync),
+        Command::Blobs(blobs) => blobs::run(&blobs),
+        Command::Growth(growth) => growth::run(&growth),
+        Command::Search(search) => search::run(&search),
+        Command::Commands(commands) => commands::run(&commands),
+        Command::Connect(connect) => connect::run(&connect),
+        Command::Delay(country) => delay::run(&country),
+        Command::Software(software) => software::run(&software),
+        Command::Job(job) => job.run(),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

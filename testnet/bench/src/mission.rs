@@ -64,7 +64,7 @@ enum Body {
 
 pub(crate) fn change(catalog: usize, number: usize) -> Option<Change> {
     if let Some(original) = in_first_country(number) {
-        return crate::catalogs::change(catalog, original, 0);
+        return entries::change(catalog, original, 0);
     }
     let entry = generate(catalog, number);
     Some(Change::Put {

@@ -9,7 +9,7 @@ use kreisnetz_testkit::process::{Running, free_port, log_to};
 use serde_json::Value;
 
 use crate::catalogs::Sizes;
-use crate::subprocess::PROGRAM;
+use crate::program::PROGRAM;
 
 /// Timeout for `poll_until`.
 const PATIENCE: Duration = Duration::from_secs(300);

@@ -1,13 +1,15 @@
 //! JSON reports of the benchmark results.
 
+use std::time::Duration;
+
 use serde::Serialize;
 
 use crate::baseline::Baseline;
-use crate::blobs::Carried;
 use crate::iroh_docs;
 use crate::machine::Machine;
 use crate::metering::Cost;
-use crate::sync::{Outcome, Runs};
+use crate::statistics::median;
+use crate::sync_runs::{Outcome, Runs};
 
 /// Schema of the `sync` report.
 const SYNC: &str = "kreisnetz.compare.sync/1";
@@ -61,6 +63,16 @@ impl BlobsDocument {
             rows,
         }
     }
+}
+
+/// Time and resources used by one transfer.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Carried {
+    pub(crate) time: Duration,
+    /// Combined CPU time of both processes.
+    pub(crate) cpu: Duration,
+    /// Memory usage of the sender and the receiver, in that order.
+    pub(crate) memory: [Memory; 2],
 }
 
 /// Results of the file transfer benchmark for one number of files.
@@ -309,27 +321,5 @@ impl IrohDocs {
             )
             .round() as u64,
         }
-    }
-}
-
-/// Returns the median, or zero if `values` is empty.
-pub(crate) fn median(values: impl Iterator<Item = f64>) -> f64 {
-    let mut values: Vec<f64> = values.collect();
-    values.sort_unstable_by(f64::total_cmp);
-    match (values.len(), values.len() / 2) {
-        (0, _) => 0.0,
-        (count, middle) if count % 2 == 1 => values[middle],
-        (_, middle) => f64::midpoint(values[middle - 1], values[middle]),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn computes_median_of_even_and_odd_counts() {
-        assert!((median([4.0, 1.0, 2.0, 3.0].into_iter()) - 2.5).abs() < 1e-9);
-        assert!((median([3.0, 1.0, 2.0].into_iter()) - 2.0).abs() < 1e-9);
     }
 }

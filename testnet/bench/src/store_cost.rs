@@ -10,7 +10,7 @@ use kreisnetz_home::clock::Clock;
 use kreisnetz_store::{ApplyOutcome, Store};
 use serde::{Deserialize, Serialize};
 
-use crate::catalogs::change;
+use crate::entries::change;
 use crate::metering::thread_cpu;
 use crate::publisher::{Publisher, delta};
 

@@ -8,43 +8,21 @@ use kreisnetz_address::Contact;
 use kreisnetz_catalog::Chain;
 use kreisnetz_home::Home;
 use kreisnetz_identity::PublisherId;
-use kreisnetz_net::handle::{NetworkEvent, NetworkStatus};
-use kreisnetz_net::traffic::TrafficStats;
+use kreisnetz_net::handle::NetworkEvent;
 
 use crate::args::{self, CHANGES};
 use crate::baseline::Baseline;
-use crate::catalogs::{Sizes, change, filling};
+use crate::catalogs::{Sizes, filling};
 use crate::county::{County, Index};
+use crate::entries::change;
 use crate::machine::Machine;
 use crate::metering::{Cost, Mark};
 use crate::report::{Document, Row};
+use crate::sync_runs::{Outcome, Pair, Runs};
 use crate::{entries, home, idle, iroh_docs, subprocess, table};
 
 /// Pause between two runs, so that the rate limit `DELTAS_PER_TEN_SECONDS` resets.
 const QUOTAS_FULL: Duration = Duration::from_secs(10);
-
-/// Results of one run between two kreisnetz nodes.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Outcome {
-    pub(crate) first: Cost,
-    pub(crate) first_traffic: Pair,
-    /// Cost of syncing one change. Taken from the sample with the median duration.
-    pub(crate) change: Cost,
-    pub(crate) change_traffic: Pair,
-    /// Median time from storing a change until it shows up in search results.
-    pub(crate) found: Duration,
-}
-
-/// Stream and gossip traffic between the two nodes during an interval.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Pair {
-    /// Number of streams opened by the pulling node.
-    pub(crate) asked: u64,
-    /// Payload bytes sent and received on streams.
-    pub(crate) stream_bytes: u64,
-    /// Bytes of gossip payload received by the node that pulls the catalog.
-    pub(crate) gossip_bytes: u64,
-}
 
 /// Runs the benchmark for each size and prints the results.
 pub(crate) fn run(arguments: &args::Sync) -> anyhow::Result<()> {
@@ -95,18 +73,6 @@ fn iroh(folder: &Path, sizes: &Sizes, runs: usize) -> anyhow::Result<Vec<iroh_do
     }
     filled.stop()?;
     Ok(measured)
-}
-
-/// Results of all kreisnetz runs for one size.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Runs {
-    /// Results of the runs with indexing enabled.
-    pub(crate) indexed: Vec<Outcome>,
-    /// Results of the runs with indexing paused. `unindexed[i]` was run directly after
-    /// `indexed[i]`.
-    pub(crate) unindexed: Vec<Outcome>,
-    /// Baseline throughput of redb and SHA-256, measured just before each run.
-    pub(crate) baselines: Vec<Baseline>,
 }
 
 fn kreisnetz(folder: &Path, sizes: &Sizes, arguments: &args::Sync) -> anyhow::Result<Runs> {
@@ -260,18 +226,4 @@ fn one_change(
     let cost = mark.cost_at(end)?;
     let after = [uelzen.status()?, coesfeld.status()?];
     Ok((cost, Pair::between(&before, &after), found - end))
-}
-
-impl Pair {
-    /// Returns the receiving node's traffic between two snapshots. That node is at index 1 in both
-    /// arrays.
-    pub(crate) fn between(before: &[NetworkStatus; 2], after: &[NetworkStatus; 2]) -> Self {
-        let of =
-            |read: fn(&TrafficStats) -> u64| read(&after[1].traffic) - read(&before[1].traffic);
-        Self {
-            asked: of(|traffic| traffic.asked),
-            stream_bytes: of(|traffic| traffic.stream_in + traffic.stream_out),
-            gossip_bytes: of(|traffic| traffic.gossip_in),
-        }
-    }
 }

@@ -17,7 +17,7 @@ use iroh_blobs::{BlobFormat, BlobsProtocol};
 use tokio::runtime::Runtime;
 
 use super::{Carried, Workspace, watched};
-use crate::subprocess::PROGRAM;
+use crate::program::PROGRAM;
 
 /// Number of runtime threads, the same as in a kreisnetz node.
 const WORKERS: usize = 2;
