@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::os::fd::OwnedFd;
 
+use kreisnetz_entries::manifest::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX};
 use rustix::fs::Dir;
 
+use crate::ScanError;
 use crate::safe_open::{self, FileKind};
-use crate::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError};
 
 /// The paths and sizes of the files found so far.
 #[derive(Debug, Default)]

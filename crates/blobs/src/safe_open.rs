@@ -4,11 +4,12 @@ use std::fs::File;
 use std::os::fd::OwnedFd;
 use std::path::Path;
 
+use kreisnetz_entries::path::PATH_PARTS_MAX;
 use rustix::fs::{AtFlags, Dir, FileType, Mode, OFlags, fstat, open, openat, statat};
 use rustix::io::Errno;
 use unicode_normalization::UnicodeNormalization;
 
-use crate::{DEPTH_MAX, ScanError};
+use crate::ScanError;
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum FileKind {
@@ -33,7 +34,7 @@ pub(crate) fn components(path: &str) -> Result<Vec<&str>, ScanError> {
             path: path.to_owned(),
         });
     }
-    if parts.len() > DEPTH_MAX {
+    if parts.len() > PATH_PARTS_MAX {
         Err(ScanError::TooDeep {
             path: path.to_owned(),
         })

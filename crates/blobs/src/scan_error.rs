@@ -2,7 +2,8 @@
 
 use std::io;
 
-use crate::{ASSET_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX};
+use kreisnetz_entries::manifest::{ASSET_BYTES_MAX, FILE_BYTES_MAX, FILES_MAX};
+use kreisnetz_entries::path::PATH_PARTS_MAX;
 
 /// Error scanning files. Paths are relative to the draft's folder if possible.
 #[derive(Debug, thiserror::Error)]
@@ -25,7 +26,7 @@ pub enum ScanError {
     #[error("{path}: two file names differ only in Unicode normalisation; rename one")]
     NameCollision { path: String },
     /// Folders are nested too deeply.
-    #[error("{path}: path has more than {DEPTH_MAX} components")]
+    #[error("{path}: path has more than {PATH_PARTS_MAX} components")]
     TooDeep { path: String },
     #[error("{path}: file too large ({size} bytes, limit {FILE_BYTES_MAX})")]
     FileTooLarge {

@@ -29,6 +29,7 @@ const MANIFEST_BYTES_PER_FILE: usize = 2 * 1024;
 pub const FILE_BYTES_MAX: u64 = 4 * 1024 * 1024 * 1024;
 /// Maximum total size of an asset's files in bytes.
 pub const ASSET_BYTES_MAX: u64 = 16 * 1024 * 1024 * 1024;
+const _: () = assert!(FILE_BYTES_MAX <= ASSET_BYTES_MAX);
 /// Maximum size of an image (roles `screenshot` and `logo`) in bytes.
 pub const IMAGE_BYTES_MAX: u64 = 512 * 1024;
 /// Size of a group, the unit in which files are requested and verified. The last group of a file

@@ -8,12 +8,12 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
 use kreisnetz_entries::Slug;
-use kreisnetz_entries::manifest::{MANIFEST_BYTES_MAX, Manifest};
+use kreisnetz_entries::manifest::{FILES_MAX, MANIFEST_BYTES_MAX, Manifest};
 use kreisnetz_identity::{Digest, PublisherId};
 use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
-use crate::{Blob, FILES_MAX, WriteError};
+use crate::{Blob, WriteError};
 
 const RECORD_BYTES_MAX: usize = MANIFEST_BYTES_MAX + FILES_MAX + 1_024;
 

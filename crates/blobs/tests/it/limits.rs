@@ -2,7 +2,9 @@
 
 use std::fs::{self, File};
 
-use kreisnetz_blobs::{DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, ScanError, scan};
+use kreisnetz_blobs::{ScanError, scan};
+use kreisnetz_entries::manifest::{FILE_BYTES_MAX, FILES_MAX};
+use kreisnetz_entries::path::PATH_PARTS_MAX;
 
 #[test]
 fn rejects_oversized_file_without_reading() {
@@ -60,7 +62,7 @@ fn enforces_file_count_limit() {
 #[test]
 fn enforces_depth_limit() {
     let folder = tempfile::tempdir().unwrap();
-    let deep = vec!["d"; DEPTH_MAX - 1].join("/");
+    let deep = vec!["d"; PATH_PARTS_MAX - 1].join("/");
     fs::create_dir_all(folder.path().join(&deep).join("d")).unwrap();
     fs::write(folder.path().join(&deep).join("a.txt"), "a").unwrap();
     assert_eq!(scan(folder.path(), &["d"], |_| {}).unwrap().len(), 1);
