@@ -10,13 +10,16 @@ check:
   variables:
     CARGO_HOME: $CI_PROJECT_DIR/target/cargo-home
   cache:
-    key: { files: [Cargo.lock] }
+    key: { files: [Cargo.lock], prefix: $PART }
     paths: [target, .deny]
   rules:
     - if: $CI_PIPELINE_SOURCE != "schedule"
+  parallel:
+    matrix:
+      - PART: [lint, tests, ignored, testnet]
   script:
     - .ci/prepare
-    - .ci/run
+    - .ci/run $PART
 
 # A system newer than Debian 12 would make the program need a newer C library.
 package:
@@ -41,7 +44,7 @@ long:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel:
     matrix:
-      - PART: [types, attacks, seeds, pilot, fuzz, upgrade, package]
+      - PART: [types, attacks, seeds, pilot, fuzz, years, upgrade, package]
   script:
     - .ci/prepare debootstrap systemd-container
     - .ci/long $PART

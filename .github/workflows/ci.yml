@@ -21,6 +21,10 @@ jobs:
     if: github.event_name != 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint, tests, ignored, testnet]
     container:
       image: rust:1.95-trixie
       # The firewall tests create network namespaces, and the disk tests mount a tmpfs.
@@ -33,7 +37,8 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           cache-directories: .deny
-      - run: .ci/run
+          key: ${{ matrix.part }}
+      - run: .ci/run ${{ matrix.part }}
 
   artifacts:
     if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
@@ -62,7 +67,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [types, attacks, seeds, pilot, fuzz, upgrade, package]
+        part: [types, attacks, seeds, pilot, fuzz, years, upgrade, package]
     container:
       # The package is built on Debian 12.
       image: rust:1.95-bookworm
