@@ -160,7 +160,7 @@ def upgrade(text):
 @section("Several counties on one machine")
 def several_counties(text):
     with patch.dict(ANSWERS, {ASKS_COUNTY: "Harburg"}), patch.dict(sheet):
-        assert "Next: kreisnetz --home @harburg publish" in text.run(until=" init", INVITATION=invitation())
+        assert "Next: sudo kreisnetz --home @harburg publish" in text.run(until=" init", INVITATION=invitation())
     assert "kreisnetz@harburg" in text.run(until="status")
     text.run()
     centre.run()

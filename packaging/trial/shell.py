@@ -10,13 +10,12 @@ ADMIN = "anna"
 ASKS_COUNTY = r"County \(name or AGS\):"
 ANSWERS = {
     ASKS_COUNTY: "Uelzen",
-    r"(Title|Version|for none) \[[^]]*\]:|Your choice \[1\]:": "",
+    r"(Title|Version|for none) \[[^]]*\]:|Enter for none:|Your choice \[1\]:": "",
     r"Role mailbox:": "it@kreis.example",
     r"if they cannot\):": "",
     r"none: no proxy\):": "",
     r"\[[yY]/[nN][^]]*\]": "y",
     r"[Nn]ew password:": "geheim",
-    r"Your answer \[later\]:": "",
 }
 SHOWS_KEY = r"(?P<key>(?:[0-9A-Z]{5} ){7}[0-9A-Z]{5}).*to hide the key\."
 ASKS_KEY = r"\(8 groups\):"
