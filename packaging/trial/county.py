@@ -37,5 +37,7 @@ def prepare():
     sh(f"{founder('celle')} charter sign charter.cbor --sheet /srv/celle/sheet.txt")
     for name in FOUNDERS:
         sh(f"{founder(name)} charter take charter.cbor; systemd-run --unit {name} --service-type notify {founder(name)} run")
+
+def publish_examples():
     for name in FOUNDERS:
         expect("success", f"{founder(name)} publish /srv/{name}/heidehelfer.toml; echo success")

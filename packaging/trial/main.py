@@ -34,6 +34,7 @@ if unknown := {*BY_HEADING, *sys.argv[1:]} - {name for name, _ in steps}:
     sys.exit(f"No such sections: {unknown}")
 
 county.prepare()
+county.publish_examples()
 failed = []
 for name, step in steps:
     if sys.argv[1:] and name not in INSTALLATION + sys.argv[1:]:
