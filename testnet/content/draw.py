@@ -47,10 +47,6 @@ def icon(name, x, y, size, colour="#fff"):
     return f'<g transform="translate({x} {y}) scale({size / 48})">{line(ICONS[name], colour, 2.8)}</g>'
 
 
-def button(x, y, width, words, colour):
-    return box(x, y, width, 46, colour, 8) + text(x + width / 2, y + 29, words, 18, "#fff", 700, "middle")
-
-
 def pin(x, y, colour, label):
     return f'<circle cx="{x}" cy="{y}" r="17" fill="{colour}" stroke="#fff" stroke-width="3"/>' + text(x, y + 6, label, 17, "#fff", 700, "middle")
 
@@ -84,36 +80,6 @@ def rows(items, colour):
     )
 
 
-def offers():
-    cards = [
-        ("Hilfe mit dem Tablet", "dienstags, 2 km", "laptop", "#fbe3d6", ORANGE),
-        ("Werkstatt für alle", "samstags, 5 km", "bulb", "#fdf0cf", "#a8730a"),
-        ("Wandern mit Karte", "monatlich, 8 km", "compass", "#dcefe6", GREEN),
-    ]
-    body = box(40, 146, 730, 46, radius=8, stroke=LINE) + text(58, 176, "Thema oder Ort", 18, SOFT) + button(784, 146, 136, "Suchen", ORANGE)
-    for n, (title, note, symbol, tint, colour) in enumerate(cards):
-        x = 40 + 301 * n
-        body += box(x, 216, 278, 318, stroke=LINE) + box(x + 12, 228, 254, 170, tint, 6) + icon(symbol, x + 79, 253, 120, colour)
-        body += text(x + 20, 438, title, 22, INK, 700) + text(x + 20, 466, note, 17, SOFT) + box(x + 20, 488, 220, 8, LINE, 4) + box(x + 20, 504, 150, 8, LINE, 4)
-    return window("Heidehelfer", "talk", ORANGE, "Was möchten Sie lernen?", body)
-
-
-def nearby():
-    items = [("Nähkurs", "Dorfgemeinschaftshaus"), ("Obstbäume schneiden", "Streuobstwiese"), ("Plattdeutsch", "Bücherei")]
-    pins = "".join(pin(x, y, ORANGE, str(n + 1)) for n, (x, y) in enumerate([(540, 320), (790, 360), (660, 250)]))
-    return window("Heidehelfer", "talk", ORANGE, "Angebote in Ihrer Nähe", rows(items, ORANGE) + landscape(pins))
-
-
-def new_offer():
-    body = box(40, 150, 560, 386, stroke=LINE)
-    for n, (label, value) in enumerate([("Titel", "Fahrräder reparieren"), ("Ort", "Alte Schmiede"), ("Zeit", "samstags, 10 bis 12 Uhr")]):
-        y = 188 + 92 * n
-        body += text(68, y, label, 17, SOFT, 700) + box(68, y + 10, 504, 46, WASH, 8, LINE) + text(84, y + 40, value, 19)
-    body += button(68, 464, 220, "Angebot einstellen", ORANGE) + box(624, 150, 296, 386, "#fbe3d6") + icon("talk", 682, 200, 180, ORANGE)
-    body += text(772, 430, "Wer etwas kann,", 22, INK, 700, "middle") + text(772, 460, "bietet es an.", 22, INK, 700, "middle")
-    return window("Heidehelfer", "talk", ORANGE, "Wissen anbieten", body)
-
-
 def calendar():
     body = box(40, 150, 880, 386, stroke=LINE)
     for n, day in enumerate(["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Freitag"]):
@@ -132,10 +98,15 @@ def tour():
 
 
 def render(path, width, height, drawing):
+    svg = f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="Liberation Sans, sans-serif">{drawing}</svg>'
+    screenshot(path, width, height, "picture.svg", svg)
+
+
+def screenshot(path, width, height, name, document):
     (CONTENT / path).parent.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as folder:
-        source = Path(folder, "picture.svg")
-        source.write_text(f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" font-family="Liberation Sans, sans-serif">{drawing}</svg>')
+        source = Path(folder, name)
+        source.write_text(document)
         options = ["--headless", "--no-sandbox", "--disable-gpu", "--disable-lcd-text", "--hide-scrollbars", f"--window-size={width},{height}", f"--user-data-dir={folder}/profile"]
         subprocess.run(["chromium", *options, f"--screenshot={CONTENT / path}", source.as_uri()], check=True, capture_output=True)
 
@@ -143,10 +114,11 @@ def render(path, width, height, drawing):
 for asset, (symbol, colour) in LOGOS.items():
     render(f"{asset}/logo.png", 192, 192, box(0, 0, 192, 192, colour, 0) + icon(symbol, 12, 12, 168))
 for path, draw in {
-    "uelzen/heidehelfer/angebote.png": offers,
-    "uelzen/heidehelfer/karte.png": nearby,
-    "uelzen/heidehelfer/anbieten.png": new_offer,
     "coesfeld/raumkauz-software/belegung.png": calendar,
     "bernkastel-wittlich/tourenspatz-software/fahrten.png": tour,
 }.items():
     render(path, 960, 600, draw())
+
+# Heidehelfer really runs, so its picture shows the page that it writes.
+page = subprocess.check_output([CONTENT / "uelzen/heidehelfer/heidehelfer.sh", "seite"], text=True)
+screenshot("uelzen/heidehelfer/angebote.png", 960, 600, "page.html", page)

@@ -27,7 +27,7 @@ pub(crate) fn up(terminal: Terminal, up: &cli::Up) -> Result<(), Failure> {
     let (mut network, elapsed) = up::start(terminal, Folder::locate(), &counties, seed)?;
 
     let started = Instant::now();
-    let result = network.publish_content(terminal).and_then(|()| {
+    let result = network.publish_content(terminal, &[]).and_then(|()| {
         let millis = |time: Duration| u64::try_from(time.as_millis()).ok();
         network.testnet.up_ms = millis(elapsed);
         network.testnet.converged_ms = millis(started.elapsed());

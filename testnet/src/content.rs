@@ -82,6 +82,11 @@ impl Draft {
         &self.slug
     }
 
+    /// Returns `county/slug`.
+    pub(crate) fn reference(&self) -> String {
+        format!("{}/{}", self.county, self.slug)
+    }
+
     /// Returns the value of `key` if it is a string.
     #[cfg(test)]
     pub(crate) fn get_str(&self, key: &str) -> Option<&str> {

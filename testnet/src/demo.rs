@@ -26,9 +26,9 @@ const SEED: u64 = 42;
 const ROWS_MAX: usize = 100;
 const OPENING: [&str; 2] = [
     "With kreisnetz, a county without funding adopts what others have built, with no central operator.\n\
-     The nodes and counties here are real. Whatever has a price or a report is invented.",
+     This demo runs real nodes on your machine. Heidehelfer and all prices and reports are invented.",
     "Mit kreisnetz nutzt ein Kreis ohne Förderung nach, was andere entwickelt haben, ganz ohne Zentrale.\n\
-     Knoten und Kreise sind hier echt. Alles, was einen Preis oder einen Bericht hat, ist erfunden.",
+     Die Demo startet echte Knoten. Heidehelfer sowie alle Preise und Berichte sind erfunden.",
 ];
 
 /// Starts the network and runs the demo. Leaves the network running unless `options.exit` is set or

@@ -166,15 +166,21 @@ impl Network {
         indices
     }
 
-    /// Publishes all example content. Drafts that refer to other counties come last.
-    pub(crate) fn publish_content(&self, terminal: Terminal) -> Result<(), Failure> {
+    /// Publishes the example content, except for the entries that `skipped` names as `county/slug`.
+    /// Drafts that refer to other counties come last.
+    pub(crate) fn publish_content(
+        &self,
+        terminal: Terminal,
+        skipped: &[&str],
+    ) -> Result<(), Failure> {
         if let Some(first) = self.testnet.nodes.first() {
             self.node(first)
                 .json_retrying(&["publish", "--starter", "--yes"], STALL_MAX)?;
         }
 
+        let is_wanted = |draft: &Draft| !skipped.contains(&draft.reference().as_str());
         let mut counts = self.publish(terminal, &self.all(), |draft| {
-            !draft.has_foreign_references()
+            is_wanted(draft) && !draft.has_foreign_references()
         })?;
         self.wait_for_entries(terminal, &self.all(), &counts)?;
 
@@ -185,7 +191,9 @@ impl Network {
                 referring.push(index);
             }
         }
-        let updated = self.publish(terminal, &referring, Draft::has_foreign_references)?;
+        let updated = self.publish(terminal, &referring, |draft| {
+            is_wanted(draft) && draft.has_foreign_references()
+        })?;
         for (index, count) in referring.into_iter().zip(updated) {
             counts[index] = count;
         }

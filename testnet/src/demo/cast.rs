@@ -2,9 +2,9 @@
 
 /// The county that founds the network, and publishes the three entries below.
 pub(super) const AUTHOR: &str = "uelzen";
-pub(super) const PROGRAM: &str = "uelzen/tonnentag";
-pub(super) const GUIDE: &str = "uelzen/abfuhrtermine";
-pub(super) const SERVICE: &str = "uelzen/abfuhrauskunft";
+pub(super) const PROGRAM: &str = "uelzen/heidehelfer";
+pub(super) const GUIDE: &str = "uelzen/helfersuche";
+pub(super) const SERVICE: &str = "uelzen/heidehelfer-hosting";
 /// A word that only the text of the guide has.
 pub(super) const GUIDE_WORD: &str = "Schaukasten";
 /// The county that finds and adopts the program.

@@ -10,8 +10,8 @@ use crate::pty;
 use crate::step::{StepError, Story, unexpected};
 use crate::wait::STALL_MAX;
 
-const GENUINE: &str = "https://termine.uelzen.example/";
-const FORGED: &str = "https://termine.ue1zen.example/";
+const GENUINE: &str = "https://portal.uelzen.example/";
+const FORGED: &str = "https://portal.ue1zen.example/";
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step([
@@ -54,7 +54,7 @@ fn move_service(story: &Story) -> Result<(), StepError> {
     let draft = showcase::work_path(story, AUTHOR, showcase::SERVICE_DRAFT)?;
     fs::write(
         &draft,
-        text.replace("https://abfuhr.uelzen.example/", GENUINE),
+        text.replace("https://hosting.uelzen.example/", GENUINE),
     )
     .map_err(Failure::at_file(&draft))?;
     story

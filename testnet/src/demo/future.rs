@@ -65,8 +65,8 @@ fn visit(story: &mut Story) -> Result<String, StepError> {
     network.start(&all)?;
     Ok(story
         .text(
-            "All of it is still there, byte for byte, and the other two trustees have admitted Heidekreis.",
-            "Alles ist noch da, Byte für Byte. Die beiden anderen Treuhänder nehmen den Heidekreis auf.",
+            "Other counties have kept Uelzen's files, and the two remaining trustees have admitted Heidekreis.",
+            "Andere Kreise haben Uelzens Dateien aufbewahrt. Die übrigen Treuhänder nehmen den Heidekreis auf.",
         )
         .to_owned())
 }
@@ -104,8 +104,8 @@ fn look(story: &mut Story) -> Result<(), StepError> {
         &Path::new(&guide).join(showcase::GUIDE_FILE),
     )?;
 
-    let program = showcase::work_path(story, LATECOMER, "1.0.1")?;
+    let program = showcase::work_path(story, LATECOMER, showcase::FIXED.version)?;
     story.show_lines(LATECOMER, &[download, PROGRAM, "--to", &program], 0)?;
-    require_same_files(&showcase::original(showcase::NAME), Path::new(&program))?;
-    showcase::run(story, LATECOMER, "1.0.1", "2027-05-18", "Pfingstmontag")
+    require_same_files(&showcase::program_folder(), Path::new(&program))?;
+    showcase::run(story, LATECOMER, &showcase::FIXED)
 }

@@ -49,7 +49,7 @@ fn find(story: &mut Story) -> Result<String, StepError> {
     }
     Ok(story
         .text(
-            "Asking took no key, account or server, only a member's invitation.",
+            "To search, it needed only an invitation from a member, and no key, account or server.",
             "Nötig war dafür kein Schlüssel, Konto oder Server, nur die Einladung eines Mitglieds.",
         )
         .to_owned())
@@ -82,14 +82,15 @@ fn adopt(story: &mut Story) -> Result<String, StepError> {
 
     let command = story.text("adopt", "nachnutzen");
     let stage = story.text("operation", "Betrieb");
-    let to = showcase::work_path(story, READER, "1.0.0")?;
+    let to = showcase::work_path(story, READER, showcase::FAULTY.version)?;
     let adopt = [command, PROGRAM, "--stage", stage, "--to", &to, "-y"];
     story.show_lines(READER, &adopt, 1)?;
-    showcase::run(story, READER, "1.0.0", "2027-05-06", "Himmelfahrt")?;
+    showcase::run(story, READER, &showcase::FAULTY)?;
 
     author.poll_until(&["show", PROGRAM], STALL_MAX, |shown| {
         let adopters = adopter_stages(shown);
-        expect_eq(&adopters.len().into(), 1)
+        // Vorpommern-Greifswald already uses it in the example content.
+        expect_eq(&adopters.len().into(), 2)
     })?;
     Ok(story
         .text(

@@ -33,8 +33,8 @@ pub(super) fn ending(story: &Story) -> Result<String, Failure> {
     let mut lines = vec![
         String::new(),
         title(
-            "Back to today, with Uelzen. The eight nodes keep running. Open a county's page in your browser:",
-            "Zurück ins Heute, mit Uelzen. Die acht Knoten laufen weiter. Öffnen Sie die Seite eines Kreises:",
+            "The demo returns to today, and all eight nodes keep running. Open a county's page in your browser:",
+            "Zurück in der Gegenwart: Alle acht Knoten laufen weiter. Öffnen Sie die Seite eines Kreises:",
         ),
     ];
     let pages: Vec<String> = network
@@ -99,7 +99,7 @@ fn search(url: &str) -> io::Result<String> {
     stream.set_read_timeout(Some(STALL_MAX))?;
     write!(
         stream,
-        "GET /entries?q=tonnentag HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
+        "GET /entries?q=heidehelfer HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n\r\n"
     )?;
     let mut page = String::new();
     stream.read_to_string(&mut page)?;

@@ -9,31 +9,30 @@ use crate::wait::STALL_MAX;
 
 pub(super) fn run(story: &mut Story) -> Result<(), Failure> {
     story.step([
-"5. Uelzen forgot a holiday. It tags a fix and recalls 1.0.0. Gossip carries both to all counties.",
-"5. Uelzen hat einen Feiertag vergessen. Korrektur und Rückruf gehen von Knoten zu Knoten an alle.",
+"5. That address should have stayed private. Uelzen publishes a fix and recalls version 2.0.0.",
+"5. Diese Adresse war privat. Uelzen veröffentlicht eine Korrektur und ruft Version 2.0.0 zurück.",
 ], fix)
 }
 
 fn fix(story: &mut Story) -> Result<String, StepError> {
-    let checkout = showcase::work_path(story, AUTHOR, showcase::NAME)?;
-    showcase::release(&checkout, "v1.0.1", |_| true)?;
+    let draft = showcase::program_draft().display().to_string();
     story
         .node(READER)?
         .json(&["inbox", "read", "all"], STALL_MAX)?;
 
     story.show_lines(
         AUTHOR,
-        &[story.text("publish", "veröffentlichen"), &checkout, "-y"],
+        &[story.text("publish", "veröffentlichen"), &draft, "-y"],
         0,
     )?;
-    let reason = story.text("Easter Monday is missing", "Ostermontag fehlt");
+    let reason = story.text("Shows private addresses", "Zeigt private Adressen");
     story.show_lines(
         AUTHOR,
         &[
             "recall",
             showcase::NAME,
             "--versions",
-            "1.0.0",
+            showcase::FAULTY.version,
             "--reason",
             reason,
             "-y",
@@ -43,7 +42,7 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
     wait_for_message(story, "recall", PROGRAM)?;
     story.show_lines(READER, &["inbox"], 7)?;
 
-    let to = showcase::work_path(story, READER, "1.0.1")?;
+    let to = showcase::work_path(story, READER, showcase::FIXED.version)?;
     story.show_lines(
         READER,
         &[
@@ -56,7 +55,7 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
         ],
         0,
     )?;
-    showcase::run(story, READER, "1.0.1", "2027-03-30", showcase::FORGOTTEN)?;
+    showcase::run(story, READER, &showcase::FIXED)?;
     story.show_lines(
         READER,
         &[story.text("resolve", "erledigen"), PROGRAM, "--gone"],
@@ -64,8 +63,8 @@ fn fix(story: &mut Story) -> Result<String, StepError> {
     )?;
     Ok(story
         .text(
-            "Lüchow-Dannenberg was warned without asking, and runs the fixed version.",
-            "Lüchow-Dannenberg wurde ohne Nachfrage gewarnt und nutzt die korrigierte Version.",
+            "Lüchow-Dannenberg was warned automatically, and now runs the fixed version.",
+            "Lüchow-Dannenberg wurde automatisch gewarnt und nutzt die korrigierte Version.",
         )
         .to_owned())
 }

@@ -1,20 +1,44 @@
-//! The program, the guide and the service of the story, from `testnet/showcase`.
+//! The program, the guide and the service of the story. The program is part of the example content,
+//! and the other two are in `testnet/showcase`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use super::cast::PROGRAM;
 use super::checks::output_of;
+use crate::content;
 use crate::failure::Failure;
 use crate::step::{StepError, Story, unexpected};
 
 /// The name of the program, its folder and its entry.
-pub(super) const NAME: &str = "tonnentag";
-pub(super) const SERVICE_DRAFT: &str = "abfuhrauskunft.toml";
-pub(super) const GUIDE_FILE: &str = "abfuhrtermine.pdf";
-/// The holiday that the first release lacks.
-pub(super) const FORGOTTEN: &str = "Ostermontag";
-const HOLIDAYS: &str = "feiertage.txt";
+pub(super) const NAME: &str = "heidehelfer";
+pub(super) const SERVICE_DRAFT: &str = "heidehelfer-hosting.toml";
+pub(super) const GUIDE_FILE: &str = "helfersuche.pdf";
+const SCRIPT: &str = "heidehelfer.sh";
+/// The line of the script that the faulty release lacks.
+const CONSENT_CHECK: &str = r#"[ "$consent" = ja ] || contact=$AGENCY"#;
+
+/// A release of the program.
+pub(super) struct Release {
+    pub(super) version: &'static str,
+    /// The address that it prints for a volunteer who wants to stay private.
+    contact: &'static str,
+}
+
+pub(super) const FAULTY: Release = Release {
+    version: "2.0.0",
+    contact: "privat@post.example",
+};
+/// The program as it is in the example content.
+pub(super) const FIXED: Release = Release {
+    version: "2.1.0",
+    contact: "ehrenamt@landkreis.example",
+};
+
+pub(super) fn program_folder() -> PathBuf {
+    content::folder().join(PROGRAM)
+}
 
 pub(super) fn original(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -29,61 +53,39 @@ pub(super) fn work_path(story: &Story, county: &str, name: &str) -> Result<Strin
     Ok(folder.join(name).display().to_string())
 }
 
-/// Commits the program to `checkout` with the wanted lines of its holidays, and tags it.
-pub(super) fn release(
-    checkout: &str,
-    tag: &str,
-    is_wanted: fn(&str) -> bool,
-) -> Result<(), Failure> {
+pub(super) fn program_draft() -> PathBuf {
+    program_folder().with_extension("toml")
+}
+
+/// Writes the faulty release to `folder`, and its draft beside it. Returns the path of the draft.
+pub(super) fn write_faulty_release(folder: &str) -> Result<String, Failure> {
     output_of(
         Command::new("cp")
             .arg("-RT")
-            .arg(original(NAME))
-            .arg(checkout),
+            .arg(program_folder())
+            .arg(folder),
     )?;
-    let path = Path::new(checkout).join(HOLIDAYS);
-    let all = fs::read_to_string(&path).map_err(Failure::at_file(&path))?;
-    let holidays: String = all
-        .split_inclusive('\n')
-        .filter(|line| is_wanted(line))
-        .collect();
-    fs::write(&path, holidays).map_err(Failure::at_file(&path))?;
+    let script = Path::new(folder).join(SCRIPT);
+    let code = fs::read_to_string(&script).map_err(Failure::at_file(&script))?;
+    fs::write(&script, code.replace(CONSENT_CHECK, "")).map_err(Failure::at_file(&script))?;
 
-    for arguments in [
-        &["init"][..],
-        &["add", "."],
-        &["commit", "-m", tag],
-        &["tag", tag],
-    ] {
-        // The user's settings may sign commits, run hooks or name another repository.
-        let mut git = Command::new("git");
-        git.env_clear()
-            .env("PATH", std::env::var_os("PATH").unwrap_or_default());
-        git.args([
-            "-c",
-            "user.name=Uelzen",
-            "-c",
-            "user.email=digital@uelzen.example",
-        ]);
-        output_of(git.current_dir(checkout).args(arguments))?;
-    }
-    Ok(())
+    let source = program_draft();
+    let text = fs::read_to_string(&source).map_err(Failure::at_file(&source))?;
+    let draft = format!("{folder}.toml");
+    fs::write(&draft, text.replace(FIXED.version, FAULTY.version))
+        .map_err(Failure::at_file(&draft))?;
+    Ok(draft)
 }
 
-/// Runs the program that `county` has saved in `folder`, and checks that `holiday` moves `day`.
-pub(super) fn run(
-    story: &Story,
-    county: &str,
-    folder: &str,
-    day: &str,
-    holiday: &str,
-) -> Result<(), StepError> {
-    let program = Path::new(&work_path(story, county, folder)?).join(NAME);
-    story.show_prompt(county, &format!("{folder}/{NAME} {day}"));
-    let output = output_of(Command::new(program).arg(day))?;
+/// Runs the `release` that `county` has saved, and checks which address it prints.
+pub(super) fn run(story: &Story, county: &str, release: &Release) -> Result<(), StepError> {
+    let folder = release.version;
+    let program = Path::new(&work_path(story, county, folder)?).join(SCRIPT);
+    story.show_prompt(county, &format!("{folder}/{SCRIPT} suche Tablet"));
+    let output = output_of(Command::new(program).args(["suche", "Tablet"]))?;
     story.show_output(&output, 1);
-    if !output.contains(holiday) {
-        return Err(unexpected(holiday, output));
+    if !output.contains(release.contact) {
+        return Err(unexpected(release.contact, output));
     }
     Ok(())
 }
