@@ -76,6 +76,17 @@ fn reads_a_complete_file() {
 }
 
 #[test]
+fn reads_the_file_of_this_project() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let bytes = include_bytes!("../../../../publiccode.yml");
+    let read = Publiccode::read("publiccode.yml", bytes, &root).unwrap();
+    assert_eq!(read.problems, []);
+    assert_eq!(read.draft().slug.as_deref(), Some("kreisnetz"));
+    assert_eq!(read.fields["licence"].as_str(), Some("EUPL-1.2"));
+    assert_eq!(read.fields["files"].as_array().unwrap().len(), 2);
+}
+
+#[test]
 fn numbers_stay_as_written() {
     for version in ["1.10", "2.0", "007", "0x10", "123e456", "12"] {
         for yaml in [
