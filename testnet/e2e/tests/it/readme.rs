@@ -5,6 +5,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use regex::Regex;
 
@@ -130,6 +131,10 @@ impl Stage {
         if FOREIGN.iter().any(|foreign| command.starts_with(foreign)) {
             return;
         }
+        if command.starts_with("heidehelfer/") {
+            self.run_adopted_program(sample);
+            return;
+        }
         let (node, line) = if let Some(line) = command.strip_prefix("sudo kreisnetz ") {
             (&self.lone, line)
         } else if let Some(line) = command.strip_prefix("cargo testnet exec uelzen -- ") {
@@ -170,6 +175,17 @@ impl Stage {
                 &output.stdout.replace(&folder, "").replace('\u{a0}', " "),
             );
         }
+    }
+
+    fn run_adopted_program(&self, sample: &Sample) {
+        let output = Command::new("sh")
+            .args(["-c", sample.command.as_str()])
+            .current_dir(self.town.folder())
+            .output()
+            .unwrap();
+        assert!(output.status.success(), "{output:?}");
+        let printed = String::from_utf8_lossy(&output.stdout);
+        assert_matches(&sample.command, sample.output.as_ref().unwrap(), &printed);
     }
 
     fn expand(&self, word: &str, is_path: bool) -> String {
