@@ -46,7 +46,9 @@ impl Candidate<'_> {
     }
 
     fn check_name(&self, release: &Release, before: &Entry) -> Option<Problem> {
-        if let (None, Some(previous)) = (&release.version, before.content_version()) {
+        if release.version.is_none()
+            && let Some(previous) = before.content_version()
+        {
             return Some(self.problem(
                 ProblemLevel::Error,
                 msg!("problem-version_missing", before = previous),
