@@ -103,7 +103,8 @@ impl Trace {
             } => self.request(*peer, *request, bytes),
             Output::Cancel { request } => {
                 let pull = self.pulls.remove(request);
-                Line::new("Cancel").pull(pull.as_ref())
+                // The engine also cancels a request whose response is complete, such as a greeting.
+                Line::new("Close").pull(pull.as_ref())
             }
             Output::Respond { stream, frames } => Line::new("Respond")
                 .peer(requester(*stream))

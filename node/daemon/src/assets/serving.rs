@@ -207,7 +207,7 @@ impl FileServer {
             MessageError::UnknownType(_) => StreamError::Closed,
             MessageError::Malformed(_) => StreamError::Offence(Offence::of(Reason::Malformed)),
         })?;
-        tracing::trace!(kind = request.type_name(), set = %request.set(), "request received");
+        tracing::trace!(kind = request.type_name(), set = %request.set(), bytes = frame.len(), "request received");
 
         let Some(slot) = self.admit(&request, guest, limiter).await else {
             return Ok(Some(PreparedResponse {
@@ -266,7 +266,7 @@ impl FileServer {
         ready: PreparedResponse,
     ) -> Result<(), StreamError> {
         let PreparedResponse { response, _slot } = ready;
-        tracing::trace!(header = ?response.header, "sending a response");
+        tracing::trace!(header = ?response.header, bytes = response.body.len(), "sending a response");
         self.upload_limiter.wait(response.body.len()).await;
         frames::write(
             writer,

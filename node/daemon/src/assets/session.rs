@@ -196,8 +196,8 @@ async fn write(
     stream: &mut FileStream<impl AsyncWrite + Unpin>,
     request: &TransferRequest,
 ) -> Result<(), PeerError> {
-    tracing::trace!(parent: &stream.span, kind = request.type_name(), set = %request.set(), "request sent");
     let frame = compression::ask(request.encode());
+    tracing::trace!(parent: &stream.span, kind = request.type_name(), set = %request.set(), bytes = frame.len(), "request sent");
     let io = &mut stream.io;
     Ok(frames::write(io, &frame, TRANSFER_FRAME_BYTES_MAX, idle_deadline()).await?)
 }
