@@ -45,7 +45,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(60);
 const PAUSE_FACTOR: u32 = 10;
 const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
-/// How long the daily or weekly summary mail waits for the first sync after startup.
+/// How long the summary mail, and the first alert after a restore, wait for the sync after startup.
 const SYNC_TIMEOUT: Duration = Duration::from_secs(120);
 /// Time limit of one delivery.
 const DELIVERY_TIMEOUT: Duration = Duration::from_secs(180);
@@ -78,10 +78,10 @@ pub(crate) async fn run(node: Node, stop: CancellationToken) {
         }
 
         let mailer = mailer.get_or_insert_with(|| Mailer::open(&home, config, node.now()));
-        let is_synced =
-            started.elapsed() >= SYNC_TIMEOUT || net.caught_up().now_or_never().is_some();
+        let is_starting = started.elapsed() < SYNC_TIMEOUT;
+        let is_synced = !is_starting || net.caught_up().now_or_never().is_some();
         let began = Instant::now();
-        let planning = mailer.plan(&node, config, is_synced);
+        let planning = mailer.plan(&node, config, is_starting, is_synced);
         let Some(planned) = stop.run_until_cancelled(planning).await else {
             return;
         };
@@ -230,7 +230,13 @@ impl Mailer {
     }
 
     /// Queues the messages that are due.
-    async fn plan(&mut self, node: &Node, config: &Config, is_synced: bool) -> Result<(), Failure> {
+    async fn plan(
+        &mut self,
+        node: &Node,
+        config: &Config,
+        is_starting: bool,
+        is_synced: bool,
+    ) -> Result<(), Failure> {
         let composer = Composer::new(&node.home, config, node.now());
         self.report_health(node, &composer).await?;
 
@@ -239,7 +245,11 @@ impl Mailer {
         let planning = node.read(move |view| {
             let mut items = view.all_messages(composer.language.tag())?;
             view.add_details(&mut items, composer.language.tag())?;
-            schedule.alert(&composer, &items);
+            // `is_synced` is no help here, because it waits only for our own catalog.
+            let is_too_early = is_starting && schedule.awaits_catalogs(&items);
+            if !is_too_early {
+                schedule.alert(&composer, &items);
+            }
             if is_synced && schedule.is_digest_due(composer.now, is_weekly) {
                 schedule.digest(&composer, &items);
             }

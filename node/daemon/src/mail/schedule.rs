@@ -148,6 +148,17 @@ impl Schedule {
         }
     }
 
+    /// Whether the very first alert would lack a county's name or the reason for a recall.
+    ///
+    /// A backup holds the open warnings, but not the other counties' catalogs that explain them.
+    pub(super) fn awaits_catalogs(&self, items: &[InboxItem]) -> bool {
+        let is_unexplained = |item: &InboxItem| {
+            let lacks_reason = item.what == InboxKind::Recall && item.recall.is_none();
+            item.unresolved.is_some() && (item.publisher.is_none() || lacks_reason)
+        };
+        self.last_digest.is_none() && items.iter().any(is_unexplained)
+    }
+
     /// Queues alerts for new urgent inbox items, one message per county. On the very first call,
     /// only recalls and open warnings trigger an alert.
     pub(super) fn alert(&mut self, composer: &Composer, items: &[InboxItem]) {

@@ -95,6 +95,19 @@ fn first_email_omits_old_all_clear_notices() {
 }
 
 #[test]
+fn only_the_first_alert_waits_for_the_name_of_a_county() {
+    let mut items = [InboxItem {
+        unresolved: Some(kreisnetz_api::Unresolved::default()),
+        ..item("withdrawn", "a", 1)
+    }];
+    assert!(!Schedule::default().awaits_catalogs(&items));
+
+    items[0].publisher = None;
+    assert!(Schedule::default().awaits_catalogs(&items));
+    assert!(!started().awaits_catalogs(&items));
+}
+
+#[test]
 fn digest_repeats_the_open_questions_only_with_a_new_one() {
     let mut schedule = started();
     let mut digest = |day: u64, questions: &[&str]| {
