@@ -9,6 +9,7 @@ use kreisnetz_api::{ApiResponse, Problem, ProblemLevel, PublishData, UndoRequest
 use kreisnetz_catalog::{CATALOG_BYTES_MAX, Change, Position};
 use kreisnetz_entries::Slug;
 use kreisnetz_entries::entry::Entry;
+use kreisnetz_entries::kind::Kind;
 use kreisnetz_entries::manifest::Manifest;
 use kreisnetz_entries::schema;
 use kreisnetz_home::{Home, IMPORTS_FILE, SECRET_MODE, io_failure, is_absent, read_file, replace};
@@ -25,6 +26,9 @@ const NAMED_MAX: usize = 3;
 #[derive(Default, Deserialize, Serialize)]
 struct Record {
     replaced: Vec<Replaced>,
+    /// Whether it changed a recall. Users may have acted on that, so they need an explanation.
+    #[serde(default)]
+    is_recall: bool,
 }
 
 impl Record {
@@ -78,6 +82,13 @@ impl<N: Announce> Authoring<N> {
 fn plan(sources: &PlanSources, next: Position) -> Result<Plan, Failure> {
     let view = sources.view();
     let record = load(&sources.home)?;
+    if record.is_recall && record.replaced.is_empty() {
+        return Err(
+            Failure::new(ErrorCode::NotFound, msg!("error-not_found-undo_recall"))
+                .hint(msg!("hint-not_found-undo_recall")),
+        );
+    }
+
     let mut set = ChangeSet {
         origin: Origin::Undo,
         warnings: vec![record.describe()],
@@ -155,11 +166,15 @@ pub(crate) fn is_possible(set: &ChangeSet) -> bool {
     set.origin != Origin::Undo && set.changes.iter().any(is_revertible)
 }
 
-/// Saves what `set` replaces. Changes to technical entries leave the previous record in place.
+/// Saves what `set` replaces. Changes to technical entries leave the previous record in place, except
+/// for recalls: an `undo` meant for the recall would otherwise revert the corrected release.
 pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
     let home = &sources.home;
     let changes = &set.changes;
-    if !changes.iter().any(|change| has_form(&change.kind)) {
+    let is_recall = changes
+        .iter()
+        .any(|change| change.kind == Kind::Recall.name());
+    if !is_recall && !changes.iter().any(|change| has_form(&change.kind)) {
         return;
     }
 
@@ -168,9 +183,13 @@ pub(crate) fn save(sources: &PlanSources, set: &ChangeSet) {
         .filter(|change| is_revertible(change))
         .map(Replaced::of)
         .collect();
+    let record = Record {
+        replaced,
+        is_recall,
+    };
 
     // A full disk must not prevent a withdrawal.
-    if let Err(failure) = write(home, &Record { replaced }) {
+    if let Err(failure) = write(home, &record) {
         tracing::warn!(event = "undo_not_saved", %failure, "the next publication cannot be undone");
         let _ = std::fs::remove_file(home.undo());
     }

@@ -228,6 +228,7 @@ error-not_found-task = Die Aufgabe „{ $task }“ gibt es nicht; alle zeigt: { 
 error-not_found-task_words = Zu „{ $words }“ passt keine Aufgabe
 error-not_found-topic = Ein Hilfethema „{ $topic }“ gibt es nicht
 error-not_found-undo = Es gibt nichts rückgängig zu machen; möglich ist das nur einmal und nur für die letzte Veröffentlichung
+error-not_found-undo_recall = Zuletzt haben Sie einen Rückruf oder eine Entwarnung veröffentlicht; beides lässt sich nicht rückgängig machen
 error-not_found-unknown_version = Auf diesem Rechner ist nicht vermerkt, welche Version von { $ref } Sie einsetzen. Vermerken: { $kreisnetz } nachnutzen { $ref }@VERSION
     .form = Auf diesem Rechner ist nicht vermerkt, welche Version von { $ref } Sie einsetzen.
 error-not_found-unpublished = Es gibt noch keinen Katalog, der gesichert werden könnte

@@ -233,6 +233,7 @@ hint-not_found-restore_first = zuerst die Sicherung einspielen: { $kreisnetz } b
 hint-not_found-task_words = versuchen Sie ein anderes Stichwort, oder wählen Sie „Sonstiges“
 hint-not_found-topic = kreisnetz hilfe
 hint-not_found-undo = Was aus rechtlichen Gründen oder wegen personenbezogener Daten zurückgezogen wurde, bleibt zurückgezogen
+hint-not_found-undo_recall = wie Sie Entwarnung geben oder erneut zurückrufen, erklärt: kreisnetz hilfe rückruf
 hint-not_found-unpublished = zuerst veröffentlichen: { $kreisnetz } publish
 hint-not_found-unresolved = den Namen prüfen oder die öffentliche IP-Adresse angeben
 hint-not_found-vouch = Ihre Bürgschaften: { $kreisnetz } vouch

@@ -228,6 +228,7 @@ error-not_found-task = there is no task "{ $task }"; { $kreisnetz } list tasks -
 error-not_found-task_words = no task fits "{ $words }"
 error-not_found-topic = there is no help topic "{ $topic }"
 error-not_found-undo = There is nothing to undo; only the last publication can be undone, and only once
+error-not_found-undo_recall = Your last publication was a recall or an all-clear, and those cannot be undone
 error-not_found-unknown_version = this machine has no record of the version of { $ref } that you use; to record it: { $kreisnetz } adopt { $ref }@VERSION
     .form = This machine has no record of the version of { $ref } that you use.
 error-not_found-unpublished = there is no catalog to back up yet

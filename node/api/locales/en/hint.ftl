@@ -233,6 +233,7 @@ hint-not_found-restore_first = restore it first: { $kreisnetz } backup restore -
 hint-not_found-task_words = try another keyword, or choose "Other"
 hint-not_found-topic = kreisnetz help
 hint-not_found-undo = a withdrawal for legal reasons or for personal data is final
+hint-not_found-undo_recall = to give the all-clear, or to recall again, see: kreisnetz help recall
 hint-not_found-unpublished = backups begin after the first: { $kreisnetz } publish
 hint-not_found-unresolved = check the name, or give the public IP address
 hint-not_found-vouch = your vouches: { $kreisnetz } vouch

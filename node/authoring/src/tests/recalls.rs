@@ -1,6 +1,7 @@
 //! Recalls with words.
 
 use kreisnetz_api::RecallRequest;
+use kreisnetz_api::i18n::msg;
 use kreisnetz_entries::release::Release;
 
 use super::*;
@@ -35,6 +36,15 @@ fn request(version: &str) -> RecallRequest {
         versions: vec![version.to_owned()],
         ..RecallRequest::default()
     }
+}
+
+#[tokio::test]
+async fn undo_after_a_recall_leaves_the_entry_alone() {
+    let uelzen = maker().await;
+    uelzen.authoring.recall(request("2.1.0")).await.unwrap();
+
+    let refusal = uelzen.undo().await.unwrap_err();
+    assert_eq!(*refusal.message(), msg!("error-not_found-undo_recall"));
 }
 
 #[tokio::test]
