@@ -38,6 +38,8 @@ pub struct Reading {
     /// The first lines, as one. They suggest the type and the task, and are never published.
     pub opening: String,
     pub headings: Vec<String>,
+    /// Whether the file is text or Markdown, whose author sees all of it in an editor.
+    pub is_plain_text: bool,
     pub hidden: BTreeSet<Hidden>,
     pub hidden_sheets: Vec<String>,
     /// Why words are missing. A spreadsheet has none without a reason.
@@ -121,6 +123,7 @@ impl Format {
         let may_be_scan = matches!(self, Self::Pdf | Self::Office)
             && text.as_ref().is_ok_and(|text| !text.is_spreadsheet);
         let mut reading = text.map_or_else(Reading::from, Text::finish);
+        reading.is_plain_text = matches!(self, Self::Markdown | Self::Plain);
         if may_be_scan && reading.words.is_empty() {
             reading.obstacle.get_or_insert(Obstacle::NoText);
         }

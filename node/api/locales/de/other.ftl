@@ -163,7 +163,7 @@ document-replace = Ist das eine neue Fassung eines Ihrer Einträge? Sie können 
 document-replace-entry = ja, sie ersetzt { $title } ({ $slug })
 document-replace-none = nein, ein neuer Eintrag
 document-repository = Öffentliche Adresse des Repositorys, oder - für keine [{ $default }]:
-document-searchable = Der Text wird überall durchsuchbar, auch schwarz überdeckte Stellen. Bei langen Texten werden nur die häufigsten Wörter erfasst. Zahl der Suchwörter: { $value }.
+document-searchable = Der Text wird überall durchsuchbar. Bei langen Texten werden nur die häufigsten Wörter erfasst. Zahl der Suchwörter: { $value }.
 document-searchable-how = --dry-run zeigt sie; --searchable=nein verzichtet darauf (im Entwurf: searchable = false).
 document-summary = Kurzbeschreibung, oder - für keine [{ $default }]:
 document-summary-foreign = In den Dateien steht dazu: { $text }

@@ -141,7 +141,7 @@ document-replace = Is this a new version of one of your entries? You can also ty
 document-replace-entry = yes, it replaces { $title } ({ $slug })
 document-replace-none = no, it is a new entry
 document-repository = Public address of the repository, or - for none [{ $default }]:
-document-searchable = The text becomes searchable everywhere, also text under a black box. Of a long text, only the most frequent words are taken. Distinct words: { $value }.
+document-searchable = The text becomes searchable everywhere. Of a long text, only the most frequent words are taken. Distinct words: { $value }.
 document-searchable-how = --dry-run shows them; --searchable=no declines (in a draft: searchable = false).
 document-summary = Summary in German, or - for none [{ $default }]:
 document-summary-foreign = It describes itself as: { $text }

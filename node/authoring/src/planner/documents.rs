@@ -42,7 +42,7 @@ impl Planner<'_> {
         let is_searchable = has_content && !draft.declines_words();
 
         let mut remarks = Remarks::default();
-        let mut shared = Vec::new();
+        let mut may_hide_text = Vec::new();
         let mut lists = Vec::new();
         let mut pages = has_content.then_some(0);
         for listed in draft.files().iter().filter(|listed| !listed.is_picture) {
@@ -54,7 +54,9 @@ impl Planner<'_> {
                     && is_supplied
                     && !is_readme
                 {
-                    shared.push(file.path().to_string());
+                    if !reading.is_plain_text {
+                        may_hide_text.push(file.path().to_string());
+                    }
                     remark(&mut remarks, file.path().as_str(), reading);
                 }
 
@@ -75,10 +77,13 @@ impl Planner<'_> {
         }
 
         let mut report = |level, message| problems.push(Problem::new(level, draft.file(), message));
-        if !shared.is_empty() {
+        if !may_hide_text.is_empty() {
             report(
                 ProblemLevel::Warning,
-                msg!("problem-document_unchanged", names = enumerate(&shared)),
+                msg!(
+                    "problem-document_unchanged",
+                    names = enumerate(&may_hide_text)
+                ),
             );
         }
         let mut content = Content {

@@ -304,11 +304,15 @@ fn many_documents_get_each_remark_once() {
     let names: Vec<String> = (0..30)
         .map(|number| format!("anlage{number}.txt"))
         .collect();
-    let output = publish_all(&Town::started(1), &names);
-    for phrase in ["published unchanged", "becomes searchable", "CC0-1.0"] {
+    let town = Town::started(1);
+    let output = publish_all(&town, &names);
+    for phrase in ["becomes searchable", "CC0-1.0"] {
         assert_eq!(output.matches(phrase).count(), 1, "{output}");
     }
     assert!(output.lines().count() < 130, "{output}");
+
+    let output = publish_all(&town, &["nord.pdf".to_owned(), "ost.pdf".to_owned()]);
+    assert_eq!(output.matches("rectangle").count(), 1, "{output}");
 }
 
 #[test]

@@ -122,6 +122,23 @@ fn author_can_see_and_decline_the_words() {
 }
 
 #[test]
+fn text_files_get_no_warning_about_covered_text() {
+    let town = Town::started(1);
+    for name in ["satzung.md", "regeln.txt"] {
+        let output = publish(&town.nodes[0], &write(&town, name, STATUTE), &[]);
+        assert!(!output.stdout.contains("black"), "{output:?}");
+    }
+}
+
+#[test]
+fn warning_names_its_file_once() {
+    let town = Town::started(1);
+    let output = publish(&town.nodes[0], &case("black-box.pdf"), &[]);
+    assert_says(&output, &["black-box.pdf will be published unchanged"]);
+    assert!(!output.stdout.contains(".pdf: black-box.pdf"), "{output:?}");
+}
+
+#[test]
 fn preview_names_what_a_file_hides() {
     let town = Town::started(1);
     let node = &town.nodes[0];
@@ -135,7 +152,7 @@ fn preview_names_what_a_file_hides() {
     ] {
         assert_says(
             &publish(node, &case(name), &["--type", "template"]),
-            &[warning, "lies under a black box"],
+            &[warning, "covered with a black rectangle"],
         );
     }
     assert_eq!(show(node, "black-box")["pages"], 1);
