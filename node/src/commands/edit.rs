@@ -265,7 +265,7 @@ async fn attempt(
             session.explain(msg!("edit-text-unchanged"));
         }
         // Even a dry run copies the files.
-        if start == Start::Published && !session.global.yes {
+        if start == Start::Published {
             confirm_files(session, &draft, folder)?;
         }
 
@@ -289,7 +289,8 @@ async fn attempt(
 }
 
 /// Asks before the files that `text` lists in `folder` are copied into the home. The node wrote that
-/// list, and could have put a private key on it.
+/// list, and could have put a private key on it. `--yes` is no answer, because the user typed it
+/// before seeing the list.
 fn confirm_files(
     session: &mut Session<'_>,
     text: &DraftText,
@@ -316,6 +317,14 @@ fn confirm_files(
     }
     if found.is_empty() {
         return Ok(());
+    }
+    if !session.is_interactive() {
+        session.show(&found);
+        return Err(Failure::new(
+            ErrorCode::MissingInput,
+            msg!("error-missing_input-edit_files"),
+        )
+        .hint(msg!("hint-missing_input-edit_files")));
     }
     session.confirm_statement(&found, msg!("edit-take-files"))
 }

@@ -155,6 +155,7 @@ error-key_missing-undelegated = Der Signierschlüssel { $key } passt nicht zu { 
 
 error-missing_input = Eine Angabe fehlt
 error-missing_input-answers = Es fehlen Angaben, die nur Sie machen können; es wurde nichts veröffentlicht
+error-missing_input-edit_files = Diese Dateien würden aus diesem Ordner übernommen, und dafür genügt --yes nicht; es wurde nichts veröffentlicht
 error-missing_input-editor = Der Editor benötigt ein Terminal
 error-missing_input-flag = { $flag } fehlt
 error-missing_input-incomplete = Andere erhielten eine unvollständige Kopie, und dafür genügt --yes nicht; es wurde nichts veröffentlicht

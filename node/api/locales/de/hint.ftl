@@ -143,6 +143,7 @@ hint-missing_input-backup_dir = einen Ordner nennen, oder dauerhaft festlegen: {
 hint-missing_input-charter = charter.cbor bei einem Mitglied anfordern und mit --network DATEI angeben, oder die Datei des Blatts mit --sheet DATEI
 hint-missing_input-choice = zur Auswahl stehen: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = die Prüfziffern { $digits } telefonisch mit einem Treuhänder abgleichen, dann --yes angeben
+hint-missing_input-edit_files = bestätigen Sie im Terminal, oder führen Sie den Befehl in einem leeren Ordner aus, um die veröffentlichten Dateien beizubehalten
 hint-missing_input-editor = lassen Sie --yes weg, speichern die Ausgabe als NAME.toml, füllen sie aus und veröffentlichen sie
 hint-missing_input-flag = geben Sie { $flag } an
 hint-missing_input-incomplete = veröffentlichen Sie ein Archiv eines frischen, vollständigen Klons (tar --exclude-vcs), oder bestätigen Sie im Terminal

@@ -155,6 +155,7 @@ error-key_missing-undelegated = the signing key { $key } does not match { $path 
 
 error-missing_input = a value is missing
 error-missing_input-answers = some details can only come from you; nothing was published
+error-missing_input-edit_files = these files would be taken from this folder, and --yes does not confirm that; nothing was published
 error-missing_input-editor = the editor needs a terminal
 error-missing_input-flag = { $flag } is missing
 error-missing_input-incomplete = others would get an incomplete copy, and --yes does not confirm that; nothing was published

@@ -143,6 +143,7 @@ hint-missing_input-backup_dir = name a folder, or set a default: { $kreisnetz } 
 hint-missing_input-charter = get charter.cbor from any member and give --network FILE, or give the file of the sheet with --sheet FILE
 hint-missing_input-choice = choose from: { TERM($allowed, $vocabulary) }
 hint-missing_input-digits = compare the check digits { $digits } with a trustee by telephone, then give --yes
+hint-missing_input-edit_files = confirm in a terminal, or run the command in an empty folder to keep the published files
 hint-missing_input-editor = leave out --yes, save the output as NAME.toml, fill it in and publish it
 hint-missing_input-flag = give { $flag }
 hint-missing_input-incomplete = publish an archive of a fresh, complete clone (tar --exclude-vcs), or confirm in a terminal

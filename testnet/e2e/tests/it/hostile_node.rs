@@ -256,6 +256,10 @@ fn edit_asks_before_the_node_gets_a_file() {
     )
     .unwrap();
 
+    let scripted = run(node, &folder, "edit kuubu --yes --no-input");
+    assert_ne!(scripted.code, 0, "{scripted:?}");
+    assert!(scripted.stderr.contains("private.txt"), "{scripted:?}");
+
     let script = format!(
         "cd {}; VISUAL=true kreisnetz edit kuubu >/dev/tty 2>&1",
         folder.display()
