@@ -106,13 +106,15 @@ fn services_note(data: &AdoptionsData, screen: &Screen) -> String {
 }
 
 fn row(number: usize, item: &AdoptionItem, screen: &Screen) -> Vec<Cell> {
+    let stage = if item.is_document && item.stage == Stage::Operation {
+        screen.say(msg!("adopt-reused"))
+    } else {
+        labels::stage(screen.language, item.stage)
+    };
     vec![
         Cell::literal(number.to_string()),
         Cell::literal(&item.reference),
-        Cell::new(
-            labels::stage(screen.language, item.stage),
-            item.stage.value(),
-        ),
+        Cell::new(stage, item.stage.value()),
         date(screen.language, item.since),
         version_cell(item, screen.language),
         Cell::literal(item.provider_state.map_or("", ProviderState::name)),

@@ -36,6 +36,9 @@ pub struct AdoptionItem {
     pub tasks: Vec<String>,
     /// Such as `self-hosted`.
     pub operating_model: Option<String>,
+    /// Whether the adopted entry is a document. The stage `operation` then means that it is reused.
+    #[serde(default)]
+    pub is_document: bool,
     pub stage: Stage,
     /// Day on which this stage began.
     pub since: Option<Day>,

@@ -7,7 +7,7 @@ use kreisnetz_api::{
 };
 use kreisnetz_entries::entry::AdoptionView;
 use kreisnetz_entries::release::Release;
-use kreisnetz_entries::vocabulary::{STAGE, Stage};
+use kreisnetz_entries::vocabulary::{AssetType, STAGE, Stage};
 
 use crate::resolve::ResolvedEntry;
 use crate::solutions::item::best_text;
@@ -102,9 +102,12 @@ impl QueryView {
         let latest_version = upstream.and_then(|upstream| upstream.entry.content_version());
         let silent_since = upstream.and_then(|upstream| upstream.known.silent_since(self.now));
 
-        let shown = self
-            .adopted_mirror(subject)
-            .map_or(subject, |row| &row.subject);
+        let mirror = self.adopted_mirror(subject);
+        let asset_type = match mirror {
+            Some(row) => row.asset_type,
+            None => upstream.and_then(|upstream| upstream.entry.asset()?.asset_type()),
+        };
+        let shown = mirror.map_or(subject, |row| &row.subject);
         let reference = self.qualified_name(&shown.0, &shown.1);
         let publisher = self.upstream_publisher(shown);
         let (title, maker) = match (own_entry.and_then(|entry| entry.product()), upstream) {
@@ -128,6 +131,7 @@ impl QueryView {
             operating_model: operating_model.map(str::to_owned),
             adoption_ref: self.qualified_name(&adoption.adopter, &adoption.slug),
             publisher,
+            is_document: asset_type.is_some_and(AssetType::is_document),
             stage: adoption.stage,
             since: adoption.since.map(Day::from),
             newer,

@@ -18,6 +18,7 @@ fn adoption(reference: &str, state: ProviderState) -> AdoptionItem {
         reference: reference.into(),
         adoption_ref: "luechow-dannenberg/nachnutzung".into(),
         publisher: county("uelzen", "Uelzen", "03360"),
+        is_document: false,
         stage: Stage::Operation,
         since: None,
         version: Some("2.1.0".into()),
@@ -107,4 +108,17 @@ fn blocked_entries_and_inactive_publishers_are_marked() {
         text.contains("2.1.0 (gesperrt)") && text.contains("2.1.0 (Herausgeber inaktiv)"),
         "{text}"
     );
+}
+
+#[test]
+fn document_is_listed_as_reused() {
+    let mut item = adoption("uelzen/satzung", ProviderState::Published(State::Operation));
+    item.is_document = true;
+    let data = wrap_response(AdoptionsData {
+        items: vec![item],
+        through_services: Vec::new(),
+    });
+    let text = adoptions::render(&data, &screen(Language::German));
+    assert!(text.contains("nachgenutzt"), "{text}");
+    assert!(!text.contains("Betrieb"), "{text}");
 }
