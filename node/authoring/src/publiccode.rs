@@ -120,6 +120,9 @@ impl Publiccode {
         maintainers(&mut reader, &root);
         dependencies(&mut reader, &root);
         standards(&mut reader, &root);
+        for repeated in document.repeated() {
+            reader.warn(&repeated, msg!("problem-publiccode_repeated"));
+        }
 
         reader
             .problems

@@ -184,6 +184,7 @@ problem-publiccode_contacts = Kontakte werden nicht in den Eintrag übernommen; 
 problem-publiccode_language = enthält keinen Abschnitt für Deutsch (de) oder Englisch (en) und wird nicht übernommen
 problem-publiccode_person = nennt möglicherweise eine Person und wird nicht übernommen
 problem-publiccode_picture = wird nicht übernommen; zulässig sind nur Bilder in diesem Ordner, keine versteckten Dateien oder Links
+problem-publiccode_repeated = ist mehrfach angegeben; es gilt nur die erste Angabe
 problem-publiccode_shortened = wird auf { $limit } Zeichen gekürzt
 problem-publiccode_surplus = diese Angabe wird nicht übernommen, weil höchstens { $limit } möglich sind
 problem-publiccode_unused = ist nicht lesbar und liefert keine Vorschläge; den Grund nennt: { $kreisnetz } new publiccode.yml

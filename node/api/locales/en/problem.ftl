@@ -179,6 +179,7 @@ problem-publiccode_contacts = contacts are not copied into the entry, which show
 problem-publiccode_language = has no section for German (de) or English (en), and is left out
 problem-publiccode_person = may name a person, and is left out
 problem-publiccode_picture = is left out; only pictures in this folder are used, and no hidden files or links
+problem-publiccode_repeated = appears more than once; only the first value is used
 problem-publiccode_shortened = is shortened to { $limit } characters
 problem-publiccode_surplus = this item is left out, because an entry holds at most { $limit }
 problem-publiccode_unused = cannot be read, so it suggests nothing; for the reason: { $kreisnetz } new publiccode.yml

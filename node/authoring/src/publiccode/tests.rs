@@ -149,8 +149,22 @@ fn names_and_skips_an_unreadable_value() {
 }
 
 #[test]
-fn ignores_empty_values_and_repeated_keys() {
-    let found = read("name: Erster\nname: Zweiter\nurl: ''\nlegal:\nplatforms: [~]");
+fn names_and_skips_a_repeated_key() {
+    let found = read("name: Erster\nname: Zweiter\nlegal:\n  license: MIT\n  license: EUPL-1.2");
+    let first = read("name: Erster\nlegal: {license: MIT}");
+    assert_eq!(found.fields, first.fields);
+    assert_eq!(
+        problems(&found),
+        [
+            "2 name publiccode_repeated",
+            "5 license publiccode_repeated"
+        ]
+    );
+}
+
+#[test]
+fn ignores_empty_values() {
+    let found = read("name: Erster\nurl: ''\nlegal:\nplatforms: [~]");
     assert_eq!(found.fields, read("name: Erster").fields);
     assert_eq!(found.problems, []);
 }

@@ -3,6 +3,7 @@
 //! Derived structs would reject a whole file for one value of the wrong type, and real files often
 //! have such a value.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
@@ -68,7 +69,8 @@ impl Document {
                 max_nodes: NODES_MAX,
                 max_total_scalar_bytes: BYTES_MAX,
             },
-            duplicate_keys: DuplicateKeyPolicy::FirstWins,
+            // The tree keeps a repeated key, so that the author can be told of it.
+            duplicate_keys: DuplicateKeyPolicy::PassThrough,
             // A commit such as `123e456` looks like a number that overflows.
             non_finite_float_policy: NonFiniteFloatPolicy::PassThrough,
             with_snippet: false,
@@ -97,6 +99,31 @@ impl Document {
             yaml: &self.root,
             source: &self.source,
         }
+    }
+
+    /// Returns the values that are ignored because their mapping has the same key further up. The
+    /// path of each is only that key.
+    pub(super) fn repeated(&self) -> Vec<Node<'_>> {
+        let root = self.root();
+        let mut repeated = Vec::new();
+        let mut pending = vec![&self.root];
+        while let Some(yaml) = pending.pop() {
+            match &yaml.value {
+                Yaml::List(items) => pending.extend(items),
+                Yaml::Map(pairs) => {
+                    let mut seen = BTreeSet::new();
+                    for (key, value) in pairs {
+                        if seen.insert(key) {
+                            pending.push(value);
+                        } else {
+                            repeated.extend(root.child(key.clone(), value));
+                        }
+                    }
+                }
+                Yaml::Null | Yaml::Text(_) | Yaml::Literal => {}
+            }
+        }
+        repeated
     }
 }
 
