@@ -66,7 +66,8 @@ def alone(text):
     assert "[Y/n]" not in output and all(command in output for command in text.commands), output
     # As at a reboot before `init`.
     sh("systemctl is-enabled kreisnetz; systemctl start kreisnetz; ! systemctl is-active kreisnetz kreisnetz-backup.timer")
-    text.run()
+    output = text.run()
+    assert "Start it: sudo systemctl start kreisnetz" in output, output
     print(f"  {time.monotonic() - start:.1f} s from apt to the exported site")
     expect("Uelzen", f"{CURL} --fail http://127.0.0.1:8480/", seconds=0)
     assert json.loads(sh("kreisnetz search Ehrenamt --json"))["data"]["items"]

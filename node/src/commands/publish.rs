@@ -11,6 +11,7 @@ use kreisnetz_api::i18n::{Message, msg};
 use kreisnetz_api::{ApiResponse, ProblemLevel, PublishData, PublishRequest, terminal};
 use kreisnetz_authoring::share::Share;
 use kreisnetz_entries::path::{SafePath, SafePathError};
+use kreisnetz_home::Home;
 
 use self::input::Input;
 use self::questions::Answers;
@@ -73,7 +74,8 @@ pub(super) async fn run(session: &mut Session<'_>, args: PublishArgs) -> Result<
         input.mark_published(session, &node).await;
     }
 
-    let note = closing_note(&args, &response.data, session.screen);
+    let mut note = closing_note(&args, &response.data, session.screen);
+    note += &start_hint(session, &node, &response.data);
     let handover = finish(session, node, response, &note).await?;
 
     // Scripts rely on the exit code to decide whether it is safe to shut down the machine.
@@ -114,6 +116,18 @@ fn add_paths(
 fn closing_note(args: &PublishArgs, data: &PublishData, screen: &Screen) -> String {
     if args.paths.is_empty() && !args.starter && data.changes.is_empty() {
         message_line(screen, msg!("publish-what"))
+    } else {
+        String::new()
+    }
+}
+
+/// Renders the last step of setting up a server. `init` leads only to the first publication.
+fn start_hint(session: &Session<'_>, node: &Node, data: &PublishData) -> String {
+    let home = Home::new(session.home());
+    let is_first = data.seq_before == 0 && !data.dry_run;
+    if is_first && home.expects_service() && handover::is_temporary(session, node) {
+        let command = home.start_command();
+        next_hint(session.screen, msg!("publish-next-start", command))
     } else {
         String::new()
     }

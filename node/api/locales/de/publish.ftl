@@ -31,6 +31,7 @@ publish-held =
 publish-incomplete-go-on = Andere erhielten eine unvollständige Kopie. Veröffentlichen Sie besser ein Archiv, das alles enthält. Trotzdem fortfahren? [j/N]
 publish-mirrors = { $count } Einträge aus öffentlichen Listen, jeweils mit ihrer Quelle
 publish-next-alone = Weiter: { $kreisnetz } web · { $kreisnetz } exportieren site ORDNER · { $kreisnetz } einladen
+publish-next-start = Der Knoten läuft noch nicht. So starten Sie ihn: { $command }
 publish-not-held = Noch hat kein anderer Knoten den Empfang bestätigt. Lassen Sie den Knoten laufen; er gibt die Änderung weiter.
 publish-nothing = Nichts zu veröffentlichen; der Katalog von { $name } bleibt bei Nr. { $before }.
 publish-nothing-ever = Nichts zu veröffentlichen; der Katalog von { $name } hat noch keine Einträge.

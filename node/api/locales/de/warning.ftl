@@ -1,7 +1,7 @@
 warning-adopted_copy = diese Version von { $where } wird nicht mehr angeboten; gespeichert ist die Kopie aus Ihrer Nachnutzung. Wurde sie zurückgezogen oder gesperrt, weil sie personenbezogene Daten enthält oder rechtswidrig ist, löschen Sie auch diese Kopie.
 warning-adoption_moved = Die Nachnutzung geht von { $where } auf den Nachfolger über. Rückrufe des bisherigen Eintrags erreichen Sie danach nur noch für Dateien, die Sie gespeichert haben
 warning-application = Die Identität wurde angelegt, die E-Mail an die Mitglieder ließ sich aber nicht erstellen ({ $where }). Rufen Sie { $kreisnetz } init mit denselben Angaben erneut auf
-warning-awaits_admission = Auf diesem Rechner gespeichert. Andere Knoten übernehmen Ihren Katalog erst nach Ihrer Aufnahme. Übergeben Sie ihn dann: { $kreisnetz } abgleichen
+warning-awaits_admission = Auf diesem Rechner gespeichert. Andere Knoten übernehmen Ihren Katalog erst nach Ihrer Aufnahme. Was dafür noch fehlt, zeigt: { $kreisnetz } pending
 warning-backup_during_alarm = Anderswo signierte Stände sind noch nicht bestätigt. Diese Sicherung enthält deshalb den Katalog aus der Zeit davor; ältere Sicherungen wurden nicht gelöscht. Siehe: { $kreisnetz } status
 warning-backup_invalid_settings = Ältere Sicherungen wurden nicht gelöscht, weil die Einstellungen Fehler enthalten. Siehe: { $kreisnetz } config check
 warning-bundle_altered = das Bündel wurde nachträglich verändert

@@ -31,6 +31,7 @@ publish-held =
 publish-incomplete-go-on = Others would get an incomplete copy. It is better to publish an archive that has everything. Go on anyway? [y/N]
 publish-mirrors = { $count } entries from public lists, each with its source
 publish-next-alone = Next: { $kreisnetz } web · { $kreisnetz } export site FOLDER · { $kreisnetz } invite
+publish-next-start = The node is not running yet. Start it: { $command }
 publish-not-held = No other node is known to hold this yet. Keep the node running; it passes the change on.
 publish-nothing = Nothing to publish; the catalog of { $name } stays at no. { $before }.
 publish-nothing-ever = Nothing to publish; the catalog of { $name } has no entries yet.

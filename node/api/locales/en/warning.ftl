@@ -1,7 +1,7 @@
 warning-adopted_copy = this version of { $where } is no longer on offer; this is the copy that your county adopted. If it was withdrawn or blocked because it holds personal data or is unlawful, delete this copy too.
 warning-adoption_moved = the adoption moves from { $where } to its successor. After that, recalls of the old entry reach you only for the files that you have saved
 warning-application = the identity was created, but the e-mail to the members could not be written ({ $where }). Run the same { $kreisnetz } init again
-warning-awaits_admission = Saved on this machine. Other nodes take your catalog once you are admitted. Then hand it over: { $kreisnetz } sync
+warning-awaits_admission = Saved on this machine. Other nodes accept your catalog once you are admitted. To see what your admission still needs: { $kreisnetz } pending
 warning-backup_during_alarm = heads that were signed elsewhere are not acknowledged, so this backup holds the catalog as it was before them; no older backup was removed. See: { $kreisnetz } status
 warning-backup_invalid_settings = no older backup was removed, because the settings have errors. See: { $kreisnetz } config check
 warning-bundle_altered = the bundle was modified or damaged
