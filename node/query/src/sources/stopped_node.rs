@@ -1,7 +1,8 @@
 //! Serves queries directly from the home of a stopped node.
 
-use kreisnetz_api::failure::Failure;
-use kreisnetz_api::{ApiResult, CharterData, CharterOperation, ExportRequest};
+use kreisnetz_api::failure::{ErrorCode, Failure};
+use kreisnetz_api::i18n::{instant, msg};
+use kreisnetz_api::{ApiResult, CharterData, CharterOperation, ExportRequest, moment_of};
 use kreisnetz_identity::Timestamp;
 use kreisnetz_replica::index::IndexView;
 
@@ -46,6 +47,18 @@ impl StoppedNode {
                 node: None,
             })
         })
+        .map_err(|failure| self.suggest_sync(failure))
+    }
+
+    /// Tells a reader that what is missing may be newer than its data.
+    fn suggest_sync(&self, failure: Failure) -> Failure {
+        if failure.code() != ErrorCode::NotFound || !self.home.is_reader() {
+            return failure;
+        }
+        let as_of = instant(self.catalogs.as_of, moment_of(self.catalogs.now));
+        let mut hints = failure.hints().to_vec();
+        hints.push(msg!("hint-not_found-sync", as_of));
+        failure.with_hints(hints)
     }
 
     /// Starts exporting catalogs as a bundle.

@@ -109,6 +109,23 @@ fn read_only_user_can_connect_search_and_sync() {
 }
 
 #[test]
+fn reader_that_lacks_an_entry_is_told_to_sync() {
+    let town = Town::started(1);
+    let node = &town.nodes[0];
+    node.publish_service("lotse", "Lotse");
+    let reader = town.visitor("reader");
+    reader.run(&["connect", &invitation(node)]).ok();
+    node.publish_service("deichwart", "Deichwart");
+
+    let error = reader.run(&["show", "uelzen/deichwart"]).stderr;
+    for expected in ["there is no entry", "data as of", " sync"] {
+        assert!(error.contains(expected), "{error}");
+    }
+    reader.run(&["sync"]).ok();
+    reader.run(&["show", "uelzen/deichwart"]).ok();
+}
+
+#[test]
 fn failed_connect_leaves_nothing_behind() {
     let town = Town::started(1);
     let valid = invitation(&town.nodes[0]);
