@@ -224,6 +224,11 @@ fn export_failure(folder: &Path, error: ExportError) -> Failure {
             ErrorCode::HashMismatch,
             msg!("error-hash_mismatch-path", %path),
         ),
+        ExportError::Link { path, error } => Failure::new(
+            ErrorCode::PermissionDenied,
+            msg!("error-permission_denied-no_links", folder, path, why = %error),
+        )
+        .hint(msg!("hint-permission_denied-no_links")),
         ExportError::Io(error) if error.raw_os_error().is_some() => match error.kind() {
             ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Failure::new(
                 ErrorCode::DiskFull,

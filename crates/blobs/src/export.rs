@@ -27,6 +27,9 @@ pub enum ExportError {
     /// The content read from the source does not match the digest.
     #[error("{path}: checksum mismatch")]
     Mismatch { path: String },
+    /// Some file systems, such as exFAT, have no symbolic links.
+    #[error("{path}: cannot create the link: {error}")]
+    Link { path: String, error: io::Error },
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -119,7 +122,12 @@ impl<'m> Export<'m> {
         // Links come last, so that nothing is written through one, however the file system compares names.
         for file in &self.files {
             if let FileMode::Link(target) = file.mode() {
-                symlink(&**target, self.hidden.join(file.path().as_str()))?;
+                let path = file.path().to_string();
+                let created = symlink(&**target, self.hidden.join(&path));
+                created.map_err(|error| match error.kind() {
+                    ErrorKind::StorageFull | ErrorKind::QuotaExceeded => ExportError::Io(error),
+                    _ => ExportError::Link { path, error },
+                })?;
             }
         }
         syncfs(&self.lock).map_err(io::Error::from)?;

@@ -64,6 +64,22 @@ fn wrong_digest_leaves_nothing() {
 }
 
 #[test]
+fn link_that_cannot_be_created_is_named() {
+    let folder = tempfile::tempdir().unwrap();
+    let link = manifest_file("docs/latest", b"v2").with_mode(FileMode::Link("v2".into()));
+    let asset = Manifest::new(vec![link]).unwrap();
+    let export = Export::begin(folder.path(), &asset).unwrap().unwrap();
+
+    // Nothing has been written, so the link's folder is missing.
+    let result = export.finish();
+    assert!(
+        matches!(&result, Err(ExportError::Link { path, .. }) if path == "docs/latest"),
+        "{result:?}"
+    );
+    assert_eq!(count(folder.path()), 0);
+}
+
+#[test]
 fn concurrent_export_is_refused() {
     let folder = tempfile::tempdir().unwrap();
     let asset = manifest(FILES);

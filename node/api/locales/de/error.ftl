@@ -255,6 +255,7 @@ error-permission_denied-approver = Dafür ist die Berechtigung zur Freigabe nöt
 error-permission_denied-author = Diesen Vorschlag kann nur ändern, wer ihn erstellt hat.
 error-permission_denied-four_eyes = Sie haben diesen Vorschlag erstellt. Nach dem Vier-Augen-Prinzip muss ihn eine andere Person freigeben.
 error-permission_denied-mode = Andere können { $path } lesen (Modus { $mode })
+error-permission_denied-no_links = In { $folder } wurde nichts gespeichert, weil sich die symbolische Verknüpfung { $path } dort nicht anlegen lässt: { $why }
 error-permission_denied-not_saved = In { $folder } wurde nichts gespeichert: { $why }
 error-permission_denied-owner = { $home } gehört { $owner }; { $user } darf den Knoten darin nicht starten
 error-permission_denied-path = Keine Berechtigung: { $path }

@@ -255,6 +255,7 @@ error-permission_denied-approver = Only approvers may do this.
 error-permission_denied-author = Only the person who wrote this proposal may change it.
 error-permission_denied-four_eyes = You wrote this proposal, so another person must approve it.
 error-permission_denied-mode = others can read { $path } (mode { $mode })
+error-permission_denied-no_links = nothing was saved in { $folder }, because the symbolic link { $path } cannot be created there: { $why }
 error-permission_denied-not_saved = nothing was saved in { $folder }: { $why }
 error-permission_denied-owner = { $home } belongs to { $owner }; { $user } must not run its node
 error-permission_denied-path = not permitted: { $path }

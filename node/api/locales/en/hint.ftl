@@ -258,6 +258,7 @@ hint-partial = run it again; completed work is kept
 
 hint-permission_denied = run it with sudo: sudo kreisnetz{ $home_flag } …
 hint-permission_denied-mode = chmod 600 { $path }
+hint-permission_denied-no_links = FAT, exFAT and some network drives have no symbolic links; choose a folder on another drive: --to DIR
 hint-permission_denied-not_saved = choose a place where you may write and that has room: --to DIR
 hint-permission_denied-owner =
     sudo systemctl start { $service_unit }
