@@ -32,6 +32,12 @@ const VAGUE: f32 = 0.35;
 /// Minimum number of letters of a stem that also matches as the start of longer words.
 const PREFIX_LETTERS_MIN: usize = 5;
 
+/// Minimum number of letters of a word that is corrected although an entry has it. Shorter words are
+/// too often one letter from another, like *Abholung* and *Abholzung*.
+const PUBLISHED_TYPO_LETTERS_MIN: usize = 10;
+/// If more entries than this have a word, it is taken to be spelled correctly.
+const PUBLISHED_TYPO_ENTRIES_MAX: u64 = 3;
+
 /// The linking elements that are tried when two words are read as one.
 const LINKS: [&str; 3] = ["", "s", "n"];
 
@@ -93,17 +99,17 @@ impl<'a> Interpreter<'a> {
             ways = self.meanings(form)?;
             ways.extend(self.written_apart(form)?);
         }
-        if token.joined.is_none() && token.parts.len() == 1 && ways.is_empty() {
-            ways = self.corrected(&token.parts[0])?;
+        if token.joined.is_none() && token.parts.len() == 1 {
+            let is_found = !ways.is_empty();
+            ways.extend(self.corrected(&token.parts[0], is_found)?);
         }
 
         if token.parts.len() > 1 && !token.has_e_prefix() {
             let mut parts = Vec::new();
             for part in &token.parts {
                 let mut ways = self.meanings(part)?;
-                if ways.is_empty() {
-                    ways = self.corrected(part)?;
-                }
+                let is_found = !ways.is_empty();
+                ways.extend(self.corrected(part, is_found)?);
                 parts.push(any(ways, 1.0));
             }
             ways.push(all(parts, CLOSE));
@@ -270,12 +276,17 @@ impl<'a> Interpreter<'a> {
     }
 
     /// Matches the words that are one typing error away, unless `form` is a known word.
-    fn corrected(&mut self, form: &Form) -> tantivy::Result<Alternatives> {
+    ///
+    /// A word that `is_found` in an entry may be a name, so it is only corrected to a German word.
+    fn corrected(&mut self, form: &Form, is_found: bool) -> tantivy::Result<Alternatives> {
+        if is_found && !self.may_be_published_typo(form)? {
+            return Ok(Vec::new());
+        }
         if !self.may_be_typo(form) {
             return Ok(Vec::new());
         }
 
-        let candidates = self.correction_candidates(&form.german.surface)?;
+        let candidates = self.correction_candidates(form, is_found)?;
         let mut ways = Vec::new();
         for other in candidates.into_iter().take(CORRECTIONS_MAX) {
             let found = self.meanings(&other)?;
@@ -297,11 +308,22 @@ impl<'a> Interpreter<'a> {
             && thesaurus::similar_words(&form.german).is_empty()
     }
 
+    /// Whether the entries that have `form` may have misspelled it: it is long, rare and unknown.
+    fn may_be_published_typo(&self, form: &Form) -> tantivy::Result<bool> {
+        let word = &form.german;
+        Ok(word.surface.len() >= PUBLISHED_TYPO_LETTERS_MIN
+            && self.corpus.frequency(&word.stem)? <= PUBLISHED_TYPO_ENTRIES_MAX
+            && !compound::consists_of_known_words(&word.surface))
+    }
+
     /// Returns the listed or indexed words that are one typing error from `typed`, one per stem.
-    fn correction_candidates(&self, typed: &str) -> tantivy::Result<Vec<Form>> {
+    fn correction_candidates(&self, typed: &Form, is_found: bool) -> tantivy::Result<Vec<Form>> {
         let mut stems = BTreeSet::new();
         let mut candidates = Vec::new();
-        for other in edits(typed).iter().map(|edit| Form::new(edit)) {
+        for other in edits(&typed.german.surface)
+            .iter()
+            .map(|edit| Form::new(edit))
+        {
             let [german, english] = word_terms(&other);
             // Short stems coincide by chance.
             if german.len() < *TYPO_LETTERS.start() || !words::is_specific(&other.german) {
@@ -312,7 +334,10 @@ impl<'a> Interpreter<'a> {
                 || self.corpus.may_contain(&german)?
                 || self.corpus.may_contain(&english)?
                 || self.corpus.may_contain(&part_term(&other.german))?;
-            if exists && stems.insert(german) {
+            if !exists || (is_found && !is_other_known_word(&other, typed)) {
+                continue;
+            }
+            if stems.insert(german) {
                 candidates.push(other);
             }
         }
@@ -385,6 +410,13 @@ impl<'a> Interpreter<'a> {
         };
         self.subject_classes().iter().map(range).collect()
     }
+}
+
+/// Whether `other` is a German word, and not just an inflection of `typed`.
+fn is_other_known_word(other: &Form, typed: &Form) -> bool {
+    other.german.stem != typed.german.stem
+        && other.english.stem != typed.english.stem
+        && compound::consists_of_known_words(&other.german.surface)
 }
 
 fn term_query(class: &TextClass, term: &str, factor: f32) -> Box<dyn Query> {

@@ -12,7 +12,8 @@
 //! Language-specific code is in `analysis/`.
 //!
 //! Whether an entry matches depends only on that entry, the query and the word lists. The one
-//! exception is a spelling correction, which is tried only for a word that no entry has.
+//! exception is a spelling correction, which is tried only for a word that no entry has, or for a
+//! long word that very few have.
 //!
 //! ```
 //! use kreisnetz_search::{Document, Index, LocalText, Query, Tier};

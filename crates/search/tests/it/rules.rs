@@ -97,6 +97,22 @@ fn only_entries_with_all_the_words_are_hits() {
     }
 }
 
+#[test]
+fn typing_error_is_corrected_although_an_entry_has_it() {
+    for (typed, other, hits) in [
+        ("Terminvergbe", "Terminvergabe", 2),
+        ("Abfallkalnder", "Abfallkalender", 2),
+        ("Online-Terminvergbe", "Online-Terminvergabe", 2),
+        // A correct word, a short word and a name are left alone.
+        ("Terminvergabe", "Terminvergbe", 1),
+        ("Abholung", "Abholzung", 1),
+        ("Quxolibrax", "Quxolibrux", 1),
+    ] {
+        let library = library(&[typed, other]);
+        assert_eq!(library.search(typed).hits.len(), hits, "{typed}");
+    }
+}
+
 const WORDS: [&str; 24] = [
     "Termin",
     "Termine",

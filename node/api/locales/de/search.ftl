@@ -1,4 +1,4 @@
-search-corrected = Gesucht: { $words }.
+search-corrected = Auch gesucht: { $words }.
 search-hidden = { $count } abgelaufen (--all).
 search-in-document = im Dokument: { $words }
 search-none = Kein Treffer.

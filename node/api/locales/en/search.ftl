@@ -1,4 +1,4 @@
-search-corrected = Searched for { $words }.
+search-corrected = Also searched for { $words }.
 search-hidden = { $count } expired (--all).
 search-in-document = in the document: { $words }
 search-none = No hit.
