@@ -2,6 +2,7 @@
 
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
+use std::io;
 
 use kreisnetz_api::failure::{ErrorCode, Failure};
 use kreisnetz_api::i18n::{Message, msg};
@@ -186,7 +187,7 @@ impl Session<'_> {
         match self.stdin.read_line(&mut line) {
             Ok(0) => Err(Failure::from(ErrorCode::Declined)),
             Ok(_) => Ok(terminal::line(line.trim())),
-            Err(error) => Err(Failure::internal(format!("reading from stdin: {error}"))),
+            Err(error) => Err(read_failure(&error)),
         }
     }
 
@@ -199,10 +200,21 @@ impl Session<'_> {
         match editor.readline(&format!("{prompt} ")) {
             Ok(line) => Ok(terminal::line(line.trim())),
             Err(ReadlineError::Interrupted) => Err(crate::interrupt::raise()),
+            Err(ReadlineError::Io(error)) => Err(read_failure(&error)),
             Err(ReadlineError::Eof) => Err(ErrorCode::Declined.into()),
             Err(error) => Err(Failure::internal(format!("reading from stdin: {error}"))),
         }
     }
+}
+
+/// Explains an answer that is not UTF-8. The question is not repeated, because the line editor stops
+/// at the first wrong byte and would take the rest of the word for the next answer.
+fn read_failure(error: &io::Error) -> Failure {
+    if error.kind() != io::ErrorKind::InvalidData {
+        return Failure::internal(format!("reading from stdin: {error}"));
+    }
+    Failure::new(ErrorCode::Usage, msg!("error-usage-answer_encoding"))
+        .hint(msg!("hint-usage-answer_encoding"))
 }
 
 pub(crate) fn missing(flag: &str) -> Failure {

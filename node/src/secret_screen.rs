@@ -132,8 +132,10 @@ impl Terminal {
     fn prompt(&mut self, question: &str) -> io::Result<Zeroizing<String>> {
         self.write(&format!("{question} "))?;
         let mut line = Zeroizing::new(String::with_capacity(128));
-        match self.0.read_line(&mut line)? {
-            0 => Err(io::ErrorKind::UnexpectedEof.into()),
+        match self.0.read_line(&mut line) {
+            Ok(0) => Err(io::ErrorKind::UnexpectedEof.into()),
+            Err(error) if error.kind() != io::ErrorKind::InvalidData => Err(error),
+            // A line that is not UTF-8 stays empty, and counts as a typing error.
             _ => Ok(line),
         }
     }

@@ -115,10 +115,10 @@ fn invoke_in(
     home: &Path,
     words: &[&str],
     variables: &[(&str, &str)],
-    input: &str,
+    input: impl AsRef<[u8]>,
     is_terminal: bool,
 ) -> RunOutput {
-    let mut stdin = input.as_bytes();
+    let mut stdin = input.as_ref();
     let mut out = Vec::new();
     let mut err = Vec::new();
     let named = [("KREISNETZ_HOME", home.to_str().unwrap()), ("TZ", "UTC")];
@@ -419,6 +419,14 @@ fn init_command_prompts_for_missing_input() {
     assert_eq!(answered("n").exit, 6);
     let done = answered("y");
     assert!(done.exit == 0 && done.out.contains(&sheet), "{done:?}");
+}
+
+#[test]
+fn answer_in_latin_1_is_explained() {
+    let home = tempfile::tempdir().unwrap();
+    let words = ["init", "--found", "--dry-run"];
+    let run = invoke_in(home.path(), &words, &[], b"L\xfcchow\n", true);
+    assert!(run.exit == 2 && run.err.contains("UTF-8"), "{run:?}");
 }
 
 #[test]
