@@ -178,7 +178,7 @@ impl Manifest {
     pub fn new(mut files: Vec<ManifestFile>) -> Result<Self, ManifestError> {
         files.sort_by(|a, b| a.path.cmp(&b.path));
         files.dedup();
-        let bytes = check(&files)?;
+        let bytes = check(&files, SafePath::folded)?;
         let manifest = Self {
             files,
             bytes,
@@ -239,7 +239,7 @@ impl Manifest {
         }
 
         let mut manifest = Self {
-            bytes: check(&files)?,
+            bytes: check(&files, SafePath::folded_for_readers)?,
             files,
             extended: None,
         };
@@ -331,7 +331,7 @@ impl Manifest {
 }
 
 /// Validates a sorted file list and returns the total size.
-fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
+fn check(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<u64, ManifestError> {
     if files.is_empty() {
         return Err(ManifestError::Empty);
     }
@@ -344,7 +344,7 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
             size: file.size,
         });
     }
-    check_names(files)?;
+    check_names(files, fold)?;
 
     let bytes = files.iter().map(|file| file.size).sum();
     if bytes > ASSET_BYTES_MAX {
@@ -355,11 +355,11 @@ fn check(files: &[ManifestFile]) -> Result<u64, ManifestError> {
 }
 
 /// Checks that no two paths collide on a case-insensitive file system.
-fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
+fn check_names(files: &[ManifestFile], fold: fn(&SafePath) -> String) -> Result<(), ManifestError> {
     let mut names = BTreeSet::new();
     let mut folders = BTreeSet::new();
     for file in files {
-        let folded = file.path.folded();
+        let folded = fold(&file.path);
         folders.extend(
             folded
                 .match_indices('/')
@@ -372,7 +372,7 @@ fn check_names(files: &[ManifestFile]) -> Result<(), ManifestError> {
 
     let clash = files
         .iter()
-        .find(|file| folders.contains(&file.path.folded()));
+        .find(|file| folders.contains(&fold(&file.path)));
     match clash {
         Some(file) => Err(ManifestError::PathCollision(file.path.clone())),
         None => Ok(()),
@@ -440,6 +440,8 @@ mod tests {
             ["a", "a/b"],
             ["A", "a/b"],
             ["straße", "STRASSE"],
+            ["strasse", "STRAẞE"],
+            ["straße", "STRAẞE/a"],
         ] {
             assert!(
                 matches!(
@@ -457,6 +459,22 @@ mod tests {
             ),
             "one path, two contents"
         );
+    }
+
+    #[test]
+    fn reader_accepts_capital_sharp_s_beside_ss() {
+        let record =
+            |path: &str| FileRecord(path.to_owned(), 1, Digest::default(), Digest::default());
+        let decode = |other| {
+            Manifest::decode(&kreisnetz_cbor::encode(&Document {
+                v: 1,
+                files: vec![record("ss"), record(other)],
+                executable: Vec::new(),
+                links: Vec::new(),
+            }))
+        };
+        assert!(decode("ẞ").is_ok());
+        assert!(decode("ß").is_err());
     }
 
     #[test]

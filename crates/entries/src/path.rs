@@ -93,9 +93,14 @@ impl SafePath {
 
     /// Returns the case-folded path, for detecting collisions on case-insensitive file systems.
     pub fn folded(&self) -> String {
-        // Uppercasing first approximates full case folding: it unifies ß and ẞ, ſ and s, and both
-        // forms of sigma.
-        self.0.to_uppercase().to_lowercase().nfc().collect()
+        // ẞ is uppercase already, so it would end as ß while ß ends as ss.
+        fold_case(&self.0.replace('ẞ', "ß"))
+    }
+
+    /// Like [`Self::folded`], but `ẞ` differs from `ß` and `ss`. Versions up to 0.11 signed such paths
+    /// side by side, so readers have to accept them.
+    pub(crate) fn folded_for_readers(&self) -> String {
+        fold_case(&self.0)
     }
 }
 
@@ -118,6 +123,11 @@ impl fmt::Display for SafePath {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.0)
     }
+}
+
+/// Approximates full case folding. Uppercasing first unifies ß and ss, ſ and s, and both forms of sigma.
+fn fold_case(text: &str) -> String {
+    text.to_uppercase().to_lowercase().nfc().collect()
 }
 
 fn check_part(part: &str) -> Result<(), SafePathError> {
