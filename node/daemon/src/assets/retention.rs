@@ -162,6 +162,12 @@ impl Assets {
         }
     }
 
+    /// Whether any kept files belong to an erased or blocked entry.
+    pub(crate) fn has_erased_files(&self) -> bool {
+        let kept = self.store.kept();
+        kept.values().any(|kept| self.is_erased(&kept.set))
+    }
+
     /// Updates the retention of all file sets, and returns the assets to fetch.
     pub(super) async fn plan_round(
         &self,

@@ -20,7 +20,8 @@ use tokio_util::sync::CancellationToken;
 use super::readers::retry_while_in_use;
 use super::startup::Startup;
 use super::{
-    Host, Timing, Verbosity, block_on, log, run_service, shut_down, spawn_common_tasks, watchdog,
+    Host, Timing, Verbosity, block_on, erasure, log, run_service, shut_down, spawn_common_tasks,
+    watchdog,
 };
 use crate::assets;
 
@@ -195,6 +196,8 @@ fn run(
         }
 
         let _ = link.ready.send(web_address);
+        tasks.stop_token().cancelled().await;
+        erasure::finish(&node).await;
         shut_down(node, started.storage_thread).await
     })
 }

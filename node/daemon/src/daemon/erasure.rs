@@ -33,3 +33,12 @@ pub(super) async fn run(node: Node) {
         }
     }
 }
+
+/// Deletes what was erased during a command. A service does this in the background, but the node of a
+/// command may not run again for months.
+pub(super) async fn finish(node: &Node) {
+    // The storage thread reports its own failure, and the next start tries again.
+    if node.storage.purge().await.is_ok() && node.assets.has_erased_files() {
+        node.assets.tidy(node.is_steward()).await;
+    }
+}

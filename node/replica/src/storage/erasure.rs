@@ -232,6 +232,12 @@ impl Storage {
         Ok(())
     }
 
+    /// Like [`Self::rewrite`], but ignores the pause between two rewrites.
+    pub(super) fn rewrite_now(&mut self) -> Result<bool, Failure> {
+        self.erasure.rewrite_after = Instant::now();
+        self.rewrite()
+    }
+
     /// Rewrites the store file to purge deleted data. Returns `false` on failure.
     fn rewrite(&mut self) -> Result<bool, Failure> {
         if !self.store.reader().needs_rewrite().map_err(read_failure)? {

@@ -330,6 +330,12 @@ impl StorageHandle {
         self.run(move |storage| storage.sweep(is_settled)).await
     }
 
+    /// Purges erased entries from the store file at once, if it has any. Returns `false` if the file
+    /// could not be copied.
+    pub async fn purge(&self) -> Result<bool, Failure> {
+        self.run(Storage::rewrite_now).await
+    }
+
     pub(crate) fn downgrade(&self) -> mpsc::WeakSender<Command> {
         self.commands.downgrade()
     }

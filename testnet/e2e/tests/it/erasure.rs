@@ -327,6 +327,29 @@ fn erased_document_takes_its_words_along() {
 }
 
 #[test]
+fn erasure_without_a_running_node_ends_with_its_command() {
+    let mut town = Town::started(1);
+    let path = town.folder().join("regeln.txt");
+    fs::write(&path, "Quirlbeck").unwrap();
+    let file = path.to_str().unwrap();
+    let node = &mut town.nodes[0];
+    node.run(&[
+        "publish",
+        file,
+        "--summary=Quirlbeck",
+        "--licence=none",
+        "-y",
+    ])
+    .ok();
+    node.wait_hits("Quirlbeck", &["uelzen/regeln"]);
+    node.stop();
+
+    node.withdraw("regeln", "personal-data");
+    let traces = find_on_disk(node, "Quirlbeck");
+    assert!(traces.is_empty(), "{traces:?}");
+}
+
+#[test]
 fn erasure_deletes_files_that_were_just_published_or_downloaded() {
     let town = Town::started(1);
     let node = &town.nodes[0];
