@@ -130,3 +130,36 @@ fn render(response: &ApiResponse<SyncData>, screen: &Screen) -> String {
         msg!("sync-done", updated = data.updated, counts),
     )
 }
+
+#[cfg(test)]
+mod tests {
+    use kreisnetz_api::AnswerSource;
+    use kreisnetz_api::i18n::Language;
+
+    use super::*;
+    use crate::commands::tests::screen;
+
+    #[test]
+    fn missing_catalog_is_no_success() {
+        let screen = screen(Language::English);
+        let rendered = |missing| {
+            let data = SyncData {
+                updated: 2,
+                missing,
+                ..SyncData::default()
+            };
+            render(
+                &ApiResponse::new(data, screen.now, AnswerSource::Node),
+                &screen,
+            )
+        };
+        assert!(rendered(0).contains('✓'));
+
+        let behind = rendered(1);
+        assert!(!behind.contains('✓'), "{behind}");
+        assert!(
+            behind.contains("1 newer catalog has not arrived"),
+            "{behind}"
+        );
+    }
+}

@@ -159,3 +159,24 @@ pub fn tasks(language: Language, data: &ShowData, max: usize) -> Vec<Fact> {
 
     facts
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn maker_that_is_the_only_user_is_named_once() {
+        let used_by = |county: &str| {
+            let solution = KnownSolution {
+                reference: "uelzen/kuubu".to_owned(),
+                title: "kuubu".into(),
+                maker: Some("Uelzen".into()),
+                used_by: vec![county.into()],
+                recalled: false,
+            };
+            known(Language::German, &solution)
+        };
+        assert_eq!(used_by("Uelzen"), "kuubu (Uelzen), dort genutzt");
+        assert_eq!(used_by("Celle"), "kuubu (Uelzen), genutzt von Celle");
+    }
+}

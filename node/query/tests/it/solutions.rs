@@ -77,7 +77,8 @@ fn service_in_operation_answers_its_task() {
     assert_eq!(answers, [("uelzen/kuubu", vec!["uelzen"])]);
 
     let users = compared(&world, &["uelzen/kuubu", "uelzen/portal"], "used_by");
-    assert_eq!(users.unwrap().matches("Uelzen").count(), 1);
+    // The service counts as a use of kuubu, not of itself.
+    assert_eq!(users.unwrap(), "Uelzen|keine Meldung");
 }
 
 #[test]

@@ -381,7 +381,11 @@ fn strategy_links_only_the_titles_of_solutions() {
     let site = Site::new(&world, demo::DAYS);
     let page = site.page("/entries/vorpommern-greifswald/digitalstrategie", "de");
     let tasks = page.one("#tasks");
-    assert!(tasks.text.contains("genutzt"), "{}", tasks.text);
+    let lines = tasks.all("dd");
+    let line = lines
+        .iter()
+        .find(|line| line.text.contains("Heidehelfer (Uelzen), genutzt von "));
+    assert_eq!(line.expect(&tasks.text).one("a").text, "Heidehelfer");
     assert!(
         tasks
             .all("a")

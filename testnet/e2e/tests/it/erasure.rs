@@ -394,25 +394,30 @@ fn erasure_deletes_files_that_were_just_published_or_downloaded() {
 fn replaced_text_leaves_the_index_files() {
     let mut town = Town::started(1);
     let node = &mut town.nodes[0];
-    // Other documents keep the segment alive, whichever indexing thread writes it.
-    for number in 0..16 {
-        node.write_draft(
-            &format!("linie-{number}"),
-            &format!("kind = 'request'\ntitle = 'Linie {number}'\ntasks = ['ehrenamt']\n"),
-        );
+    // tantivy drops a segment without a purge once all its documents are replaced. Mixing replaced
+    // and lasting documents prevents that, whichever indexing thread gets which.
+    let mut replaced = Vec::new();
+    for number in 0..17 {
+        let slug = format!("linie-{number:02}");
+        let name = if number % 3 == 1 {
+            replaced.push(slug.clone());
+            "Quirlbeck"
+        } else {
+            "Linie"
+        };
+        let text = format!("kind = 'request'\ntitle = '{name} {number}'\ntasks = ['ehrenamt']\n");
+        node.write_draft(&slug, &text);
     }
-    node.write_draft(
-        "bus",
-        "kind = \"request\"\ntitle = \"Quirlbeck\"\ntasks = [\"ehrenamt\"]\n",
-    );
     node.publish_service("bahn", "Bahn");
     // The indexer would otherwise see only the second text.
-    node.wait_hits("Quirlbeck", &["uelzen/bus"]);
+    wait_for("the first text", || !node.search("Quirlbeck").is_empty());
     let index = node.home.join("index");
     assert!(find_on_disk(node, "Quirlbeck").contains(&index));
 
-    let text = node.text_of("bus").replace("Quirlbeck", "Dorfbus");
-    node.write_draft("bus", &text);
+    for slug in &replaced {
+        let text = node.text_of(slug).replace("Quirlbeck", "Dorfbus");
+        node.write_draft(slug, &text);
+    }
     node.publish();
     node.stop();
     node.start();
