@@ -14,7 +14,7 @@ pub(super) struct RunArgs {
     verbose: u8,
 }
 
-/// Runs the node in the foreground. Refuses to run as root.
+/// Runs the node in the foreground. Under `sudo`, it runs as the home's owner.
 pub(super) fn main(invocation: Invocation<'_, '_>, args: RunArgs) -> Result<u8, Failure> {
     invocation.global.reject_dry_run("run")?;
     let verbosity = match (invocation.global.quiet, args.verbose) {
@@ -23,6 +23,7 @@ pub(super) fn main(invocation: Invocation<'_, '_>, args: RunArgs) -> Result<u8, 
         (_, 1) => Verbosity::Verbose,
         _ => Verbosity::VeryVerbose,
     };
+    invocation.drop_root()?;
     let loaded = invocation.load_with(load)?;
     daemon::run(loaded, verbosity).map_err(|failure| invocation.home().explain(failure))?;
     Ok(0)

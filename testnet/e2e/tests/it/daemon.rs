@@ -103,8 +103,8 @@ fn recreates_deleted_sockets() {
     assert_eq!(node.stop(), 0);
 }
 
-/// Recursively lists the files in `folder` with their owner and ctime.
-fn file_metadata(folder: &Path) -> Vec<(String, u32, i64, i64)> {
+/// Recursively lists the files in `folder` with their owner.
+fn file_owners(folder: &Path) -> Vec<(String, u32)> {
     let mut files: Vec<_> = fs::read_dir(folder)
         .unwrap()
         .map(|file| file.unwrap().path())
@@ -112,14 +112,9 @@ fn file_metadata(folder: &Path) -> Vec<(String, u32, i64, i64)> {
     files.sort();
     let of = |path: &Path| {
         let found = fs::symlink_metadata(path).unwrap();
-        let own = (
-            path.display().to_string(),
-            found.uid(),
-            found.ctime(),
-            found.ctime_nsec(),
-        );
+        let own = (path.display().to_string(), found.uid());
         std::iter::once(own).chain(if found.is_dir() {
-            file_metadata(path)
+            file_owners(path)
         } else {
             Vec::new()
         })
@@ -129,7 +124,7 @@ fn file_metadata(folder: &Path) -> Vec<(String, u32, i64, i64)> {
 
 #[test]
 #[ignore = "needs root"]
-fn root_can_run_commands_but_cannot_start_the_node() {
+fn root_runs_commands_and_the_node_as_the_owner() {
     require_root();
     let mut town = Town::founded(1);
     let node = &mut town.nodes[0];
@@ -139,13 +134,6 @@ fn root_can_run_commands_but_cannot_start_the_node() {
     assert_eq!(node.stop(), 0);
     node.chown_to(NOBODY);
     node.user = None;
-    let before = file_metadata(&node.home);
-    let refused = node.run(&["run"]);
-    assert!(
-        refused.code == 14 && refused.stderr.contains("nobody") && refused.stderr.contains("root"),
-        "{refused:?}"
-    );
-    assert_eq!(file_metadata(&node.home), before, "nothing was written");
 
     node.run(&[
         "new",
@@ -164,15 +152,15 @@ fn root_can_run_commands_but_cannot_start_the_node() {
         );
     }
 
-    node.user = Some(NOBODY);
     node.start();
     node.wait_ready();
-    node.user = None;
+    let socket = fs::metadata(node.home.join("run/control.sock")).unwrap();
+    assert_eq!(socket.uid(), NOBODY);
     assert_eq!(node.run(&["status", "--json"]).json()["source"], "node");
     assert_eq!(node.stop(), 0);
-    let foreign: Vec<_> = file_metadata(&node.home)
+    let foreign: Vec<_> = file_owners(&node.home)
         .into_iter()
-        .filter(|(path, owner, ..)| *owner != NOBODY && !path.ends_with("node.log"))
+        .filter(|(path, owner)| *owner != NOBODY && !path.ends_with("node.log"))
         .collect();
     assert_eq!(foreign, []);
 }
