@@ -130,9 +130,13 @@ impl Invocation<'_, '_> {
     }
 }
 
-/// Runs a command on a single-threaded runtime.
+/// Runs a command on the current thread.
+///
+/// Its connections get a thread of their own. They must be able to close while the command blocks on
+/// stopping an in-process node, because that node waits for its open responses.
 pub(crate) fn block_on<T>(command: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
-    Builder::new_current_thread()
+    Builder::new_multi_thread()
+        .worker_threads(1)
         .enable_all()
         .build()
         .map_err(|error| Failure::internal(format!("starting the runtime: {error}")))?
